@@ -48,8 +48,7 @@ Status walk_pages(const Session& session, client::LedgerClient& ledger, PageWalk
         if (answer.contains("indexed_from")) {
             walk.indexed_from = member_text(answer, "indexed_from");
         }
-        first_height =
-            std::min(first_height, member_number(member_object(answer, "stamp"), "height"));
+        first_height = std::min(first_height, stamp_height(answer));
         if (records.empty() && !walk.cursor.empty()) {
             progress.update(session.say("{0} found", "{0} 条", walk.found));
             // The index of a busy node is always a little behind, so only blocks before the question count.

@@ -59,12 +59,9 @@ Result<SigningKeys> ask(Session& session, const std::string& organisation) {
 
 std::set<std::string> live_key_ids(const json::object& register_entry, TimeMs now) {
     std::set<std::string> live;
-    const auto* list = register_entry.if_contains("keys");
-    if (list != nullptr && list->is_array()) {
-        for (const auto& entry : list->get_array()) {
-            if (entry.is_object() && is_live(entry.get_object(), now)) {
-                live.insert(member_text(entry.get_object(), "key_id"));
-            }
+    for (const auto& entry : member_objects(register_entry, "keys")) {
+        if (is_live(entry, now)) {
+            live.insert(member_text(entry, "key_id"));
         }
     }
     return live;
@@ -85,11 +82,10 @@ Result<json::object> register_entry_of(Session& session, const std::string& orga
 
 Result<std::string> region_of(Session& session, const std::string& organisation) {
     SANQUAN_TRY_ASSIGN(const auto entry, register_entry_of(session, organisation));
-    const auto* record = entry.if_contains("organisation");
-    if (record == nullptr || !record->is_object()) {
+    if (member_object(entry, "organisation").empty()) {
         return fail(Code::kBadAnswer, "the register's entry has no member organisation");
     }
-    return member_text(record->get_object(), "region");
+    return member_text(entry, "organisation.region");
 }
 
 SigningKeys registered_keys(const SigningKeys& held, const json::object& register_entry,

@@ -9,6 +9,7 @@
 #include <utility>
 
 #include "client/cli/approve/case_session.h"
+#include "client/support/patience.h"
 
 namespace sanquan::cli {
 namespace {
@@ -20,8 +21,6 @@ constexpr std::uint64_t kRipenessMarginMs = 100;
 constexpr std::uint64_t kShortNoticeMs = 10'000;
 constexpr WaitClock::duration kQueuePauseMin = std::chrono::milliseconds(200);
 constexpr WaitClock::duration kQueuePauseMax = std::chrono::seconds(15);
-// The pause grows with the time already waited, so that a wait of days costs the node little.
-constexpr int kWaitedPerPause = 10;
 
 void sit_out_short_notices(Context& context, const OfficeQueue& queue) {
     const TimeMs now = ripeness_time(context);
@@ -62,7 +61,7 @@ Result<OfficeQueue> await_cases(Context& context, client::LedgerClient& ledger,
                                 const ApproveFlags& flags) {
     std::set<std::string> subjects;
     std::ranges::transform(flags.names, std::inserter(subjects, subjects.end()), subject_of_name);
-    const auto began = WaitClock::now();
+    const Poll poll(Poll::kForever, kQueuePauseMin, kQueuePauseMax);
     std::string told;
     while (true) {
         const auto asked = WaitClock::now();
@@ -93,8 +92,7 @@ Result<OfficeQueue> await_cases(Context& context, client::LedgerClient& ledger,
         if (std::exchange(told, line) != line && !context.json) {
             std::cerr << line;
         }
-        std::this_thread::sleep_for(reading + std::clamp((asked - began) / kWaitedPerPause,
-                                                         kQueuePauseMin, kQueuePauseMax));
+        std::this_thread::sleep_for(reading + poll.pause_after(poll.waited()));
     }
 }
 

@@ -120,10 +120,9 @@ Result<std::string> usual_region(Context& context, client::LedgerClient& ledger,
     }
     SANQUAN_TRY_ASSIGN(const auto page, ledger.get("/v1/records?key=governance"));
     const auto records = member_objects(page, "records");
-    return region_of(context, records.empty()
-                                  ? std::string()
-                                  : member_text(member_object(records.front(), "record"),
-                                                "informatisation_authority"));
+    return region_of(context, records.empty() ? std::string()
+                                              : member_text(records.front(),
+                                                            "record.informatisation_authority"));
 }
 
 // What was typed, over what an earlier run wrote, over the defaults.

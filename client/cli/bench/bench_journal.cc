@@ -7,6 +7,8 @@
 #include <utility>
 
 #include "client/cli/queries/node_status.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
 #include "client/support/signing_keys.h"
 
 namespace sanquan::cli {
@@ -35,15 +37,12 @@ std::string journal_target(std::uint64_t first, std::uint64_t last, int rows) {
 
 // A node whose index is behind, or whose reader has used up its budget, answers that the reader should ask again.
 Result<boost::json::object> get_patiently(client::LedgerClient& ledger, const std::string& target) {
-    const auto deadline = std::chrono::steady_clock::now() + kJournalPatience;
-    while (true) {
+    for (const Poll poll(kJournalPatience, kJournalRetry);;) {
         auto page = ledger.get(target);
         const Code code = page ? Code::kOk : page.error().code;
-        if ((code != Code::kTimeout && code != Code::kRateLimited) ||
-            std::chrono::steady_clock::now() > deadline) {
+        if ((code != Code::kTimeout && code != Code::kRateLimited) || !poll.again()) {
             return page;
         }
-        std::this_thread::sleep_for(kJournalRetry);
     }
 }
 
@@ -57,10 +56,8 @@ Result<std::uint64_t> count_rows(client::LedgerClient& ledger, const std::string
             return fail(Code::kBadAnswer, "a page of the journal has no rows");
         }
         count += rows->get_array().size();
-        const auto* cursor = page.get_object().if_contains("next_cursor");
-        target = cursor != nullptr && cursor->is_string()
-                     ? query + "&cursor=" + client::percent_encode(cursor->get_string())
-                     : "";
+        const std::string cursor = member_text(page.get_object(), "next_cursor");
+        target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
     }
     return count;
 }
@@ -88,16 +85,14 @@ client::LedgerClient BenchJournal::client_of(const client::NodeAddress& node) co
 Status BenchJournal::wait_for_indexes() const {
     SANQUAN_TRY_ASSIGN(const auto newest, newest_height(nodes_));
     const auto wait_for = [&](const client::NodeAddress& node) -> Status {
-        const auto deadline = std::chrono::steady_clock::now() + kJournalPatience;
-        while (true) {
+        for (const Poll poll(kJournalPatience, kJournalRetry);;) {
             SANQUAN_TRY_ASSIGN(const auto height, newest_height({node}));
             if (height >= newest) {
                 break;
             }
-            if (std::chrono::steady_clock::now() > deadline) {
+            if (!poll.again()) {
                 return fail(Code::kTimeout, node.name + " stays behind; run `sanquan doctor`");
             }
-            std::this_thread::sleep_for(kJournalRetry);
         }
         auto ledger = client_of(node);
         SANQUAN_TRY(get_patiently(ledger, journal_target(newest, newest, 1)));

@@ -6,9 +6,10 @@
 #include <chrono>
 #include <iterator>
 #include <random>
-#include <thread>
 
 #include "client/cli/founding/protections.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
 #include "client/support/signing_keys.h"
 #include "client/support/wait_notice.h"
 #include "ledger/base/amount.h"
@@ -51,14 +52,11 @@ wire::Operation with_money(const std::string& to, const std::string& currency) {
 
 Status collect_subjects(const client::HttpResponse& response, std::vector<std::string>& subjects) {
     SANQUAN_TRY_ASSIGN(const auto answer, client::parse_submit_answer(response));
-    const auto* receipt = answer.body.if_contains("receipt");
-    const auto* results = receipt != nullptr && receipt->is_object()
-                              ? receipt->get_object().if_contains("results")
-                              : nullptr;
-    if (results == nullptr || !results->is_array()) {
+    const auto& results = member_list(answer.body, "receipt.results");
+    if (results.empty()) {
         return fail(Code::kBadAnswer, "an answer without a receipt");
     }
-    for (const auto& result : results->get_array()) {
+    for (const auto& result : results) {
         const auto& object = result.as_object();
         if (object.at("code").as_string() != "OK") {
             return fail(Code::kRefusedByLedger, json::serialize(result));
@@ -334,7 +332,7 @@ Status BenchWorld::certify(const std::vector<Asset>& assets) {
         return sign(builder, authority_keys_);
     };
     // The last asset's notice ends last: once it is certified, so can all others be.
-    const auto deadline = std::chrono::steady_clock::now() + kNoticeDeadline;
+    const Poll poll(kNoticeDeadline, kNoticePoll);
     for (const Wait wait("waiting for the public notice to end", "正在等待公示期满");;) {
         SANQUAN_TRY_ASSIGN(auto last, batch(assets.size() - 1, assets.size()));
         std::vector<client::SignedTransaction> one;
@@ -343,13 +341,12 @@ Status BenchWorld::certify(const std::vector<Asset>& assets) {
         if (done) {
             break;
         }
-        if (std::chrono::steady_clock::now() > deadline) {
+        if (!poll.again()) {
             return fail(done.error().code,
                         done.error().context +
                             "; bench needs a network of the profile `demo`, whose notice period "
                             "lasts seconds");
         }
-        std::this_thread::sleep_for(kNoticePoll);
     }
     const std::size_t rest = assets.size() - 1;
     const auto chunk = [&](std::size_t number) {

@@ -11,10 +11,10 @@ Result<bool> is_switched_on(client::LedgerClient& ledger, std::string_view param
         return answer.error().code == Code::kNotFound ? Result<bool>(false)
                                                       : tl::unexpected(answer.error());
     }
-    const std::uint64_t next = member_number(member_object(*answer, "stamp"), "height") + 1;
+    const std::uint64_t next = stamp_height(*answer) + 1;
     bool is_on = false;
     for (const auto& entry : member_objects(*answer, "records")) {
-        for (const auto& version : member_objects(member_object(entry, "record"), "versions")) {
+        for (const auto& version : member_objects(entry, "record.versions")) {
             if (member_number(version, "activation_height") <= next) {
                 is_on = member_number(version, "value") != 0;
             }

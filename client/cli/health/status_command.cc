@@ -238,17 +238,13 @@ std::string event_text(const Context& context, const client::LedgerEvent& event)
         return paint(context, 'r', context.say("ALARM ", "告警 ")) +
                visible(json::serialize(event.data));
     }
-    const auto* transactions = event.data.if_contains("transactions");
     std::string text = paint(context, 'b', context.say("block {0}", "区块 {0}", event.id));
-    if (transactions != nullptr && transactions->is_array()) {
-        for (const auto& transaction : transactions->get_array()) {
-            const auto& one = transaction.as_object();
-            text += "\n  " + std::string(one.at("id").as_string());
-            for (const auto& result : one.at("results").as_array()) {
-                const std::string code(result.at("code").as_string());
-                text += "  " + std::string(result.at("rule").as_string()) + " " +
-                        paint(context, code == "OK" ? 'g' : 'r', code);
-            }
+    for (const auto& transaction : member_objects(event.data, "transactions")) {
+        text += "\n  " + visible(member_text(transaction, "id"));
+        for (const auto& result : member_objects(transaction, "results")) {
+            const std::string code = visible(member_text(result, "code"));
+            text += "  " + visible(member_text(result, "rule")) + " " +
+                    paint(context, code == "OK" ? 'g' : 'r', code);
         }
     }
     return text;

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <set>
-#include <thread>
 #include <tuple>
 
 #include "client/cli/health/history_report.h"
+#include "client/support/patience.h"
 
 namespace sanquan::cli {
 namespace {
@@ -227,16 +227,13 @@ Bilingual Quorum::text() const {
 
 std::vector<NodeState> ask_settled_nodes(const std::vector<client::NodeAddress>& nodes) {
     constexpr auto kPatience = std::chrono::seconds(3);
-    const auto deadline = std::chrono::steady_clock::now() + kPatience;
-    for (;;) {
+    for (const Poll poll(kPatience, std::chrono::milliseconds(200));;) {
         auto states = ask_nodes(nodes, kPatience);
         const bool may_settle = std::ranges::all_of(states, &NodeState::answered) &&
                                 std::ranges::any_of(states, &NodeState::is_starting);
-        if (!may_settle || make_survey(states).symptoms.empty() ||
-            std::chrono::steady_clock::now() > deadline) {
+        if (!may_settle || make_survey(states).symptoms.empty() || !poll.again()) {
             return states;
         }
-        std::this_thread::sleep_for(std::chrono::milliseconds(200));
     }
 }
 

@@ -219,8 +219,8 @@ void add_mirror_command(Subcommand& app, Context& context) {
     auto* command = app.add_command(
         "mirror", "Copy the journal and the state into PostgreSQL, and follow the ledger",
         "将流水和状态复制到 PostgreSQL，并持续同步",
-        "sanquan mirror --as regulator --postgres postgresql:///ledger --once\n  psql ledger -c "
-        "'TABLE sanquan.market_day_totals'");
+        "sanquan mirror --as regulator --postgres postgresql:///ledger --once\n"
+        "  psql ledger -c 'TABLE sanquan.market_day_totals'");
     const auto flags = std::make_shared<MirrorFlags>();
     command->add_options({
         {"--as", &flags->as, "The reader; a member gets its own rows, and an auditor gets all",

@@ -264,9 +264,10 @@ struct RunFlags {
     std::vector<std::string> only;
 };
 
-Subcommand* add_runner(Subcommand& network, const char* name, const char* about,
+Subcommand* add_runner(Subcommand& network, const char* name, const char* english,
+                       const char* chinese, const char* examples,
                        const std::shared_ptr<RunFlags>& flags) {
-    auto* command = network.add_subcommand(name, about);
+    auto* command = network.add_command(name, english, chinese, examples);
     command->add_options(
         {{"--dir", &flags->directory, "Folder of the network", "网络目录", mandatory()}});
     return command;
@@ -285,39 +286,35 @@ void add_network_commands(Subcommand& app, Context& context) {
     add_refresh_command(*network, context);
     add_network_part_commands(*network, context);
     const auto start_flags = std::make_shared<RunFlags>();
-    auto* starter = add_runner(
-        *network, "start",
-        context.say("Start the nodes and wait until all answer", "启动节点并等待全部响应"),
-        start_flags);
+    auto* starter = add_runner(*network, "start", "Start the nodes and wait until all answer",
+                               "启动节点并等待全部响应",
+                               "sanquan network start --dir net\n"
+                               "  sanquan network start --dir net --only data-exchange",
+                               start_flags);
     starter->add_options({
         {"--timeout", &start_flags->seconds, "Seconds to wait", "等待秒数"},
         {"--only", &start_flags->only, "Only these nodes", "仅这些节点"},
     });
-    starter->footer(example_footer(context,
-                                   "sanquan network start --dir net\n"
-                                   "  sanquan network start --dir net --only data-exchange"));
     on_call(starter, context, [&context, start_flags] {
         return start(context, start_flags->directory, std::chrono::seconds(start_flags->seconds),
                      start_flags->only);
     });
     const auto stop_flags = std::make_shared<RunFlags>();
-    auto* stopper = add_runner(
-        *network, "stop",
-        context.say("Stop the nodes (SIGTERM) and wait", "停止节点（SIGTERM）并等待"), stop_flags);
+    auto* stopper =
+        add_runner(*network, "stop", "Stop the nodes (SIGTERM) and wait",
+                   "停止节点（SIGTERM）并等待", "sanquan network stop --dir net", stop_flags);
     stopper->add_options({
         {"--timeout", &stop_flags->seconds, "Seconds to wait", "等待秒数"},
         {"--only", &stop_flags->only, "Only these nodes", "仅这些节点"},
     });
-    stopper->footer(example_footer(context, "sanquan network stop --dir net"));
     on_call(stopper, context, [&context, stop_flags] {
         return stop(context, stop_flags->directory, std::chrono::seconds(stop_flags->seconds),
                     stop_flags->only);
     });
     const auto status_flags = std::make_shared<RunFlags>();
-    auto* status = add_runner(*network, "status",
-                              context.say("Show the status of every node", "查询每个节点的状态"),
-                              status_flags);
-    status->footer(example_footer(context, "sanquan network status --dir net --json"));
+    auto* status =
+        add_runner(*network, "status", "Show the status of every node", "查询每个节点的状态",
+                   "sanquan network status --dir net --json", status_flags);
     on_call(status, context, [&context, status_flags] {
         return show_network(context, status_flags->directory, /*judge_all=*/true);
     });

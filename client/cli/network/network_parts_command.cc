@@ -268,10 +268,8 @@ std::string keys_footer(const Context& context) {
                "--client-port 20001\n"
                "  sanquan network keys --dir mine --organisation X-SETTLEMENT-BANK \\\n"
                "    --device 'pkcs11:token=bank?pin-source=/etc/sanquan/pin'\n"
-               "  sanquan network keys --dir mine --organisation X-DATA-EXCHANGE --from "
-               "shared \\\n"
-               "    --node newcomer --host new.example.org --peer-port 20000 --client-port "
-               "20001") +
+               "  sanquan network keys --dir mine --organisation X-DATA-EXCHANGE --from shared \\\n"
+               "    --node newcomer --host new.example.org --peer-port 20000 --client-port 20001") +
            context.say(
                "To found a network: docs/operating/create-a-network.md, \"On several machines\".\n"
                "To join a running one: docs/operating/keys.md, \"Add a node\".\n",

@@ -302,7 +302,7 @@ Status new_key(Context& context, const KeyFlags& flags) {
     return {};
 }
 
-void add_proposal_flags(Subcommand* command, const Context& context, ProposalFlags& flags) {
+void add_proposal_flags(Subcommand* command, ProposalFlags& flags) {
     command->add_options({
         {"--reason", &flags.reason, "Reason", "原因", mandatory()},
         {"--voting-ends", &flags.voting_ends,
@@ -312,7 +312,7 @@ void add_proposal_flags(Subcommand* command, const Context& context, ProposalFla
          "Your own reference, unique per sender; use it to repeat a proposal",
          "业务编号，同一发送方不得重复；再次提出相同提案时使用"},
     });
-    add_send_flags(command, context, flags.sending);
+    add_send_flags(command, flags.sending);
 }
 
 void add_admit(Subcommand& group, Context& context) {
@@ -325,7 +325,7 @@ void add_admit(Subcommand& group, Context& context) {
         "  sanquan govern vote --proposal PROPOSAL --approve --as leading-group-2");
     command->add_options({{"--part", &flags->part, "File that `sanquan network keys --from` wrote",
                            "`sanquan network keys --from` 生成的文件", mandatory()}});
-    add_proposal_flags(command, context, flags->proposal);
+    add_proposal_flags(command, flags->proposal);
     on_call(command, context, [&context, flags] { return admit(context, *flags); });
 }
 
@@ -339,7 +339,7 @@ void add_validators(Subcommand& group, Context& context) {
     command->add_options(
         {{"nodes", &flags->nodes, "Names of all validators, including those that stay",
           "全部验证节点的名称，含留任者", mandatory()}});
-    add_proposal_flags(command, context, flags->proposal);
+    add_proposal_flags(command, flags->proposal);
     on_call(command, context, [&context, flags] { return set_validators(context, *flags); });
 }
 
@@ -363,7 +363,7 @@ void add_new_key(Subcommand& group, Context& context) {
     });
     add_device_options(*command, context, flags->keys);
     add_server_key_options(*command, context, flags->keys, "--vote-key");
-    add_send_flags(command, context, flags->sending);
+    add_send_flags(command, flags->sending);
     on_call(command, context, [&context, flags] { return new_key(context, *flags); });
 }
 

@@ -151,24 +151,22 @@ void add_recover_command(Subcommand& group, Context& context) {
         "    --peer-port 20000 --client-port 20001 --as data-exchange");
     command->add_note("All steps: docs/operating/recover.md, \"Replace a lost machine\".\n",
                       "完整步骤见 docs/operating/recover.md 的“Replace a lost machine”一节。\n");
-    const auto require = [&](const char* flag, auto& value, const char* english,
-                             const char* chinese) {
-        return command->add_option(flag, value, context.say(english, chinese))->required();
-    };
-    require("--name", flags->node.name, "Name of the node", "节点名称");
-    require("--from", flags->from, "The network's shared folder", "网络的共享目录");
-    require("--host", flags->node.host, "Host name or address of the new machine",
-            "新机器的域名或地址");
-    require("--peer-port", flags->node.peer_port, "Port for other nodes", "节点间端口")
-        ->in_range(1, 65'535);
-    require("--client-port", flags->node.client_port, "Port for clients", "客户端端口")
-        ->in_range(1, 65'535);
-    command->add_options({{"--listen", &flags->listen,
-                           "IP address to bind to (default: --host, or 0.0.0.0 if that is a name)",
-                           "绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"}});
+    command->add_options({
+        {"--name", &flags->node.name, "Name of the node", "节点名称", mandatory()},
+        {"--from", &flags->from, "The network's shared folder", "网络的共享目录", mandatory()},
+        {"--host", &flags->node.host, "Host name or address of the new machine",
+         "新机器的域名或地址", mandatory()},
+        {"--peer-port", &flags->node.peer_port, "Port for other nodes", "节点间端口", mandatory(),
+         from_to(1, 65'535)},
+        {"--client-port", &flags->node.client_port, "Port for clients", "客户端端口", mandatory(),
+         from_to(1, 65'535)},
+        {"--listen", &flags->listen,
+         "IP address to bind to (default: --host, or 0.0.0.0 if that is a name)",
+         "绑定的 IP 地址（默认同 --host；--host 为域名时为 0.0.0.0）"},
+    });
     add_device_options(*command, context, flags->keys);
     add_server_key_options(*command, context, flags->keys, "--vote-key");
-    add_send_flags(command, context, flags->sending);
+    add_send_flags(command, flags->sending);
     on_call(command, context, [&context, flags] { return recover_node(context, *flags); });
 }
 

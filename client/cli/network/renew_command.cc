@@ -12,13 +12,13 @@
 #include <csignal>
 #include <cstring>
 #include <memory>
-#include <thread>
 #include <tuple>
 
 #include "client/cli/network/commands.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/transaction_builder.h"
+#include "client/support/patience.h"
 #include "client/support/wait_notice.h"
 #include "client/support/write_file.h"
 #include "ledger/crypto/host_certificate.h"
@@ -137,15 +137,14 @@ Result<bool> reload_node(const fs::path& configuration, const LocalNode& node,
     std::ignore = std::signal(SIGPIPE, SIG_IGN);  // the node closes connections as it reloads
     const Wait wait("waiting for the node to load the certificate", "正在等待节点加载证书");
     const ParsedCertificate expected = read_certificate(node.tls.back().certificate);
-    const auto end = std::chrono::steady_clock::now() + kReloadPatience;
+    const Poll poll(kReloadPatience, std::chrono::milliseconds(200));
     while (!is_served(node.client_listen, expected.get())) {
-        if (std::chrono::steady_clock::now() > end || processes_of(configuration).empty()) {
+        if (!poll.again() || processes_of(configuration).empty()) {
             return fail(Code::kTimeout,
                         "the certificate is renewed, but the node does not show it; look for "
                         "reload_refused in its log: " +
                             commands.read_log());
         }
-        std::this_thread::sleep_for(std::chrono::milliseconds(200));
     }
     return true;
 }

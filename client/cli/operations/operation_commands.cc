@@ -229,7 +229,7 @@ void add_one(Subcommand& group, Context& context, const OperationCommand& comman
     for (std::size_t i = 0; i < command.fields.size(); ++i) {
         add_field(app, context, typed, i);
     }
-    add_send_flags(app, context, typed->sending);
+    add_send_flags(app, typed->sending);
     app->footer(notation_help(context, command) + footer_of(context, command));
     on_call(app, context, [&context, typed] { return run_operation(context, *typed); });
 }

@@ -47,26 +47,21 @@ std::string revoked_keys_text(const Context& context, const wire::TransactionBod
 
 }  // namespace
 
-void add_send_flags(Subcommand* command, const Context& context, SendOptions& options) {
-    command
-        ->add_option("--as", options.as,
-                     context.say("Sending organisation (alias or id)", "发送方机构（别名或编号）"))
-        ->required();
-    command
-        ->add_option("--also", options.also,
-                     context.say("Other organisations that cosign", "共同签名的其他机构"))
-        ->allow_extra_args(false);  // one each time: names of nodes may come next
-    command
-        ->add_option(
-            "--wait", options.wait,
-            context.say("Return when the transaction is admitted, final or sealed",
-                        "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回"))
-        ->one_of({"admitted", "final", "sealed"});
-    command->add_option(
-        "--out", options.out,
-        context.say("Write the transaction to this file instead of sending it, for signers on "
-                    "other machines (sanquan cosign)",
-                    "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"));
+void add_send_flags(Subcommand* command, SendOptions& options) {
+    command->add_options({
+        {"--as", &options.as, "Sending organisation (alias or id)", "发送方机构（别名或编号）",
+         mandatory()},
+        // one each time: names of nodes may come next
+        {"--also", &options.also, "Other organisations that cosign", "共同签名的其他机构",
+         one_value_each()},
+        {"--wait", &options.wait, "Return when the transaction is admitted, final or sealed",
+         "在提交已受理（admitted）、已确定（final）或已最终确认（sealed）后返回",
+         one_of_words({"admitted", "final", "sealed"})},
+        {"--out", &options.out,
+         "Write the transaction to this file instead of sending it, for signers on other machines "
+         "(sanquan cosign)",
+         "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"},
+    });
 }
 
 Result<PartlySigned> sign_here(Context& context, const client::UnsignedTransaction& transaction,

@@ -24,7 +24,7 @@ struct SendOptions {
 };
 
 // --as (required), --also, --wait and --out.
-void add_send_flags(Subcommand* command, const Context& context, SendOptions& options);
+void add_send_flags(Subcommand* command, SendOptions& options);
 
 // As sign_whole and send_transaction, or writes the file that the options name.
 Status send_operation(Context& context, wire::Operation operation, const SendOptions& options);

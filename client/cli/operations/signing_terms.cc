@@ -254,14 +254,11 @@ std::string SigningTerms::text_of(const wire::CastVote& vote) {
 
 std::string SigningTerms::text_of(const wire::SignDraft& signature) {
     const auto* answer = look_up("/v1/drafts/" + client::percent_encode(signature.draft()));
-    const auto* record = answer == nullptr ? nullptr : answer->if_contains("draft");
-    const auto* terms = record != nullptr && record->is_object()
-                            ? record->get_object().if_contains("draft")
-                            : nullptr;
     wire::Operation drafted;
     // The digest keeps a node from showing other terms than those that are signed.
     const auto chain = context_.chain();
-    if (terms == nullptr || !chain || !from_json(*terms, *drafted.mutable_submit_draft()) ||
+    if (answer == nullptr || !chain ||
+        !from_json(member_object(*answer, "draft.draft"), *drafted.mutable_submit_draft()) ||
         hash(chain->content_hash(), {encode(drafted.submit_draft())}).view() !=
             signature.content()) {
         return term_line(context_.say("draft not checked; run sanquan draft show {0}",
@@ -298,7 +295,7 @@ std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
     if (const auto* answer =
             look_up("/v1/records?key=" + client::percent_encode("freeze/" + lifting.subject()))) {
         const auto found = member_objects(*answer, "records");
-        if (!found.empty() && member_is_true(member_object(found.front(), "record"), "ratified")) {
+        if (!found.empty() && member_is_true(found.front(), "record.ratified")) {
             return {};
         }
     }

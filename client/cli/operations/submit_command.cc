@@ -197,8 +197,7 @@ Status submit_signed(Context& context, const SubmitFlags& flags, const std::stri
         SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
         if (const auto known = ledger.get("/v1/transactions/" + transaction.id.hex())) {
             show(context, *known, receipt_text(context, *known));
-            const auto* accepted = known->if_contains("accepted");
-            if (accepted != nullptr && accepted->is_bool() && !accepted->get_bool()) {
+            if (known->contains("accepted") && !member_is_true(*known, "accepted")) {
                 context.exit = ExitCode::kRefused;
             }
             return {};

@@ -37,9 +37,7 @@ std::vector<std::string> signers_in_order(const wire::TransactionBody& body) {
 }
 
 std::uint64_t threshold_of(const json::object& register_entry) {
-    const auto* organisation = register_entry.if_contains("organisation");
-    const auto* record = organisation == nullptr ? nullptr : organisation->if_object();
-    return record == nullptr ? 1 : std::max<std::uint64_t>(member_number(*record, "threshold"), 1);
+    return std::max<std::uint64_t>(member_number(register_entry, "organisation.threshold"), 1);
 }
 
 void add_key(const wire::PublicKey& listed, std::vector<PublicKey>& keys) {
@@ -51,16 +49,10 @@ void add_key(const wire::PublicKey& listed, std::vector<PublicKey>& keys) {
 std::vector<PublicKey> live_keys(const json::object& register_entry, TimeMs now) {
     std::vector<PublicKey> keys;
     const auto live = live_key_ids(register_entry, now);
-    const auto* list = register_entry.if_contains("keys");
-    if (list == nullptr || !list->is_array()) {
-        return keys;
-    }
-    for (const auto& one : list->get_array()) {
-        const auto* record = one.if_object();
-        const auto* value = record == nullptr ? nullptr : record->if_contains("key");
+    for (const auto& record : member_objects(register_entry, "keys")) {
         wire::PublicKey key;
-        if (value != nullptr && live.contains(member_text(*record, "key_id")) &&
-            from_json(*value, key, "key")) {
+        if (live.contains(member_text(record, "key_id")) &&
+            read_record(member_object(record, "key"), key)) {
             add_key(key, keys);
         }
     }

@@ -147,7 +147,7 @@ void add_upgrade_command(Subcommand& app, Context& context) {
         {"--reference", &flags->reference, "Your own unique reference (default: generated)",
          "本机构内唯一的编号（默认自动生成）"},
     });
-    add_send_flags(command, context, flags->sending);
+    add_send_flags(command, flags->sending);
     on_call(command, context, [&context, flags] { return propose_upgrade(context, *flags); });
 }
 

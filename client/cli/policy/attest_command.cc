@@ -134,8 +134,7 @@ Status answer_statement(Context& context, AttestFlags flags) {
     SANQUAN_TRY_ASSIGN(const auto asked,
                        ledger.get("/v1/statements/" + client::percent_encode(flags.answers)));
     SANQUAN_TRY_ASSIGN(const auto forms, load_rows(ledger, "form"));
-    const std::string form =
-        member_text(member_object(member_object(asked, "statement"), "terms"), "form");
+    const std::string form = member_text(asked, "statement.terms.form");
     const auto names = answer_forms(forms, form, true);
     if (names.size() != 1) {
         // Another kind of answer may end the statement, so it is never chosen silently.
@@ -152,7 +151,7 @@ Status answer_statement(Context& context, AttestFlags flags) {
     return attest(context, std::move(flags));
 }
 
-void add_statement_flags(Subcommand* command, const Context& context, AttestFlags& flags) {
+void add_statement_flags(Subcommand* command, AttestFlags& flags) {
     command->add_options({
         {"--set", &flags.values, "FIELD=VALUE; `sanquan forms show FORM` lists the fields",
          "字段=值；字段见 `sanquan forms show 表单`"},
@@ -180,18 +179,18 @@ void add_statement_flags(Subcommand* command, const Context& context, AttestFlag
          "Only close such a request, because you have carried it out already",
          "此前已办理，仅办结该申请", not_with("--carry-out")},
     });
-    add_send_flags(command, context, flags.sending);
+    add_send_flags(command, flags.sending);
 }
 
 }  // namespace
 
 void add_attest_commands(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<AttestFlags>();
-    auto* command =
-        app.add_command("attest", "Sign a statement, such as a valuation, a finding or a consent",
-                        "签署声明，如估值、检查发现的问题或个人同意",
-                        "sanquan attest key-enterprise --of platform-company --file decision.pdf "
-                        "\\\n    --as informatisation-authority");
+    auto* command = app.add_command(
+        "attest", "Sign a statement, such as a valuation, a finding or a consent",
+        "签署声明，如估值、检查发现的问题或个人同意",
+        "sanquan attest key-enterprise --of platform-company --file decision.pdf \\\n"
+        "    --as informatisation-authority");
     command->add_options({
         {"form", &flags->form, "A name from `sanquan forms list`",
          "表单名称，见 `sanquan forms list`", mandatory()},
@@ -200,7 +199,7 @@ void add_attest_commands(Subcommand& app, Context& context) {
          "对象：资产编码、机构、行业、编号或状态键"},
         {"--answers", &flags->answers, "The statement that it answers", "所答复声明的编号"},
     });
-    add_statement_flags(command, context, *flags);
+    add_statement_flags(command, *flags);
     on_call(command, context, [&context, flags] { return attest(context, *flags); });
 
     auto* answer =
@@ -209,7 +208,7 @@ void add_attest_commands(Subcommand& app, Context& context) {
                 "answer", "Give the answer that a statement waits for", "答复一份待答复的声明",
                 "sanquan statements answer STATEMENT --file remedy.pdf --as platform-company");
     answer->add_options({{"statement", &flags->answers, "Statement id", "声明编号", mandatory()}});
-    add_statement_flags(answer, context, *flags);
+    add_statement_flags(answer, *flags);
     on_call(answer, context, [&context, flags] { return answer_statement(context, *flags); });
 }
 

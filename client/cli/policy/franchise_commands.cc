@@ -72,13 +72,13 @@ Status revoke_franchise(Context& context, const FranchiseFlags& flags) {
     return send_operations(context, {decide, propose}, flags.sending);
 }
 
-void add_franchise_flags(Subcommand* command, const Context& context, FranchiseFlags& flags) {
+void add_franchise_flags(Subcommand* command, FranchiseFlags& flags) {
     command->add_options({
         {"--sector", &flags.sector, "Code or name, such as S01 or Tourism",
          "行业代码或名称，如 S01 或 旅游", mandatory()},
         {"--reason", &flags.reason, "Reason", "原因", mandatory()},
     });
-    add_send_flags(command, context, flags.sending);
+    add_send_flags(command, flags.sending);
 }
 
 std::string franchise_end_help(const Context& context) {
@@ -97,11 +97,12 @@ void add_franchise_commands(Subcommand& app, Context& context) {
     auto* surrender =
         tender->add_command("surrender", "Platform company: give up your franchise in a sector",
                             "平台公司：交回某一行业的特许经营权");
-    add_franchise_flags(surrender, context, *flags);
-    surrender->footer(franchise_end_help(context) +
-                      example_footer(context,
-                                     "sanquan tender surrender --sector S02 --reason 'we leave the "
-                                     "market' \\\n    --as platform-company"));
+    add_franchise_flags(surrender, *flags);
+    surrender->footer(
+        franchise_end_help(context) +
+        example_footer(context,
+                       "sanquan tender surrender --sector S02 --reason 'we leave the market' \\\n"
+                       "    --as platform-company"));
     on_call(surrender, context, [&context, flags] { return surrender_franchise(context, *flags); });
 
     auto* revoke = tender->add_command(
@@ -118,12 +119,13 @@ void add_franchise_commands(Subcommand& app, Context& context) {
          "End of voting (default: +7d, or +30m on a demo network)",
          "表决截止时间（默认 +7d，演示网络为 +30m）"},
     });
-    add_franchise_flags(revoke, context, *flags);
-    revoke->footer(franchise_end_help(context) +
-                   example_footer(context,
-                                  "sanquan tender revoke --sector S02 --company platform-company "
-                                  "--finding STATEMENT \\\n    --reason 'no service for a year' "
-                                  "--as sector-authority"));
+    add_franchise_flags(revoke, *flags);
+    revoke->footer(
+        franchise_end_help(context) +
+        example_footer(
+            context,
+            "sanquan tender revoke --sector S02 --company platform-company --finding STATEMENT \\\n"
+            "    --reason 'no service for a year' --as sector-authority"));
     on_call(revoke, context, [&context, flags] { return revoke_franchise(context, *flags); });
 }
 

@@ -165,25 +165,23 @@ void add_proposal_flags(Subcommand* command, const Context& context, RowFlags& f
         {"--reference", &flags.reference, "Your own unique reference (default: generated)",
          "本机构内唯一的编号（默认自动生成）"},
     });
-    add_send_flags(command, context, flags.sending);
+    add_send_flags(command, flags.sending);
 }
 
 void add_row_flags(Subcommand* command, Context& context, const SharedRowFlags& flags) {
     wire::Text& title = *flags->row.mutable_title();
-    command
-        ->add_option("name", *flags->row.mutable_key(),
-                     context.say("Its name or code; an existing one gets a new version",
-                                 "名称或代码；已存在时生成新版本"))
-        ->required();
+    command->add_options(
+        {{"name", flags->row.mutable_key(), "Its name or code; an existing one gets a new version",
+          "名称或代码；已存在时生成新版本", mandatory()}});
     if (flags->row.table() != "form") {
         command->add_options(
             {{"--sector", &flags->sector, "The only sector in which it applies (default: all)",
               "仅适用于该行业（默认适用于全部行业）"}});
     }
-    command->add_option("--title-en", *title.mutable_en(),
-                        context.say("Title in English", "英文标题"));
-    command->add_option("--title-zh", *title.mutable_zh(),
-                        context.say("Title in Chinese", "中文标题"));
+    command->add_options({
+        {"--title-en", title.mutable_en(), "Title in English", "英文标题"},
+        {"--title-zh", title.mutable_zh(), "Title in Chinese", "中文标题"},
+    });
     add_proposal_flags(command, context, *flags);
     on_call(command, context, [&context, flags] { return propose_row(context, *flags); });
 }
@@ -223,11 +221,9 @@ void add_code_list(Subcommand& govern, Context& context) {
                                        "提议增设或修改代码表条目",
                                        "sanquan govern code-list label hiking --sector S01 "
                                        "--title-en Hiking --as sector-authority");
-    command
-        ->add_option("list", *flags->row.mutable_table(),
-                     context.say("A list from `sanquan code-lists list`, or a new one",
-                                 "代码表名称，见 `sanquan code-lists list`；也可新建"))
-        ->required();
+    command->add_options(
+        {{"list", flags->row.mutable_table(), "A list from `sanquan code-lists list`, or a new one",
+          "代码表名称，见 `sanquan code-lists list`；也可新建", mandatory()}});
     command->add_options({
         {"--document", &flags->document, "SHA-256 (SM suite: SM3) of the standard or schema",
          "标准或规范文件的 SHA-256（国密套件为 SM3）"},
@@ -266,15 +262,12 @@ void add_policy(Subcommand& govern, Context& context) {
     auto* command = govern.add_command(
         "policy", "Propose to switch on all requirements of the policy",
         "提议启用政策规定的全部要求", "sanquan govern policy yunnan --as leading-group-1");
-    command
-        ->add_option(
-            "name", *flags->row.mutable_key(),
-            context.say("The set of requirements; `evidence` adds to `yunnan` a valuation for "
-                        "dear sales of ownership, and batches for collection summaries",
-                        "要求集名称；evidence 在 yunnan 之上另要求：高价所有权转让须经评估，"
-                        "采集日报须有批次记录"))
-        ->required()
-        ->one_of({"yunnan", "evidence"});
+    command->add_options(
+        {{"name", flags->row.mutable_key(),
+          "The set of requirements; `evidence` adds to `yunnan` a valuation for dear sales of "
+          "ownership, and batches for collection summaries",
+          "要求集名称；evidence 在 yunnan 之上另要求：高价所有权转让须经评估，采集日报须有批次记录",
+          mandatory(), one_of_words({"yunnan", "evidence"})}});
     add_proposal_flags(command, context, *flags);
     on_call(command, context, [&context, flags] { return propose_policy(context, *flags); });
 }

@@ -16,6 +16,7 @@
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
+#include "ledger/codec/state_policy.pb.h"
 
 namespace sanquan::cli {
 namespace {
@@ -30,16 +31,14 @@ struct StatementFlags {
 };
 
 std::string standing_text(const Context& context, const json::object& item) {
-    const auto* negative =
-        member_object(member_object(item, "statement"), "terms").if_contains("negative");
     const std::string status = member_text(item, "status");
     return (status == "OPEN" ? context.say("OPEN", "待答复") : word_text(context, status)) +
-           (negative != nullptr && *negative == true ? context.say(" (negative)", "（否定结论）")
-                                                     : "");
+           (member_is_true(item, "statement.terms.negative")
+                ? context.say(" (negative)", "（否定结论）")
+                : "");
 }
 
-std::string moment_text(const Context& context, const json::object& object, const char* field) {
-    const std::uint64_t time_ms = member_number(object, field);
+std::string moment_text(const Context& context, std::uint64_t time_ms) {
     return time_ms == 0 ? std::string() : time_text({time_ms}, context.zone);
 }
 
@@ -72,7 +71,7 @@ Status list_statements(Context& context, const StatementFlags& flags) {
             {member_number(record, "made_ms"),
              {visible(member_text(item, "id")), visible(member_text(terms, "form")),
               visible(member_text(terms, "subject")), visible(member_text(record, "signer")),
-              standing_text(context, item), moment_text(context, terms, end)}});
+              standing_text(context, item), moment_text(context, member_number(terms, end))}});
     };
     PageWalk walk{target, "statements", flags.limit};
     SANQUAN_TRY(walk_pages(context, ledger, walk, take));
@@ -100,45 +99,45 @@ Status list_statements(Context& context, const StatementFlags& flags) {
 }
 
 std::string statement_text(const Context& context, const json::object& item,
-                           const wire::RuleRow& row) {
-    const auto& record = member_object(item, "statement");
-    const auto& terms = member_object(record, "terms");
-    const auto parties = [&](const json::object& object, const char* field) {
-        const auto* value = object.if_contains(field);
-        return value == nullptr || *value == "" ? std::string()
-                                                : value_text(context, "party", *value);
+                           const wire::StatementRecord& record, const wire::RuleRow& row) {
+    const auto& terms = record.terms();
+    const auto party = [&](const std::string& id) {
+        return id.empty() ? id : value_text(context, "party", json::string(id));
+    };
+    const auto parties = [&](const auto& ids) {
+        return value_text(context, "party", json::array(ids.begin(), ids.end()));
     };
     LabelledLines lines(context);
     lines.add("status", "状态", standing_text(context, item));
     lines.add("form", "表单", row.key());
-    lines.add("subject", "对象", subject_text(context, member_text(terms, "subject")));
-    lines.add("signer", "签署方", parties(record, "signer"));
-    lines.add("signed", "签署时间", moment_text(context, record, "made_ms"));
-    lines.add("valid until", "有效期至", moment_text(context, terms, "valid_until_ms"));
-    lines.add("stop ends", "停止措施结束时间", moment_text(context, item, "stop_ends_ms"));
-    lines.add("answers", "所答复声明", member_text(terms, "answers"));
-    for (const auto& value : member_objects(terms, "values")) {
-        const std::string name = visible(member_text(value, "name"));
+    lines.add("subject", "对象", subject_text(context, terms.subject()));
+    lines.add("signer", "签署方", party(record.signer()));
+    lines.add("signed", "签署时间", moment_text(context, record.made_ms()));
+    lines.add("valid until", "有效期至", moment_text(context, terms.valid_until_ms()));
+    lines.add("stop ends", "停止措施结束时间",
+              moment_text(context, member_number(item, "stop_ends_ms")));
+    lines.add("answers", "所答复声明", terms.answers());
+    for (const auto& value : terms.values()) {
+        const std::string name = visible(value.name());
         const auto* found = field_named(row.form(), name);
         const wire::FormField& field =
             found == nullptr ? wire::FormField::default_instance() : *found;
         const std::string title = field.has_title() ? local_text(context, field.title()) : name;
-        lines.add(name.c_str(), title.c_str(),
-                  shown_value(context, field, member_text(value, "value")));
+        lines.add(name.c_str(), title.c_str(), shown_value(context, field, value.value()));
     }
-    lines.add("evidence", "证据", member_text(terms, "evidence"));
-    lines.add("content", "所审查内容", member_text(terms, "content"));
-    lines.add("reference", "业务编号", member_text(terms, "reference"));
-    lines.add("addressed to", "接收方", parties(terms, "addressees"));
-    lines.add("answer due", "答复期限", moment_text(context, terms, "due_ms"));
-    lines.add("answered by", "已答复方", parties(record, "answered_by"));
-    lines.add("answered", "答复时间", moment_text(context, record, "answered_ms"));
-    lines.add("answer", "答复", member_text(record, "answer"));
-    lines.add("decision", "决定", member_text(record, "decision"));
-    lines.add("ended", "终止时间", moment_text(context, record, "ended_ms"));
-    lines.add("ended by", "终止方", parties(record, "ended_by"));
-    lines.add("reason", "原因", member_text(record, "end_reason"));
-    lines.add("followed by", "后续声明", member_text(record, "successor"));
+    lines.add("evidence", "证据", to_hex(terms.evidence()));
+    lines.add("content", "所审查内容", to_hex(terms.content()));
+    lines.add("reference", "业务编号", terms.reference());
+    lines.add("addressed to", "接收方", parties(terms.addressees()));
+    lines.add("answer due", "答复期限", moment_text(context, terms.due_ms()));
+    lines.add("answered by", "已答复方", parties(record.answered_by()));
+    lines.add("answered", "答复时间", moment_text(context, record.answered_ms()));
+    lines.add("answer", "答复", record.answer());
+    lines.add("decision", "决定", record.decision());
+    lines.add("ended", "终止时间", moment_text(context, record.ended_ms()));
+    lines.add("ended by", "终止方", party(record.ended_by()));
+    lines.add("reason", "原因", record.end_reason());
+    lines.add("followed by", "后续声明", record.successor());
     return paint(context, 'b', visible(member_text(item, "id"))) + "  " +
            local_text(context, row.title()) + '\n' + lines.text();
 }
@@ -149,10 +148,10 @@ Status show_statement(Context& context, const StatementFlags& flags) {
                        ledger.get("/v1/statements/" + client::percent_encode(flags.id)));
     std::string text;
     if (!context.json) {
-        const auto& terms = member_object(member_object(item, "statement"), "terms");
-        SANQUAN_TRY_ASSIGN(const auto versions,
-                           load_rows(ledger, "form", member_text(terms, "form")));
-        text = statement_text(context, item, versions.front().row);
+        wire::StatementRecord record;
+        SANQUAN_TRY(read_record(member_object(item, "statement"), record));
+        SANQUAN_TRY_ASSIGN(const auto versions, load_rows(ledger, "form", record.terms().form()));
+        text = statement_text(context, item, record, versions.front().row);
     }
     show(context, item, text);
     return {};

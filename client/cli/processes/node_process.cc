@@ -13,10 +13,10 @@
 #include <cstring>
 #include <fstream>
 #include <sstream>
-#include <thread>
 
 #include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_status.h"
+#include "client/support/patience.h"
 #include "client/support/wait_notice.h"
 
 namespace sanquan::cli {
@@ -259,8 +259,7 @@ Status wait_until_all_answer(const fs::path& directory, const client::Profile& p
             expected.push_back(node);
         }
     }
-    const auto end = std::chrono::steady_clock::now() + deadline;
-    while (true) {
+    for (const Poll poll(deadline, kPollInterval);;) {
         std::string silent;
         std::size_t answering = 0;
         for (const auto& state : ask_nodes(expected, std::chrono::milliseconds(2'000))) {
@@ -281,11 +280,10 @@ Status wait_until_all_answer(const fs::path& directory, const client::Profile& p
         if (silent.empty()) {
             return {};
         }
-        if (std::chrono::steady_clock::now() > end) {
+        if (!poll.again()) {
             return fail(Code::kTimeout,
                         fmt::format("no answer from {}; see their node.log", silent));
         }
-        std::this_thread::sleep_for(kPollInterval);
     }
 }
 
@@ -300,8 +298,8 @@ Result<std::size_t> stop_nodes(const fs::path& directory, const std::vector<std:
     }
     const std::size_t count = open.size();
     const Wait wait("waiting for the nodes to stop", "正在等待节点停止");
-    const auto end = std::chrono::steady_clock::now() + deadline;
-    while (!open.empty() && std::chrono::steady_clock::now() < end) {
+    const Poll poll(deadline, kPollInterval);
+    do {
         std::erase_if(open, [&](const auto& node) {
             if (!has_ended(node.second) && running_pid(directory, node.first)) {
                 return false;
@@ -310,8 +308,7 @@ Result<std::size_t> stop_nodes(const fs::path& directory, const std::vector<std:
             fs::remove(folder_of(directory, node.first) / "node.pid", ignored);
             return true;
         });
-        std::this_thread::sleep_for(kPollInterval);
-    }
+    } while (!open.empty() && poll.again());
     if (!open.empty()) {
         std::string names_left;
         for (const auto& [name, pid] : open) {

@@ -12,6 +12,7 @@
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/write_file.h"
 #include "client/trade/voucher.h"
@@ -144,7 +145,7 @@ Status prove_trust(Context& context, const ProveFlags& flags) {
 // The height before the head: the newest whose state can be proven.
 Result<std::string> newest_provable(client::LedgerClient& ledger) {
     SANQUAN_TRY_ASSIGN(const auto status, ledger.get("/v1/status"));
-    const auto height = std::stoull(std::string(status.at("height").as_string()));
+    const auto height = member_number(status, "height");
     if (height < 2) {
         return fail(Code::kNotSealed, "the head is " + std::to_string(height));
     }
@@ -177,8 +178,7 @@ Status prove_all_rights(Context& context, const ProveFlags& flags) {
             SANQUAN_TRY(replace_file(std::filesystem::path(flags.out) / (name + ".voucher"), file));
             bytes += file.size();
         }
-        const auto* next = answer.if_contains("next_cursor");
-        cursor = next == nullptr ? std::string() : std::string(next->as_string());
+        cursor = member_text(answer, "next_cursor");
     } while (!cursor.empty());
     std::cerr << context.say(
         "Each file proves one record. The files do not prove that the node listed every record of "
@@ -250,9 +250,10 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
     return {};
 }
 
-Subcommand* add_prover(Subcommand& prove_app, const char* name, const char* about,
+Subcommand* add_prover(Subcommand& prove_app, const char* name, const char* english,
+                       const char* chinese, const char* examples,
                        const std::shared_ptr<ProveFlags>& flags) {
-    auto* command = prove_app.add_subcommand(name, about);
+    auto* command = prove_app.add_command(name, english, chinese, examples);
     command->add_options({
         {"-o,--out", &flags->out, "Output file", "输出文件", mandatory()},
         {"--as", &flags->as, "Organisation to query as (alias or id)", "查询方机构（别名或编号）"},
@@ -269,11 +270,13 @@ void add_html_flag(Subcommand& command, ProveFlags& flags) {
 
 void add_trade_proof(Subcommand& prover, Context& context) {
     const auto trade = std::make_shared<ProveFlags>();
-    auto* command =
-        add_prover(prover, "trade",
-                   context.say("Prove one licence, sale or paid use, with names, title and price",
-                               "证明一笔许可、所有权转让或付费使用，附交易双方名称、标题和价格"),
-                   trade);
+    auto* command = add_prover(
+        prover, "trade", "Prove one licence, sale or paid use, with names, title and price",
+        "证明一笔许可、所有权转让或付费使用，附交易双方名称、标题和价格",
+        "sanquan prove trade O-3fa9… --as data-exchange -o licence.voucher\n"
+        "  sanquan prove trade 812.0.17.0 --as data-exchange --html -o sale.html\n"
+        "  sanquan prove trade --reference PO-2026-17 --as data-exchange -o trade.voucher",
+        trade);
     command->add_options({
         {"id", &trade->first, "An order, a transaction, or the id from `sanquan trades --wide`",
          "订单编号、提交编号，或 `sanquan trades --wide` 显示的流水号"},
@@ -281,25 +284,18 @@ void add_trade_proof(Subcommand& prover, Context& context) {
          "改用业务编号查找"},
     });
     add_html_flag(*command, *trade);
-    command->footer(example_footer(
-        context,
-        "sanquan prove trade O-3fa9… --as data-exchange -o licence.voucher\n"
-        "  sanquan prove trade 812.0.17.0 --as data-exchange --html -o sale.html\n"
-        "  sanquan prove trade --reference PO-2026-17 --as data-exchange -o trade.voucher"));
     on_call(command, context, [&context, trade] { return prove_trade(context, *trade); });
 }
 
 void add_receipt_proof(Subcommand& prover, Context& context) {
     const auto receipt = std::make_shared<ProveFlags>();
-    auto* command = add_prover(
-        prover, "receipt",
-        context.say("Prove that a receipt is on the ledger", "证明回执已记入账本"), receipt);
+    auto* command =
+        add_prover(prover, "receipt", "Prove that a receipt is on the ledger", "证明回执已记入账本",
+                   "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher\n"
+                   "  sanquan prove receipt 3fa9… --as data-exchange --html -o sale.html",
+                   receipt);
     command->add_options({{"id", &receipt->first, "Transaction id", "提交编号", mandatory()}});
     add_html_flag(*command, *receipt);
-    command->footer(
-        example_footer(context,
-                       "sanquan prove receipt 3fa9… --as data-exchange -o sale.voucher\n"
-                       "  sanquan prove receipt 3fa9… --as data-exchange --html -o sale.html"));
     on_call(command, context, [&context, receipt] {
         return prove(context, *receipt, "/v1/proofs/receipt/" + receipt->first,
                      is_receipt_of(receipt->first));
@@ -308,19 +304,16 @@ void add_receipt_proof(Subcommand& prover, Context& context) {
 
 void add_state_proof(Subcommand& prover, Context& context) {
     const auto state = std::make_shared<ProveFlags>();
-    auto* command =
-        add_prover(prover, "state",
-                   context.say("Prove a state key's value or absence, now or at a given height",
-                               "证明状态键的值或其不存在（当前或某高度）"),
-                   state);
+    auto* command = add_prover(
+        prover, "state", "Prove a state key's value or absence, now or at a given height",
+        "证明状态键的值或其不存在（当前或某高度）",
+        "sanquan prove state role/X-DATA-EXCHANGE/exchange -o role.voucher\n"
+        "  sanquan prove state asset/530000S0100000001S --at 120 -o asset.voucher",
+        state);
     command->add_options({{"key", &state->first, "State key, such as asset/530000S0100000001S",
                            "状态键，如 asset/530000S0100000001S", mandatory()}});
     add_html_flag(*command, *state);
     command->add_options({{"--at", &state->at, "Height", "高度"}});
-    command->footer(
-        example_footer(context,
-                       "sanquan prove state role/X-DATA-EXCHANGE/exchange -o role.voucher\n"
-                       "  sanquan prove state asset/530000S0100000001S --at 120 -o asset.voucher"));
     on_call(command, context, [&context, state] {
         return prove(context, *state, state_target(state->first, state->at),
                      is_of_key(state->first, state->at));
@@ -329,11 +322,14 @@ void add_state_proof(Subcommand& prover, Context& context) {
 
 void add_rights_proof(Subcommand& prover, Context& context) {
     const auto rights = std::make_shared<ProveFlags>();
-    auto* command =
-        add_prover(prover, "rights",
-                   context.say("Prove which rights to an asset a holder was granted, if any",
-                               "证明某方对资产获得过（或从未获得）的授权"),
-                   rights);
+    auto* command = add_prover(
+        prover, "rights", "Prove which rights to an asset a holder was granted, if any",
+        "证明某方对资产获得过（或从未获得）的授权",
+        "sanquan prove rights 530000S0100000001S platform-company --at 120 --as regulator -o "
+        "had.voucher\n"
+        "  sanquan prove rights 530000S0100000001S --at 120 --as regulator -o rights-120\n"
+        "  sanquan verify rights-120/*.voucher",
+        rights);
     command->add_options({
         {"asset", &rights->first, "Asset code", "资产编码", mandatory()},
         {"holder", &rights->holder,
@@ -343,12 +339,6 @@ void add_rights_proof(Subcommand& prover, Context& context) {
     });
     add_html_flag(*command, *rights);
     command->add_options({{"--at", &rights->at, "Height", "高度"}});
-    command->footer(example_footer(
-        context,
-        "sanquan prove rights 530000S0100000001S platform-company --at 120 --as regulator -o "
-        "had.voucher\n"
-        "  sanquan prove rights 530000S0100000001S --at 120 --as regulator -o rights-120\n"
-        "  sanquan verify rights-120/*.voucher"));
     on_call(command, context, [&context, rights]() -> Status {
         if (rights->holder.empty() && rights->html) {
             return fail(
@@ -368,22 +358,19 @@ void add_rights_proof(Subcommand& prover, Context& context) {
 
 void add_anchor_proofs(Subcommand& prover, Context& context) {
     const auto trust = std::make_shared<ProveFlags>();
-    auto* command = add_prover(prover, "trust",
-                               context.say("Fetch the chain of validator sets since genesis",
-                                           "获取自创世起历届验证节点的更替证明"),
-                               trust);
-    command->footer(
-        example_footer(context, "sanquan prove trust -o trust.file && sanquan verify trust.file"));
+    auto* command =
+        add_prover(prover, "trust", "Fetch the chain of validator sets since genesis",
+                   "获取自创世起历届验证节点的更替证明",
+                   "sanquan prove trust -o trust.file && sanquan verify trust.file", trust);
     on_call(command, context, [&context, trust] { return prove_trust(context, *trust); });
     const auto checkpoint = std::make_shared<ProveFlags>();
-    command = add_prover(
-        prover, "checkpoint",
-        context.say("Fetch a final block to use as an anchor, with the audit nodes' signatures",
-                    "获取可作为信任锚点的已确定区块，附审计节点签名"),
-        checkpoint);
+    command =
+        add_prover(prover, "checkpoint",
+                   "Fetch a final block to use as an anchor, with the audit nodes' signatures",
+                   "获取可作为信任锚点的已确定区块，附审计节点签名",
+                   "sanquan prove checkpoint -o today.checkpoint", checkpoint);
     command->add_options(
         {{"--at", &checkpoint->at, "Height (default: the newest)", "高度（默认最新）"}});
-    command->footer(example_footer(context, "sanquan prove checkpoint -o today.checkpoint"));
     on_call(command, context,
             [&context, checkpoint] { return prove_checkpoint(context, *checkpoint); });
 }

@@ -5,6 +5,7 @@
 
 #include "client/cli/queries/node_status.h"
 #include "client/support/answer.h"
+#include "ledger/codec/state_party.pb.h"
 
 namespace sanquan::cli {
 namespace {
@@ -14,30 +15,21 @@ namespace json = boost::json;
 constexpr auto kStatusTimeout = std::chrono::milliseconds(5'000);
 constexpr int kTries = 5;
 
-Result<ListedNode> read_entry(const json::value& value) {
-    const auto* entry = value.if_object();
-    const auto* record = entry == nullptr ? nullptr : entry->if_contains("node");
-    if (record == nullptr || !record->is_object()) {
-        return fail(Code::kBadAnswer, "an entry of /v1/nodes has no node");
+Result<ListedNode> read_entry(const json::object& entry) {
+    wire::NodeRecord node;
+    if (member_object(entry, "node").empty() || !read_record(member_object(entry, "node"), node)) {
+        return fail(Code::kBadAnswer, "an entry of /v1/nodes has no valid node");
     }
-    const json::object& node = record->get_object();
     ListedNode listed;
-    listed.name = member_text(*entry, "name");
-    listed.organisation = member_text(node, "organisation");
-    listed.address = member_text(node, "address");
-    listed.ready_height = member_number(node, "ready_height");
-    listed.has_vote_key = node.contains("vote_key");
-    listed.removed = member_number(node, "removed_ms") != 0;
-    listed.validator_now = member_is_true(*entry, "validator_now");
-    listed.validator_next = member_is_true(*entry, "validator_next");
-    if (const auto* pins = node.if_contains("tls_keys"); pins != nullptr && pins->is_array()) {
-        for (const auto& pin : pins->get_array()) {
-            if (!pin.is_string()) {
-                return fail(Code::kBadAnswer, "a TLS key in /v1/nodes is not a string");
-            }
-            listed.tls_pins.emplace_back(pin.get_string());
-        }
-    }
+    listed.name = member_text(entry, "name");
+    listed.organisation = node.organisation();
+    listed.address = node.address();
+    listed.ready_height = node.ready_height();
+    listed.has_vote_key = node.has_vote_key();
+    listed.removed = node.removed_ms() != 0;
+    listed.validator_now = member_is_true(entry, "validator_now");
+    listed.validator_next = member_is_true(entry, "validator_next");
+    listed.tls_pins = member_texts(entry, "node.tls_keys");
     return listed;
 }
 
@@ -46,10 +38,9 @@ Result<std::string> root_after(const Chain& chain, const client::NodeAddress& no
                                std::uint64_t height) {
     client::LedgerClient ledger(chain, {node});
     SANQUAN_TRY_ASSIGN(const auto answer, ledger.get("/v1/headers/" + std::to_string(height + 1)));
-    const auto* header = answer.if_contains("header");
-    return header != nullptr && header->is_object()
-               ? Result<std::string>(member_text(header->get_object(), "state_root"))
-               : fail(Code::kBadAnswer, node.name + " did not return a header");
+    const std::string root = member_text(answer, "header.state_root");
+    return !root.empty() ? Result<std::string>(root)
+                         : fail(Code::kBadAnswer, node.name + " did not return a header");
 }
 
 struct Witness {
@@ -88,16 +79,14 @@ Result<NodeRegister> read_node_register(client::LedgerClient& ledger) {
         SANQUAN_TRY_ASSIGN(
             const auto page,
             ledger.get("/v1/nodes?limit=500" + (cursor.empty() ? "" : "&cursor=" + cursor)));
-        const auto* list = page.if_contains("nodes");
-        const auto* stamp = page.if_contains("stamp");
-        if (list == nullptr || !list->is_array() || stamp == nullptr || !stamp->is_object()) {
+        if (!page.contains("nodes") || !page.contains("stamp")) {
             return fail(Code::kBadAnswer, "/v1/nodes did not return a list");
         }
-        for (const auto& value : list->get_array()) {
+        for (const auto& value : member_objects(page, "nodes")) {
             SANQUAN_TRY_ASSIGN(auto node, read_entry(value));
             all.nodes.push_back(std::move(node));
         }
-        all.height = member_number(stamp->get_object(), "height");
+        all.height = stamp_height(page);
         cursor = member_text(page, "next_cursor");
     } while (!cursor.empty());
     return all;

@@ -48,11 +48,8 @@ void read_health(const json::object& body, TimeMs asked, NodeState& state) {
     for (const auto& fault : member_object(body, "storage_faults")) {
         state.damaged_stores.push_back(visible(fault.key()));
     }
-    if (const auto* names = body.if_contains("evidence_against");
-        names != nullptr && names->is_array()) {
-        for (const json::value& name : names->get_array()) {
-            state.accused.push_back(name.is_string() ? visible(name.get_string()) : "");
-        }
+    for (const std::string& name : member_texts(body, "evidence_against")) {
+        state.accused.push_back(visible(name));
     }
 }
 

@@ -31,8 +31,7 @@ std::string proposal_id(const json::object& entry) {
 bool takes_votes(Context& context, const json::object& entry) {
     const json::object& record = member_object(entry, "record");
     return member_text(record, "status") == "PROPOSAL_OPEN" &&
-           context.ledger_time().value <
-               member_number(member_object(record, "proposal"), "voting_ends_ms");
+           context.ledger_time().value < member_number(record, "proposal.voting_ends_ms");
 }
 
 std::string voting_lines(const Context& context, const std::string& id, const std::string& as) {

@@ -76,7 +76,7 @@ class AssetFinder {
             SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get("/v1/records?key=" +
                                                               client::percent_encode(table + id)));
             for (const json::object& found : member_objects(answer, "records")) {
-                assets_.insert(member_text(member_object(found, "record"), "asset"));
+                assets_.insert(member_text(found, "record.asset"));
             }
         } else if (parse_asset_code(id)) {
             assets_.insert(id);

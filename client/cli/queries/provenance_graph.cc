@@ -115,7 +115,7 @@ std::vector<std::string> asset_lines(const Context& context, const GraphAsset& a
     std::vector<std::string> lines{
         graph_field(context, entry, "title") + " (" + visible(asset.code) + ")",
         context.say("status: {0}", "状态：{0}", status_text(context, entry))};
-    for (const json::object& share : member_objects(member_object(entry, "asset"), "owners")) {
+    for (const json::object& share : member_objects(entry, "asset.owners")) {
         lines.push_back(context.say(
             "owner: {0}  {1}%", "所有权人：{0}  {1}%", graph_field(context, share, "organisation"),
             decimal_text(std::to_string(member_number(share, "basis_points")), 2)));

@@ -167,22 +167,19 @@ Status ask_agreement(Context& context, const QueryFlags& flags) {
     return {};
 }
 
-void add_at_flag(Subcommand* command, QueryFlags& flags) {
-    command->add_options({{"--at", &flags.at, "Height, time, or the end of a date (default: now)",
-                           "高度、时间或某日日终（默认当前）"}});
+OptionRow at_option(QueryFlags& flags) {
+    return {"--at", &flags.at, "Height, time, or the end of a date (default: now)",
+            "高度、时间或某日日终（默认当前）"};
 }
-
-Subcommand* group_of(Subcommand& app, const char* name) { return app.get_subcommand(name); }
-
-using Target = std::function<std::string(const QueryFlags&, const client::Profile&)>;
 
 struct Query {
     const char* group;
     const char* name;
-    const char* about;
+    const char* english;
+    const char* chinese;
     const char* argument;
     const char* example;
-    Target target;
+    const char* target;          // {} stands for the argument
     const char* list = nullptr;  // member of an answer that comes in pages
     Status (*run)(Context&, const QueryFlags&) = nullptr;  // instead of showing `target`
 };
@@ -203,9 +200,10 @@ const char* argument_text(const Context& context, std::string_view argument) {
                                : context.say("Id", "编号");
 }
 
-Subcommand* add_query(Subcommand& app, Context& context, const Query& query,
-                      const std::shared_ptr<QueryFlags>& flags = std::make_shared<QueryFlags>()) {
-    auto* command = group_of(app, query.group)->add_subcommand(query.name, query.about);
+void add_query(Subcommand& app, Context& context, const Query& query,
+               const std::shared_ptr<QueryFlags>& flags) {
+    auto* command =
+        app.get_subcommand(query.group)->add_command(query.name, query.english, query.chinese);
     command->add_option(query.argument, flags->first, argument_text(context, query.argument))
         ->required();
     command->add_options({{"--as", &flags->as, "Organisation to query as (alias or id)",
@@ -220,16 +218,19 @@ Subcommand* add_query(Subcommand& app, Context& context, const Query& query,
             return query.run(context, *flags);
         }
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-        const std::string target = query.target(*flags, *profile);
+        const bool takes_alias = std::string_view(query.argument) == "organisation";
+        const std::string id = takes_alias ? profile->organisation_id(flags->first) : flags->first;
+        const std::string target =
+            fmt::format(fmt::runtime(query.target), client::percent_encode(id));
         return query.list == nullptr ? ask(context, flags->as, target)
                                      : ask_pages(context, *flags, target, query.list);
     });
-    return command;
 }
 
 struct List {
     const char* group;
-    const char* about;
+    const char* english;
+    const char* chinese;
     const char* path;    // with the question mark
     const char* member;  // of the answer
     const char* example;
@@ -240,9 +241,9 @@ struct List {
 
 void add_list(Subcommand& app, Context& context, const List& list) {
     const auto flags = std::make_shared<QueryFlags>();
-    auto* command = group_of(app, list.group)->add_subcommand("list", list.about);
+    auto* command = app.get_subcommand(list.group)->add_command("list", list.english, list.chinese);
     if (list.has_past) {
-        add_at_flag(command, *flags);
+        command->add_options({at_option(*flags)});
     }
     if (list.by_sector) {
         command->add_options({{"--sector", &flags->sector, "Only this sector (code or name)",
@@ -267,98 +268,6 @@ void add_list(Subcommand& app, Context& context, const List& list) {
     });
 }
 
-// Groups of which no operation may have made one yet.
-void add_groups(Subcommand& app, const Context& context) {
-    struct Group {
-        const char* name;
-        const char* about;
-        const char* example;
-    };
-    const Group groups[] = {
-        {"epoch", context.say("Epochs and their validators", "纪元及其验证节点"),
-         "sanquan epoch list --limit 1"},
-        {"draft", context.say("Drafts that several organisations sign", "多方签署的待签文件"),
-         "sanquan draft list --as data-exchange"},
-        {"record", context.say("Any record of the ledger's state", "账本状态中的任意记录"),
-         "sanquan record show tender/"}};
-    for (const Group& group : groups) {
-        if (!app.has_subcommand(group.name)) {
-            auto* made = app.add_subcommand(group.name, group.about);
-            made->require_subcommand(1);
-            made->footer(example_footer(context, group.example));
-        }
-    }
-}
-
-void add_lists(Subcommand& app, Context& context) {
-    add_list(app, context,
-             {"epoch",
-              context.say("List validators by epoch, newest first", "各纪元的验证节点，最新在前"),
-              "/v1/epochs?", "epochs", "--limit 1"});
-    add_list(
-        app, context,
-        {"draft", context.say("List open drafts that involve you", "与查询方有关的未完成待签文件"),
-         "/v1/drafts?", "drafts", "--as data-exchange"});
-    add_list(app, context,
-             {"asset", context.say("List the assets in the catalogue", "资产目录"), "/v1/assets?",
-              "assets", "--sector S12 --all --json", true, true, true});
-    add_list(app, context,
-             {"market", context.say("List what is for sale", "在售挂牌"), "/v1/market/listings?",
-              "listings", "--sector S12", true, true});
-    add_list(app, context,
-             {"org", context.say("List the registered organisations", "机构名册"),
-              "/v1/organisations?", "organisations", "--limit 20", true});
-    add_list(
-        app, context,
-        {"trade",
-         context.say("List your orders (auditors see all); for sales too, see `sanquan trades`",
-                     "本方订单（审计方可见全部）；全部交易见 `sanquan trades`"),
-         "/v1/market/orders?", "orders", "--as data-exchange"});
-    add_list(
-        app, context,
-        {"agreement", context.say("List the agreements that concern you", "与查询方有关的协议"),
-         "/v1/records?key=agreement%2F&", "records", "--as platform-company"});
-}
-
-// What is asked for by an id alone, at the end of `path`.
-void add_record_queries(Subcommand& app, Context& context) {
-    const auto at = [](const char* path) {
-        return [path](const QueryFlags& flags, const client::Profile&) {
-            return path + client::percent_encode(flags.first);
-        };
-    };
-    add_query(app, context,
-              {"trade", "show", context.say("Show an order", "查看一个订单"), "order",
-               "ORDER --as data-exchange", at("/v1/market/orders/")});
-    add_query(
-        app, context,
-        {"agreement",
-         "show",
-         context.say("Show an agreement, its legs and its payments", "查看协议及其给付和收付款"),
-         "agreement",
-         "AGREEMENT-ID --as platform-company",
-         {},
-         nullptr,
-         ask_agreement});
-    add_query(app, context,
-              {"market", "show", context.say("Show a listing", "查看一个挂牌"), "listing",
-               "LISTING", at("/v1/market/listings/")});
-    add_query(
-        app, context,
-        {"draft", "show",
-         context.say("Show a draft and the content digest to sign", "查看一个待签文件及其内容"),
-         "draft", "DRAFT --as data-exchange", at("/v1/drafts/")});
-    add_query(app, context,
-              {"record", "show",
-               context.say("Show a record by its key, or all records under a key that ends with /",
-                           "按键查看记录；键以 / 结尾时列出其下全部记录"),
-               "key", "proposal/ --as regulator",
-               [](const QueryFlags& flags, const client::Profile&) {
-                   return "/v1/records?key=" + client::percent_encode(flags.first) + "&";
-               },
-               "records"});
-}
-
 Status ask_sale(Context& context, const QueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
@@ -373,102 +282,101 @@ Status ask_sale(Context& context, const QueryFlags& flags) {
     return {};
 }
 
-void add_sale_query(Subcommand& app, Context& context) {
+Status ask_provenance(Context& context, const QueryFlags& flags) {
+    return show_provenance(context, flags.first, flags.as, flags.format);
+}
+
+// In the order of the help pages.
+constexpr Query kQueries[] = {
+    {"asset", "show", "Show an asset", "查看一个资产", "asset", "530000S0100000001S", "", nullptr,
+     &ask_asset},
+    {"asset", "history", "List every operation on an asset", "资产的全部操作记录", "asset",
+     "530000S0100000001S --as regulator", "/v1/assets/{}/history?", "entries"},
+    {"asset", "revisions", "List who changed a catalogue entry, when and why",
+     "目录信息的修订记录：修订方、时间和原因", "asset", "530000S0100000001S --as regulator",
+     "/v1/assets/{}/revisions?", "revisions"},
+    {"asset", "provenance", "Show an asset's sources, products and payments",
+     "资产溯源：来源、衍生产品与付款", "asset", "530000S0100000001S --as regulator", "", nullptr,
+     &ask_provenance},
+    {"asset", "sale", "Show what a buyer of the asset would get",
+     "查看买方将获得的内容及资产上的授权", "asset", "530000S0100000001S --as platform-company", "",
+     nullptr, &ask_sale},
+    {"org", "show", "Show an organisation with its roles and keys", "查看机构及其角色与密钥",
+     "organisation", "data-exchange", "/v1/organisations/{}"},
+    {"org", "balance", "Show an organisation's available balance", "机构可用余额", "organisation",
+     "data-exchange --as data-exchange", "/v1/balances/{}"},
+    {"trade", "show", "Show an order", "查看一个订单", "order", "ORDER --as data-exchange",
+     "/v1/market/orders/{}"},
+    {"agreement", "show", "Show an agreement, its legs and its payments",
+     "查看协议及其给付和收付款", "agreement", "AGREEMENT-ID --as platform-company", "", nullptr,
+     &ask_agreement},
+    {"market", "show", "Show a listing", "查看一个挂牌", "listing", "LISTING",
+     "/v1/market/listings/{}"},
+    {"draft", "show", "Show a draft and the content digest to sign", "查看一个待签文件及其内容",
+     "draft", "DRAFT --as data-exchange", "/v1/drafts/{}"},
+    {"record", "show", "Show a record by its key, or all records under a key that ends with /",
+     "按键查看记录；键以 / 结尾时列出其下全部记录", "key", "proposal/ --as regulator",
+     "/v1/records?key={}&", "records"},
+    {"right", "list", "Show who may use an asset, now or at a past height",
+     "当前或过去某高度可使用资产的各方", "asset", "530000S0100000001S --at 120 --as regulator", "",
+     nullptr, &ask_rights},
+};
+
+constexpr List kListQueries[] = {
+    {"epoch", "List validators by epoch, newest first", "各纪元的验证节点，最新在前", "/v1/epochs?",
+     "epochs", "--limit 1"},
+    {"draft", "List open drafts that involve you", "与查询方有关的未完成待签文件", "/v1/drafts?",
+     "drafts", "--as data-exchange"},
+    {"asset", "List the assets in the catalogue", "资产目录", "/v1/assets?", "assets",
+     "--sector S12 --all --json", true, true, true},
+    {"market", "List what is for sale", "在售挂牌", "/v1/market/listings?", "listings",
+     "--sector S12", true, true},
+    {"org", "List the registered organisations", "机构名册", "/v1/organisations?", "organisations",
+     "--limit 20", true},
+    {"trade", "List your orders (auditors see all); for sales too, see `sanquan trades`",
+     "本方订单（审计方可见全部）；全部交易见 `sanquan trades`", "/v1/market/orders?", "orders",
+     "--as data-exchange"},
+    {"agreement", "List the agreements that concern you", "与查询方有关的协议",
+     "/v1/records?key=agreement%2F&", "records", "--as platform-company"},
+};
+
+}  // namespace
+
+void add_query_commands(Subcommand& app, Context& context) {
+    app.add_group("epoch", "Epochs and their validators", "纪元及其验证节点",
+                  "sanquan epoch list --limit 1");
+    app.add_group("record", "Any record of the ledger's state", "账本状态中的任意记录",
+                  "sanquan record show tender/");
     const auto flags = std::make_shared<QueryFlags>();
-    auto* command = add_query(
-        app, context,
-        {"asset", "sale",
-         context.say("Show what a buyer of the asset would get",
-                     "查看买方将获得的内容及资产上的授权"),
-         "asset", "530000S0100000001S --as platform-company", nullptr, nullptr, &ask_sale},
-        flags);
-    command->add_options({
+    for (const Query& query : kQueries) {
+        add_query(app, context, query, flags);
+    }
+    Subcommand* asset = app.get_subcommand("asset");
+    Subcommand* provenance = asset->get_subcommand("provenance");
+    provenance->get_option("asset")->description(
+        context.say("Asset code, order, voucher (number or file), or digest of the data",
+                    "资产编码、订单编号、凭证（编号或文件）或数据哈希值"));
+    provenance->add_options(
+        {{"--format", &flags->format, "tree, dot (Graphviz), svg or prov (W3C PROV-JSON)",
+          "tree（树形）、dot（Graphviz）、svg 或 prov（W3C PROV-JSON）",
+          one_of_words({"tree", "dot", "svg", "prov"})}});
+    asset->get_subcommand("sale")->add_options({
         {"--seller", &flags->owner, "The owner that sells only some shares",
          "仅出售部分份额的所有权人"},
         {"--basis-points", &flags->basis_points, "The shares that it sells, out of 10000",
          "出售的份额（万分比）"},
     });
-}
-
-void add_provenance_query(Subcommand& app, Context& context) {
-    const auto flags = std::make_shared<QueryFlags>();
-    auto* command =
-        add_query(app, context,
-                  {"asset", "provenance",
-                   context.say("Show an asset's sources, products and payments",
-                               "资产溯源：来源、衍生产品与付款"),
-                   "asset", "530000S0100000001S --as regulator", nullptr, nullptr,
-                   [](Context& caller, const QueryFlags& given) {
-                       return show_provenance(caller, given.first, given.as, given.format);
-                   }},
-                  flags);
-    command->get_option("asset")->description(
-        context.say("Asset code, order, voucher (number or file), or digest of the data",
-                    "资产编码、订单编号、凭证（编号或文件）或数据哈希值"));
-    command->add_options(
-        {{"--format", &flags->format, "tree, dot (Graphviz), svg or prov (W3C PROV-JSON)",
-          "tree（树形）、dot（Graphviz）、svg 或 prov（W3C PROV-JSON）",
-          one_of_words({"tree", "dot", "svg", "prov"})}});
-}
-
-}  // namespace
-
-void add_query_commands(Subcommand& app, Context& context) {
-    add_groups(app, context);
-    const auto asset_path = [](const char* tail) {
-        return [tail](const QueryFlags& flags, const client::Profile&) {
-            return "/v1/assets/" + client::percent_encode(flags.first) + tail;
-        };
-    };
-    add_query(app, context,
-              {"asset", "show", context.say("Show an asset", "查看一个资产"), "asset",
-               "530000S0100000001S", nullptr, nullptr, &ask_asset});
-    add_query(
-        app, context,
-        {"asset", "history", context.say("List every operation on an asset", "资产的全部操作记录"),
-         "asset", "530000S0100000001S --as regulator", asset_path("/history?"), "entries"});
-    add_query(
-        app, context,
-        {"asset", "revisions",
-         context.say("List who changed a catalogue entry, when and why",
-                     "目录信息的修订记录：修订方、时间和原因"),
-         "asset", "530000S0100000001S --as regulator", asset_path("/revisions?"), "revisions"});
-    add_provenance_query(app, context);
-    add_sale_query(app, context);
-    add_query(
-        app, context,
-        {"org", "show",
-         context.say("Show an organisation with its roles and keys", "查看机构及其角色与密钥"),
-         "organisation", "data-exchange",
-         [](const QueryFlags& flags, const client::Profile& profile) {
-             return "/v1/organisations/" +
-                    client::percent_encode(profile.organisation_id(flags.first));
-         }});
-    add_query(
-        app, context,
-        {"org", "balance", context.say("Show an organisation's available balance", "机构可用余额"),
-         "organisation", "data-exchange --as data-exchange",
-         [](const QueryFlags& flags, const client::Profile& profile) {
-             return "/v1/balances/" + client::percent_encode(profile.organisation_id(flags.first));
-         }});
-    add_record_queries(app, context);
-    const auto rights = std::make_shared<QueryFlags>();
-    auto* command = add_query(
-        app, context,
-        {"right", "list",
-         context.say("Show who may use an asset, now or at a past height",
-                     "当前或过去某高度可使用资产的各方"),
-         "asset", "530000S0100000001S --at 120 --as regulator", nullptr, nullptr, &ask_rights},
-        rights);
-    command->add_options({{"--holder", &rights->holder, "Only this holder", "仅该持有方"}});
-    add_at_flag(command, *rights);
-    command->add_options({
-        {"--all", &rights->all, "Fetch all pages", "获取所有页"},
-        {"--cursor", &rights->cursor, "next_cursor from the previous response",
+    app.get_subcommand("right")->get_subcommand("list")->add_options({
+        {"--holder", &flags->holder, "Only this holder", "仅该持有方"},
+        at_option(*flags),
+        {"--all", &flags->all, "Fetch all pages", "获取所有页"},
+        {"--cursor", &flags->cursor, "next_cursor from the previous response",
          "上次答复中的 next_cursor"},
     });
-    add_lists(app, context);
-    add_search_command(*group_of(app, "asset"), context);
+    for (const List& list : kListQueries) {
+        add_list(app, context, list);
+    }
+    add_search_command(*asset, context);
     add_export_command(app, context);
 }
 

@@ -33,7 +33,7 @@ RootsByHeight roots_of(const NodeState& state, const std::set<std::uint64_t>& he
         }
         const auto body = parse_strict_json(response->body);
         if (response->status == 200 && body && body->is_object()) {
-            roots[*height] = member_text(member_object(body->get_object(), "header"), "state_root");
+            roots[*height] = member_text(body->get_object(), "header.state_root");
         }
     }
     return roots;

@@ -147,8 +147,8 @@ void add_search_command(Subcommand& asset, Context& context) {
     const auto flags = std::make_shared<SearchFlags>();
     auto* command = asset.add_command("search", "Find assets by words, in Chinese or English",
                                       "按中英文关键词搜索资产",
-                                      "sanquan asset search air quality --format text/csv\n  "
-                                      "sanquan asset search --counts --as regulator");
+                                      "sanquan asset search air quality --format text/csv\n"
+                                      "  sanquan asset search --counts --as regulator");
     command->add_options(
         {{"words", &flags->words, "Words that must all occur", "须全部出现的关键词"}});
     for (const SearchFilter& filter : kSearchFilters) {

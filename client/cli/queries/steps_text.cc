@@ -23,10 +23,8 @@ std::string step_words(const Context& context, const json::object& step, std::st
 }
 
 std::string first_signer(const json::object& step) {
-    const json::value* by = step.if_contains("by");
-    const bool is_known =
-        by != nullptr && by->is_array() && !by->get_array().empty() && by->at(0).is_string();
-    return is_known ? std::string(by->at(0).get_string()) : std::string();
+    const auto signers = member_texts(step, "by");
+    return signers.empty() ? std::string() : signers.front();
 }
 
 std::string alias_of(Context& context, const std::string& organisation) {
@@ -119,8 +117,7 @@ std::string steps_text(Context& context, const json::object& way) {
     auto steps = open_steps(way);
     // Nothing else is worth doing while the sale itself is blocked.
     if (const auto blocked = std::ranges::find_if(steps, stops_sale); blocked != steps.end()) {
-        const bool has_reason =
-            member_text(member_object(*blocked, "refusal"), "code") == "REVIEW_NEGATIVE";
+        const bool has_reason = member_text(*blocked, "refusal.code") == "REVIEW_NEGATIVE";
         reason = has_reason ? context.say("    The reason: sanquan asset history {0}\n",
                                           "    理由见：sanquan asset history {0}\n",
                                           visible(member_text(way, "code")))

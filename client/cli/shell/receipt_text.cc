@@ -108,8 +108,7 @@ std::string receipt_text(const Context& context, const json::object& answer) {
         text += height.empty()
                     ? "  " + stage
                     : context.say("  {0} at height {1}", "  {0}，高度 {1}", stage, height);
-        const auto* duplicate = answer.if_contains("duplicate");
-        if (duplicate != nullptr && duplicate->is_bool() && duplicate->get_bool()) {
+        if (member_is_true(answer, "duplicate")) {
             text += context.say(" (sent before: this is the first receipt)",
                                 "（此前已提交，显示首次回执）");
         }

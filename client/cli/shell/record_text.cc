@@ -161,14 +161,11 @@ std::string constraint_line(const Context& context, const json::object& constrai
         left == "dateTime" && !context.chinese
             ? constraint_word(context, "time " + relation)
             : constraint_word(context, left) + ' ' + constraint_word(context, relation);
-    const auto* operands = constraint.if_contains("right_operand");
-    if (operands != nullptr && operands->is_array()) {
-        const char* separator = " ";
-        for (const auto& operand : operands->get_array()) {
-            text.append(separator).append(
-                operand_text(context, constraint, value_text(context, "", operand)));
-            separator = ", ";
-        }
+    const char* separator = " ";
+    for (const auto& operand : member_list(constraint, "right_operand")) {
+        text.append(separator).append(
+            operand_text(context, constraint, value_text(context, "", operand)));
+        separator = ", ";
     }
     return text;
 }
@@ -198,7 +195,7 @@ std::string currency_within(const json::object& object, const std::string& outer
         return key.substr(key.rfind('/') + 1);
     }
     if (object.contains("price")) {  // an order's split is in the currency of its price
-        return member_text(member_object(object, "price"), "currency");
+        return member_text(object, "price.currency");
     }
     return object.contains("currency") ? member_text(object, "currency") : outer;
 }

@@ -16,7 +16,7 @@ Result<std::uint64_t> load_grant_start(client::LedgerClient& ledger, const std::
     if (records.empty()) {
         return fail(Code::kBadAnswer, "the answer holds no grant");
     }
-    return member_number(member_object(records.front(), "record"), "valid_from_ms");
+    return member_number(records.front(), "record.valid_from_ms");
 }
 
 }  // namespace

@@ -52,12 +52,9 @@ std::string row_text(const Context& context, const json::object& row) {
     line("buyer", "buyer: ", "买方：", named);
     line("price", "price: ", "价格：", money);
     line("reference", "reference: ", "业务编号：", visible);
-    if (const auto* parties = row.if_contains("parties");
-        parties != nullptr && parties->is_array() && !row.contains("party")) {
-        for (const auto& party : parties->get_array()) {
-            text.append(context.say("\n  party: ", "\n  主体："))
-                .append(
-                    directory.organisation(party.is_string() ? party.get_string().c_str() : ""));
+    if (!row.contains("party")) {
+        for (const std::string& party : member_texts(row, "parties")) {
+            text += context.say("\n  party: {0}", "\n  主体：{0}", directory.organisation(party));
         }
     }
     line("amount", "amount: ", "金额：", money);

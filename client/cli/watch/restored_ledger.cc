@@ -16,7 +16,7 @@ std::uint64_t height_in_id(const std::string& id) { return std::strtoull(id.c_st
 
 bool is_after_block(const boost::json::object& event, std::uint64_t kept) {
     return member_text(event, "type") == "waiting" ||
-           height_in_id(member_text(member_object(event, "data"), "id")) > kept;
+           height_in_id(member_text(event, "data.id")) > kept;
 }
 
 void move_back(JournalPosition& position, std::uint64_t kept) {

@@ -12,53 +12,41 @@ void add_watch_command(Subcommand& app, Context& context) {
         "sanquan watch --as regulator --alerts --waiting --node-health --once\n"
         "  sanquan watch --as data-exchange --payments --orders --once\n"
         "  sanquan watch --as regulator --alerts --exec 'cat >> alerts.jsonl' --once");
-    const auto flag = [&](const char* name, bool& value, const char* english, const char* chinese) {
-        return watch->add_flag(name, value, context.say(english, chinese));
-    };
-    const auto option = [&](const char* name, auto& value, const char* english,
-                            const char* chinese) {
-        return watch->add_option(name, value, context.say(english, chinese));
-    };
-    auto* as = option("--as", flags->as, "Watch as this organisation", "以该机构的身份监测");
-    auto* alerts = flag("--alerts", flags->alerts, "Suspicious trades (for supervisors)",
-                        "可疑交易（限监管方）")
-                       ->needs(as);
-    flag("--combinations", flags->combinations,
-         "Buyers that collect many datasets (for the secrecy authority and supervisors)",
-         "汇聚大量数据集的买方（限保密主管部门和监管方）")
-        ->needs(as)
-        ->excludes(alerts);
-    flag("--waiting", flags->waiting, "Tasks that wait for you", "本机构的待办事项")->needs(as);
-    flag("--payments", flags->payments, "Money that you pay or receive", "本机构的每笔收付款")
-        ->needs(as);
-    flag("--orders", flags->orders, "Each step of your orders", "本机构订单的每一步进展")
-        ->needs(as);
-    flag("--node-health", flags->node_health, "Nodes that fail or recover", "节点故障与恢复");
-    auto* webhook = option("--webhook", flags->webhook, "POST each event to this URL",
-                           "将每个事件 POST 到该地址");
-    webhook->needs(option("--secret-file", flags->secret_file,
-                          "File with the secret that signs each POST", "存放回调签名密钥的文件")
-                       ->needs(webhook));
-    option("--exec", flags->exec, "Run this command with each event as JSON input",
-           "对每个事件运行该命令，事件以 JSON 从标准输入传入")
-        ->excludes(webhook);
-    option("--state", flags->state, "File that saves progress (default: in the profile)",
-           "保存进度的文件（默认位于配置目录）");
-    auto* once =
-        flag("--once", flags->once, "Deliver what is new, then exit", "推送完新事件后退出");
-    option("--resume-after", flags->resume_after,
-           "After the ledger has lost blocks: the last block that it kept",
-           "账本丢失区块后使用：账本保留的最后一个区块")
-        ->needs(once);
-    flag("--skip-past", flags->skip_past,
-         "On the first run, skip earlier alerts, payments and orders",
-         "首次运行时跳过已有的预警、收付款和订单");
     constexpr unsigned kDaySeconds = 86'400;
-    option("--interval", flags->interval_seconds, "Seconds between polls", "轮询间隔（秒）")
-        ->in_range(1U, kDaySeconds);
-    option("--timeout", flags->timeout_seconds, "Seconds that one delivery may take",
-           "单次推送的时限（秒）")
-        ->in_range(1U, kDaySeconds);
+    watch->add_options({
+        {"--as", &flags->as, "Watch as this organisation", "以该机构的身份监测"},
+        {"--alerts", &flags->alerts, "Suspicious trades (for supervisors)", "可疑交易（限监管方）",
+         only_with("--as")},
+        {"--combinations", &flags->combinations,
+         "Buyers that collect many datasets (for the secrecy authority and supervisors)",
+         "汇聚大量数据集的买方（限保密主管部门和监管方）", only_with("--as"), not_with("--alerts")},
+        {"--waiting", &flags->waiting, "Tasks that wait for you", "本机构的待办事项",
+         only_with("--as")},
+        {"--payments", &flags->payments, "Money that you pay or receive", "本机构的每笔收付款",
+         only_with("--as")},
+        {"--orders", &flags->orders, "Each step of your orders", "本机构订单的每一步进展",
+         only_with("--as")},
+        {"--node-health", &flags->node_health, "Nodes that fail or recover", "节点故障与恢复"},
+        {"--webhook", &flags->webhook, "POST each event to this URL", "将每个事件 POST 到该地址"},
+        {"--secret-file", &flags->secret_file, "File with the secret that signs each POST",
+         "存放回调签名密钥的文件", only_with("--webhook")},
+        {"--exec", &flags->exec, "Run this command with each event as JSON input",
+         "对每个事件运行该命令，事件以 JSON 从标准输入传入", not_with("--webhook")},
+        {"--state", &flags->state, "File that saves progress (default: in the profile)",
+         "保存进度的文件（默认位于配置目录）"},
+        {"--once", &flags->once, "Deliver what is new, then exit", "推送完新事件后退出"},
+        {"--resume-after", &flags->resume_after,
+         "After the ledger has lost blocks: the last block that it kept",
+         "账本丢失区块后使用：账本保留的最后一个区块", only_with("--once")},
+        {"--skip-past", &flags->skip_past,
+         "On the first run, skip earlier alerts, payments and orders",
+         "首次运行时跳过已有的预警、收付款和订单"},
+        {"--interval", &flags->interval_seconds, "Seconds between polls", "轮询间隔（秒）",
+         from_to(1U, kDaySeconds)},
+        {"--timeout", &flags->timeout_seconds, "Seconds that one delivery may take",
+         "单次推送的时限（秒）", from_to(1U, kDaySeconds)},
+    });
+    watch->get_option("--webhook")->needs("--secret-file");
     on_call(watch, context, [&context, flags] { return run_watcher(context, *flags); });
 }
 

@@ -9,6 +9,18 @@
 namespace sanquan::cli {
 namespace {
 
+TEST_CASE("a poll's pause grows with the wait, and ends with the patience", "[cli]") {
+    using std::chrono::seconds;
+    const Poll growing(seconds(1'000), seconds(1), seconds(15));
+    CHECK(growing.pause_after(seconds(0)) == seconds(1));
+    CHECK(growing.pause_after(seconds(50)) == seconds(5));
+    CHECK(growing.pause_after(seconds(500)) == seconds(15));
+    CHECK(growing.pause_after(seconds(998)) == seconds(2));
+    CHECK(Poll().pause_after(seconds(500)) == kRetryPause);
+    CHECK(Poll(Poll::kForever, seconds(0)).again());
+    CHECK_FALSE(Poll(seconds(0)).again());
+}
+
 TEST_CASE("a busy node gets a minute of pauses, however slowly it answers", "[cli]") {
     for (const Code code : {Code::kRateLimited, Code::kPoolFull}) {
         Patience patience;
