@@ -44,7 +44,7 @@ Code access_code(const boost::json::object& body, const AccessQuestion& question
         return Code::kMeterUnknown;
     }
     if (!question.download.order.empty() || !question.download.grant.empty()) {
-        const std::string signer = member_text(member_object(body, "signer"), "organisation");
+        const std::string signer = member_text(body, "signer.organisation");
         if (signer.empty()) {
             return Code::kAuthenticationFailed;
         }
@@ -137,7 +137,7 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
     const std::uint64_t asked_ms = client::now_ms().value;
     SANQUAN_TRY_ASSIGN(const auto body, get_current(access_target(question)));
     AccessAnswer answer{access_code(body, question, settings_.seller),
-                        member_text(member_object(body, "signer"), "organisation"),
+                        member_text(body, "signer.organisation"),
                         member_text(body, "grant"),
                         member_text(body, "fingerprint"),
                         member_is_true(body, "deliver"),

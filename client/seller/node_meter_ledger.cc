@@ -25,7 +25,7 @@ MeterStage stage_named(const std::string& status) {
 }
 
 Code refusal_in(const client::SubmitAnswer& answer) {
-    for (const auto& result : member_objects(member_object(answer.body, "receipt"), "results")) {
+    for (const auto& result : member_objects(answer.body, "receipt.results")) {
         if (const auto code = find_code(member_text(result, "code")); code && *code != Code::kOk) {
             return *code;
         }
@@ -105,7 +105,7 @@ class NodeMeterLedger final : public MeterLedger {
                           {static_cast<KeyAlgorithm>(key.algorithm()), key.key()},
                           member_number(meter, "calls"),
                           member_number(meter, "claimed"),
-                          member_number(member_object(meter, "offer"), "window"),
+                          member_number(meter, "offer.window"),
                           TimeMs{member_number(meter, "until_ms")},
                           stage_named(member_text(meter, "effective_status")),
                           has_served_api(folder_, asset)};
@@ -116,7 +116,7 @@ class NodeMeterLedger final : public MeterLedger {
         const std::string asset = member_text(access.meter, "asset");
         SANQUAN_TRY_ASSIGN(ServedApi api, load_served_api(folder_, asset, log_));
         auto known = std::exchange(api.routes, {});
-        for (const auto& offered : member_objects(member_object(access.meter, "offer"), "routes")) {
+        for (const auto& offered : member_objects(access.meter, "offer.routes")) {
             const auto route = known.find(member_text(offered, "name"));
             if (route != known.end() && route->second.method == member_text(offered, "method")) {
                 api.routes.insert(*route);

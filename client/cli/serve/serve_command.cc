@@ -143,11 +143,9 @@ void add_claim_options(Subcommand& serve, const Context& context, ServeFlags& fl
         .add_option("--claim-every", flags.claim_every,
                     context.say("Claim paid calls after this time", "每隔此时长结算一次调用费"))
         ->check(problem, "DURATION");
-    serve
-        .add_option("--claim-calls", flags.claim_calls,
-                    context.say("Claim earlier if a meter has this many calls",
-                                "某计量账户积累到此调用次数时提前结算"))
-        ->in_range(1U, 1'000'000'000U);
+    serve.add_options(
+        {{"--claim-calls", &flags.claim_calls, "Claim earlier if a meter has this many calls",
+          "某计量账户积累到此调用次数时提前结算", from_to(1U, 1'000'000'000U)}});
 }
 
 }  // namespace
@@ -165,10 +163,12 @@ Option* add_host_port_option(Subcommand& command, const Context& context, const 
 
 void add_serve_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ServeFlags>();
-    auto* serve = app.add_subcommand(
-        "serve", context.say("Deliver your files and API calls to those whom the ledger allows",
-                             "向账本许可的买方交付文件、提供接口调用"));
-    serve->add_option("--as", flags->as, context.say("The seller", "卖方"));
+    auto* serve =
+        app.add_command("serve", "Deliver your files and API calls to those whom the ledger allows",
+                        "向账本许可的买方交付文件、提供接口调用",
+                        "sanquan serve --as lake-weather\n"
+                        "  sanquan serve --address data.example.org:8443 --as lake-weather");
+    serve->add_options({{"--as", &flags->as, "The seller", "卖方"}});
     add_host_port_option(*serve, context, "--address", flags->address,
                          context.say("Publish this address for buyers (default: the published "
                                      "one, or at first a free port on 127.0.0.1)",
@@ -178,18 +178,12 @@ void add_serve_command(Subcommand& app, Context& context) {
         *serve, context, "--listen", flags->listen,
         context.say("Listen here, if a router or proxy holds the published address",
                     "已公布的地址属于路由器或代理时，改在此处监听"));
-    serve
-        ->add_option(
-            "--downloads-per-buyer", flags->downloads_per_buyer,
-            context.say("Downloads that one buyer may run at once", "每个买方可同时进行的下载数"))
-        ->in_range(1U, 1'024U);
+    serve->add_options({{"--downloads-per-buyer", &flags->downloads_per_buyer,
+                         "Downloads that one buyer may run at once", "每个买方可同时进行的下载数",
+                         from_to(1U, 1'024U)}});
     add_claim_options(*serve, context, *flags);
     add_device_options(*serve, context, flags->keys);
     add_server_key_options(*serve, context, flags->keys, "--delivery-key");
-    serve->footer(
-        example_footer(context,
-                       "sanquan serve --as lake-weather\n"
-                       "  sanquan serve --address data.example.org:8443 --as lake-weather"));
     const auto has_run = std::make_shared<bool>(false);
     add_service_key_commands(*serve, context, *has_run);
     // The parser calls this after a subcommand too.

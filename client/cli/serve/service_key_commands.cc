@@ -152,12 +152,12 @@ void add_service_key_commands(Subcommand& serve, Context& context, bool& has_run
     const auto add = [&](const std::string& name, const std::string& about,
                          const std::string& example, decltype(&prepare_server) run) {
         auto* command = serve.add_subcommand(name, about);
-        command->add_option("--as", flags->as, context.say("The seller", "卖方"))->required();
-        command->add_option(
-            "--out", flags->out,
-            context.say("Write the transaction to this file, for signers on other "
-                        "machines (sanquan cosign)",
-                        "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"));
+        command->add_options({
+            {"--as", &flags->as, "The seller", "卖方", mandatory()},
+            {"--out", &flags->out,
+             "Write the transaction to this file, for signers on other machines (sanquan cosign)",
+             "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"},
+        });
         command->footer(example_footer(context, example));
         on_call(command, context, [&context, &has_run, flags, run] {
             has_run = true;
@@ -172,9 +172,8 @@ void add_service_key_commands(Subcommand& serve, Context& context, bool& has_run
                 "为服务器生成只含交付用新密钥的目录，并吊销旧密钥"),
             "sanquan serve prepare server --address data.example.org:8443 --as lake-weather",
             &prepare_server);
-    prepare
-        ->add_option("folder", flags->directory, context.say("The folder to make", "要生成的目录"))
-        ->required();
+    prepare->add_options(
+        {{"folder", &flags->directory, "The folder to make", "要生成的目录", mandatory()}});
     auto* rotate =
         add("rotate",
             context.say("Make new keys for a service on this machine; revoke the old ones",

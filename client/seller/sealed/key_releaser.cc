@@ -16,14 +16,14 @@ constexpr std::chrono::milliseconds kRootWait{200};
 constexpr std::uint64_t kReleaseValidityMs = 300'000;
 
 std::uint64_t answer_time_ms(const boost::json::object& answer) {
-    return member_number(member_object(answer, "stamp"), "time_ms");
+    return member_number(answer, "stamp.time_ms");
 }
 
 // An objection holds the price back, and a complaint waits for its panel.
 bool is_ripe_for_settling(const boost::json::object& answer, const std::string& status) {
     const std::uint64_t deadline_ms =
         std::max(member_number(answer, "complaint_deadline_ms"),
-                 member_number(member_object(answer, "order"), "acceptance_deadline_ms"));
+                 member_number(answer, "order.acceptance_deadline_ms"));
     return !answer.contains("hold") &&
            (status == "DELIVERY_ACCEPTED" ||
             (status == "DELIVERED" && answer_time_ms(answer) > deadline_ms));
@@ -101,12 +101,12 @@ void KeyReleaser::watch_orders(const std::stop_token& stop) {
 Status KeyReleaser::look_at(const std::string& order, const std::stop_token& stop) {
     SANQUAN_TRY_ASSIGN(const auto answer,
                        ledger_.get_current("/v1/market/orders/" + client::encode_segment(order)));
-    const std::string status = member_text(member_object(answer, "order"), "status");
+    const std::string status = member_text(answer, "order.status");
     if (status == "SETTLED" || status == "REFUNDED") {
         forget(order);
         return {};
     }
-    if (status == "FUNDED" && member_text(member_object(answer, "sealed"), "step") == "CONFIRMED") {
+    if (status == "FUNDED" && member_text(answer, "sealed.step") == "CONFIRMED") {
         return release(order, answer, stop);
     }
     // A settlement gives a right away, so the delivery key cannot sign it.
