@@ -1,4 +1,4 @@
-"""`sanquan sell`, and the node's steps from a registration to a sale."""
+"""`sanquan sell`, and the node's steps from a registration to a sale. tests/unit/trade has the branches that need no process."""
 
 import json
 import subprocess
@@ -136,8 +136,6 @@ def sell(bin_dir: str) -> None:
 
 def publicity(market: Market, rain: str, sale: Json) -> None:
     head = market.file("head.csv", "day,rain\nMonday,1\n")
-    market.refused("SAMPLE_NOT_ALLOWED", "--sample", market.file("people.csv"), *TERMS, "--source", "personal", "--sample", head)
-    expect("the file is not its own sample", "whole file" in market.run("sell", rain, "--sample", rain, "--as", OWNER, code=2))
     for signed in (["sample", "public"], []):
         expect("each is signed once", market.sell(rain, "--sample", head, "--public")["signed"] == signed)
     expect("visitors see the offer", market.get(f"/v1/market/listings/{sale['listing']}", "")["about"]["public"])
@@ -165,29 +163,25 @@ def listed(market: Market, name: str, *terms: str) -> tuple[str, Json]:
 
 
 def second_thoughts(market: Market) -> None:
-    path, sale = listed(market, "rain.csv", "--fee", "300", "--tax", "regulator:600", "--uses", "5", "--purpose", "research")
+    path, sale = listed(market, "rain.csv", "--fee", "300", "--tax", "regulator:600", "--description", "Daily")
     expect("the split is in order", market.split(sale["listing"]) == [
         ("TAX", "X-REGULATOR", 600), ("EXCHANGE_FEE", "X-DATA-EXCHANGE", 300), ("OWNER", OWNER, 9100)])
-    dearer = market.sell(path, "--price", "600.00:CNY")
-    expect(f"a new price replaces the listing: {dearer}", dearer["signed"] == ["withdraw", "offer"])
-    terms = market.get(f"/v1/market/listings/{dearer['listing']}")["listing"]["terms"]
-    expect(f"the other terms stay: {terms}", terms["purposes"] == ["research"] and len(terms["constraints"]) == 1)
+    yearly = market.answer("market", "offer", "--reference", "yearly", "--asset", sale["asset"], "--mode", "TRADE_MODE",
+                           "--grant", market.way(sale["asset"])["grant"], "--price", "2,000.00:CNY", "--action", "USE",
+                           "--split", f"OWNER:{OWNER}:10000", "--licence-ms", "365d", "--until", "+30d",
+                           "--exchange", "data-exchange", "--as", OWNER)["receipt"]["results"][0]["subject"]
+    market.decide("data-exchange")
+    told = market.run("sell", path, "--price", "600.00:CNY", "--description", "Daily", "--as", OWNER)
+    expect(f"its own listing is shown, and who approves the next: {told}", f"{sale['listing']} at" in told and "sanquan approve" in told)
     refused = market.sell(path, "--price", "200,000.00:CNY", code=3)
-    expect(f"a refused price leaves the listing: {refused}",
-           refused["error"]["code"] == "STATEMENT_MISSING" and refused["listing"] == dearer["listing"])
-    market.run("market", "change", "--listing", dearer["listing"], "--change", "DELIST", "--reason", "too dear", "--as", "data-exchange")
-    expect("a refusal stands", market.sell(path, "--price", "550.00:CNY", code=3)["error"]["code"] == "SALE_ENDED")
-    expect("until the seller insists", market.sell(path, "--price", "550.00:CNY", "--again")["signed"] == ["offer"])
+    expect(f"a refused price leaves the listing: {refused}", refused["error"]["code"] == "STATEMENT_MISSING")
+    market.sell(path, "--listing", yearly, "--price", "2,100.00:CNY")
     market.decide("data-exchange")
-    grant = market.way(sale["asset"])["grant"]
-    market.run("right", "revoke", "--grant", grant, "--reason", "a mistake", "--as", OWNER)
-    mended = market.sell(path)
-    expect(f"a listing that nobody can buy is replaced: {mended}", mended["signed"] == ["grant", "withdraw", "offer"])
-    market.decide("data-exchange")
-    expect("another declaration is refused", market.sell(path, "--source", "personal", code=3)["error"]["code"] == "NOT_AS_REGISTERED")
-    market.file("rain.csv", "changed")
-    expect("a changed file is refused", market.sell(path, code=3)["error"]["code"] == "NOT_AS_REGISTERED")
-    expect("unless it is a new dataset", market.sell(path, "--identifier", "rain-2")["asset"] != sale["asset"])
+    prices = sorted(int(one["terms"]["price"]["amount"]) for one in market.listings() if one["status"] == "LISTED")
+    expect(f"each plan has its own price: {prices}", prices == [60_000, 210_000])
+    market.refused("NOT_AS_REGISTERED", "asset revise", path, "--description", "Hourly", "--dry-run")
+    market.run("serve", "prepare", str(market.network.directory / "server"), "--address", "127.0.0.1:27099", "--as", OWNER)
+    expect("a server's list must follow", "your server 127.0.0.1:27099" in market.run("sell", path, "--as", OWNER))
 
 
 def other_parties(market: Market) -> None:
@@ -195,8 +189,6 @@ def other_parties(market: Market) -> None:
     asset = market.sell(path, *TERMS, "--operator", "platform-company")["asset"]
     shared = market.file("snow.csv")
     draft = market.sell(shared, *TERMS, "--owner", f"{OWNER}:7000", "--owner", f"{PARTNER}:3000")["draft"]
-    expect("a repeat makes no second draft", market.sell(shared)["draft"] == draft)
-    market.refused("TERMS_FIXED", "draft cancel", shared, "--title", "Another")
     market.sign_draft(draft)
     market.decide("secrecy-authority", "sector-authority")
     told = market.run("sell", path, "--as", OWNER)
@@ -205,7 +197,6 @@ def other_parties(market: Market) -> None:
     expect("the owner gets its share", market.split(operated["listing"]) == [
         ("OPERATOR", "X-PLATFORM-COMPANY", 4000), ("OWNER", OWNER, 6000)])
     co_owners(market, shared)
-    operators_terms(market, path, asset)
 
 
 def co_owners(market: Market, shared: str) -> None:
@@ -223,52 +214,7 @@ def co_owners(market: Market, shared: str) -> None:
     expect("and then it is listed", market.split(market.sell(shared)["listing"])[1:] == [("OWNER", PARTNER, 2925), ("OWNER", OWNER, 6825)])
     shown = market.run("approve", "--as", "data-exchange")
     expect(f"the exchange is not promised a rounding: {shown}", "about CNY 29.2" in shown)
-    expect("a higher price needs no consent", market.sell(shared, "--price", "200.00:CNY")["signed"] == ["withdraw", "offer"])
     market.decide("data-exchange")
-
-
-def operators_terms(market: Market, path: str, asset: str) -> None:
-    expect("the same terms pass", market.sell(path, *TERMS, "--owners-share", "6000")["signed"] == [])
-    market.refused("TERMS_FIXED", "right revoke", path, "--price", "900.00:CNY")
-    market.refused("TERMS_FIXED", "right revoke", path, "--owners-share", "8000", "--dry-run")
-    for option in (("--term", "30d"), ("--uses", "3"), ("--purpose", "research"), ("--fee", "100"), ("--until", "+9d")):
-        market.refused("TERMS_FIXED", f"--asset {asset}", path, *option)
-    market.refused("TERMS_FIXED", "ask the owners", path, "--term", "2000d", who="platform-company")
-    market.run("right", "revoke", "--grant", market.way(asset)["grant"], "--reason", "new terms", "--as", OWNER)
-    expect("the remedy works", market.sell(path, "--price", "900.00:CNY", "--owners-share", "8000")["signed"] == ["grant"])
-    relisted = market.sell(path, "--price", "900.00:CNY", who="platform-company")
-    expect("with the new share", market.split(relisted["listing"])[-1] == ("OWNER", OWNER, 8000))
-    market.decide("data-exchange")
-
-
-def later_options(market: Market) -> None:
-    path, sale = listed(market, "hail.csv", "--title", "Hail", "--description", "Daily", "--salt", "cd" * 32)
-    expect("the first line can be repeated", market.sell(path, *TERMS, "--title", "Hail", "--description", "Daily")["signed"] == [])
-    for remedy, *option in (("asset revise", "--title", "Ice"), ("asset revise", "--title-zh", "冰雹"),
-                            ("asset revise", "--description", "Hourly"), ("asset revise", "--access", "members"),
-                            ("--source-class PERSONAL_DATA", "--source", "personal"), ("asset grade", "--level", "important"),
-                            ("trade shares", "--owner", f"{PARTNER}:10000"),
-                            ("--identifier", "--asset", sale["asset"], "--identifier", "ice")):
-        market.refused("NOT_AS_REGISTERED", remedy, path, *option)
-    expect("a share needs an operator", "--operator" in market.run("sell", path, "--owners-share", "8000", "--as", OWNER, code=2))
-    market.refused("TERM_WIDENED", "shorter --term", path, "--term", "3650d")
-    market.refused("TERM_WIDENED", "earlier --until", path, "--until", "+2000d")
-    expect("a new end takes effect once", [market.sell(path, "--until", "+30d")["signed"] for _ in range(2)] == [["withdraw", "offer"], []])
-    expect("so does a longer term", market.sell(path, "--term", "1000d")["signed"] == ["grant", "withdraw", "offer"])
-    market.decide("data-exchange")
-    moved = str(Path(path).rename(Path(path).with_name("hail-2.csv")))
-    expect("a renamed file stays the same asset", market.sell(moved, *TERMS)["asset"] == sale["asset"])
-    expect("and is served", moved in (market.network.root / "serve" / OWNER / "files.toml").read_text(encoding="utf-8"))
-    market.run("serve", "prepare", str(market.network.directory / "server"), "--address", "127.0.0.1:27099", "--as", OWNER)
-    expect("a server's list must follow", "your server 127.0.0.1:27099" in market.run("sell", moved, "--as", OWNER))
-
-
-def sold_asset(market: Market) -> None:
-    path, sale = listed(market, "dew.csv")
-    market.run("org", "issue-money", "--to", PARTNER, "--money", "9.00:CNY", "--reference", "dew", "--as", "settlement-bank")
-    market.run("trade", "ownership", "--asset", sale["asset"], "--seller", OWNER, "--buyer", PARTNER, "--price", "9.00:CNY",
-               "--reference", "dew", "--as", OWNER, "--also", PARTNER)
-    market.refused("ASSET_SOLD", PARTNER, path)
 
 
 def raw_public_data(market: Market) -> None:
@@ -379,13 +325,11 @@ def waiting_and_freeze(market: Market) -> None:
 
 
 def sell_variations(bin_dir: str) -> None:
-    """Changed terms and files, operators, co-owners, and what the policy asks of special data."""
+    """Changed terms, operators, co-owners, and what the policy asks of special data."""
     with open_market(bin_dir) as market:
         second_thoughts(market)
         waiting_and_freeze(market)
         other_parties(market)
-        later_options(market)
-        sold_asset(market)
         faulty_files(market)
         unpayable_product(market)
         requirements(market)

@@ -21,8 +21,9 @@ namespace fs = std::filesystem;
 constexpr std::size_t kSalesMax = 10'000;
 constexpr std::string_view kS3Scheme = "s3://";
 
-Result<Sale> sale_of(const Context& context, const std::string& name, const SaleChoices& choices) {
-    Sale sale{name, {}, choices};
+Result<trade::Sale> sale_of(const Context& context, const std::string& name,
+                            const trade::SaleChoices& choices) {
+    trade::Sale sale{name, {}, choices};
     if (name.starts_with(kS3Scheme)) {
         const auto slash = name.find('/', kS3Scheme.size());
         if (slash == std::string::npos || slash == kS3Scheme.size() || name.ends_with('/')) {
@@ -68,18 +69,20 @@ Result<std::vector<std::string>> files_in(const Context& context, const fs::path
     return names;
 }
 
-Status check_sales(const Context& context, const std::vector<Sale>& sales) {
+Status check_sales(const Context& context, const std::vector<trade::Sale>& sales) {
     if (sales.empty() || sales.size() > kSalesMax) {
         return fail(Code::kBadRequest,
                     context.say("there are {0} files; give 1 to {1}",
                                 "共有 {0} 个文件；请提供 1 至 {1} 个", sales.size(), kSalesMax));
     }
-    if (sales.size() > 1 && sales.front().choices.contains("sample")) {
-        return fail(Code::kBadRequest,
-                    context.say("--sample goes with one file", "--sample 只能用于单个文件"));
+    for (const char* option : {"sample", "listing"}) {
+        if (sales.size() > 1 && sales.front().choices.contains(option)) {
+            return fail(Code::kBadRequest,
+                        context.say("--{0} goes with one file", "--{0} 只能用于单个文件", option));
+        }
     }
     std::set<std::string> seen;
-    for (const Sale& sale : sales) {
+    for (const trade::Sale& sale : sales) {
         std::string identifier = sale.choice("asset") + sale.choice("identifier");
         if (identifier.empty()) {
             identifier = fs::path(sale.name).filename().string();
@@ -149,9 +152,9 @@ std::string on_one_line(std::string text) {
     return text;
 }
 
-Result<Sale> sale_of_row(const Context& context, const fs::path& folder,
-                         const imports::SheetTable& sheet, const imports::SheetRow& row,
-                         const imports::PriceColumn& prices, SaleChoices choices) {
+Result<trade::Sale> sale_of_row(const Context& context, const fs::path& folder,
+                                const imports::SheetTable& sheet, const imports::SheetRow& row,
+                                const imports::PriceColumn& prices, trade::SaleChoices choices) {
     if (row.cells.size() > sheet.header.cells.size()) {
         return fail(Code::kBadEncoding,
                     context.say("the row has more cells than the header; quote values with a comma",
@@ -183,10 +186,10 @@ Result<Sale> sale_of_row(const Context& context, const fs::path& folder,
 
 }  // namespace
 
-Result<std::vector<Sale>> sales_of_files(const Context& context,
-                                         const std::vector<std::string>& names,
-                                         const SaleChoices& choices) {
-    std::vector<Sale> sales;
+Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
+                                                const std::vector<std::string>& names,
+                                                const trade::SaleChoices& choices) {
+    std::vector<trade::Sale> sales;
     for (const std::string& name : names) {
         std::vector<std::string> files{name};
         if (std::error_code absent; fs::is_directory(name, absent)) {
@@ -200,9 +203,10 @@ Result<std::vector<Sale>> sales_of_files(const Context& context,
     return sales;
 }
 
-Result<std::vector<Sale>> sales_of_table(Context& context, const fs::path& file,
-                                         const std::string& encoding, const std::string& sheet,
-                                         const SaleChoices& choices) {
+Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path& file,
+                                                const std::string& encoding,
+                                                const std::string& sheet,
+                                                const trade::SaleChoices& choices) {
     const Language say{context.chinese};
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, imports::kSheetFileBytesMax));
     SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, say));
@@ -220,7 +224,7 @@ Result<std::vector<Sale>> sales_of_table(Context& context, const fs::path& file,
     imports::PriceRules rules;
     rules.exponent_of = [&](const std::string& code) { return context.directory().exponent(code); };
     const imports::PriceColumn prices(found, rules, say);
-    std::vector<Sale> sales;
+    std::vector<trade::Sale> sales;
     for (const imports::SheetRow& row : found.rows) {
         if (found.cell(row, "file").text == found.cell(found.header, "file").text) {
             continue;  // a repeated header

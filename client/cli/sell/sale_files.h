@@ -4,18 +4,20 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/sell/sale.h"
+#include "client/cli/shell/command.h"
+#include "client/trade/sell/sale.h"
 
 namespace sanquan::cli {
 
 // A folder stands for its visible files, without those of its subfolders.
-Result<std::vector<Sale>> sales_of_files(const Context& context,
-                                         const std::vector<std::string>& names,
-                                         const SaleChoices& choices);
+Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
+                                                const std::vector<std::string>& names,
+                                                const trade::SaleChoices& choices);
 
 // A cell overrides `choices`, and paths count from the table's folder. Any faulty row fails the whole table.
-Result<std::vector<Sale>> sales_of_table(Context& context, const std::filesystem::path& file,
-                                         const std::string& encoding, const std::string& sheet,
-                                         const SaleChoices& choices);
+Result<std::vector<trade::Sale>> sales_of_table(Context& context, const std::filesystem::path& file,
+                                                const std::string& encoding,
+                                                const std::string& sheet,
+                                                const trade::SaleChoices& choices);
 
 }  // namespace sanquan::cli

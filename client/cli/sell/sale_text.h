@@ -5,25 +5,29 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/sell/sale.h"
+#include "client/cli/shell/command.h"
+#include "client/trade/sell/sale.h"
 
 namespace sanquan::cli {
 
 // What the party declares and offers by signing. Defaults of legal weight are marked, with the option that changes them.
-std::string sales_preview(Context& context, const SellingParty& party,
-                          const std::vector<Sale>& sales);
+std::string sales_preview(Context& context, const trade::SellingParty& party,
+                          const std::vector<trade::Sale>& sales);
 
 // How far the sales have come, and who must act next.
-std::string sales_report(Context& context, const SellingParty& party,
-                         const std::vector<Sale>& sales);
+std::string sales_report(Context& context, const trade::SellingParty& party,
+                         const std::vector<trade::Sale>& sales);
 
-boost::json::object sales_json(const std::vector<Sale>& sales);
+boost::json::object sales_json(const std::vector<trade::Sale>& sales);
 
 // What the operator runs to list the file on the owner's terms, without --as.
-std::string operators_command(const Sale& sale);
+std::string operators_command(const trade::Sale& sale);
 
-bool is_on_sale(const Sale& sale);
-// Whether it failed, or waiting cannot help it.
-bool is_stuck(const Sale& sale);
+// How `sanquan sell` is told of the sale.
+std::string sale_command(const trade::Sale& sale);
+
+// Gives each conflict its sentence, with the command that mends it. `as` is the seller as the user typed it.
+std::vector<trade::Sale> with_remedies(const Context& context, const std::string& as,
+                                       std::vector<trade::Sale> sales);
 
 }  // namespace sanquan::cli

@@ -2,30 +2,24 @@
 
 #include <algorithm>
 #include <array>
+#include <chrono>
 #include <iostream>
+#include <iterator>
 #include <memory>
-#include <thread>
+#include <utility>
 
-#include "client/cli/sell/api_sale.h"
 #include "client/cli/sell/sale_files.h"
 #include "client/cli/sell/sale_text.h"
-#include "client/cli/sell/selling.h"
 #include "client/cli/shell/confirm.h"
-#include "client/seller/service_keys.h"
-#include "client/support/answer.h"
-#include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 #include "client/support/visible.h"
+#include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/sale_run.h"
 
 namespace sanquan::cli {
 namespace {
 
-using namespace std::chrono_literals;
-
-// A public notice may last weeks, so the questions get rarer.
-constexpr auto kSellPauseMin = 200ms;
-constexpr auto kSellPauseMax = 10'000ms;
-constexpr int kWaitedPerPause = 20;
+constexpr std::chrono::seconds kSellPatience{30};
 
 struct SellFlags {
     std::vector<std::string> files;
@@ -79,6 +73,8 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "在本方目录中的标识（默认为文件名）"},
     {"asset", "Continue with this registered asset, as its operator does",
      "继续办理该已登记的资产（如经营方接手时）"},
+    {"listing", "The listing to change, if you have several (default: the one that `sell` made)",
+     "有多个挂牌时，指定要变更的挂牌（默认为 `sell` 创建的挂牌）"},
     {"sample", "A table of at most 64 KiB that anybody may see, once all owners consent",
      "样例表格（至多 64 KiB），全体所有权人同意后向任何人展示"},
     {"salt", "Salt of the fingerprint, hexadecimal; personal data gets a random one",
@@ -98,37 +94,8 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "该服务证书的签发机构（默认用系统信任的机构）"},
 });
 
-Result<SellingParty> load_party(Context& context, const SellFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    SellingParty party;
-    party.chain = profile->chain;
-    party.as = flags.as;
-    party.id = profile->organisation_id(flags.as);
-    party.again = flags.again;
-    for (const std::string& owner : flags.also) {
-        party.also.insert(profile->organisation_id(owner));
-    }
-    const auto entry = register_entry_of(context, party.id);
-    if (!entry && entry.error().code == Code::kNotFound) {
-        return fail(Code::kPartyUnknown,
-                    context.say("{0} is not registered yet; see `sanquan join --help`",
-                                "{0} 尚未登记；见 `sanquan join --help`", party.id));
-    }
-    SANQUAN_TRY_ASSIGN(const auto found, entry);
-    party.record = member_object(found, "organisation");
-    SANQUAN_TRY_ASSIGN(party.folder, seller::service_folder(context, party.id));
-    std::error_code absent;
-    // Older rules know no service, so a failure here is no reason to stop.
-    if (const auto service = seller::load_published_service(context, flags.as);
-        service && !std::filesystem::exists(
-                       party.folder / "keys" / ("tls-" + service->tls_pin + ".pem"), absent)) {
-        party.server = service->address;
-    }
-    return party;
-}
-
 // A mistyped name would otherwise show only after the registration.
-Status check_named_parties(Context& context, const SaleChoices& choices) {
+Status check_named_parties(Context& context, const trade::SaleChoices& choices) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     for (const char* option : {"operator", "exchange", "tax"}) {
         if (const auto named = choices.find(option); named != choices.end()) {
@@ -139,8 +106,8 @@ Status check_named_parties(Context& context, const SaleChoices& choices) {
     return {};
 }
 
-Result<std::vector<Sale>> named_sales(Context& context, const SellFlags& flags,
-                                      const SaleChoices& choices) {
+Result<std::vector<trade::Sale>> named_sales(Context& context, const SellFlags& flags,
+                                             const trade::SaleChoices& choices) {
     const std::array given{!flags.files.empty(), !flags.table.empty(), choices.contains("api")};
     if (std::ranges::count(given, true) != 1) {
         return fail(Code::kBadRequest,
@@ -148,7 +115,7 @@ Result<std::vector<Sale>> named_sales(Context& context, const SellFlags& flags,
                                 "请指定文件、目录、--table 或 --api；见 `sanquan sell --help`"));
     }
     if (choices.contains("api")) {
-        SANQUAN_TRY_ASSIGN(auto sale, sale_of_api(context, choices));
+        SANQUAN_TRY_ASSIGN(auto sale, trade::sale_of_api(context, choices));
         return std::vector{std::move(sale)};
     }
     return flags.table.empty()
@@ -156,9 +123,9 @@ Result<std::vector<Sale>> named_sales(Context& context, const SellFlags& flags,
                : sales_of_table(context, flags.table, flags.encoding, flags.sheet, choices);
 }
 
-Result<std::vector<Sale>> load_sales(Context& context, const SellingParty& party,
-                                     const SellFlags& flags) {
-    SaleChoices choices;
+Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::SellingParty& party,
+                                            const SellFlags& flags) {
+    trade::SaleChoices choices;
     for (const auto& [option, values] : flags.choices) {
         const char* separator = option == "route" ? "\n" : ",";
         for (const std::string& value : values) {
@@ -177,191 +144,147 @@ Result<std::vector<Sale>> load_sales(Context& context, const SellingParty& party
         choices["public"] = "yes";
     }
     SANQUAN_TRY(check_named_parties(context, choices));
-    SANQUAN_TRY_ASSIGN(auto sales, named_sales(context, flags, choices));
-    const LostFiles lost = load_lost_files(party);
-    for (Sale& sale : sales) {
-        if (const Status prepared = prepare_sale(context, party, lost, sale); !prepared) {
-            return fail(prepared.error().code, sale.name + ": " + prepared.error().context);
-        }
-    }
-    return sales;
+    return named_sales(context, flags, choices);
 }
 
-class SellRun {
+class SaleScreen final : public trade::SaleListener {
   public:
-    SellRun(Context& context, const SellFlags& flags, SellingParty party, std::vector<Sale> sales,
-            client::LedgerClient& ledger)
-        : context_(context),
-          flags_(flags),
-          party_(std::move(party)),
-          sales_(std::move(sales)),
-          selling_(context, party_, ledger) {}
+    SaleScreen(Context& context, const SellFlags& flags, const trade::SellingParty& party)
+        : context_(context), flags_(flags), party_(party) {}
 
-    Status run() {
-        SANQUAN_TRY(selling_.look(sales_));
-        if (!is_agreed()) {
-            show(context_, sales_json(sales_),
-                 failures() + context_.say("Nothing was signed.", "未签署任何内容。"));
-            set_exit();
-            return {};
+    void on_file_moved(const trade::Sale& sale) override {
+        context_.warn(context_.say("{0} was {1} before.", "{0} 即原来的 {1}。", visible(sale.name),
+                                   visible(sale.moved_from.string())));
+    }
+
+    void on_level_kept(const trade::Sale& sale) override {
+        context_.warn(context_.say("{0}: its level stays {1}; only an authority can lower it",
+                                   "{0}：级别仍为 {1}，只有主管部门可以调低", visible(sale.name),
+                                   visible(sale.way.asset.level)));
+    }
+
+    void on_planned(const std::vector<trade::Sale>& sales) override {
+        if (!context_.json) {
+            std::cerr << sales_preview(context_, party_, sales) << '\n';
         }
-        SANQUAN_TRY(sign());
-        SANQUAN_TRY(flags_.wait ? wait() : Status());
-        const Sale& first = sales_.front();
-        if (sales_.size() == 1 && first.failure && first.refusal.empty()) {
+    }
+
+    bool agrees() override {
+        return flags_.yes || !can_ask(context_) ||
+               ask_yes(
+                   context_.say("Is this true, and do you sign it?", "以上内容是否属实并签署？"));
+    }
+
+    void on_waiting(const std::vector<trade::Sale>& sales, const Status& contact) override {
+        if (context_.json) {
+            return;
+        }
+        const std::string news =
+            contact ? sales_report(context_, party_, with_remedies(context_, flags_.as, sales))
+                    : visible(contact.error().context);
+        if (std::exchange(told_, news) != news) {
+            std::cerr << news
+                      << context_.say(
+                             "\nWaiting. Ctrl-C stops, and the same command continues.\n\n",
+                             "\n等待中。按 Ctrl-C 可中止，再次执行同一命令即可继续。\n\n");
+        }
+    }
+
+    Status conclude(trade::SaleOutcome outcome) {
+        const auto sales = with_remedies(context_, flags_.as, std::move(outcome.sales));
+        const trade::Sale& first = sales.front();
+        if (outcome.is_agreed && sales.size() == 1 && first.failure && first.refusal.empty()) {
             return fail(first.failure->code, first.name + ": " + first.failure->context);
         }
-        show(context_, sales_json(sales_), sales_report(context_, party_, sales_));
-        set_exit();
+        std::vector<trade::Sale> stuck;
+        std::ranges::copy_if(sales, std::back_inserter(stuck), &trade::Sale::is_stuck);
+        show(context_, sales_json(sales),
+             outcome.is_agreed ? sales_report(context_, party_, sales)
+                               : sales_report(context_, party_, stuck) +
+                                     context_.say("Nothing was signed.", "未签署任何内容。"));
+        if (!stuck.empty()) {
+            context_.exit = ExitCode::kRefused;
+        }
         return {};
     }
 
   private:
-    void set_exit() {
-        if (std::ranges::any_of(sales_, is_stuck)) {
-            context_.exit = ExitCode::kRefused;
-        }
-    }
-
-    [[nodiscard]] std::string failures() const {
-        std::vector<Sale> failed;
-        std::ranges::copy_if(sales_, std::back_inserter(failed), is_stuck);
-        return sales_report(context_, party_, failed);
-    }
-
-    bool is_agreed() {
-        bool will_sign = false;
-        for (Sale& sale : sales_) {
-            const auto moves =
-                sale.failure ? Result<SaleMoves>() : next_moves(context_, party_, sale);
-            if (!moves && flags_.dry_run) {
-                sale.failure = moves.error();
-            }
-            will_sign |= moves && !sale.failure &&
-                         (!moves->operations.empty() || (flags_.wait && !sale.listed));
-        }
-        if ((will_sign || flags_.dry_run) && !context_.json) {
-            std::cerr << sales_preview(context_, party_, sales_) << '\n';
-        }
-        return !flags_.dry_run && (!will_sign || flags_.yes || !can_ask(context_) ||
-                                   ask_yes(context_.say("Is this true, and do you sign it?",
-                                                        "以上内容是否属实并签署？")));
-    }
-
-    Status save() {
-        for (const Sale& sale : sales_) {
-            if (!sale.failure && saved_.emplace(&sale, sale.file.asset).second) {
-                SANQUAN_TRY(save_sale(party_, sale));
-            }
-        }
-        return {};
-    }
-
-    Status sign() {
-        // ORDER: the note comes first, because a fingerprint whose salt was lost could never be delivered.
-        SANQUAN_TRY(save());
-        Status advanced = selling_.advance(sales_);
-        SANQUAN_TRY(save());
-        return advanced;
-    }
-
-    Status wait() {
-        // From here on, what others decide or change stands.
-        party_.again = false;
-        for (Sale& sale : sales_) {
-            if (sale.draft.empty()) {
-                sale.stated.clear();
-            }
-        }
-        const auto is_over = [](const Sale& sale) {
-            return is_stuck(sale) || (is_on_sale(sale) && sale.draft.empty());
-        };
-        const auto start = std::chrono::steady_clock::now();
-        std::string told;
-        Status status;
-        while (!std::ranges::all_of(sales_, is_over)) {
-            const std::string news =
-                status ? sales_report(context_, party_, sales_) : visible(status.error().context);
-            if (std::exchange(told, news) != news && !context_.json) {
-                std::cerr << news
-                          << context_.say(
-                                 "\nWaiting. Ctrl-C stops, and the same command continues.\n\n",
-                                 "\n等待中。按 Ctrl-C 可中止，再次执行同一命令即可继续。\n\n");
-            }
-            std::this_thread::sleep_for(std::clamp<std::chrono::steady_clock::duration>(
-                (std::chrono::steady_clock::now() - start) / kWaitedPerPause, kSellPauseMin,
-                kSellPauseMax));
-            status = selling_.look(sales_);
-            status = status ? sign() : status;
-            if (!status && status.error().code != Code::kUnreachable &&
-                status.error().code != Code::kTimeout) {
-                return status;
-            }
-        }
-        return {};
-    }
-
     Context& context_;
     const SellFlags& flags_;
-    SellingParty party_;
-    std::vector<Sale> sales_;
-    Selling selling_;
-    std::set<std::pair<const Sale*, std::string>> saved_;  // with the asset that the note names
+    const trade::SellingParty& party_;
+    std::string told_;
 };
 
 Status sell_files(Context& context, const SellFlags& flags) {
-    SANQUAN_TRY_ASSIGN(auto party, load_party(context, flags));
-    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto party, trade::load_selling_party(context, flags.as));
+    party.again = flags.again;
+    for (const std::string& owner : flags.also) {
+        party.also.insert(profile->organisation_id(owner));
+    }
+    SANQUAN_TRY_ASSIGN(const auto ledger, trade::connect_ledger(context, flags.as, kSellPatience));
     SANQUAN_TRY_ASSIGN(auto sales, load_sales(context, party, flags));
-    return SellRun(context, flags, std::move(party), std::move(sales), ledger).run();
+    SaleScreen screen(context, flags, party);
+    trade::SaleRequest request{.party = party,
+                               .sales = std::move(sales),
+                               .is_dry_run = flags.dry_run,
+                               .waits = flags.wait};
+    SANQUAN_TRY_ASSIGN(auto outcome,
+                       trade::run_sales(context, *ledger, screen, std::move(request)));
+    return screen.conclude(std::move(outcome));
 }
 
-void add_sell_switches(Subcommand& command, const Context& context, SellFlags& flags) {
-    auto* from_table = command.add_option("--table", flags.table,
-                                          context.say("CSV or .xlsx file with a row for each file",
-                                                      "CSV 或 .xlsx 表格，每行一个文件"));
-    command.add_option("--sheet", flags.sheet, context.say("Its worksheet", "表格的工作表名称"))
-        ->needs(from_table);
-    command
-        .add_option("--encoding", flags.encoding,
-                    context.say("Its encoding, if not UTF-8, UTF-16 or GB18030",
-                                "表格的编码（UTF-8、UTF-16、GB18030 可自动识别）"))
-        ->needs(from_table);
-    command
-        .add_option("--also", flags.also,
-                    context.say("A co-owner whose key is here; the others get a draft to sign",
-                                "密钥在本机的共有人；其他共有人将收到待签文件"))
-        ->allow_extra_args(false);
-    command.add_flag(
-        "--public", flags.is_public,
-        context.say("Show the offer to visitors of the shop", "向商城的访客展示此挂牌"));
-    command.add_flag("--sealed", flags.is_sealed,
-                     context.say("Offer sealed delivery; a proof discloses 16 KiB of the file",
-                                 "提供密封交付；举证会披露文件中的 16 KiB 内容"));
-    command.add_flag("--wait", flags.wait,
-                     context.say("Go on until the listing is open", "持续办理，直至挂牌生效"));
-    command.add_flag(
-        "--again", flags.again,
-        context.say("Start anew after a refusal or a withdrawal", "被拒绝或撤回后重新申请"));
-    command.add_flag("--dry-run", flags.dry_run,
-                     context.say("Show the terms and sign nothing", "只显示条件，不签署"));
-    command.add_flag("--yes", flags.yes,
-                     context.say("Do not ask before signing", "签署前不再确认"));
+void add_sell_switches(Subcommand& command, SellFlags& flags) {
+    command.add_options({
+        {"--table", &flags.table, "CSV or .xlsx file with a row for each file",
+         "CSV 或 .xlsx 表格，每行一个文件"},
+        {"--sheet", &flags.sheet, "Its worksheet", "表格的工作表名称", only_with("--table")},
+        {"--encoding", &flags.encoding, "Its encoding, if not UTF-8, UTF-16 or GB18030",
+         "表格的编码（UTF-8、UTF-16、GB18030 可自动识别）", only_with("--table")},
+        {"--also", &flags.also, "A co-owner whose key is here; the others get a draft to sign",
+         "密钥在本机的共有人；其他共有人将收到待签文件", one_value_each()},
+        {"--public", &flags.is_public, "Show the offer to visitors of the shop",
+         "向商城的访客展示此挂牌"},
+        {"--sealed", &flags.is_sealed,
+         "Offer sealed delivery; a proof discloses 16 KiB of the file",
+         "提供密封交付；举证会披露文件中的 16 KiB 内容"},
+        {"--wait", &flags.wait, "Go on until the listing is open", "持续办理，直至挂牌生效"},
+        {"--again", &flags.again, "Start anew after a refusal or a withdrawal",
+         "被拒绝或撤回后重新申请"},
+        {"--dry-run", &flags.dry_run, "Show the terms and sign nothing", "只显示条件，不签署"},
+        {"--yes", &flags.yes, "Do not ask before signing", "签署前不再确认"},
+    });
 }
 
 }  // namespace
 
 void add_sell_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<SellFlags>();
-    auto* command = app.add_subcommand(
-        "sell", context.say("Offer licences for a file or an API; run it again to continue",
-                            "出售文件或接口的使用许可；再次执行即可继续办理"));
-    command->add_option(
-        "files", flags->files,
-        context.say("Files, a folder, or s3://STORE/OBJECT", "文件、目录或 s3://存储名/对象名"));
-    command
-        ->add_option("--as", flags->as, context.say("Seller (alias or id)", "卖方（别名或编号）"))
-        ->required();
+    auto* command = app.add_command(
+        "sell", "Offer licences for a file or an API; run it again to continue",
+        "出售文件或接口的使用许可；再次执行即可继续办理",
+        "sanquan sell rain.csv --title 'Daily rainfall' --sector Tourism --price 500.00:CNY --term "
+        "90d --as platform-company\n"
+        "  sanquan sell rain.csv --as platform-company\n"
+        "  sanquan sell --api weather --url http://127.0.0.1:8080 --route 'GET /v1/rain' "
+        "--call-price 0.002:CNY --sector Tourism --term 30d --as platform-company");
+    command->add_note(
+        "A new file needs --sector, --price and --term. Later runs remember them. New terms "
+        "replace your listing;\nwhat cannot change is refused.\nA table has the column file, and "
+        "may have title, title_zh, description, description_zh, sector, price,\ncurrency, term, "
+        "purpose, uses, source, level, access, identifier and asset. Its prices are in whole "
+        "units.\n"
+        "An API costs --call-price for each call, or --price for a package of --uses calls.\n",
+        "首次出售须指定 --sector、--price 与 "
+        "--term，此后无须重复；给出新条件即重新挂牌，无法变更的将予拒绝。\n"
+        "表格须有“文件”列，可有名称、描述、行业、价格、币种、期限、用途、次数、数据类别、级别、标识"
+        "、资产编码等列；价格以元为单位。\n"
+        "接口可按 --call-price 逐次计费，或以 --price 出售含 --uses 次调用的套餐。\n");
+    command->add_options({
+        {"files", &flags->files, "Files, a folder, or s3://STORE/OBJECT",
+         "文件、目录或 s3://存储名/对象名"},
+        {"--as", &flags->as, "Seller (alias or id)", "卖方（别名或编号）", mandatory()},
+    });
     for (const SellOption& option : kSellOptions) {
         command
             ->add_option(std::string("--") + option.name, flags->choices[option.name],
@@ -369,27 +292,7 @@ void add_sell_command(Subcommand& app, Context& context) {
             ->expected(1, option.is_list ? 64 : 1)
             ->allow_extra_args(false);
     }
-    add_sell_switches(*command, context, *flags);
-    command->footer(
-        context.say(
-            "A new file needs --sector, --price and --term. Later runs remember them. New terms "
-            "replace your listing;\nwhat cannot change is refused.\nA table has the column file, "
-            "and may have title, title_zh, "
-            "description, description_zh, sector, price,\ncurrency, term, purpose, uses, source, "
-            "level, access, identifier and asset. Its prices are in whole units.\n"
-            "An API costs --call-price for each call, or --price for a package of --uses calls.\n",
-            "首次出售须指定 --sector、--price 与 "
-            "--term，此后无须重复；给出新条件即重新挂牌，无法变更的将予拒绝。\n"
-            "表格须有“文件”列，可有名称、描述、行业、价格、币种、期限、用途、次数、数据类别、级别、"
-            "标识、资产编码等列；价格以元为单位。\n"
-            "接口可按 --call-price 逐次计费，或以 --price 出售含 --uses 次调用的套餐。\n") +
-        example_footer(
-            context,
-            "sanquan sell rain.csv --title 'Daily rainfall' --sector Tourism --price "
-            "500.00:CNY --term 90d --as platform-company\n"
-            "  sanquan sell rain.csv --as platform-company\n"
-            "  sanquan sell --api weather --url http://127.0.0.1:8080 --route 'GET /v1/rain' "
-            "--call-price 0.002:CNY --sector Tourism --term 30d --as platform-company"));
+    add_sell_switches(*command, *flags);
     on_call(command, context, [&context, flags] { return sell_files(context, *flags); });
 }
 

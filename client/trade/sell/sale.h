@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <cstdint>
 #include <filesystem>
 #include <map>
 #include <optional>
@@ -9,20 +10,20 @@
 #include <string>
 #include <vector>
 
-#include "client/cli/shell/command.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/served_files.h"
+#include "client/support/session.h"
+#include "client/trade/sell/sale_way.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
-namespace sanquan::cli {
+namespace sanquan::trade {
 
 // As typed, by the name of the option. Lists are joined by commas, and routes by line breaks.
 using SaleChoices = std::map<std::string, std::string>;
 
 // The organisation that runs the command.
 struct SellingParty {
-    std::string as;  // as typed
     std::string id;
     std::set<std::string> also;    // co-owners whose keys are here
     boost::json::object record;    // its entry in the register
@@ -54,6 +55,36 @@ struct SealedOffer {
     std::set<std::string> consenting;
 };
 
+// A seller may have several listings of one asset, and a run deals with one of them.
+struct ListingChoice {
+    std::string shown;          // the only one that this run may change
+    std::string other;          // another one that is known to stay as it is
+    bool is_side_plan = false;  // the user named it, and it is not the sale's own
+    bool keeps_to_own =
+        false;  // an older plan does not stand in for the sale's own, once that has ended
+};
+
+// Why the user's choices cannot take effect on the ledger as it is. Each kind has its own remedy.
+struct SaleConflict {
+    enum class Kind : std::uint8_t {
+        kAssetEnded,
+        kAssetSold,  // to `subject`
+        kOtherContent,
+        kOtherDeclaration,  // `subject` is the option
+        kTermTooLong,
+        kGrantTooShort,     // and the party cannot give itself a longer one
+        kOperatorsGrant,    // `subject` fixes another price or share
+        kOperatorsListing,  // only the operator can change it
+        kOtherDraft,        // `subject` asks the co-owners for other terms
+        kDraftLapsed,       // the co-owners did not sign `subject`
+        kListingEnded,      // `subject`
+        kListingNotShown,   // `subject` has taken the place of the one that the user saw
+    };
+
+    Kind kind;
+    std::string subject = {};
+};
+
 struct Sale {
     std::string name;         // of the file, as the user would type it
     seller::ServedFile file;  // its asset is empty until it is registered
@@ -67,7 +98,8 @@ struct Sale {
     std::filesystem::path moved_from = {};
     seller::ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
 
-    boost::json::object way = {};  // the node's answer about its steps
+    SaleWay way = {};
+    ListingChoice chosen = {};
     std::optional<wire::CreateListing> listed = {};
     std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
     bool is_public = false;                                // visitors see its listing
@@ -77,28 +109,34 @@ struct Sale {
     std::string draft = {};  // waits for the other owners
     std::vector<std::string> signed_steps = {};
     std::optional<Error> failure = {};
-    boost::json::object refusal = {};  // the result of the refused operation
+    std::optional<SaleConflict> conflict = {};  // explains a failure that has no text
+    boost::json::object refusal = {};           // the result of the refused operation
 
     [[nodiscard]] bool is_api() const { return choices.contains("api"); }
-    // How `sanquan sell` is told of it.
-    [[nodiscard]] std::string command() const;
+    [[nodiscard]] bool has_signed(const std::string& step) const;
+    // Whether it failed, or waiting cannot help it.
+    [[nodiscard]] bool is_stuck() const { return failure || way.is_blocked(); }
+    // The listing that new terms would replace, if any.
+    [[nodiscard]] const std::string& present_listing() const {
+        return way.listing.empty() ? way.unsellable : way.listing;
+    }
+    void stop_at(SaleConflict found);
     [[nodiscard]] std::string choice(const std::string& option) const {
         const auto found = choices.find(option);
         return found == choices.end() ? std::string() : found->second;
     }
 };
 
-// The notes about files that are no longer where they were, by their size in bytes.
-using LostFiles = std::multimap<std::string, boost::json::object>;
-LostFiles load_lost_files(const SellingParty& party);
+// Those that the user named, and those that the ledger names once the file is registered.
+OwnerShares named_owners(const Sale& sale);
+OwnerShares owners_of(const Sale& sale);
+// Whether the seller is one of several owners.
+bool is_co_owned(const Sale& sale);
 
-// Adds what earlier runs noted about the file, and then its fingerprint, terms and registration.
-Status prepare_sale(Context& context, const SellingParty& party, const LostFiles& lost, Sale& sale);
+// The grant whose least price and share bind an operator or protect co-owners; empty if there is none.
+std::string binding_grant(const SellingParty& party, const Sale& sale);
 
-// The registration alone, for a file whose earlier asset has ended.
-Status describe_sale(Context& context, const SellingParty& party, Sale& sale);
+// `as` is an alias or an id. kPartyUnknown.
+Result<SellingParty> load_selling_party(Session& session, const std::string& as);
 
-// Remembers the choices and the asset, and tells `sanquan serve` about the file once it is registered.
-Status save_sale(const SellingParty& party, const Sale& sale);
-
-}  // namespace sanquan::cli
+}  // namespace sanquan::trade

@@ -1,20 +1,17 @@
-#include "client/cli/sell/api_sale.h"
+#include "client/trade/sell/api_sale.h"
 
 #include <algorithm>
 #include <array>
 #include <numeric>
 
-#include "client/cli/queries/call_price.h"
-#include "client/cli/shell/command.h"
 #include "client/lib/take_text.h"
 #include "client/seller/served_apis.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
-#include "client/support/visible.h"
 #include "ledger/base/number.h"
 #include "ledger/model/meter_messages.h"
 
-namespace sanquan::cli {
+namespace sanquan::trade {
 namespace {
 
 constexpr std::uint32_t kUsualWindow = 100;
@@ -42,7 +39,7 @@ bool is_api_route_name(std::string_view name) {
 }
 
 // One line for each route: [NAME=]METHOD /PATH [ABOUT].
-Result<std::vector<TypedRoute>> typed_routes(const Context& context, std::string_view lines) {
+Result<std::vector<TypedRoute>> typed_routes(const Session& session, std::string_view lines) {
     std::vector<TypedRoute> routes;
     std::set<std::string> names;
     while (!lines.empty()) {
@@ -56,7 +53,7 @@ Result<std::vector<TypedRoute>> typed_routes(const Context& context, std::string
         if (!is_api_route_name(name) || !names.insert(name).second ||
             names.size() > kApiRoutesMax || rest.size() > kApiAboutBytesMax) {
             return fail(Code::kBadRequest,
-                        context.say("--route '{0}': write 'NAME=GET /PATH' or 'NAME=POST /PATH', "
+                        session.say("--route '{0}': write 'NAME=GET /PATH' or 'NAME=POST /PATH', "
                                     "perhaps with a short description. Give at most 32 routes, "
                                     "each with its own NAME of a-z, 0-9, - and _",
                                     "--route '{0}'：请写作 '名称=GET /路径' 或 '名称=POST /路径'，"
@@ -74,17 +71,17 @@ Result<std::vector<TypedRoute>> typed_routes(const Context& context, std::string
 }
 
 // "0.002:CNY" becomes one fen for five calls.
-Status read_call_price(Context& context, const std::string& typed, wire::CallOffer& offer) {
+Status read_call_price(Session& session, const std::string& typed, wire::CallOffer& offer) {
     std::string_view currency = typed;
     const std::string_view number = client::take_until(currency, ":");
-    const auto exponent = context.directory().exponent(std::string(currency));
+    const auto exponent = session.directory().exponent(std::string(currency));
     const auto scaled = parse_decimal(number, exponent.value_or(0) + kCallPriceDigits);
     const std::uint64_t parts =
         scaled ? parse_whole<std::uint64_t>(scaled->to_string()).value_or(0) : 0;
     if (!exponent || parts == 0 || (*exponent > 0 && number.find('.') == std::string_view::npos)) {
         return fail(
             Code::kBadAmount,
-            context.say("--call-price '{0}': write an amount above zero with a decimal "
+            session.say("--call-price '{0}': write an amount above zero with a decimal "
                         "point, such as 0.002:CNY",
                         "--call-price '{0}'：请写作带小数点的正数金额，如 0.002:CNY", typed));
     }
@@ -95,18 +92,18 @@ Status read_call_price(Context& context, const std::string& typed, wire::CallOff
     return {};
 }
 
-Status check_api_prices(const Context& context, const Sale& sale) {
+Status check_api_prices(const Session& session, const Sale& sale) {
     const bool has_price = sale.choices.contains("price");
     if (!has_price && (sale.choices.contains("fee") || sale.choices.contains("tax"))) {
         return fail(Code::kBadRequest,
-                    context.say("--fee and --tax are shares of --price; calls pay only the owners "
+                    session.say("--fee and --tax are shares of --price; calls pay only the owners "
                                 "and the operator",
                                 "--fee 与 --tax 从 --price 中分出；调用费只分给所有权人和经营方"));
     }
     if (!sale.choices.contains("call-price") && (!has_price || sale.terms.uses == 0) &&
         sale.file.asset.empty()) {
         return fail(Code::kBadRequest,
-                    context.say("give --call-price 0.002:CNY, or a package: --price 50.00:CNY "
+                    session.say("give --call-price 0.002:CNY, or a package: --price 50.00:CNY "
                                 "--uses 1000",
                                 "请指定 --call-price 0.002:CNY，或按套餐出售：--price 50.00:CNY "
                                 "--uses 1000"));
@@ -115,7 +112,7 @@ Status check_api_prices(const Context& context, const Sale& sale) {
 }
 
 // The served API's text, with this run's choices in it.
-Result<seller::ApiText> planned_api(const Context& context, const SellingParty& party,
+Result<seller::ApiText> planned_api(const Session& session, const SellingParty& party,
                                     const Sale& sale) {
     const bool is_listed = seller::has_served_api(party.folder, sale.file.asset);
     SANQUAN_TRY_ASSIGN(
@@ -133,13 +130,13 @@ Result<seller::ApiText> planned_api(const Context& context, const SellingParty& 
     }
     // Earlier buyers keep the routes of their own listing, so none is removed.
     SANQUAN_TRY_ASSIGN(const auto routes,
-                       typed_routes(context, applies("route") ? sale.choice("route") : ""));
+                       typed_routes(session, applies("route") ? sale.choice("route") : ""));
     for (const TypedRoute& route : routes) {
         text.routes[route.offered.name()] = route.offered.method() + ' ' + route.path;
     }
     if (text.url.empty() || text.routes.empty()) {
         return fail(Code::kBadRequest,
-                    context.say("a new API needs --url and --route; see `sanquan sell --help`",
+                    session.say("a new API needs --url and --route; see `sanquan sell --help`",
                                 "首次出售接口须指定 --url 与 --route；见 `sanquan sell --help`"));
     }
     SANQUAN_TRY(seller::open_api(party.folder, text));
@@ -148,11 +145,11 @@ Result<seller::ApiText> planned_api(const Context& context, const SellingParty& 
 
 }  // namespace
 
-Result<Sale> sale_of_api(const Context& context, const SaleChoices& choices) {
+Result<Sale> sale_of_api(const Session& session, const SaleChoices& choices) {
     Sale sale{choices.at("api"), {}, choices};
     if (sale.name.find('/') != std::string::npos) {
         return fail(Code::kBadRequest,
-                    context.say("--api takes a name, and --url the address: --api weather --url "
+                    session.say("--api takes a name, and --url the address: --api weather --url "
                                 "http://127.0.0.1:8080",
                                 "--api 后写名称，--url 后写地址：--api weather --url "
                                 "http://127.0.0.1:8080"));
@@ -166,22 +163,22 @@ Result<Sale> sale_of_api(const Context& context, const SaleChoices& choices) {
     return sale;
 }
 
-Status read_api_terms(Context& context, const SellingParty& party, Sale& sale) {
+Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
     const auto is_chosen = [&sale](const char* option) { return sale.choices.contains(option); };
     if (!sale.is_api()) {
         const auto* option = std::ranges::find_if(kApiOptions, is_chosen);
         return option == kApiOptions.end()
                    ? Status()
                    : fail(Code::kBadRequest,
-                          context.say("--{0} needs --api", "--{0} 须与 --api 同时使用", *option));
+                          session.say("--{0} needs --api", "--{0} 须与 --api 同时使用", *option));
     }
     if (const auto* option = std::ranges::find_if(kFileOptions, is_chosen);
         option != kFileOptions.end()) {
         return fail(Code::kBadRequest,
-                    context.say("--{0} is for files", "--{0} 只适用于文件", *option));
+                    session.say("--{0} is for files", "--{0} 只适用于文件", *option));
     }
     wire::CallOffer& offer = sale.terms.calls;
-    SANQUAN_TRY_ASSIGN(const auto routes, typed_routes(context, sale.choice("route")));
+    SANQUAN_TRY_ASSIGN(const auto routes, typed_routes(session, sale.choice("route")));
     for (const TypedRoute& route : routes) {
         *offer.add_routes() = route.offered;
     }
@@ -190,15 +187,15 @@ Status read_api_terms(Context& context, const SellingParty& party, Sale& sale) {
                          : kUsualWindow);
     if (offer.window() == 0 || offer.window() > kWindowMax) {
         return fail(Code::kBadRequest,
-                    context.say("--window: write 1 to 100000", "--window：请填写 1 至 100000"));
+                    session.say("--window: write 1 to 100000", "--window：请填写 1 至 100000"));
     }
     if (is_chosen("call-price")) {
-        SANQUAN_TRY(read_call_price(context, sale.choice("call-price"), offer));
+        SANQUAN_TRY(read_call_price(session, sale.choice("call-price"), offer));
     }
-    SANQUAN_TRY(check_api_prices(context, sale));
+    SANQUAN_TRY(check_api_prices(session, sale));
     // An owner that leaves the selling to an operator serves nothing itself.
     if (sale.terms.seller == party.id) {
-        SANQUAN_TRY_ASSIGN(sale.api, planned_api(context, party, sale));
+        SANQUAN_TRY_ASSIGN(sale.api, planned_api(session, party, sale));
     }
     sale.fingerprint = api_fingerprint(party.chain, party.id, sale.name);
     return {};
@@ -211,31 +208,4 @@ Status save_api(const SellingParty& party, const Sale& sale) {
                : seller::save_api_text(party.folder, sale.file.asset, sale.api);
 }
 
-std::vector<std::pair<std::string, std::string>> api_preview(const Context& context,
-                                                             const Sale& sale,
-                                                             const wire::CallOffer& offer) {
-    std::vector<std::pair<std::string, std::string>> lines;
-    for (const wire::CallRoute& route : offer.routes()) {
-        const auto served = sale.api.routes.find(route.name());
-        lines.emplace_back(
-            context.say("route", "路由"),
-            visible(route.name() + " = " +
-                    (served == sale.api.routes.end() ? route.method() : served->second)));
-    }
-    if (!sale.api.url.empty()) {
-        lines.emplace_back(context.say("your service", "本方服务"),
-                           context.say("{0}; its address and paths stay on this machine",
-                                       "{0}；地址和路径只保存在本机", visible(sale.api.url)));
-    }
-    if (offer.has_price()) {
-        lines.emplace_back(context.say("calls", "调用"), per_call_words(context, offer));
-    }
-    if (offer.window() > 0) {
-        lines.emplace_back(context.say("window", "预付窗口"),
-                           context.say("a buyer signs for at most {0} calls ahead",
-                                       "买方至多预签 {0} 次调用", offer.window()));
-    }
-    return lines;
-}
-
-}  // namespace sanquan::cli
+}  // namespace sanquan::trade

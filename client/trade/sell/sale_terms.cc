@@ -1,106 +1,27 @@
-#include "client/cli/sell/sale.h"
+#include "client/trade/sell/sale_terms.h"
 
 #include <algorithm>
-#include <boost/json/serialize.hpp>
-#include <iostream>
 #include <sstream>
 
-#include "client/cli/operations/operation_fields.h"
-#include "client/cli/sell/api_sale.h"
-#include "client/cli/sell/publicity.h"
-#include "client/cli/sell/sealed_offer.h"
 #include "client/import/catalogues/vocabulary.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/seller/fingerprints.h"
-#include "client/seller/samples.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/file_digest.h"
-#include "client/support/open_file.h"
-#include "client/support/read_file.h"
-#include "client/support/shell_word.h"
-#include "client/support/visible.h"
-#include "client/support/write_file.h"
+#include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/publicity.h"
+#include "client/trade/sell/sealed_offer.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
-#include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
+#include "ledger/display/time_text.h"
 
-namespace sanquan::cli {
+namespace sanquan::trade {
 namespace {
 
-constexpr std::size_t kSaleNoteBytesMax = 1U << 20U;
 constexpr std::uint32_t kUsualOwnersShare = 6'000;
-constexpr std::size_t kNoteNameDigits = 32;
-
-std::filesystem::path note_path(const SellingParty& party, const seller::ServedFile& file) {
-    const Bytes place = file.path.string() + '\n' + file.store + '\n' + file.object;
-    return party.folder / "sales" /
-           (hash(HashAlgorithm::kSha256, {place}).hex().substr(0, kNoteNameDigits) + ".json");
-}
-
-Result<boost::json::object> load_sale_note(const std::filesystem::path& path) {
-    if (std::error_code absent; !std::filesystem::exists(path, absent)) {
-        return boost::json::object();
-    }
-    SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(path, kSaleNoteBytesMax));
-    const auto parsed = parse_strict_json(text);
-    if (!parsed || !parsed->is_object()) {
-        return fail(Code::kCorrupt, path.string() + " is damaged; remove it, and give all options");
-    }
-    return parsed->get_object();
-}
-
-std::string size_text(const std::filesystem::path& file) {
-    std::error_code absent;
-    return std::to_string(std::filesystem::file_size(file, absent));
-}
-
-// A file that was renamed or moved is still the same asset.
-Result<boost::json::object> note_of_moved_file(const Context& context, const SellingParty& party,
-                                               const LostFiles& lost, Sale& sale) {
-    const auto [first, last] = lost.equal_range(size_text(sale.file.path));
-    for (auto entry = first; entry != last; ++entry) {
-        const boost::json::object& note = entry->second;
-        const Bytes salt = from_hex(member_text(note, "salt")).value_or(Bytes());
-        SANQUAN_TRY_ASSIGN(const auto content, seller::load_file_fingerprint(context, party.folder,
-                                                                             sale.file.path, salt));
-        if (content == member_text(note, "content")) {
-            sale.moved_from = member_text(note, "path");
-            std::cerr << context.say("{0} was {1} before.\n", "{0} 即原来的 {1}。\n",
-                                     visible(sale.name), visible(sale.moved_from.string()));
-            return note;
-        }
-    }
-    return boost::json::object();
-}
-
-Status recall_choices(const Context& context, const SellingParty& party, const LostFiles& lost,
-                      Sale& sale) {
-    SANQUAN_TRY_ASSIGN(auto note, load_sale_note(note_path(party, sale.file)));
-    if (note.empty() && !sale.stated.contains("identifier") && !sale.stated.contains("asset")) {
-        SANQUAN_TRY_ASSIGN(note, note_of_moved_file(context, party, lost, sale));
-    }
-    const auto is_new = [&](const char* option) {
-        return sale.stated.contains(option) && sale.choice(option) != member_text(note, option);
-    };
-    // Another identifier makes the file another dataset.
-    if (is_new("identifier")) {
-        note.erase("asset");
-    }
-    if (is_new("until")) {
-        note.erase("until_ms");
-    }
-    // The identifier marks a file that the party registered, and --asset may name anybody's.
-    if (sale.stated.contains("asset")) {
-        note.erase("identifier");
-    }
-    for (const auto& entry : note) {
-        sale.choices.emplace(entry.key(), member_text(note, entry.key()));
-    }
-    return {};
-}
 
 std::vector<std::string> comma_list(const std::string& text) {
     std::vector<std::string> words;
@@ -112,9 +33,9 @@ std::vector<std::string> comma_list(const std::string& text) {
     return words;
 }
 
-Error bad_choice(const Context& context, const Sale& sale, const std::string& option,
+Error bad_choice(const Session& session, const Sale& sale, const std::string& option,
                  const std::string& example) {
-    return {Code::kBadRequest, context.say("--{0} '{1}': write {2}", "--{0} '{1}'：请写作 {2}",
+    return {Code::kBadRequest, session.say("--{0} '{1}': write {2}", "--{0} '{1}'：请写作 {2}",
                                            option, sale.choice(option), example)};
 }
 
@@ -137,10 +58,10 @@ std::optional<wire::OwnershipShare> share_in(const client::Profile& profile,
     return share;
 }
 
-Status read_split(Context& context, const client::Profile& profile, Sale& sale) {
+Status read_split(Session& session, const client::Profile& profile, Sale& sale) {
     SaleTerms& terms = sale.terms;
     if (sale.stated.contains("owners-share") && !sale.choices.contains("operator")) {
-        return fail(Code::kBadRequest, context.say("--owners-share needs --operator",
+        return fail(Code::kBadRequest, session.say("--owners-share needs --operator",
                                                    "--owners-share 须与 --operator 同时使用"));
     }
     terms.owners_share = kUsualOwnersShare;
@@ -149,7 +70,7 @@ Status read_split(Context& context, const client::Profile& profile, Sale& sale) 
         if (sale.choices.contains(option)) {
             const auto read = basis_points_in(sale.choice(option));
             if (!read) {
-                return tl::unexpected(bad_choice(context, sale, option, "300 (= 3%)"));
+                return tl::unexpected(bad_choice(session, sale, option, "300 (= 3%)"));
             }
             *points = *read;
         }
@@ -157,7 +78,7 @@ Status read_split(Context& context, const client::Profile& profile, Sale& sale) 
     if (sale.choices.contains("tax")) {
         const auto tax = share_in(profile, sale.choice("tax"));
         if (!tax) {
-            return tl::unexpected(bad_choice(context, sale, "tax", "ORGANISATION:600 (= 6%)"));
+            return tl::unexpected(bad_choice(session, sale, "tax", "ORGANISATION:600 (= 6%)"));
         }
         terms.tax.set_part(wire::TAX);
         terms.tax.set_organisation(tax->organisation());
@@ -166,22 +87,42 @@ Status read_split(Context& context, const client::Profile& profile, Sale& sale) 
     const std::uint32_t to_owners = sale.choices.contains("operator") ? terms.owners_share : 1;
     if (terms.fee + terms.tax.basis_points() + to_owners > kBasisPointsWhole) {
         return fail(Code::kBadShares,
-                    context.say("--fee, --tax and the owners' share exceed the price",
+                    session.say("--fee, --tax and the owners' share exceed the price",
                                 "--fee、--tax 与所有权人分成之和超过了价格"));
     }
     return {};
 }
 
-Status read_terms(Context& context, const SellingParty& party, Sale& sale) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+// A repeated "+30d" means the same moment until that has passed, or every run would list anew.
+Status read_offer_end(const Session& session, Ledger& ledger, Sale& sale) {
+    std::uint64_t& until_ms = sale.terms.until_ms;
+    until_ms = parse_whole<std::uint64_t>(sale.choice("until_ms")).value_or(0);
+    if (!sale.choices.contains("until") || until_ms > ledger.time().value) {
+        return {};
+    }
+    const auto end = parse_time(sale.choice("until"), session.zone, DayEdge::kEnd,
+                                [&] { return ledger.time(); });
+    if (!end) {
+        return tl::unexpected(
+            session.chinese
+                ? bad_choice(session, sale, "until", "2027-01-31、'2027-01-31 18:00'、+12h 或 +30d")
+                : end.error());
+    }
+    until_ms = end->value;
+    sale.choices["until_ms"] = std::to_string(until_ms);
+    return {};
+}
+
+Status read_terms(Session& session, const SellingParty& party, Sale& sale) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     SaleTerms& terms = sale.terms;
     if (sale.choices.contains("price")) {
-        SANQUAN_TRY_ASSIGN(const auto price, context.directory().parse_money(sale.choice("price")));
-        SANQUAN_TRY(context.directory().exponent(price.currency));
+        SANQUAN_TRY_ASSIGN(const auto price, session.directory().parse_money(sale.choice("price")));
+        SANQUAN_TRY(session.directory().exponent(price.currency));
         if (price.amount.is_zero()) {
             return fail(
                 Code::kBadRequest,
-                context.say("the price must be above zero; to give data away, see "
+                session.say("the price must be above zero; to give data away, see "
                             "`sanquan asset channel --help`",
                             "价格须大于零；如需免费提供，见 `sanquan asset channel --help`"));
         }
@@ -191,28 +132,22 @@ Status read_terms(Context& context, const SellingParty& party, Sale& sale) {
     }
     terms.term_ms = parse_duration_ms(sale.choice("term")).value_or(0);
     if (sale.choices.contains("term") && terms.term_ms == 0) {
-        return tl::unexpected(bad_choice(context, sale, "term", "90d"));
+        return tl::unexpected(bad_choice(session, sale, "term", "90d"));
     }
     terms.uses = parse_whole<std::uint64_t>(sale.choice("uses")).value_or(0);
     if (sale.choices.contains("uses") && terms.uses == 0 && sale.choice("uses") != "0") {
-        return tl::unexpected(bad_choice(context, sale, "uses", "100"));
-    }
-    // A repeated "+30d" means the same moment until that has passed, or every run would list anew.
-    terms.until_ms = parse_whole<std::uint64_t>(sale.choice("until_ms")).value_or(0);
-    if (sale.choices.contains("until") && terms.until_ms <= context.ledger_time().value) {
-        SANQUAN_TRY_ASSIGN(terms.until_ms, parse_time_ms(context, sale.choice("until")));
-        sale.choices["until_ms"] = std::to_string(terms.until_ms);
+        return tl::unexpected(bad_choice(session, sale, "uses", "100"));
     }
     terms.purposes = comma_list(sale.choice("purpose"));
     terms.seller = sale.choices.contains("operator")
                        ? profile->organisation_id(sale.choice("operator"))
                        : party.id;
     terms.exchange = profile->organisation_id(sale.choice("exchange"));
-    return read_split(context, *profile, sale);
+    return read_split(session, *profile, sale);
 }
 
 // Replaces a word of the user's by the ledger's own, which `names` lists first in each group.
-Status settle_word(const Context& context, Sale& sale, const std::string& option,
+Status settle_word(const Session& session, Sale& sale, const std::string& option,
                    const std::vector<std::vector<std::string>>& names, const std::string& example) {
     if (!sale.choices.contains(option)) {
         return {};
@@ -223,28 +158,28 @@ Status settle_word(const Context& context, Sale& sale, const std::string& option
             return {};
         }
     }
-    return tl::unexpected(bad_choice(context, sale, option, example));
+    return tl::unexpected(bad_choice(session, sale, option, example));
 }
 
-Status settle_words(Context& context, Sale& sale) {
-    SANQUAN_TRY(settle_word(context, sale, "source",
+Status settle_words(Session& session, Sale& sale) {
+    SANQUAN_TRY(settle_word(session, sale, "source",
                             {{"ENTERPRISE_DATA", "ENTERPRISE", "企业数据"},
                              {"PUBLIC_DATA", "PUBLIC", "公共数据"},
                              {"PERSONAL_DATA", "PERSONAL", "个人数据"}},
                             "enterprise | public | personal"));
-    SANQUAN_TRY(settle_word(context, sale, "level", {{"GENERAL", "一般"}, {"IMPORTANT", "重要"}},
+    SANQUAN_TRY(settle_word(session, sale, "level", {{"GENERAL", "一般"}, {"IMPORTANT", "重要"}},
                             "general | important"));
-    SANQUAN_TRY(settle_word(context, sale, "access",
+    SANQUAN_TRY(settle_word(session, sale, "access",
                             {{"PUBLIC", "公开"}, {"RESTRICTED_PUBLIC", "MEMBERS"}, {"NON_PUBLIC"}},
                             "public | members"));
     if (sale.choices.contains("sector")) {
         SANQUAN_TRY_ASSIGN(sale.choices["sector"],
-                           context.directory().sector_code(sale.choice("sector")));
+                           session.directory().sector_code(sale.choice("sector")));
     }
     return {};
 }
 
-Status take_fingerprint(const Context& context, const SellingParty& party, Sale& sale) {
+Status take_fingerprint(const Session& session, const SellingParty& party, Sale& sale) {
     // SECURITY: without a salt, anybody could test guesses about people against the public fingerprint.
     const bool needs_salt = sale.choice("source") == "PERSONAL_DATA" && sale.file.asset.empty();
     if (needs_salt && !sale.choices.contains("salt")) {
@@ -255,20 +190,20 @@ Status take_fingerprint(const Context& context, const SellingParty& party, Sale&
     }
     std::string hex;
     if (sale.file.store.empty()) {
-        SANQUAN_TRY_ASSIGN(hex, seller::load_file_fingerprint(context, party.folder, sale.file.path,
+        SANQUAN_TRY_ASSIGN(hex, seller::load_file_fingerprint(session, party.folder, sale.file.path,
                                                               sale.file.salt));
     } else {
         SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(party.folder));
         if (!list.stores.contains(sale.file.store)) {
             return fail(
                 Code::kBadRequest,
-                context.say("add [stores.{0}] to {1}; see docs/DELIVERY.md",
+                session.say("add [stores.{0}] to {1}; see docs/DELIVERY.md",
                             "请在 {1} 中添加 [stores.{0}]；见 docs/DELIVERY.md", sale.file.store,
                             (party.folder / seller::kFileListName).string()));
         }
         SANQUAN_TRY_ASSIGN(const auto source, seller::open_source(list, sale.file));
         SANQUAN_TRY_ASSIGN(
-            hex, seller::load_source_fingerprint(context, party.folder, *source, sale.file.salt));
+            hex, seller::load_source_fingerprint(session, party.folder, *source, sale.file.salt));
     }
     SANQUAN_TRY_ASSIGN(sale.fingerprint, from_hex(hex));
     return {};
@@ -309,15 +244,15 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
     dataset.set_access(access);
 }
 
-Status name_owners(Context& context, const SellingParty& party, Sale& sale) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+Status name_owners(Session& session, const SellingParty& party, Sale& sale) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     auto& owners = *sale.registration.mutable_owners();
     const std::string typed =
         sale.choices.contains("owner") ? sale.choice("owner") : party.id + ":10000";
     for (const std::string& text : comma_list(typed)) {
         const auto share = share_in(*profile, text);
         if (!share) {
-            return tl::unexpected(bad_choice(context, sale, "owner", "ORGANISATION:7000"));
+            return tl::unexpected(bad_choice(session, sale, "owner", "ORGANISATION:7000"));
         }
         *owners.Add() = *share;
     }
@@ -328,11 +263,7 @@ Status name_owners(Context& context, const SellingParty& party, Sale& sale) {
 
 }  // namespace
 
-std::string Sale::command() const {
-    return (is_api() ? "sanquan sell --api " : "sanquan sell ") + shell_word(name);
-}
-
-Status describe_sale(Context& context, const SellingParty& party, Sale& sale) {
+Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     std::string missing;
     const bool is_government = member_text(party.record, "kind") == "GOVERNMENT_BODY";
     // A government body's data is mostly public data, which the law treats differently, so it must say which it is.
@@ -344,7 +275,7 @@ Status describe_sale(Context& context, const SellingParty& party, Sale& sale) {
     }
     if (!missing.empty()) {
         return fail(Code::kBadRequest,
-                    context.say("the first sale needs{0}; see `sanquan sell --help`",
+                    session.say("the first sale needs{0}; see `sanquan sell --help`",
                                 "首次出售须指定{0}；见 `sanquan sell --help`", missing));
     }
     wire::RegisterAsset& registration = sale.registration;
@@ -360,82 +291,33 @@ Status describe_sale(Context& context, const SellingParty& party, Sale& sale) {
     registration.set_region(member_text(party.record, "region"));
     registration.set_content(sale.fingerprint);
     registration.set_responsible_officer(party.id);
-    return name_owners(context, party, sale);
+    return name_owners(session, party, sale);
 }
 
-LostFiles load_lost_files(const SellingParty& party) {
-    LostFiles lost;
-    std::error_code failed;
-    for (std::filesystem::directory_iterator entry(party.folder / "sales", failed);
-         !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
-        const auto note = load_sale_note(entry->path()).value_or(boost::json::object());
-        const std::string path = member_text(note, "path");
-        if (std::error_code unknown;
-            !path.empty() && !std::filesystem::exists(path, unknown) && !unknown) {
-            lost.emplace(member_text(note, "size"), note);
-        }
-    }
-    return lost;
-}
-
-Status prepare_sale(Context& context, const SellingParty& party, const LostFiles& lost,
-                    Sale& sale) {
+Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
+                    const LostFiles& lost, Sale& sale) {
     for (const auto& [option, text] : sale.choices) {
         sale.stated.insert(option);
     }
-    SANQUAN_TRY(recall_choices(context, party, lost, sale));
+    SANQUAN_TRY(recall_choices(session, party, lost, sale));
     sale.file.asset = sale.choice("asset");
-    SANQUAN_TRY(settle_words(context, sale));
-    SANQUAN_TRY(read_terms(context, party, sale));
-    SANQUAN_TRY(read_api_terms(context, party, sale));
-    SANQUAN_TRY(read_sample(context, sale));
+    if (sale.choices.contains("listing") && sale.file.asset.empty()) {
+        return fail(Code::kBadRequest,
+                    session.say("--listing needs a registered file; add --asset CODE",
+                                "--listing 只适用于已登记的文件；请加 --asset 资产编码"));
+    }
+    SANQUAN_TRY(settle_words(session, sale));
+    SANQUAN_TRY(read_terms(session, party, sale));
+    SANQUAN_TRY(read_offer_end(session, ledger, sale));
+    SANQUAN_TRY(read_api_terms(session, party, sale));
+    SANQUAN_TRY(read_sample(session, sale));
     // Hashing may take minutes, so every choice is checked first.
-    SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(context, party, sale)
-                                        : name_owners(context, party, sale));
-    SANQUAN_TRY(sale.is_api() ? Status() : take_fingerprint(context, party, sale));
-    SANQUAN_TRY(prepare_sealed_offer(context, party, sale));
+    SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(session, party, sale)
+                                        : name_owners(session, party, sale));
+    SANQUAN_TRY(sale.is_api() ? Status() : take_fingerprint(session, party, sale));
+    SANQUAN_TRY(prepare_sealed_offer(session, party, sale));
     sale.registration.set_content(sale.fingerprint);
     return {};
 }
 
-Status save_sale(const SellingParty& party, const Sale& sale) {
-    boost::json::object note;
-    for (const auto& [option, text] : sale.choices) {
-        note[option] = text;
-    }
-    note.erase("asset");
-    // A later run must not renew a consent that was withdrawn.
-    note.erase("sample");
-    if (!sale.file.asset.empty()) {
-        note["asset"] = sale.file.asset;
-    }
-    note["path"] = sale.file.path.string();
-    note["size"] = size_text(sale.file.path);
-    note["content"] = to_hex(sale.fingerprint);
-    const auto path = note_path(party, sale.file);
-    // SECURITY: a note may hold a salt, so only its owner may enter the folder.
-    SANQUAN_TRY(make_private_folder(party.folder));
-    SANQUAN_TRY(make_private_folder(path.parent_path()));
-    SANQUAN_TRY_ASSIGN(const OpenFile lock, lock_file(path.parent_path() / "lock", /*wait=*/true));
-    SANQUAN_TRY_ASSIGN(const auto earlier, load_sale_note(path));
-    if (sale.file.asset.empty() && earlier.contains("salt") && !sale.stated.contains("salt") &&
-        member_text(earlier, "salt") != sale.choice("salt")) {
-        return fail(Code::kIo, sale.name + ": another run has just salted it; run this again");
-    }
-    SANQUAN_TRY(replace_file(path, boost::json::serialize(note) + '\n'));
-    if (std::error_code ignored; !sale.moved_from.empty()) {
-        std::filesystem::remove(note_path(party, {.asset = {}, .path = sale.moved_from}), ignored);
-    }
-    const bool is_served_here = !sale.file.asset.empty() && sale.terms.seller == party.id;
-    if (is_served_here && !sale.sample.empty()) {
-        SANQUAN_TRY(seller::save_sample(party.folder, party.chain.content_hash(), sale.file.asset,
-                                        sale.sample));
-    }
-    if (!is_served_here) {
-        return {};
-    }
-    return sale.is_api() ? save_api(party, sale)
-                         : seller::add_served_files(party.folder, {sale.file});
-}
-
-}  // namespace sanquan::cli
+}  // namespace sanquan::trade

@@ -1,19 +1,22 @@
 // Takes sales as far as the party's own signatures go. A failure of one sale is noted in it, and the others go on.
 #pragma once
 
+#include <set>
 #include <span>
+#include <utility>
 #include <vector>
 
-#include "client/cli/sell/moves.h"
-#include "client/cli/sell/sale.h"
-#include "client/lib/ledger_client.h"
+#include "client/support/time_source.h"
+#include "client/trade/ledger.h"
+#include "client/trade/sell/moves.h"
+#include "client/trade/sell/sale.h"
 
-namespace sanquan::cli {
+namespace sanquan::trade {
 
 class Selling {
   public:
-    Selling(Context& context, const SellingParty& party, client::LedgerClient& ledger)
-        : context_(context), party_(party), ledger_(ledger) {}
+    Selling(Session& session, const SellingParty& party, Ledger& ledger, TimeSource& time)
+        : session_(session), party_(party), ledger_(ledger), time_(time) {}
 
     // Finds each file's asset and reads its steps. It changes nothing.
     Status look(std::vector<Sale>& sales);
@@ -26,20 +29,20 @@ class Selling {
         SaleMoves moves;
     };
 
-    Status note_failure(Sale& sale, const Status& status);
     Status find_asset(Sale& sale);
+    Result<boost::json::object> load_steps(const Sale& sale);
     Status read_way(Sale& sale);
     Status look_at(Sale& sale);
-    Result<boost::json::object> record_at(const std::string& key);
-    Status ask_co_owners(Sale& sale, SaleMoves& moves);
+    Status look_again(std::span<Turn> turns);
     Result<SaleMoves> moves_of(Sale& sale);
     Status send(std::span<Turn> turns);
 
-    Context& context_;
+    Session& session_;
     const SellingParty& party_;
-    client::LedgerClient& ledger_;
-    std::uint64_t height_ = 0;  // of the last transaction; older answers are stale
+    Ledger& ledger_;
+    TimeSource& time_;
+    bool has_sent_ = false;
     std::set<std::pair<const Sale*, Code>> overtaken_;  // each may happen once
 };
 
-}  // namespace sanquan::cli
+}  // namespace sanquan::trade

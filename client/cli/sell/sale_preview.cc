@@ -1,0 +1,282 @@
+// What `sanquan sell` shows before it signs. Every term that a run changes has a line here.
+#include <algorithm>
+#include <iterator>
+
+#include "client/cli/queries/call_price.h"
+#include "client/cli/sell/sale_text.h"
+#include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/visible.h"
+#include "client/trade/sell/listing_plan.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+using PreviewLines = std::vector<std::pair<std::string, std::string>>;
+
+constexpr std::size_t kPreviewLabelWidth = 14;
+
+std::string percent_text(std::uint32_t basis_points) {
+    return decimal_text(std::to_string(basis_points), 2) + '%';
+}
+
+std::string price_text(const Context& context, const wire::Money& price) {
+    if (price.currency().empty()) {
+        return context.say("no charge", "免费");
+    }
+    return context.directory().money(member_text(to_json(price), "amount"), price.currency());
+}
+
+std::string both_languages(const wire::Text& text) {
+    return visible(text.en() + (text.en().empty() || text.zh().empty() ? "" : " / ") + text.zh());
+}
+
+void add_declarations(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
+    const wire::RegisterAsset& asset = sale.registration;
+    Directory& directory = context.directory();
+    const auto unless_chosen = [&](const char* option, const char* others) {
+        return sale.choices.contains(option)
+                   ? std::string()
+                   : paint(context, 'y',
+                           context.say("  (assumed; otherwise --{0} {1})",
+                                       "  （默认值；否则请加 --{0} {1}）", option, others));
+    };
+    const char* source = context.say("the company's own data, without personal information",
+                                     "企业数据，不含个人信息");
+    if (asset.source_class() == wire::PUBLIC_DATA) {
+        source = context.say("public data, which is not listed until it has been processed",
+                             "公共数据，经处理加工后方可挂牌");
+    } else if (asset.source_class() == wire::PERSONAL_DATA) {
+        source = context.say("personal data; its fingerprint is salted", "个人数据；指纹已加盐");
+    }
+    lines.emplace_back(context.say("title", "名称"), both_languages(asset.dataset().title()));
+    lines.emplace_back(context.say("description", "描述"),
+                       both_languages(asset.details().description()));
+    lines.emplace_back(context.say("sector", "行业"),
+                       directory.sector(asset.sector()) + ", " + directory.region(asset.region()));
+    lines.emplace_back(context.say("kind of data", "数据类别"),
+                       source + unless_chosen("source", "personal|public"));
+    lines.emplace_back(
+        context.say("level", "级别"),
+        word_text(context, wire::Level_Name(asset.level())) + unless_chosen("level", "important"));
+    lines.emplace_back(context.say("visible to", "公开范围"),
+                       (asset.dataset().access() == wire::PUBLIC
+                            ? context.say("anybody sees the description, never the file",
+                                          "任何人可见描述，不含文件")
+                            : context.say("members see the description", "成员机构可见描述")) +
+                           unless_chosen("access", "members"));
+    std::string owners;
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        owners += (owners.empty() ? "" : ", ") + directory.organisation(owner.organisation()) +
+                  ' ' + percent_text(owner.basis_points());
+    }
+    lines.emplace_back(context.say("owners", "所有权人"), owners);
+    lines.emplace_back(context.say("security by", "安全责任单位"),
+                       directory.organisation(asset.responsible_officer()));
+    if (!sale.same_content_as.empty()) {
+        lines.emplace_back(
+            context.say("same data as", "内容相同的资产"),
+            paint(context, 'y', directory.asset(sale.same_content_as)) +
+                context.say("; to sell that one, add --asset", "；如需出售该资产，请加 --asset"));
+    }
+}
+
+std::string licence_text(const Context& context, const wire::CreateListing& listing) {
+    std::string text =
+        context.say("{0} for {1}", "{0}，期限 {1}", price_text(context, listing.price()),
+                    duration_text(listing.licence_term_ms(), context.chinese));
+    for (const wire::Constraint& limit : listing.constraints()) {
+        if (limit.left_operand() == "count" && limit.operator_() == "lteq" &&
+            limit.right_operand_size() == 1) {
+            text += context.say(", at most {0} uses", "，至多使用 {0} 次",
+                                visible(limit.right_operand(0)));
+        }
+    }
+    for (int place = 0; place < listing.purposes_size(); ++place) {
+        text += (place == 0 ? context.say(", only for ", "，用途限于 ") : ", ") +
+                visible(listing.purposes(place));
+    }
+    return text;
+}
+
+PreviewLines api_preview(const Context& context, const trade::Sale& sale,
+                         const wire::CallOffer& offer) {
+    PreviewLines lines;
+    for (const wire::CallRoute& route : offer.routes()) {
+        const auto served = sale.api.routes.find(route.name());
+        lines.emplace_back(
+            context.say("route", "路由"),
+            visible(route.name() + " = " +
+                    (served == sale.api.routes.end() ? route.method() : served->second)));
+    }
+    if (!sale.api.url.empty()) {
+        lines.emplace_back(context.say("your service", "本方服务"),
+                           context.say("{0}; its address and paths stay on this machine",
+                                       "{0}；地址和路径只保存在本机", visible(sale.api.url)));
+    }
+    if (offer.has_price()) {
+        lines.emplace_back(context.say("calls", "调用"), per_call_words(context, offer));
+    }
+    if (offer.window() > 0) {
+        lines.emplace_back(context.say("window", "预付窗口"),
+                           context.say("a buyer signs for at most {0} calls ahead",
+                                       "买方至多预签 {0} 次调用", offer.window()));
+    }
+    return lines;
+}
+
+std::string sealed_preview(const Context& context, const trade::Sale& sale) {
+    if (!sale.choices.contains("sealed")) {
+        return {};
+    }
+    return context.say(
+        "buyers may order it encrypted. A buyer's proof, even a false one, puts up to 16 KiB of "
+        "the file on the ledger for ever",
+        "买方可选择密封交付。买方一旦举证（即使举证不成立），文件中至多 16 KiB "
+        "的内容将永久留在账本上");
+}
+
+void add_present_listing(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
+    if (sale.listed) {
+        lines.emplace_back(
+            context.say("listed now", "现有挂牌"),
+            context.say("{0} at {1}; other terms need a new approval",
+                        "{0}，价格 {1}；变更条件须重新审核", visible(sale.way.listing),
+                        sale.listed->calls().has_price()
+                            ? per_call_words(context, sale.listed->calls())
+                            : price_text(context, sale.listed->price())));
+    }
+    if (!sale.way.unsellable.empty()) {
+        lines.emplace_back(context.say("replaces", "替换挂牌"),
+                           context.say("{0}, which nobody can buy", "{0}，该挂牌已无法购买",
+                                       visible(sale.way.unsellable)));
+    }
+    if (!sale.chosen.other.empty()) {
+        lines.emplace_back(context.say("other plans", "其他挂牌"),
+                           context.say("keep their terms; to change one, name it: --listing {0}",
+                                       "条件不变；如需变更，请指明挂牌：--listing {0}",
+                                       visible(sale.chosen.other)));
+    }
+}
+
+void add_end_and_exchange(const Context& context, const trade::Sale& sale,
+                          const wire::CreateListing& listing, PreviewLines& lines) {
+    if (trade::is_chosen(sale, "until") || trade::will_replace_listing(context, sale)) {
+        lines.emplace_back(context.say("offered until", "挂牌截止"),
+                           time_text({trade::planned_offer_end_ms(sale, listing.licence_term_ms())},
+                                     context.zone));
+    }
+    if (trade::is_chosen(sale, "exchange")) {
+        lines.emplace_back(context.say("exchange", "交易中心"),
+                           context.directory().organisation(sale.terms.exchange));
+    }
+}
+
+void add_offer_lines(const Context& context, const trade::SellingParty& party,
+                     const trade::Sale& sale, PreviewLines& lines) {
+    Directory& directory = context.directory();
+    const auto listing = trade::planned_listing(context, sale).value_or(wire::CreateListing());
+    if (sale.choices.contains("call-price") &&
+        (sale.terms.seller != party.id || trade::owners_of(sale).size() > 1)) {
+        lines.emplace_back(
+            context.say("least price", "最低价"),
+            paint(context, 'y',
+                  context.say("none for a call, so the seller may lower it alone; to bind the "
+                              "price, sell a package with --price and --uses",
+                              "单次调用不设最低价，卖方可自行降价；如需约束价格，请用 --price 与 "
+                              "--uses 按套餐出售")));
+    }
+    if (sale.terms.seller != party.id) {
+        lines.emplace_back(
+            context.say("operator", "经营方"),
+            sale.terms.price.currency().empty()
+                ? context.say("{0} sets the price; the owners get {1} (--owners-share)",
+                              "由 {0} 定价出售；所有权人分得 {1}（--owners-share）",
+                              directory.organisation(sale.terms.seller),
+                              percent_text(sale.terms.owners_share))
+                : context.say("{0} sells it for at least {1}; the owners get {2} (--owners-share)",
+                              "由 {0} 以不低于 {1} 的价格出售；所有权人分得 {2}（--owners-share）",
+                              directory.organisation(sale.terms.seller),
+                              price_text(context, sale.terms.price),
+                              percent_text(sale.terms.owners_share)));
+        return;
+    }
+    add_present_listing(context, sale, lines);
+    lines.emplace_back(context.say("licence", "许可"), licence_text(context, listing));
+    add_end_and_exchange(context, sale, listing, lines);
+    std::ranges::move(api_preview(context, sale, listing.calls()), std::back_inserter(lines));
+    std::string split;
+    for (const wire::SplitShare& share : listing.split()) {
+        split += (split.empty() ? "" : ", ") +
+                 (share.organisation().empty() ? context.say("the exchange", "交易中心")
+                                               : directory.organisation(share.organisation())) +
+                 ' ' + percent_text(share.basis_points());
+    }
+    lines.emplace_back(context.say("paid to", "收益分配"), split);
+    const std::string& stage = sale.way.asset.stage;
+    if (stage != "PROCESSED" && stage != "TRADED" && stage != "APPLIED" &&
+        sale.choice("source") != "PERSONAL_DATA") {
+        lines.emplace_back(context.say("processing", "处理加工"),
+                           context.say("none: the data is sold as it is", "无：数据按原样出售"));
+    }
+}
+
+void add_publicity_lines(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
+    if (!sale.sample.empty()) {
+        lines.emplace_back(context.say("sample", "样例"),
+                           context.say("anybody may read {0}", "任何人均可查看 {0}",
+                                       visible(sale.choice("sample"))));
+    }
+    if (trade::is_chosen(sale, "public")) {
+        lines.emplace_back(
+            context.say("shop", "商城"),
+            context.say("visitors see all your offers of it, without splits or customers",
+                        "访客可见本方对该资产的全部挂牌，不含收益分配和客户"));
+    }
+}
+
+std::string lines_text(const PreviewLines& lines) {
+    std::string text;
+    for (const auto& [label, value] : lines) {
+        if (!value.empty()) {
+            const std::size_t used = std::min(display_width(label), kPreviewLabelWidth);
+            text.append("  ").append(label).append(kPreviewLabelWidth + 1 - used, ' ');
+            text.append(value) += '\n';
+        }
+    }
+    return text;
+}
+
+}  // namespace
+
+std::string sales_preview(Context& context, const trade::SellingParty& party,
+                          const std::vector<trade::Sale>& sales) {
+    std::string text;
+    PreviewLines above;
+    for (const trade::Sale& sale : sales) {
+        if (sale.failure) {
+            continue;
+        }
+        PreviewLines lines;
+        if (sale.file.asset.empty()) {
+            add_declarations(context, sale, lines);
+        } else {
+            lines.emplace_back(context.say("asset", "资产"), visible(sale.file.asset));
+        }
+        add_offer_lines(context, party, sale, lines);
+        add_publicity_lines(context, sale, lines);
+        lines.emplace_back(context.say("sealed", "密封交付"), sealed_preview(context, sale));
+        PreviewLines news = lines;
+        std::erase_if(news, [&](const auto& line) { return std::ranges::count(above, line) > 0; });
+        text += paint(context, 'b', visible(sale.name)) +
+                (above.empty() ? "" : context.say("  (otherwise as above)", "  （其余同上）")) +
+                '\n' + lines_text(news);
+        above = std::move(lines);
+    }
+    return text;
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,154 @@
+// Why a sale cannot go on as the user asked, and the commands that mend it.
+#include <map>
+
+#include "client/cli/sell/sale_text.h"
+#include "client/support/directory.h"
+#include "client/support/shell_word.h"
+
+namespace sanquan::cli {
+namespace {
+
+std::string declaration_remedy(const Context& context, const std::string& as,
+                               const trade::Sale& sale, const std::string& option) {
+    const auto revise = [&](const std::string& flag) {
+        return "sanquan asset revise --asset " + sale.file.asset + " --" + flag + " --reason TEXT" +
+               flag_with("as", as);
+    };
+    const std::map<std::string, std::string> remedies{
+        {"title", revise("title-en TEXT --title-zh TEXT")},
+        {"description", revise("description-en TEXT --description-zh TEXT")},
+        {"source", revise("source-class " + sale.choice("source"))},
+        {"access", revise("access " + sale.choice("access"))},
+        {"level", "sanquan asset grade --asset " + sale.file.asset +
+                      " --level IMPORTANT --evidence DIGEST --as " +
+                      context.say("AUTHORITY", "主管部门")},
+        {"owner", "sanquan trade shares --help"}};
+    return remedies.contains(option)
+               ? remedies.at(option)
+               : sale_command(sale) + " --identifier NEW-NAME" + flag_with("as", as);
+}
+
+std::string other_content_text(const Context& context, const std::string& asset) {
+    return context.say(
+        "the file is not the one that was registered as {0}, so it is not delivered.\n"
+        "  Restore it, or sell it as a new dataset: add --identifier NEW-NAME.\n"
+        "  For a processed or salted file, add --asset {0} or --salt HEX.",
+        "该文件与登记为 {0} 的文件不同，不会交付。\n"
+        "  请恢复原文件；或加 --identifier 新标识，作为新数据集出售。\n"
+        "  文件经过处理或加盐的，请加 --asset {0} 或 --salt 盐值。",
+        asset);
+}
+
+std::string ended_listing_text(const Context& context, const std::string& as,
+                               const trade::Sale& sale, const std::string& listing) {
+    std::string text =
+        context.say("listing {0} has ended; see `sanquan asset history {1} --as {2}`",
+                    "挂牌 {0} 已终止；见 `sanquan asset history {1} --as {2}`", listing,
+                    sale.file.asset, shell_word(as));
+    if (!sale.chosen.other.empty()) {
+        text += context.say("\n  To change another plan, name it: --listing {0}",
+                            "\n  如需变更其他挂牌，请指明：--listing {0}", sale.chosen.other);
+    }
+    return text;
+}
+
+std::string conflict_text(const Context& context, const std::string& as, const trade::Sale& sale,
+                          const trade::SaleConflict& conflict) {
+    using enum trade::SaleConflict::Kind;
+    const std::string& asset = sale.file.asset;
+    const std::string& subject = conflict.subject;
+    const std::string reason = " --reason TEXT" + flag_with("as", as);
+    switch (conflict.kind) {
+        case kAssetEnded:
+            return context.say("asset {0} has ended; see `sanquan asset history {0} --as {1}`",
+                               "资产 {0} 已终止；见 `sanquan asset history {0} --as {1}`", asset,
+                               shell_word(as));
+        case kAssetSold:
+            return context.say(
+                "{0} now belongs to {1}. Leave this file out, or add --asset {0} if "
+                "the new owners let you operate it.",
+                "{0} 现归 {1} 所有。请不再出售该文件；新所有权人授权贵方经营的，请加 "
+                "--asset {0}。",
+                asset, context.directory().organisation(subject));
+        case kOtherContent:
+            return other_content_text(context, asset);
+        case kOtherDeclaration:
+            return context.say(
+                "{0} is registered with another --{1}. Leave the option out, "
+                "or change it:\n  {2}",
+                "{0} 登记的 --{1} 与此不同。请去掉该选项，或先行变更：\n  {2}", asset, subject,
+                declaration_remedy(context, as, sale, subject));
+        case kTermTooLong:
+            return context.say(
+                "every licence of {0} must end before {1}; give a shorter --term or "
+                "an earlier --until",
+                "{0} 的各份许可均须在 {1} 之前届满；请缩短 --term 或提前 --until", asset,
+                time_text({sale.way.grant_until_ms}, context.zone));
+        case kGrantTooShort:
+            return context.say(
+                "your grant ends too early for this --term. Choose a shorter one, or "
+                "ask the owners to run:\n  {0}",
+                "贵方所持授权不足以覆盖该 --term。请缩短期限，或请所有权人执行：\n  {0}",
+                "sanquan sell FILE" + flag_with("operator", sale.terms.seller) +
+                    flag_with("term", sale.choice("term")));
+        case kOperatorsGrant:
+            return context.say(
+                "the operator's grant has another --price or --owners-share. Revoke it, "
+                "which also ends what was derived from it, and run this again:\n  {0}",
+                "经营方所持授权的 --price 或 --owners-share 与此不同。"
+                "请先撤销该授权（其派生的授权随之终止），再重新执行：\n  {0}",
+                "sanquan right revoke" + flag_with("grant", subject) + reason);
+        case kOperatorsListing:
+            return context.say("only the operator can change its listing, with:\n  {0}",
+                               "挂牌条件只能由经营方变更，命令为：\n  {0}",
+                               operators_command(sale) + flag_with("as", sale.terms.seller));
+        case kOtherDraft:
+            return context.say(
+                "the other owners are asked to sign other terms. Cancel that draft, "
+                "and run this again with --again:\n  {0}",
+                "其他所有权人待签的条件与此不同。请先撤回该待签文件，再加 --again "
+                "重新执行：\n  {0}",
+                "sanquan draft cancel" + flag_with("draft", subject) + reason);
+        case kDraftLapsed:
+            return context.say("the other owners did not sign; see `sanquan draft show {0}`",
+                               "其他所有权人未签署；见 `sanquan draft show {0}`", subject);
+        case kListingEnded:
+            return ended_listing_text(context, as, sale, subject);
+        case kListingNotShown:
+            return context.say("listing {0} has appeared meanwhile; run this again to see it",
+                               "其间出现了挂牌 {0}；请重新执行本命令以查看", subject);
+    }
+    return {};
+}
+
+}  // namespace
+
+std::string sale_command(const trade::Sale& sale) {
+    return (sale.is_api() ? "sanquan sell --api " : "sanquan sell ") + shell_word(sale.name) +
+           flag_with("listing", sale.choice("listing"));
+}
+
+std::string operators_command(const trade::Sale& sale) {
+    std::string command = sale_command(sale);
+    for (const std::string option : {"price", "term", "purpose", "uses", "fee", "tax", "exchange",
+                                     "until", "salt", "call-price", "window"}) {
+        command += flag_with(option, sale.choice(option));
+    }
+    // Only the operator knows where its own server reaches the service.
+    command += sale.is_api() ? " --url URL --route 'GET /PATH'" : "";
+    return command + flag_with("asset", sale.file.asset) +
+           (sale.choices.contains("public") ? " --public" : "") +
+           (sale.choices.contains("sealed") ? " --sealed" : "");
+}
+
+std::vector<trade::Sale> with_remedies(const Context& context, const std::string& as,
+                                       std::vector<trade::Sale> sales) {
+    for (trade::Sale& sale : sales) {
+        if (sale.failure && sale.conflict) {
+            sale.failure->context = conflict_text(context, as, sale, *sale.conflict);
+        }
+    }
+    return sales;
+}
+
+}  // namespace sanquan::cli

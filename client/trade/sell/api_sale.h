@@ -1,0 +1,17 @@
+// `sell --api`: what differs when a sale offers the routes of an HTTP service instead of a file.
+#pragma once
+
+#include "client/trade/sell/sale.h"
+
+namespace sanquan::trade {
+
+// The choice "api" is its name.
+Result<Sale> sale_of_api(const Session& session, const SaleChoices& choices);
+
+// Refuses the options of an API for a file, and the reverse. For an API, it reads its terms and sets its fingerprint.
+Status read_api_terms(Session& session, const SellingParty& party, Sale& sale);
+
+// Tells `sanquan serve` where the calls go. What the seller has edited by hand stays, unless this run states it anew.
+Status save_api(const SellingParty& party, const Sale& sale);
+
+}  // namespace sanquan::trade

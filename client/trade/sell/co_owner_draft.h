@@ -1,0 +1,12 @@
+// Moves that need co-owners whose keys are on other machines.
+#pragma once
+
+#include "client/trade/ledger.h"
+#include "client/trade/sell/moves.h"
+
+namespace sanquan::trade {
+
+// Wraps the moves into a draft for the other owners. If one is open or has lapsed, the sale notes that and the moves are dropped.
+Status ask_co_owners(Ledger& ledger, const SellingParty& party, Sale& sale, SaleMoves& moves);
+
+}  // namespace sanquan::trade

@@ -1,0 +1,145 @@
+#include "client/trade/sell/later_choices.h"
+
+#include <algorithm>
+#include <array>
+#include <string>
+#include <utility>
+
+#include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/trade/sell/listing_plan.h"
+#include "ledger/model/asset_code.h"
+
+namespace sanquan::trade {
+namespace {
+
+namespace json = boost::json;
+
+bool states_other(const Sale& sale, const std::string& option, const std::string& registered) {
+    return sale.stated.contains(option) && sale.choice(option) != registered;
+}
+
+// Whether --OPTION or --OPTION-zh differs from a text in two languages.
+bool states_other_text(const Sale& sale, const std::string& option, const json::object& text) {
+    return states_other(sale, option + "-zh", member_text(text, "zh")) ||
+           (states_other(sale, option, member_text(text, "en")) &&
+            states_other(sale, option, member_text(text, "zh")));
+}
+
+// An API has no file that could differ.
+bool has_other_content(const Sale& sale) {
+    const std::string& content = sale.way.asset.content;
+    return !sale.is_api() && !content.empty() && content != to_hex(sale.fingerprint);
+}
+
+bool was_sold(const SellingParty& party, const Sale& sale) {
+    const OwnerShares& owners = sale.way.asset.owners;
+    const bool was_own = sale.choices.contains("identifier") && !sale.stated.contains("asset") &&
+                         named_owners(sale).contains(party.id);
+    return was_own && !owners.empty() && !owners.contains(party.id);
+}
+
+// The first option that differs from the registration, or an empty text.
+Result<std::string> find_other_declaration(Ledger& ledger, const Sale& sale) {
+    const std::string& code = sale.file.asset;
+    const SaleAsset& asset = sale.way.asset;
+    json::object entry;
+    if (sale.stated.contains("description") || sale.stated.contains("description-zh") ||
+        sale.stated.contains("identifier")) {
+        SANQUAN_TRY_ASSIGN(entry, ledger.get("/v1/assets/" + client::percent_encode(code)));
+    }
+    const auto declarations = std::to_array<std::pair<const char*, bool>>({
+        {"title", states_other_text(sale, "title", member_object(sale.way.answer, "title"))},
+        {"description",
+         states_other_text(sale, "description", member_object(entry, "details.description"))},
+        {"source", states_other(sale, "source", asset.source_class)},
+        {"access", states_other(sale, "access", asset.access)},
+        {"level", asset.level == "GENERAL" && states_other(sale, "level", asset.level)},
+        {"owner", sale.stated.contains("owner") && named_owners(sale) != asset.owners},
+        {"sector", states_other(sale, "sector", std::string(sector_of(code)))},
+        {"identifier",
+         states_other(sale, "identifier", member_text(entry, "dataset.dataset.identifier"))},
+    });
+    for (const auto& [option, differs] : declarations) {
+        if (differs) {
+            return option;
+        }
+    }
+    return "";
+}
+
+// Every licence must end within the seller's grant.
+bool outlasts_grant(const Sale& sale) {
+    const std::uint64_t end_ms = sale.way.grant_until_ms;
+    const bool is_too_long = std::ranges::any_of(sale.way.steps, [](const SaleStep& step) {
+        return step.name == "grant" && step.refusal == "TERM_WIDENED";
+    });
+    const bool is_too_late =
+        sale.stated.contains("until") && sale.terms.until_ms + sale.terms.term_ms > end_ms;
+    return end_ms > sale.way.time_ms && (is_too_long || is_too_late);
+}
+
+// The owners fix the least price and their share in the grant.
+bool changes_operators_grant(const Sale& sale) {
+    const SaleTerms& terms = sale.terms;
+    return sale.granted &&
+           ((sale.stated.contains("price") &&
+             terms.price.SerializeAsString() != sale.granted->price_min().SerializeAsString()) ||
+            (sale.stated.contains("owners-share") &&
+             terms.owners_share != sale.granted->owners_basis_points()));
+}
+
+// The rest of the listing is the operator's.
+bool changes_operators_listing(const Session& session, Sale sale) {
+    sale.stated.erase("price");
+    sale.choices.erase("price");
+    return !sale.way.grant.empty() && will_replace_listing(session, sale);
+}
+
+// An operator cannot give itself the longer grant that a longer term needs.
+bool needs_owners_grant(const SellingParty& party, const Sale& sale) {
+    return sale.listed && sale.way.grant.empty() && sale.stated.contains("term") &&
+           !sale.way.asset.owners.contains(party.id);
+}
+
+}  // namespace
+
+Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
+                                                       const SellingParty& party, Ledger& ledger,
+                                                       const Sale& sale) {
+    using enum SaleConflict::Kind;
+    if (was_sold(party, sale)) {
+        return SaleConflict{kAssetSold, sale.way.asset.owners.begin()->first};
+    }
+    if (has_other_content(sale)) {
+        return SaleConflict{kOtherContent};
+    }
+    if (outlasts_grant(sale)) {
+        return SaleConflict{kTermTooLong};
+    }
+    if (!sale.signed_steps.empty()) {
+        return std::nullopt;  // the rest was checked before the first signature
+    }
+    SANQUAN_TRY_ASSIGN(const std::string option, find_other_declaration(ledger, sale));
+    if (!option.empty()) {
+        return SaleConflict{kOtherDeclaration, option};
+    }
+    const bool has_operator = sale.terms.seller != party.id;
+    if (!has_operator && needs_owners_grant(party, sale)) {
+        return SaleConflict{kGrantTooShort};
+    }
+    if (has_operator && changes_operators_grant(sale)) {
+        return SaleConflict{kOperatorsGrant, binding_grant(party, sale)};
+    }
+    if (has_operator && changes_operators_listing(session, sale)) {
+        return SaleConflict{kOperatorsListing};
+    }
+    return std::nullopt;
+}
+
+bool states_lower_level(const Sale& sale) {
+    const std::string& level = sale.way.asset.level;
+    return !level.empty() && level != "GENERAL" && states_other(sale, "level", level);
+}
+
+}  // namespace sanquan::trade

@@ -1,0 +1,187 @@
+#include "client/trade/sell/listing_plan.h"
+
+#include <algorithm>
+#include <string>
+
+#include "ledger/base/amount.h"
+
+namespace sanquan::trade {
+namespace {
+
+// Whether the co-owners have agreed to new terms since the listing was made.
+bool has_newer_grant(const Sale& sale) {
+    return sale.listed && is_co_owned(sale) && !sale.way.grant.empty() &&
+           sale.way.grant != sale.listed->grant();
+}
+
+void set_split(const Sale& sale, wire::CreateListing& listing) {
+    const SaleTerms& terms = sale.terms;
+    listing.clear_split();
+    std::uint64_t rest = kBasisPointsWhole;
+    const auto pay = [&](wire::SplitPart part, const std::string& payee, std::uint64_t points) {
+        rest -= std::min(rest, points);
+        if (points > 0) {
+            wire::SplitShare& share = *listing.add_split();
+            share.set_part(part);
+            share.set_organisation(payee);
+            share.set_basis_points(static_cast<std::uint32_t>(points));
+        }
+    };
+    pay(wire::TAX, terms.tax.organisation(), terms.tax.basis_points());
+    pay(wire::EXCHANGE_FEE, listing.exchange(), terms.fee);
+    OwnerShares dues = sale.way.dues;
+    // The node cannot know the share in a grant that is still to be signed.
+    if (is_co_owned(sale) && (sale.way.grant.empty() || needs_co_owners_again(sale))) {
+        for (const auto& [owner, share] : owners_of(sale)) {
+            dues[owner] = share * co_owners_share(terms) / kBasisPointsWhole;
+        }
+        dues.erase(terms.seller);
+    }
+    for (const auto& [owner, due] : dues) {
+        pay(wire::OWNER, owner, due);
+    }
+    pay(owners_of(sale).contains(terms.seller) ? wire::OWNER : wire::OPERATOR, terms.seller, rest);
+    std::stable_sort(listing.mutable_split()->begin(), listing.mutable_split()->end(),
+                     [](const auto& a, const auto& b) { return a.part() < b.part(); });
+}
+
+void set_uses(std::uint64_t uses, wire::CreateListing& listing) {
+    auto& constraints = *listing.mutable_constraints();
+    const auto is_count = [](const auto& one) { return one.left_operand() == "count"; };
+    constraints.erase(std::remove_if(constraints.begin(), constraints.end(), is_count),
+                      constraints.end());
+    if (uses > 0) {
+        wire::Constraint& count = *constraints.Add();
+        count.set_left_operand("count");
+        count.set_operator_("lteq");
+        count.add_right_operand(std::to_string(uses));
+    }
+}
+
+void set_calls(const Sale& sale, wire::CreateListing& listing) {
+    const wire::CallOffer& chosen = sale.terms.calls;
+    const bool is_new = !listing.has_calls();
+    wire::CallOffer& offer = *listing.mutable_calls();
+    if (is_new || is_chosen(sale, "route")) {
+        *offer.mutable_routes() = chosen.routes();
+    }
+    if (is_new || is_chosen(sale, "window")) {
+        offer.set_window(chosen.window());
+    }
+    if (is_chosen(sale, "call-price")) {
+        *offer.mutable_price() = chosen.price();
+        offer.set_per_calls(chosen.per_calls());
+    }
+}
+
+// A licence with a price is a trade, and only a trade has a split.
+void set_mode(const Sale& sale, wire::CreateListing& listing) {
+    listing.set_mode(listing.has_price() ? wire::TRADE_MODE : wire::AUTHORISE_MODE);
+    if (!listing.has_price()) {
+        listing.clear_split();
+    } else if (listing.split().empty()) {
+        set_split(sale, listing);
+    }
+}
+
+Status choose_exchange(const Session& session, const Sale& sale, wire::CreateListing& listing) {
+    const auto& known = sale.way.exchanges;
+    if (!listing.exchange().empty() || !known) {
+        return {};
+    }
+    if (known->size() != 1) {
+        return fail(Code::kBadRequest,
+                    session.say("choose the exchange with --exchange; see `sanquan org list`",
+                                "请用 --exchange 指定交易中心；见 `sanquan org list`"));
+    }
+    listing.set_exchange(known->front());
+    return {};
+}
+
+}  // namespace
+
+bool is_chosen(const Sale& sale, const char* option) {
+    return sale.listed && !has_newer_grant(sale) ? sale.stated.contains(option)
+                                                 : sale.choices.contains(option);
+}
+
+std::uint32_t co_owners_share(const SaleTerms& terms) {
+    return kBasisPointsWhole - terms.fee - terms.tax.basis_points();
+}
+
+bool needs_co_owners_again(const Sale& sale) {
+    if (!sale.granted || !is_co_owned(sale)) {
+        return false;
+    }
+    const wire::Money& least = sale.granted->price_min();
+    const wire::Money& price = sale.terms.price;
+    const auto amount = [](const wire::Money& money) {
+        return Amount::decode(money.amount()).value_or(Amount());
+    };
+    return (is_chosen(sale, "price") && sale.granted->has_price_min() &&
+            (price.currency() != least.currency() || amount(price) < amount(least))) ||
+           ((is_chosen(sale, "fee") || is_chosen(sale, "tax")) &&
+            co_owners_share(sale.terms) != sale.granted->owners_basis_points());
+}
+
+Result<wire::CreateListing> planned_listing(const Session& session, const Sale& sale) {
+    const SaleTerms& terms = sale.terms;
+    wire::CreateListing listing = sale.listed.value_or(wire::CreateListing());
+    if (!sale.listed) {
+        listing.set_asset(sale.file.asset);
+        listing.set_mode(wire::TRADE_MODE);
+        listing.add_actions(wire::USE);
+    }
+    if (is_chosen(sale, "price")) {
+        *listing.mutable_price() = terms.price;
+    }
+    if (is_chosen(sale, "term")) {
+        listing.set_licence_term_ms(terms.term_ms);
+    }
+    if (is_chosen(sale, "until")) {
+        listing.set_valid_until_ms(terms.until_ms);
+    }
+    if (is_chosen(sale, "purpose")) {
+        listing.mutable_purposes()->Assign(terms.purposes.begin(), terms.purposes.end());
+    }
+    if (is_chosen(sale, "uses")) {
+        set_uses(terms.uses, listing);
+    }
+    if (is_chosen(sale, "exchange")) {
+        listing.set_exchange(terms.exchange);
+    }
+    SANQUAN_TRY(choose_exchange(session, sale, listing));
+    if (!sale.listed || is_chosen(sale, "fee") || is_chosen(sale, "tax") ||
+        is_chosen(sale, "exchange")) {
+        set_split(sale, listing);
+    }
+    if (sale.is_api()) {
+        set_calls(sale, listing);
+    }
+    if (sale.is_api() || is_chosen(sale, "price")) {
+        set_mode(sale, listing);
+    }
+    return listing;
+}
+
+bool will_replace_listing(const Session& session, const Sale& sale) {
+    const auto planned = planned_listing(session, sale);
+    return planned && sale.listed &&
+           (!sale.way.unsellable.empty() ||
+            planned->SerializeAsString() != sale.listed->SerializeAsString());
+}
+
+std::uint64_t planned_offer_end_ms(const Sale& sale, std::uint64_t term_ms) {
+    if (is_chosen(sale, "until")) {
+        return sale.terms.until_ms;
+    }
+    const std::uint64_t now_ms = sale.way.time_ms;
+    const std::uint64_t grant_ends_ms = sale.way.grant_until_ms;
+    const std::uint64_t spare_ms = grant_ends_ms - std::min(grant_ends_ms, now_ms + term_ms);
+    if (sale.listed && sale.listed->valid_until_ms() <= now_ms + spare_ms) {
+        return sale.listed->valid_until_ms();
+    }
+    return now_ms + std::min(kOfferMs, spare_ms - std::min(spare_ms / 2, kSettlingMs));
+}
+
+}  // namespace sanquan::trade

@@ -1,0 +1,104 @@
+#include "client/trade/sell/publicity.h"
+
+#include "client/seller/samples.h"
+#include "client/support/read_file.h"
+#include "client/trade/sell/sale_records.h"
+#include "ledger/crypto/digest.h"
+
+namespace sanquan::trade {
+namespace {
+
+// What the ledger has, or else what is about to be registered.
+std::string declared_as(const Sale& sale, std::string SaleAsset::* field,
+                        const std::string& registering) {
+    return sale.way.answer.empty() ? registering : sale.way.asset.*field;
+}
+
+}  // namespace
+
+wire::Operation statement_about(const std::string& subject, const std::string& form) {
+    wire::Operation operation;
+    operation.mutable_make_statement()->set_form(form);
+    operation.mutable_make_statement()->set_subject(subject);
+    return operation;
+}
+
+bool is_general_and_impersonal(const Sale& sale) {
+    const wire::RegisterAsset& asset = sale.registration;
+    return declared_as(sale, &SaleAsset::level, wire::Level_Name(asset.level())) == "GENERAL" &&
+           declared_as(sale, &SaleAsset::source_class,
+                       wire::SourceClass_Name(asset.source_class())) != "PERSONAL_DATA";
+}
+
+Status read_sample(const Session& session, Sale& sale) {
+    if (!sale.choices.contains("sample")) {
+        return {};
+    }
+    sale.sample = read_whole_file(sale.choice("sample"), seller::kSampleBytesMax).value_or(Bytes());
+    if (sale.sample.empty()) {
+        return fail(Code::kBadRequest,
+                    session.say("--sample '{0}': give a readable file of 1 byte to 64 KiB",
+                                "--sample '{0}'：请指定可读的文件，大小为 1 字节至 64 KiB",
+                                sale.choice("sample")));
+    }
+    SANQUAN_TRY_ASSIGN(const Chain chain, session.chain());
+    sale.sample_digest = hash(chain.content_hash(), {sale.sample}).bytes();
+    return {};
+}
+
+Status check_publicity(const Session& session, const Sale& sale) {
+    const wire::RegisterAsset& asset = sale.registration;
+    const bool is_public =
+        declared_as(sale, &SaleAsset::access, wire::AccessLevel_Name(asset.dataset().access())) ==
+        "PUBLIC";
+    if (sale.stated.contains("public") && !is_public) {
+        return fail(Code::kBadRequest, session.say("--public needs --access public",
+                                                   "--public 须与 --access public 同用"));
+    }
+    if (!sale.sample.empty() && !(is_public && is_general_and_impersonal(sale))) {
+        return fail(Code::kSampleNotAllowed, session.say("leave out --sample", "请去掉 --sample"));
+    }
+    if (!sale.sample.empty() && sale.sample_digest == sale.fingerprint) {
+        return fail(Code::kBadRequest,
+                    session.say("--sample names the whole file, which anybody would get for free",
+                                "--sample 指定的是完整文件，任何人都将免费获得"));
+    }
+    return {};
+}
+
+Status read_consents(Ledger& ledger, Sale& sale) {
+    sale.consenting.clear();
+    if (sale.sample.empty()) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto consents, load_statements(ledger, "asset/" + sale.file.asset,
+                                                            kSampleConsentForm, "IN_FORCE"));
+    for (const auto& consent : consents) {
+        if (consent.evidence == to_hex(sale.sample_digest)) {
+            sale.consenting.insert(consent.signer);
+        }
+    }
+    return {};
+}
+
+std::optional<wire::Operation> missing_consent(const SellingParty& party, const Sale& sale) {
+    // A consent ends with the content that it was given for, so it waits until the asset has some.
+    if (sale.sample.empty() || sale.way.asset.content.empty() ||
+        !owners_of(sale).contains(party.id) || sale.consenting.contains(party.id) ||
+        sale.has_signed("sample") || !sale.stated.contains("sample")) {
+        return std::nullopt;
+    }
+    wire::Operation operation = statement_about("asset/" + sale.file.asset, kSampleConsentForm);
+    operation.mutable_make_statement()->set_evidence(sale.sample_digest);
+    return operation;
+}
+
+wire::Operation public_listing(const Sale& sale) {
+    wire::Operation operation = statement_about("asset/" + sale.file.asset, "public-listing");
+    wire::Fact& value = *operation.mutable_make_statement()->add_values();
+    value.set_name("public");
+    value.set_value("yes");
+    return operation;
+}
+
+}  // namespace sanquan::trade

@@ -1,0 +1,97 @@
+#include "client/trade/sell/sale.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "client/seller/service_keys.h"
+#include "client/support/answer.h"
+#include "client/support/signing_keys.h"
+
+namespace sanquan::trade {
+namespace {
+
+Code code_of_conflict(SaleConflict::Kind kind) {
+    using enum SaleConflict::Kind;
+    switch (kind) {
+        case kAssetEnded:
+        case kDraftLapsed:
+        case kListingEnded:
+            return Code::kSaleEnded;
+        case kAssetSold:
+            return Code::kAssetSold;
+        case kOtherContent:
+        case kOtherDeclaration:
+            return Code::kNotAsRegistered;
+        case kTermTooLong:
+            return Code::kTermWidened;
+        case kGrantTooShort:
+        case kOperatorsGrant:
+        case kOperatorsListing:
+        case kOtherDraft:
+            return Code::kTermsFixed;
+        case kListingNotShown:
+            return Code::kListingStatus;
+    }
+    return Code::kInternal;
+}
+
+}  // namespace
+
+bool Sale::has_signed(const std::string& step) const {
+    return std::ranges::count(signed_steps, step) > 0;
+}
+
+void Sale::stop_at(SaleConflict found) {
+    failure = Error{code_of_conflict(found.kind), {}};
+    conflict = std::move(found);
+}
+
+OwnerShares named_owners(const Sale& sale) {
+    OwnerShares owners;
+    for (const wire::OwnershipShare& share : sale.registration.owners()) {
+        owners[share.organisation()] = share.basis_points();
+    }
+    return owners;
+}
+
+OwnerShares owners_of(const Sale& sale) {
+    return sale.way.answer.empty() ? named_owners(sale) : sale.way.asset.owners;
+}
+
+bool is_co_owned(const Sale& sale) {
+    const OwnerShares owners = owners_of(sale);
+    return owners.size() > 1 && owners.contains(sale.terms.seller);
+}
+
+std::string binding_grant(const SellingParty& party, const Sale& sale) {
+    if (sale.terms.seller != party.id) {
+        return sale.listed ? sale.listed->grant() : sale.way.grant;
+    }
+    return is_co_owned(sale) ? sale.way.grant : "";
+}
+
+Result<SellingParty> load_selling_party(Session& session, const std::string& as) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
+    SellingParty party;
+    party.chain = profile->chain;
+    party.id = profile->organisation_id(as);
+    const auto entry = register_entry_of(session, party.id);
+    if (!entry && entry.error().code == Code::kNotFound) {
+        return fail(Code::kPartyUnknown,
+                    session.say("{0} is not registered yet; see `sanquan join --help`",
+                                "{0} 尚未登记；见 `sanquan join --help`", party.id));
+    }
+    SANQUAN_TRY_ASSIGN(const auto found, entry);
+    party.record = member_object(found, "organisation");
+    SANQUAN_TRY_ASSIGN(party.folder, seller::service_folder(session, party.id));
+    std::error_code absent;
+    // Older rules know no service, so a failure here is no reason to stop.
+    if (const auto service = seller::load_published_service(session, as);
+        service &&
+        !std::filesystem::exists(seller::tls_key_file(party.folder, service->tls_pin), absent)) {
+        party.server = service->address;
+    }
+    return party;
+}
+
+}  // namespace sanquan::trade

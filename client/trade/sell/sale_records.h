@@ -1,0 +1,44 @@
+// The records of the ledger that a sale reads besides its steps.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstdint>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "client/trade/ledger.h"
+
+namespace sanquan::trade {
+
+struct SaleStatement {
+    std::string signer;
+    std::string evidence;  // hexadecimal
+};
+
+struct SaleListing {
+    std::string id;
+    std::string seller;
+    std::string status;      // the effective one
+    std::string blocked_by;  // the code that would refuse an order
+    std::uint64_t created_ms = 0;
+    wire::CreateListing terms;  // with those that the ledger stores beside the record
+    bool is_public = false;
+    std::string sealed;  // OK, or the code that refuses a sealed order
+};
+
+// Empty if there is none.
+Result<boost::json::object> load_record(Ledger& ledger, const std::string& key);
+
+// The statements of one form about a subject. An empty `status` matches any.
+Result<std::vector<SaleStatement>> load_statements(Ledger& ledger, const std::string& subject,
+                                                   const std::string& form,
+                                                   const std::string& status);
+
+Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id);
+
+// The ids of the member's listings whose references begin with `stem`, by the rest of the reference. `stem` ends with a slash.
+Result<std::map<std::string, std::string>> load_listing_ids(Ledger& ledger,
+                                                            const std::string& stem);
+
+}  // namespace sanquan::trade

@@ -1,0 +1,173 @@
+#include "client/trade/sell/sale_run.h"
+
+#include <algorithm>
+#include <chrono>
+#include <set>
+#include <string>
+#include <utility>
+
+#include "client/support/patience.h"
+#include "client/trade/sell/later_choices.h"
+#include "client/trade/sell/moves.h"
+#include "client/trade/sell/sale_note.h"
+#include "client/trade/sell/sale_terms.h"
+#include "client/trade/sell/selling.h"
+
+namespace sanquan::trade {
+namespace {
+
+// A public notice may last weeks, so the questions get rarer.
+constexpr std::chrono::milliseconds kSalePauseMin{200};
+constexpr std::chrono::seconds kSalePauseMax{10};
+
+bool needs_no_waiting(const Sale& sale) {
+    return sale.is_stuck() || (sale.way.on_sale && sale.draft.empty());
+}
+
+class SaleRun {
+  public:
+    SaleRun(Session& session, Ledger& ledger, SaleListener& listener, SaleRequest& request,
+            TimeSource& time)
+        : session_(session), ledger_(ledger), listener_(listener), request_(request), time_(time) {}
+
+    // Whether the user agreed.
+    Result<bool> run() {
+        SANQUAN_TRY(prepare());
+        SANQUAN_TRY(selling_.look(sales_));
+        for (const Sale& sale : sales_) {
+            if (states_lower_level(sale)) {
+                listener_.on_level_kept(sale);
+            }
+        }
+        if (request_.is_dry_run) {
+            note_coming_failures();
+            show();
+            return false;
+        }
+        if (will_sign()) {
+            show();
+            if (!listener_.agrees()) {
+                return false;
+            }
+        }
+        SANQUAN_TRY(sign());
+        SANQUAN_TRY(request_.waits ? wait() : Status());
+        return true;
+    }
+
+  private:
+    Status prepare() {
+        const LostFiles lost = load_lost_files(party_);
+        for (Sale& sale : sales_) {
+            if (const Status prepared = prepare_sale(session_, ledger_, party_, lost, sale);
+                !prepared) {
+                return fail(prepared.error().code, sale.name + ": " + prepared.error().context);
+            }
+            if (!sale.moved_from.empty()) {
+                listener_.on_file_moved(sale);
+            }
+            sale.chosen.keeps_to_own = party_.again || states_listing_terms(sale);
+        }
+        return {};
+    }
+
+    void note_coming_failures() {
+        for (Sale& sale : sales_) {
+            const auto moves =
+                sale.failure ? Result<SaleMoves>() : next_moves(session_, party_, sale);
+            if (!moves) {
+                sale.failure = moves.error();
+            } else if (const auto& conflict = moves->conflict) {
+                sale.stop_at(*conflict);
+            }
+        }
+    }
+
+    [[nodiscard]] bool will_sign() const {
+        return std::ranges::any_of(sales_, [&](const Sale& sale) {
+            if (sale.failure) {
+                return false;
+            }
+            const auto moves = next_moves(session_, party_, sale);
+            return moves && !moves->conflict &&
+                   (!moves->operations.empty() || (request_.waits && !sale.listed));
+        });
+    }
+
+    void show() {
+        for (Sale& sale : sales_) {
+            sale.chosen.shown = sale.present_listing();
+        }
+        has_shown_ = true;
+        listener_.on_planned(sales_);
+    }
+
+    Status save() {
+        for (const Sale& sale : sales_) {
+            if (!sale.failure && saved_.emplace(&sale, sale.file.asset).second) {
+                SANQUAN_TRY(save_sale(party_, sale));
+            }
+        }
+        return {};
+    }
+
+    Status sign() {
+        // ORDER: the note comes first, because a fingerprint whose salt was lost could never be delivered.
+        SANQUAN_TRY(save());
+        Status advanced = selling_.advance(sales_);
+        SANQUAN_TRY(save());
+        return advanced;
+    }
+
+    Status look_and_sign() {
+        SANQUAN_TRY(selling_.look(sales_));
+        if (!has_shown_ && will_sign()) {
+            show();
+        }
+        return sign();
+    }
+
+    Status wait() {
+        // From here on, what others decide or change stands.
+        party_.again = false;
+        for (Sale& sale : sales_) {
+            if (sale.draft.empty()) {
+                sale.stated.clear();
+            }
+        }
+        const Poll poll(time_, Poll::kForever, kSalePauseMin, kSalePauseMax);
+        Status contact;
+        while (!std::ranges::all_of(sales_, needs_no_waiting)) {
+            listener_.on_waiting(sales_, contact);
+            time_.sleep(poll.pause_after(poll.waited()));
+            contact = look_and_sign();
+            if (!contact && contact.error().code != Code::kUnreachable &&
+                contact.error().code != Code::kTimeout) {
+                return contact;
+            }
+        }
+        return {};
+    }
+
+    Session& session_;
+    Ledger& ledger_;
+    SaleListener& listener_;
+    SaleRequest& request_;
+    TimeSource& time_;
+    SellingParty& party_ = request_.party;
+    std::vector<Sale>& sales_ = request_.sales;
+    Selling selling_{session_, party_, ledger_, time_};
+    bool has_shown_ = false;
+    std::set<std::pair<const Sale*, std::string>> saved_;  // with the asset that the note names
+};
+
+}  // namespace
+
+Result<SaleOutcome> run_sales(Session& session, Ledger& ledger, SaleListener& listener,
+                              SaleRequest request, TimeSource& time) {
+    SANQUAN_TRY_ASSIGN(const bool is_agreed,
+                       SaleRun(session, ledger, listener, request, time).run());
+    return SaleOutcome{std::move(request.sales), is_agreed};
+}
+
+}  // namespace sanquan::trade

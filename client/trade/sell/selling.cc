@@ -1,0 +1,265 @@
+#include "client/trade/sell/selling.h"
+
+#include <algorithm>
+#include <array>
+#include <chrono>
+#include <iterator>
+
+#include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
+#include "client/support/progress.h"
+#include "client/support/visible.h"
+#include "client/support/wait_notice.h"
+#include "client/trade/sell/co_owner_draft.h"
+#include "client/trade/sell/later_choices.h"
+#include "client/trade/sell/listing_choice.h"
+#include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/publicity.h"
+#include "client/trade/sell/sale_records.h"
+#include "client/trade/sell/sale_terms.h"
+#include "client/trade/sell/sealed_offer.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::trade {
+namespace {
+
+namespace json = boost::json;
+
+// BOUND: the weight and the size of one transaction.
+constexpr std::size_t kSalesPerTransaction = 16;
+constexpr std::chrono::seconds kLaggingNodeWait{10};
+
+// The ledger answers so when another run, or the transaction of a killed one, came first.
+constexpr auto kOvertakenCodes = std::to_array(
+    {Code::kDuplicateDataset, Code::kStageOrder, Code::kReferenceUsed, Code::kListingStatus});
+
+std::string result_fact(const json::object& result, std::string_view name) {
+    for (const auto& fact : member_objects(result, "facts")) {
+        if (member_text(fact, "name") == name) {
+            return member_text(fact, "value");
+        }
+    }
+    return {};
+}
+
+Code result_code(const json::object& result) {
+    return find_code(member_text(result, "code")).value_or(Code::kBadAnswer);
+}
+
+std::string steps_target(const Sale& sale) {
+    const SaleTerms& terms = sale.terms;
+    std::string target = "/v1/assets/" + client::percent_encode(sale.file.asset) +
+                         "/steps?seller=" + client::percent_encode(terms.seller);
+    const auto add = [&](const char* name, const std::string& value) {
+        target += value.empty() ? "" : name + client::percent_encode(value);
+    };
+    if (sale.choices.contains("price")) {
+        add("&price=", member_text(to_json(terms.price), "amount") + ':' + terms.price.currency());
+    }
+    add("&term_ms=", terms.term_ms == 0 ? "" : std::to_string(terms.term_ms));
+    std::string purposes;
+    for (const std::string& purpose : terms.purposes) {
+        purposes += (purposes.empty() ? "" : ",") + purpose;
+    }
+    add("&purpose=", purposes);
+    add("&exchange=", terms.exchange);
+    return target;
+}
+
+// Trouble with the network or the disk ends the whole run, because the next sale would meet it too.
+Status note_failure(Sale& sale, const Status& status) {
+    if (status || info(status.error().code).group == CodeGroup::kOperating) {
+        return status;
+    }
+    sale.failure = status.error();
+    return {};
+}
+
+void note_signed(const std::string& step, const std::string& subject, Sale& sale) {
+    sale.signed_steps.push_back(step);
+    if (step == "register") {
+        sale.file.asset = subject;
+    } else if (step == "offer") {
+        sale.chosen.shown = subject;
+    }
+}
+
+}  // namespace
+
+// The ledger registers a catalogue's identifier once, so a trial registration finds the asset without any local state.
+Status Selling::find_asset(Sale& sale) {
+    const json::object trial{
+        {"sender", party_.id},
+        {"operations", json::array{json::object{{"register_asset", to_json(sale.registration)}}}}};
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger_.post("/v1/transactions:dry-run", trial));
+    for (const auto& result : member_objects(answer, "receipt.results")) {
+        const Code code = result_code(result);
+        if (code == Code::kDuplicateDataset) {
+            sale.file.asset = result_fact(result, "asset");
+        } else if (code != Code::kOk && code != Code::kOwnerSignatureMissing) {
+            sale.refusal = result;
+            return fail(code);
+        }
+        sale.same_content_as = result_fact(result, "same_content_as");
+    }
+    return {};
+}
+
+// A node that lags does not know an asset that this run has just registered.
+Result<json::object> Selling::load_steps(const Sale& sale) {
+    const Wait wait("waiting for the node to show your last transaction",
+                    "正在等待节点同步到贵方最近一次提交");
+    for (const Poll poll(time_, kLaggingNodeWait);;) {
+        auto answer = ledger_.get(steps_target(sale));
+        if (answer || answer.error().code != Code::kNotFound || !has_sent_ || !poll.again()) {
+            return answer;
+        }
+    }
+}
+
+Status Selling::read_way(Sale& sale) {
+    SANQUAN_TRY_ASSIGN(const auto named, load_named_listing(session_, ledger_, sale));
+    SANQUAN_TRY_ASSIGN(auto answer, load_steps(sale));
+    sale.way = read_sale_way(std::move(answer));
+    SANQUAN_TRY(choose_listing(ledger_, named, sale));
+    // The offer to seal ends with its listing, so a replacement must repeat it.
+    if (sale.sealed.state == text(Code::kOk) && will_replace_listing(session_, sale)) {
+        sale.choices.emplace("sealed", "yes");
+    }
+    // A racing run may have listed the very terms that the user saw.
+    if (has_own_listing(sale) && !will_replace_listing(session_, sale)) {
+        sale.chosen.shown = sale.way.listing;
+    }
+    sale.granted.reset();
+    if (const std::string grant = binding_grant(party_, sale); !grant.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger_, "revenue/" + grant));
+        SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
+    }
+    SANQUAN_TRY(read_sealed_offer(ledger_, sale));
+    return read_consents(ledger_, sale);
+}
+
+Status Selling::look_at(Sale& sale) {
+    SANQUAN_TRY(sale.file.asset.empty() ? find_asset(sale) : Status());
+    if (sale.file.asset.empty()) {
+        return {};
+    }
+    SANQUAN_TRY(read_way(sale));
+    if (!sale.way.asset.has_ended()) {
+        SANQUAN_TRY_ASSIGN(const auto conflict,
+                           find_sale_conflict(session_, party_, ledger_, sale));
+        if (conflict) {
+            sale.stop_at(*conflict);
+        }
+        return {};
+    }
+    if (!party_.again) {
+        sale.stop_at({SaleConflict::Kind::kAssetEnded});
+        return {};
+    }
+    sale.file.asset.clear();
+    sale.way = {};
+    sale.listed.reset();
+    SANQUAN_TRY(describe_sale(session_, party_, sale));
+    SANQUAN_TRY(find_asset(sale));
+    return sale.file.asset.empty() ? Status() : read_way(sale);
+}
+
+Status Selling::look(std::vector<Sale>& sales) {
+    Progress progress(session_, session_.say("asking the ledger", "正在查询账本"));
+    for (Sale& sale : sales) {
+        progress.update(visible(sale.name));
+        SANQUAN_TRY(sale.failure ? Status() : note_failure(sale, look_at(sale)));
+    }
+    return {};
+}
+
+Result<SaleMoves> Selling::moves_of(Sale& sale) {
+    sale.draft.clear();
+    SANQUAN_TRY_ASSIGN(SaleMoves moves, next_moves(session_, party_, sale));
+    // A run changes no listing but the one that the user saw, or that it has made itself.
+    if (!moves.changed_listing.empty() && moves.changed_listing != sale.chosen.shown) {
+        moves.conflict = {SaleConflict::Kind::kListingNotShown, moves.changed_listing};
+    }
+    if (moves.conflict) {
+        sale.stop_at(*moves.conflict);
+        return SaleMoves();
+    }
+    if (!std::ranges::includes(party_.also, moves.co_owners)) {
+        SANQUAN_TRY(ask_co_owners(ledger_, party_, sale, moves));
+    }
+    return moves;
+}
+
+Status Selling::send(std::span<Turn> turns) {
+    Submission submission{.operations = {}, .mode = wire::ATOMIC, .wait = client::Stage::kSealed};
+    std::vector<Sale*> sale_of_operation;
+    for (const Turn& turn : turns) {
+        std::ranges::copy(turn.moves.co_owners, std::back_inserter(submission.cosigners));
+        std::ranges::copy(turn.moves.operations, std::back_inserter(submission.operations));
+        sale_of_operation.resize(submission.operations.size(), turn.sale);
+    }
+    SANQUAN_TRY_ASSIGN(const Sent sent, ledger_.send(submission));
+    has_sent_ = true;
+    const auto results = member_objects(sent.answer, "receipt.results");
+    const bool is_accepted = sent.refusal == Code::kOk;
+    if (results.empty() || results.size() > sale_of_operation.size() ||
+        (is_accepted && results.size() < sale_of_operation.size())) {
+        return fail(is_accepted ? Code::kBadAnswer : sent.refusal, member_text(sent.answer, "id"));
+    }
+    if (!is_accepted) {
+        // The results end with the refused operation. The other sales try again in the next round.
+        Sale& sale = *sale_of_operation[results.size() - 1];
+        const Code code = result_code(results.back());
+        if (std::ranges::count(kOvertakenCodes, code) > 0 &&
+            overtaken_.emplace(&sale, code).second) {
+            return look_again(turns);
+        }
+        sale.refusal = results.back();
+        sale.failure = Error{code, {}};
+        return {};
+    }
+    auto result = results.begin();
+    for (const Turn& turn : turns) {
+        for (const std::string& step : turn.moves.steps) {
+            note_signed(step, member_text(*result++, "subject"), *turn.sale);
+        }
+    }
+    return look_again(turns);
+}
+
+Status Selling::look_again(std::span<Turn> turns) {
+    for (const Turn& turn : turns) {
+        SANQUAN_TRY(note_failure(*turn.sale, look_at(*turn.sale)));
+    }
+    return {};
+}
+
+Status Selling::advance(std::vector<Sale>& sales) {
+    // BOUND: a sale takes a few turns, so a node that keeps asking for more is wrong.
+    constexpr std::size_t kSignedStepsMax = 24;
+    Progress progress(session_, session_.say("signing", "正在签署"));
+    while (true) {
+        std::vector<Turn> turns;
+        for (Sale& sale : sales) {
+            auto moves = sale.failure ? Result<SaleMoves>() : moves_of(sale);
+            if (!moves || sale.signed_steps.size() > kSignedStepsMax) {
+                SANQUAN_TRY(note_failure(sale, moves ? fail(Code::kBadAnswer, "steps do not end")
+                                                     : tl::unexpected(moves.error())));
+            } else if (!moves->operations.empty()) {
+                turns.push_back({&sale, *std::move(moves)});
+            }
+        }
+        if (turns.empty()) {
+            return {};
+        }
+        for (std::size_t at = 0; at < turns.size(); at += kSalesPerTransaction) {
+            progress.update(visible(turns[at].sale->name));
+            SANQUAN_TRY(send(
+                std::span(turns).subspan(at, std::min(kSalesPerTransaction, turns.size() - at))));
+        }
+    }
+}
+
+}  // namespace sanquan::trade

@@ -1,0 +1,345 @@
+#include "tests/unit/trade/sale_world.h"
+
+#include <google/protobuf/text_format.h>
+
+#include <algorithm>
+#include <fstream>
+#include <map>
+#include <utility>
+
+#include "client/cli/sell/sale_text.h"
+#include "client/lib/take_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/listing_plan.h"
+#include "contracts/core/records.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/state_keys.h"
+#include "ledger/model/state_record.h"
+#include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/listing_about.h"
+#include "node/gateway/views/steps_view.h"
+#include "tests/support/catch.h"
+#include "tests/support/sample_genesis.h"
+
+namespace sanquan::trade {
+namespace {
+
+namespace json = boost::json;
+using contracts::testing::World;
+using Parameters = std::map<std::string, std::string>;
+
+const std::set<std::string>& sale_offices() {
+    static const std::set<std::string> offices{"SA1", "KA", "CA", "EX"};
+    return offices;
+}
+
+std::string percent_decoded(std::string text) {
+    for (auto at = text.find('%'); at != std::string::npos; at = text.find('%', at + 1)) {
+        text.replace(at, 3, 1, static_cast<char>(std::stoi(text.substr(at + 1, 2), nullptr, 16)));
+    }
+    return text;
+}
+
+auto records_below(const World& world, const std::string& prefix) {
+    return contracts::testing::scan_of(world.state())(prefix, "", 1'000);
+}
+
+json::object record_as_json(const World& world, const std::string& key) {
+    return to_json(*decode_record(key, world.state().get(key).value_or("")));
+}
+
+steps::Question question_about(const World& world, const std::string& asset,
+                               const std::string& reader) {
+    steps::Question question{
+        world.state(), contracts::block_on(world.state(), world.chain(), Height{1}, world.time()),
+        asset,         sale_offices(),
+        reader,        reader == "PC" ? steps::Insight::kOwnGrant : steps::Insight::kWhole};
+    for (const auto& [key, value] : records_below(world, "listing/")) {
+        if (wire::ListingRecord one; one.ParseFromString(value) && one.terms().asset() == asset) {
+            question.listings.push_back(one);
+        }
+    }
+    std::ranges::sort(question.listings, std::greater(), &wire::ListingRecord::created_ms);
+    return question;
+}
+
+json::object steps_answer(steps::Question question, Parameters asked) {
+    question.intent.seller = asked["seller"];
+    question.intent.term_ms = std::stoull('0' + asked["term_ms"]);
+    question.intent.exchange = asked["exchange"];
+    if (asked.contains("price")) {
+        question.intent.price.set_currency("CNY");
+        question.intent.price.set_amount(Amount(std::stoul(asked["price"])).encode());
+    }
+    json::object answer = node::way_json(question, steps::find_way(question));
+    answer["stamp"].emplace_object()["time_ms"] = std::to_string(question.block.time.value);
+    return answer;
+}
+
+json::object listing_answer(const World& world, const wire::ListingRecord& record) {
+    const node::StateSnapshot state{
+        Height{0}, world.time(), {}, {&world.state(), [](const ReadView*) {}}, {}};
+    json::object shown = to_json(record);
+    node::EffectiveStatus(world.chain(), node::Viewer{}).add(state, record, shown);
+    return {{"listing", shown}, {"about", node::listing_about(state, world.chain(), record)}};
+}
+
+json::object records_answer(const World& world, const std::string& wanted) {
+    json::array records;
+    for (const auto& [key, value] : records_below(world, wanted)) {
+        if (wanted.ends_with('/') || key == wanted) {
+            records.push_back(json::object{{"key", key}, {"record", record_as_json(world, key)}});
+        }
+    }
+    return {{"records", records}};
+}
+
+json::object statements_answer(const World& world, Parameters asked) {
+    json::array statements;
+    for (const auto& [key, value] : records_below(world, "statement/")) {
+        const json::object one = record_as_json(world, key);
+        if (member_text(one, "terms.subject") == asked["subject"] &&
+            member_text(one, "terms.form") == asked["form"]) {
+            statements.push_back(json::object{{"statement", one}});
+        }
+    }
+    return {{"statements", statements}};
+}
+
+void take_office_step(World& world, steps::Step step) {
+    const Bytes evidence(kDigestBytes, 'e');
+    if (step.operation.has_review_grading()) {
+        step.operation.mutable_review_grading()->set_evidence(evidence);
+    } else if (step.operation.has_record_review()) {
+        step.operation.mutable_record_review()->set_evidence(evidence);
+        step.operation.mutable_record_review()->set_valid_until_ms(world.time().value +
+                                                                   300 * kSaleDayMs);
+    }
+    world.tick(step.not_before_ms - std::min(step.not_before_ms, world.time().value) + 1);
+    REQUIRE(text(world.run(step.by.front(), {}, step.operation).code) == "OK");
+}
+
+}  // namespace
+
+SaleWorld::SaleWorld() {
+    client::Profile profile;
+    profile.chain = world.chain();
+    profile.nodes = {{"unused", "127.0.0.1", "1", std::string(64, '0'), ""}};
+    profile.keys_dir = profile.passphrase_file = profile.genesis = "absent";
+    context_.profile_dir = write_file("client.toml", client::profile_toml(profile));
+    context_.directory().stay_offline(sanquan::testing::decoded_sample().chain.id,
+                                      sanquan::testing::sample_genesis());
+    world.role("PC", wire::EXCHANGE_MEMBER);
+    request.party.id = "OW1";
+    request.party.chain = world.chain();
+    write_file(files.front(), "Monday,12 mm\n");
+}
+
+SaleChoices SaleWorld::first_terms(SaleChoices choices) {
+    choices.insert({{"sector", "S01"}, {"price", "500.00:CNY"}, {"term", "90d"}});
+    return choices;
+}
+
+std::string SaleWorld::write_file(const std::string& name, const std::string& content) const {
+    std::ofstream(folder.path / name) << content;
+    return folder.path / name;
+}
+
+Result<SaleOutcome> SaleWorld::try_sell(const SaleChoices& choices) {
+    events.clear();
+    preview.clear();
+    SellingParty& party = request.party;
+    member_ = {world.chain(), party.id};
+    party.record = record_as_json(world, keys::organisation(party.id));
+    party.folder = folder.path / party.id;
+    request.sales.clear();
+    for (const std::string& name : files) {
+        request.sales.push_back(choices.contains("api")
+                                    ? sale_of_api(context_, choices).value()
+                                    : Sale{name, {"", folder.path / name}, choices});
+    }
+    return run_sales(context_, *this, *this, request, *this);
+}
+
+Sale SaleWorld::sell(const SaleChoices& choices) {
+    const auto outcome = try_sell(choices);
+    if (!outcome) {
+        FAIL(to_string(outcome.error()));
+    }
+    Sale sale = cli::with_remedies(context_, request.party.id, outcome->sales).front();
+    UNSCOPED_INFO(cli::sales_report(context_, request.party, {sale}));
+    return sale;
+}
+
+Sale SaleWorld::put_on_sale(const SaleChoices& choices) {
+    request.waits = true;
+    Sale sale = sell(first_terms(choices));
+    request.waits = false;
+    REQUIRE(sale.way.on_sale);
+    return sale;
+}
+
+void SaleWorld::check_refused(const SaleChoices& choices, Code code, const std::string& remedy) {
+    const Sale sale = sell(choices);
+    const Error failure = sale.failure.value_or(Error{Code::kOk, {}});
+    CHECK(text(failure.code) == text(code));
+    CHECK_THAT(failure.context, Catch::Contains(remedy));
+    CHECK(sale.signed_steps.empty());
+}
+
+std::string SaleWorld::act(const std::string& sender, const std::string& operation,
+                           const std::set<std::string>& signers) {
+    wire::Operation parsed;
+    REQUIRE(google::protobuf::TextFormat::ParseFromString(operation, &parsed));
+    world.tick(1);
+    const auto ran = world.run(sender, signers, parsed);
+    REQUIRE(text(ran.code) == "OK");
+    return ran.subject;
+}
+
+void SaleWorld::decide() {
+    for (const auto& [key, value] : records_below(world, "asset/")) {
+        const std::string asset = key.substr(key.find('/') + 1);
+        // The sector's authority comes twice: it grades, and then it certifies.
+        for (const char* office : {"SA1", "SA1", "KA", "CA"}) {
+            for (const steps::Step& step :
+                 steps::office_steps(question_about(world, asset, office))) {
+                take_office_step(world, step);
+            }
+        }
+        for (const auto& one : question_about(world, asset, "EX").listings) {
+            if (one.status() == wire::COMPLIANCE_CHECK) {
+                act("EX", "change_listing { change: APPROVE listing: '" + one.id() + "' }");
+            }
+        }
+    }
+}
+
+void SaleWorld::sign_draft(const std::string& id) {
+    const auto record = contracts::load<wire::DraftRecord>(world.state(), keys::draft(id));
+    wire::Operation operation;
+    operation.mutable_sign_draft()->set_draft(id);
+    operation.mutable_sign_draft()->set_content(
+        Bytes(hash(HashAlgorithm::kSha256, {record.value().draft()}).bytes()));
+    act("OW2", operation.DebugString());
+}
+
+void SaleWorld::delist(const std::string& id) {
+    act("OW1", "change_listing { change: DELIST reason: 'too dear' listing: '" + id + "' }");
+}
+
+std::string SaleWorld::add_plan(const Sale& sale,
+                                const std::function<void(wire::CreateListing&)>& change) {
+    wire::Operation operation;
+    wire::CreateListing& plan = *operation.mutable_create_listing();
+    plan = sale.listed.value();
+    plan.set_reference(world.next_id("L"));
+    plan.mutable_price()->set_amount(Amount(200'000).encode());
+    plan.set_licence_term_ms(365 * kSaleDayMs);
+    plan.set_valid_until_ms(world.time().value + 30 * kSaleDayMs);
+    if (change) {
+        change(plan);
+    }
+    std::string id = act("OW1", operation.DebugString());
+    decide();
+    return id;
+}
+
+wire::ListingRecord SaleWorld::listing(const std::string& id) const {
+    return contracts::load<wire::ListingRecord>(world.state(), keys::listing(id)).value();
+}
+
+Result<json::object> SaleWorld::get(const std::string& target) {
+    if (const auto code = std::exchange(next_read_fails, {})) {
+        return fail(*code);
+    }
+    std::string_view query = target;
+    const std::filesystem::path path = client::take_until(query, "?");
+    Parameters asked;
+    while (!query.empty()) {
+        const std::string name(client::take_until(query, "="));
+        asked[name] = percent_decoded(std::string(client::take_until(query, "&")));
+    }
+    const std::string last = path.filename();
+    if (last == "steps") {
+        return steps_answer(question_about(world, path.parent_path().filename(), member_.id),
+                            asked);
+    }
+    if (last == "records") {
+        return records_answer(world, asked["key"]);
+    }
+    if (last == "statements") {
+        return statements_answer(world, asked);
+    }
+    if (path.parent_path() == "/v1/market/listings") {
+        return listing_answer(world, listing(last));
+    }
+    json::object entry = record_as_json(world, keys::dataset_details(last));
+    entry["dataset"] = record_as_json(world, keys::dataset(last));
+    return entry;
+}
+
+Result<json::object> SaleWorld::post(const std::string& /*target*/, const json::object& body) {
+    Submission trial;
+    SANQUAN_TRY(
+        from_json(member_objects(body, "operations").at(0), trial.operations.emplace_back()));
+    return run_atomically(trial, /*is_trial=*/true).answer;
+}
+
+Result<Sent> SaleWorld::send(const Submission& submission) {
+    REQUIRE(submission.mode == wire::ATOMIC);
+    REQUIRE_FALSE(preview.empty());
+    return run_atomically(submission, /*is_trial=*/false);
+}
+
+Sent SaleWorld::run_atomically(const Submission& submission, bool is_trial) {
+    Sent sent;
+    json::array& results = sent.answer["receipt"].emplace_object()["results"].emplace_array();
+    world.tick(1);
+    world.state().begin();
+    for (const wire::Operation& operation : submission.operations) {
+        const auto ran = world.run(
+            member_.id, {submission.cosigners.begin(), submission.cosigners.end()}, operation);
+        json::array facts;
+        for (const contracts::Fact& fact : ran.facts) {
+            facts.push_back(json::object{{"name", fact.name}, {"value", fact.value}});
+        }
+        results.push_back(
+            json::object{{"code", text(ran.code)}, {"subject", ran.subject}, {"facts", facts}});
+        sent.refusal = ran.code;
+        if (ran.code != Code::kOk) {
+            break;
+        }
+    }
+    if (is_trial || sent.refusal != Code::kOk) {
+        world.state().rollback();
+    } else {
+        world.state().commit();
+    }
+    return sent;
+}
+
+void SaleWorld::on_planned(const std::vector<Sale>& sales) {
+    events.emplace_back("planned");
+    preview = cli::sales_preview(context_, request.party, sales);
+}
+
+bool SaleWorld::agrees() {
+    events.emplace_back("asked");
+    if (const auto meanwhile = std::exchange(while_asked, {})) {
+        meanwhile();
+    }
+    return says_yes;
+}
+
+void SaleWorld::on_waiting(const std::vector<Sale>& sales, const Status& contact) {
+    events.emplace_back(contact ? "waiting" : "no contact");
+    if (events.size() > 12) {
+        FAIL("the wait does not end: " << cli::sales_report(context_, request.party, sales));
+    }
+    while_waiting();
+}
+
+}  // namespace sanquan::trade
