@@ -48,7 +48,7 @@ endforeach()
 sanquan_package(library libsanquan-dev "The C++ client library and proof verifier.")
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_SECTION libdevel)
 set(CPACK_DEBIAN_LIBRARY_PACKAGE_DEPENDS
-    "libboost1.81-dev, libboost-json1.81-dev, libcrypto++-dev, libexpected-dev, libp11-kit-dev, libprotobuf-dev, libssl-dev, pkg-config")
+    "libboost1.81-dev, libboost-json1.81-dev, libcrypto++-dev, libexpected-dev, libp11-kit-dev, libprotobuf-dev, libssl-dev, nettle-dev, pkg-config")
 
 foreach(component PROGRAMS NODE)
   set(CPACK_DEBIAN_${component}_PACKAGE_SHLIBDEPS ON)
