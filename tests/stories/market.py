@@ -7,7 +7,6 @@ import threading
 from dataclasses import dataclass
 
 from api_cases import Keys
-from call_fixture import sell_calls
 from guarantees.play import AUDITOR
 from line import SellerLine
 from network import expect
@@ -19,47 +18,48 @@ from trade_fixture import SELLER
 class Ware:
     asset: str
     listings: list
-    data: bytes = b""
+    data: bytes
 
 
 def data_of(story):
     return b"".join(b"%s,%d\n" % (story.name.encode(), row) for row in range(10_000))
 
 
-def sell_files(trade, stories):
-    """All files go through each stage together, so that their periods of notice run at once."""
-    files, by_terms = {f"{story.name}.csv": story for story in stories}, {}
-    for file, story in files.items():
-        (trade.home(SELLER) / file).write_bytes(data_of(story))
-        by_terms.setdefault(("--price", story.price, "--term", "90d", *["--sealed"] * story.is_sealed), []).append(file)
-
-    def sell(*words):
-        answer = trade.answer(SELLER, "sell", *words)
-        return answer.get("sales", [answer])
-
-    for sale in [sale for terms, names in by_terms.items() for sale in sell(*names, "--sector", "Tourism", *terms)]:
-        for office in ("secrecy-authority", "sector-authority"):
-            trade.run(office, "approve", sale["asset"], "--wait")
-    for sale in sell(*files) if files else []:
-        story = files[sale["file"]]
-        expect(f"the file is offered: {sale}", "listing" in sale)
-        trade.run("data-exchange", "approve", sale["listing"])
-        listings = [sale["listing"], *([trade.offer(sale, term=story.second_term)] if story.second_term else [])]
-        yield story.name, Ware(sale["asset"], listings, data_of(story))
-
-
-def sell_api(trade, story):
+def sell_all(trade, stories):
+    """The sales, by the stories' names. All go through each stage together, so that their periods of notice run at once."""
     [port] = free_ports(1)  # no story makes a call
-    sale = sell_calls(trade, story.name, "--url", f"http://127.0.0.1:{port}", "--route", "GET /rain", "--price", story.price,
-                      "--uses", "10")
-    return Ware(sale["asset"], [sale["listing"]])
+    api = ("--url", f"http://127.0.0.1:{port}", "--route", "GET /rain", "--uses", "10", "--api")
+    batches = {}
+    for story in stories:
+        (trade.home(SELLER) / story.name).write_bytes(data_of(story))
+        options = ("--price", story.price, *["--sealed"] * story.is_sealed, *api * story.sells_calls)
+        batches.setdefault(options, []).append(story.name)
+
+    def sell():
+        sales = {}
+        for options, names in batches.items():
+            answer = trade.answer(SELLER, "sell", "--sector", "Tourism", "--term", "90d", *options, *names)
+            sales |= {sale["file"]: sale for sale in answer["sales"]} if len(names) > 1 else {names[0]: answer}
+        return sales
+
+    assets = [sale["asset"] for sale in sell().values()]
+    for office in ("secrecy-authority", "sector-authority"):
+        trade.run(office, "approve", *assets, "--wait")
+    sales = sell()
+    trade.run("data-exchange", "approve", *(sale["listing"] for sale in sales.values()))
+    return sales
+
+
+def make_ware(trade, story, sale):
+    second = [trade.offer(sale, term=story.second_term)] if story.second_term else []
+    return Ware(sale["asset"], [sale["listing"], *second], data_of(story))
 
 
 class Market:
     def __init__(self, trade, stories):
         self.trade = trade
-        self.wares = dict(sell_files(trade, [story for story in stories if not story.sells_calls]))
-        self.wares |= {story.name: sell_api(trade, story) for story in stories if story.sells_calls}
+        sales = sell_all(trade, stories)
+        self.wares = {story.name: make_ware(trade, story, sales[story.name]) for story in stories}
         self.line = SellerLine(trade.network.directory / "line", trade.serve().address)
         trade.run(SELLER, "org", "publish-service", "--address", self.line.address, "--tls-key", self.line.pin)
         self._auditor = Keys(trade.network).context(AUDITOR)
