@@ -29,7 +29,7 @@ struct Wording {
 };
 
 constexpr Wording kWordings[] = {
-#define SANQUAN_DUTY(Name, word, name_zh, english, chinese, command) \
+#define SANQUAN_DUTY(Name, word, name_zh, english, chinese, command, ...) \
     {word, name_zh, english, chinese, command},
 #include "node/reports/duties.def"
 #undef SANQUAN_DUTY

@@ -18,7 +18,7 @@
 namespace sanquan::reports {
 
 enum class Duty : std::uint8_t {
-#define SANQUAN_DUTY(Name, word, name_zh, english, chinese, command) k##Name,
+#define SANQUAN_DUTY(Name, ...) k##Name,
 #include "node/reports/duties.def"
 #undef SANQUAN_DUTY
 };
