@@ -21,7 +21,7 @@ from unittest import mock
 
 import sanquan
 from network import wait_for
-from practice import CallPractice, examples
+from practice import examples, shared_market
 from trade_fixture import BUYER, SELLER
 
 
@@ -39,7 +39,7 @@ class Relay(socketserver.BaseRequestHandler):
 class Calls(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.market = cls.enterClassContext(CallPractice(os.environ["SANQUAN_BIN"]))
+        cls.market = shared_market(os.environ["SANQUAN_BIN"])
         cls.profile, cls.weather = cls.market.network.root, cls.market.weather
         cls.buyer, cls.seller = (cls.enterClassContext(sanquan.Client(cls.profile, name)) for name in (BUYER, SELLER))
         cls.listing = cls.buyer.listings.get(cls.market.per_call)
@@ -167,11 +167,21 @@ class Calls(unittest.TestCase):
             self.refused("SELLER_KEY_WRONG", self.buyer.api, self.market.package, limit="5.00:CNY", **options)
         self.assertEqual((self.buyer.orders.by_reference("never"), self.paid()), (None, 0))
 
+    def test_another_delivery_than_the_ordered_one_is_not_accepted(self):
+        order = self.buyer.orders.create(self.listing, reference="other")
+        order = self.seller.orders.deliver(order, content=order.content)
+        # Only a network that is not strict would record it.
+        with mock.patch("sanquan.trade.orders.AsyncOrders.by_reference", return_value=replace(order, delivered="ab" * 32)):
+            self.refused("WRONG_CONTENT", self.buyer.api, self.listing, limit="1.00:CNY", reference="other")
+        self.assertEqual((self.buyer.orders.get(order).status, self.paid()), ("DELIVERED", 0))
+
     def test_a_package_is_bought_once_and_an_abandoned_meter_gives_its_calls_back(self):
+        self.buyer.orders.create(self.market.beside_package)  # then `sanquan call` too takes the reference below
         with self.buyer.api(self.market.package, limit="5.00:CNY") as abandoned:
             abandoned.call("rain")
             self.refused("USE_COUNT_EXCEEDED", self.buyer.api, self.market.package)
             [meter] = self.buyer.meters.list()
+            self.assertEqual(meter.order, self.buyer.orders.by_reference(f"call-{self.market.package}").id)
             self.assertEqual(self.buyer.meters.close(meter).claimed, 1)
             self.assertRaisesRegex(sanquan.SanquanError, "METER_(ENDED|CLOSED)", abandoned.call, "rain")
         with self.buyer.api(self.market.package) as api:

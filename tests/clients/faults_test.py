@@ -3,90 +3,25 @@
 Method: scripted TLS servers on loopback give the answers and record the requests.
 """
 
-import dataclasses
 import itertools
 import json
 import pickle
-import ssl
-import subprocess
-import tempfile
-import threading
-import unittest
-from http.server import BaseHTTPRequestHandler, HTTPServer
-from pathlib import Path
 
 import sanquan
-from cryptography import x509
 from offline_test import CHAIN, error_of
-from sanquan.signatures import tls_pin
+from scripted import HANG_UP, KEY, ScriptedCase, blocks, problem
 from vouchers import recordings
 
-KEY = sanquan.PrivateKey.generate()
 OPERATION = {"settle_order": {"order": "o-1"}}
 SIGNED = sanquan.Transaction.build(CHAIN, "X-A", [OPERATION]).sign(KEY)
 FINAL = 200, {"id": SIGNED.id, "stage": "final", "accepted": True, "height": "7", "receipt": {}}
-HANG_UP = None, None
 
 
-def problem(status, code, detail=""):
-    return status, {"code": code, "title": "", "detail": detail}
-
-
-def blocks(*heights):
-    return 200, "".join(f": alive\n\nid: {height}\nevent: block\ndata: {{}}\n\n" for height in heights).encode()
-
-
-class Scripted(BaseHTTPRequestHandler):
-    def do_GET(self):
-        self.server.seen.append((self.path, self.rfile.read(int(self.headers.get("Content-Length", 0)))))
-        status, body = next(self.server.answers)
-        if status:
-            self.wfile.write(f"HTTP/1.0 {status} X\r\n\r\n".encode() + (body if isinstance(body, bytes) else json.dumps(body).encode()))
-
-    do_POST = do_GET
-
-
-class Faults(unittest.TestCase):
-    @classmethod
-    def setUpClass(cls):
-        folder = Path(cls.enterClassContext(tempfile.TemporaryDirectory()))
-        subprocess.run(["openssl", "req", "-x509", "-newkey", "ed25519", "-nodes", "-subj", "/CN=node", "-keyout", "key", "-out", "crt",
-                        "-addext", "subjectAltName=IP:127.0.0.1"], cwd=folder, check=True, capture_output=True)
-        cls.certificate = folder / "crt"
-        cls.tls = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
-        cls.tls.load_cert_chain(cls.certificate, folder / "key")
-        cls.pin = tls_pin(x509.load_pem_x509_certificate(cls.certificate.read_bytes()).public_key()).hex()
-
-    def client(self, *scripts, chain=CHAIN, **identity):
-        """A client with one node for each script. A node repeats its last answer."""
-        self.seen, nodes = [], []
-        for script in scripts:
-            server = self.enterContext(HTTPServer(("127.0.0.1", 0), Scripted))
-            server.socket = self.tls.wrap_socket(server.socket, server_side=True)
-            server.seen, server.answers = self.seen, itertools.chain(script, itertools.repeat(script[-1]))
-            threading.Thread(target=server.serve_forever, args=[0.01]).start()
-            self.addCleanup(server.shutdown)
-            nodes.append(sanquan.Node(f"127.0.0.1:{server.server_port}", **identity or {"tls_pin": self.pin}))
-        return self.enterContext(sanquan.Client(sanquan.Profile(chain, nodes), "X-A", signers={"X-A": [KEY]}))
-
+class Faults(ScriptedCase):
     def test_retries_send_the_same_bytes(self):
         client = self.client([HANG_UP], [problem(429, "POOL_FULL"), problem(504, "TIMEOUT"), FINAL])
         self.assertEqual(client.submit(SIGNED).height, 7)
         self.assertEqual([body for _, body in self.seen], [bytes(SIGNED)] * 6)
-
-    def test_pruned_history_is_asked_of_the_audit_node(self):
-        def with_archive(*scripts):
-            validator, audit = self.client(*scripts).profile.nodes
-            return self.enterContext(sanquan.Client(sanquan.Profile(CHAIN, [validator, dataclasses.replace(audit, role="audit")])))
-
-        gap = 404, problem(404, "NOT_FOUND")[1] | {"history_from": "9"}
-        partial, pruned = (200, b'{"history_from":"9"}'), problem(503, "HISTORY_PRUNED")
-        for first in (gap, partial, pruned):
-            self.assertEqual(with_archive([first], [FINAL]).get("/v1/old")["height"], "7")
-        self.assertEqual(error_of(with_archive([gap], [HANG_UP]).get, "/v1/old").code, "HISTORY_PRUNED")
-        self.assertEqual(error_of(with_archive([gap], [problem(404, "NOT_FOUND")]).get, "/v1/old").code, "NOT_FOUND")
-        self.assertEqual(with_archive([partial], [HANG_UP]).get("/v1/old")["history_from"], "9")
-        self.assertEqual(next(iter(with_archive([pruned], [blocks(1)]).events(after=0))).height, 1)
 
     def test_a_lost_answer_leaves_the_outcome_unknown(self):
         expired = problem(400, "EXPIRED")

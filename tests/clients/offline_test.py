@@ -3,6 +3,7 @@
 Method: compare it with the recorded answers of a release and the node's signature vectors, and give it bad input.
 """
 
+import importlib
 import random
 import subprocess
 import sys
@@ -67,6 +68,13 @@ class Verifier(unittest.TestCase):
 
     def test_a_flood_of_empty_messages_is_refused(self):
         self.assertEqual(error_of(sanquan.verify_trust, b"\x1a\0" * 7_000_000, CHAIN.id).code, "TOO_LONG")
+
+
+class Names(unittest.TestCase):
+    def test_every_released_name_can_be_imported(self):
+        rows = [line.split() for line in (ROOT / "tests/clients/released_names.txt").read_text().splitlines() if line[0] != "#"]
+        for module, *names in rows:
+            self.assertEqual(set(names) - set(dir(importlib.import_module(module))), set(), module)
 
 
 class Input(unittest.TestCase):

@@ -8,6 +8,7 @@ import json
 import os
 import pickle
 import random
+import shlex
 import ssl
 import subprocess
 import sys
@@ -24,9 +25,10 @@ from unittest import mock
 import sanquan
 from cryptography import x509
 from network import wait_for
-from practice import RAIN, Practice
+from practice import RAIN, shared_market
 from sanquan.signatures import tls_pin
 from trade_fixture import BUYER, PRICE, SELLER
+from trade_fixture import TERMS as SELL_FLAGS
 
 LARGE = random.Random(30).randbytes(3 << 20)
 EVIDENCE = "ab" * 32
@@ -66,12 +68,17 @@ class ScriptedSeller(BaseHTTPRequestHandler):
 class Market(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
-        cls.market = cls.enterClassContext(Practice(os.environ["SANQUAN_BIN"]))
+        cls.market = shared_market(os.environ["SANQUAN_BIN"])
         cls.profile = cls.market.network.root
         cls.buyer, cls.seller, cls.exchange, cls.sector, cls.secrecy = (
             cls.enterClassContext(sanquan.Client(cls.profile, name))
             for name in (BUYER, SELLER, "data-exchange", "sector-authority", "secrecy-authority"))
         [cls.rain] = cls.buyer.listings.search("rain")
+        cls.once, cls.salted = cls.profile / "once.csv", cls.profile / "salted.bin"
+        cls.once.write_text("bought once")
+        cls.salted.write_bytes(LARGE * 8)  # more than the sockets' buffers hold
+        for words in ([cls.once], [cls.salted, "--salt", EVIDENCE]):  # their public notices pass while other tests run
+            cls.market.run(SELLER, "sell", *words, *SELL_FLAGS)
         cls.file = cls.profile / 'large "雨量".bin'
         cls.file.write_bytes(LARGE)
         cls.first_answer = cls.seller.sell(cls.file, title="大文件", description="Noise", **TERMS)
@@ -198,6 +205,15 @@ class Market(unittest.TestCase):
         self.assertEqual(self.buyer.orders.complain(wrong.order, reason="Wrong bytes.", evidence=wrong.received).status, "COMPLAINED")
         self.refused("ORDER_DISPUTED", self.buy, self.rain)
 
+    def test_a_sealed_order_goes_on_only_with_the_right_plain_file(self):
+        self.market.run(BUYER, "buy", self.rain.id, "--sealed", "--inspect", "-o", self.folder / "first", "--reference", self.reference)
+        to = self.folder / "it's mine"
+        with self.scripted_seller(b"HTTP/1.0 200 OK\r\nX-Sanquan-Size: 5\r\nContent-Length: 5\r\n\r\nwrong"):
+            advice = str(self.refused("ORDER_SEALED", self.buy, self.rain, to=to))
+        self.assertNotIn("complain", advice)
+        self.market.network.cli(*shlex.split(advice.split("`")[1])[1:], "--inspect")
+        self.assertEqual((to.read_bytes(), self.buy(self.rain).order.status, self.paid()), (RAIN, "SETTLED", PRICE))
+
     def test_a_killed_purchase_continues(self):
         for answers, size in ((1, len(LARGE)), (0, 1 << 20), (0, len(LARGE) - 1), (1, len(LARGE))):  # ordered, begun, received, settled
             words = [self.profile, self.large.id, self.to, self.reference, str(answers), str(size)]
@@ -214,8 +230,7 @@ class Market(unittest.TestCase):
         self.assertEqual((self.to.read_bytes() == LARGE, self.paid()), (True, PRICE))
 
     def test_an_asset_is_bought_once_whichever_listing_is_named(self):
-        (self.folder / "once.csv").write_text(self.reference)
-        sale = self.market.sell(self.folder / "once.csv")
+        sale = self.market.sell(self.once)
         begun, second = self.market.answer(BUYER, "buy", sale["listing"], "-o", self.to, "--inspect"), self.market.offer(sale)
         first = self.buy(second, reference=None)
         self.assertIn(begun["order"], str(self.refused("ALREADY_BOUGHT", self.buy, second, reference=None)))
@@ -243,8 +258,7 @@ class Market(unittest.TestCase):
             self.assertTrue(self.buy(self.large).file.read_bytes() == LARGE)
 
     def test_a_salted_file_arrives_although_its_service_restarts(self):
-        file = self.folder / "salted.bin"
-        file.write_bytes(LARGE * 8)  # more than the sockets' buffers hold
+        file = self.salted
         listing, restarts = self.market.sell(file, "--salt", EVIDENCE)["listing"], [self.market.service.start, self.market.service.kill]
 
         def restart(_received, _size):

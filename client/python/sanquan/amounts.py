@@ -9,7 +9,7 @@ from typing import Self
 
 from . import wire
 from .codec import Json
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .transport import Request, Transport, parse_json, target_of
 from .units import money
 

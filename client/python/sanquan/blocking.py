@@ -8,9 +8,10 @@ import weakref
 from collections.abc import AsyncGenerator, Awaitable, Callable, Generator
 from typing import Concatenate, Generic, ParamSpec, TypeVar
 
-from .async_client import AsyncClient
+from .ledger_client import LedgerClient
 
 A = TypeVar("A")
+A_co = TypeVar("A_co", covariant=True)
 P = ParamSpec("P")
 T = TypeVar("T")
 W = TypeVar("W")
@@ -19,7 +20,7 @@ W = TypeVar("W")
 class LoopThread:
     """An event loop that closes `client` when it is stopped or collected, or when the program exits."""
 
-    def __init__(self, client: AsyncClient) -> None:
+    def __init__(self, client: LedgerClient) -> None:
         loop, stopped, process = asyncio.new_event_loop(), asyncio.Event(), os.getpid()
 
         def serve() -> None:
@@ -53,10 +54,10 @@ class LoopThread:
             future.cancel()  # after Ctrl-C
 
 
-class Blocking(Generic[A]):
+class Blocking(Generic[A_co]):
     """Holds an asynchronous object, and the loop that its methods run on."""
 
-    def __init__(self, client: A, thread: LoopThread) -> None:
+    def __init__(self, client: A_co, thread: LoopThread) -> None:
         self._client, self._thread = client, thread
 
 

@@ -7,7 +7,7 @@ from typing import Literal
 
 from cryptography.hazmat.primitives import hashes
 
-from .errors import require
+from .base_error import require
 
 
 def sha256(*parts: bytes) -> bytes:

@@ -10,7 +10,7 @@ from typing import Any, TypeAlias
 from google.protobuf import descriptor_pb2, descriptor_pool, message_factory
 from google.protobuf.message import DecodeError
 
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 
 Json: TypeAlias = dict[str, Any]
 Message: TypeAlias = Any  # protobuf makes the classes at run time

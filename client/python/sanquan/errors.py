@@ -1,27 +1,13 @@
 """What the package raises. Programs branch on `code`, which is stable; docs/CODES.md lists the codes."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from pathlib import Path
-from typing import TYPE_CHECKING, Any
 
-if TYPE_CHECKING:
-    from .amounts import Money
-    from .transaction import Outcome, Transaction
+from .amounts import Money, money_in
+from .base_error import SanquanError, require
+from .transaction import Outcome, Transaction
 
-
-class SanquanError(Exception):
-    """A request, file or value was refused. `status` is the HTTP status if a server answered, and `problem` its answer."""
-
-    problem: Mapping[str, Any] = {}
-
-    def __init__(self, code: str, detail: str, status: int | None = None) -> None:
-        super().__init__(code, detail, status)
-        self.code, self.detail, self.status = code, detail, status
-
-    def __str__(self) -> str:
-        return f"{self.code}: {self.detail}"
+__all__ = ["CallUnanswered", "OutcomeUnknown", "Refused", "SanquanError", "WrongContent", "require"]
 
 
 class Refused(SanquanError):
@@ -31,8 +17,6 @@ class Refused(SanquanError):
     """
 
     def __init__(self, outcome: Outcome, language: str = "en", places: Mapping[str, int] | None = None) -> None:
-        from .amounts import money_in  # that module raises these errors
-
         result = next((one for one in outcome.results if one["code"] != "OK"), outcome.receipt)
         self.outcome = outcome
         self.facts: dict[str, str] = {fact["name"]: fact["value"] for fact in result.get("facts") or []}
@@ -73,8 +57,3 @@ class WrongContent(SanquanError):
         super().__init__("WRONG_CONTENT", f"the delivery in {file} should have the fingerprint {expected}, not {received}{advice}")
         self.expected, self.received, self.file, self.order = expected, received, file, order
         self.args = (expected, received, file, order)
-
-
-def require(holds: object, code: str, detail: str) -> None:
-    if not holds:
-        raise SanquanError(code, detail)

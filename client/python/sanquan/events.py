@@ -6,7 +6,7 @@ from dataclasses import dataclass
 from typing import Self
 
 from .codec import Json
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .transport import ANSWER_BYTES_MAX, parse_json
 
 

@@ -11,7 +11,7 @@ from cryptography.hazmat.primitives.asymmetric.ed25519 import Ed25519PrivateKey
 
 from . import wire
 from .chain import Chain, sha256
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .signatures import PublicKey
 from .sm2 import Sm2Key
 

@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Self
 
 from .chain import Chain
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .keys import PrivateKey, load_secret
 
 

@@ -7,7 +7,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from . import wire
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .transport import Request, Transport, parse_json
 
 _FIRST_RULES = 3

@@ -16,7 +16,7 @@ from ecdsa.ellipticcurve import INFINITY, CurveFp, PointJacobi
 from . import wire
 from .chain import sha256, sm3
 from .codec import Message
-from .errors import require
+from .base_error import require
 
 _ALGORITHMS: tuple[wire.KeyAlgorithm, ...] = ("ED25519", "SM2", "ECDSA_P256")  # tags 1 to 3
 

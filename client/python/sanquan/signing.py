@@ -5,7 +5,7 @@ import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
 
-from .errors import SanquanError
+from .base_error import SanquanError
 from .keys import Signer
 from .profile import Profile
 from .transport import Request, Transport, parse_json

@@ -12,7 +12,7 @@ from ctypes import byref, c_char_p, c_int, c_size_t, c_void_p
 from functools import cache
 from typing import Self
 
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .signatures import SM2_SIGNER_ID
 
 _POINT_BYTES = 65

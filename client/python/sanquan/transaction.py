@@ -9,7 +9,7 @@ from typing import Any, Literal, Self
 from . import wire
 from .chain import Chain
 from .codec import Json, encode, message_class, parse, to_json
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .keys import Signer
 from .units import from_now
 

@@ -18,8 +18,9 @@ from cryptography import x509
 from yarl import URL
 
 from .codec import Json
-from .errors import SanquanError, require
+from .base_error import SanquanError, require
 from .keys import Signer
+from .lagging_nodes import LagGuard, is_open_table
 from .profile import Node, Profile
 from .signatures import tls_pin
 from .units import from_now
@@ -27,6 +28,7 @@ from .units import from_now
 ANSWER_BYTES_MAX = 64 << 20
 CONNECTIONS_MAX = 256
 _CONNECT_SECONDS = 3
+_STATUS_SECONDS = 5
 _SILENCE_SECONDS = 45  # an idle event stream sends a comment every 15 s
 
 
@@ -71,6 +73,15 @@ def leaves_doubt(error: SanquanError) -> bool:
         # Released nodes also answer so when they have no room for a receipt. Only this sentence precedes admission.
         return "requests from " not in str(error.problem.get("detail"))
     return error.code in ("BAD_ANSWER", "DUPLICATE", "NOT_FOUND") or (error.status or 0) >= 500
+
+
+def _weight(error: SanquanError) -> tuple[bool, ...]:
+    """An answer says more than silence, a current node more than one that lags, and "not yet" more than "not here".
+
+    Our own HISTORY_PRUNED has no `problem`, and says more than a node's because it names the node that lags.
+    """
+    is_pruned = error.code == "HISTORY_PRUNED"
+    return error.status is not None, error.code != "NODE_BEHIND", is_transient(error), not is_pruned, is_pruned and not error.problem
 
 
 @dataclass
@@ -147,33 +158,53 @@ class Transport:
         """Tries the nodes in turn, and again with growing pauses, until one answers or `timeout` has passed."""
         deadline, pause = time.monotonic() + self.timeout, 0.02
         while True:
-            errors: list[SanquanError] = []
-            nodes, partial = list(self.nodes), None
-            for node in nodes:
-                # A silent node gets half of the time, so that the next one still has a chance.
-                seconds = max(deadline - time.monotonic(), 0.1) / min(len(nodes) - len(errors), 2)
-                try:
-                    answer = await self.ask(node, request, seconds)
-                    if b'"history_from":' not in answer:
-                        return answer
-                    partial = answer
-                    errors.append(SanquanError("HISTORY_PRUNED", "a part of the answer is missing", 503))
-                except SanquanError as error:
-                    if not is_node_specific(error):
-                        raise
-                    errors.append(error)
-                if errors[-1].code == "HISTORY_PRUNED":
-                    nodes.extend([archive for archive in self.archives if archive not in nodes])
-                elif errors[-1].status not in (404, 409):
-                    self.demote(node)
-            if partial is not None:
-                return partial  # it says itself what it lacks
-            # An answer says more than silence, and "not yet" more than "not here".
-            best = max(errors, key=lambda error: (error.status is not None, is_transient(error), error.code != "HISTORY_PRUNED"))
-            if not is_transient(best) or time.monotonic() + pause >= deadline:
-                raise best
+            answer = await self._ask_each(request, deadline)
+            if isinstance(answer, bytes):
+                return answer
+            if not is_transient(answer) or time.monotonic() + pause >= deadline:
+                raise answer
             await asyncio.sleep(random.uniform(pause / 2, pause))
             pause = min(2 * pause, 1)
+
+    async def load_status(self, node: Node) -> Json:
+        return parse_json(await self.ask(node, Request("/v1/status"), _STATUS_SECONDS))
+
+    async def _ask_each(self, request: Request, deadline: float) -> bytes | SanquanError:
+        """The first whole answer, otherwise a partial one, otherwise the error that says most."""
+        errors: dict[Node, SanquanError] = {}
+        waiting, guard, partial = list(self.nodes), LagGuard(self.load_status), None
+        while waiting:
+            node, is_admitted = waiting.pop(0), False
+            try:
+                await guard.admit(node)
+                # A silent node gets half of the time, so that the next one still has a chance.
+                is_admitted, seconds = True, max(deadline - time.monotonic(), 0.1) / (2 if waiting else 1)
+                answer = await self._ask_current(node, request, seconds, guard)
+                if b'"history_from":' not in answer:
+                    return answer
+                partial, errors[node] = answer, SanquanError("HISTORY_PRUNED", "a part of the answer is missing", 503)
+            except SanquanError as error:
+                if is_admitted and not is_node_specific(error):
+                    raise
+                errors[node] = error
+            if errors[node].code == "HISTORY_PRUNED" and is_admitted:
+                if not guard.is_armed:  # an earlier 404 may have come from a node that lags
+                    waiting = [*self.archives, *waiting, *(one for one in errors if errors[one].status == 404)]
+                if waiting:
+                    await guard.note_pruned(node)
+            elif errors[node].status not in (404, 409):
+                self.demote(node)
+        return partial or max(errors.values(), key=_weight)  # a partial answer says itself what it lacks
+
+    async def _ask_current(self, node: Node, request: Request, seconds: float, guard: LagGuard) -> bytes:
+        if is_open_table(request.target):
+            await guard.check_current(node)
+        try:
+            return await self.ask(node, request, seconds)
+        except SanquanError as error:
+            if error.status == 404 and request.target.startswith(("/v1/transactions/", "/v1/proofs/receipt")):
+                await guard.check_current(node)
+            raise
 
     async def ask(self, node: Node, request: Request, seconds: float) -> bytes:
         async with self.open(node, request, seconds) as response:

@@ -6,7 +6,7 @@ from datetime import timedelta
 from decimal import Decimal
 
 from . import wire
-from .errors import SanquanError
+from .base_error import SanquanError
 
 
 def money(amount: str | Decimal, currency: str = "CNY", places: int | None = None) -> wire.Money:

@@ -5,7 +5,7 @@ from itertools import pairwise
 
 from ..chain import Chain
 from ..codec import Message, parse
-from ..errors import require
+from ..base_error import require
 from ..signatures import PublicKey
 from ..transaction import is_ascending
 

@@ -6,7 +6,7 @@ from typing import Literal
 
 from ..chain import Chain
 from ..codec import Message
-from ..errors import require
+from ..base_error import require
 
 StateKind = Literal["held", "absent", "held-at", "absent-at"]
 _KINDS: tuple[StateKind, ...] = ("held", "absent", "held-at", "absent-at")

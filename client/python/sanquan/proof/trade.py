@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from typing import Literal
 
 from ..codec import Json, Message, parse, to_json
-from ..errors import require
+from ..base_error import require
 from ..transaction import is_ascending
 from .voucher import BYTES_MAX, Anchor, Fact, follow_path, verify
 

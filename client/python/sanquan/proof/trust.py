@@ -4,7 +4,7 @@ from dataclasses import dataclass
 
 from ..chain import Chain
 from ..codec import Message, message_class, parse
-from ..errors import require
+from ..base_error import require
 from ..transaction import BYTES_MAX, Transaction, is_ascending
 from .blocks import ValidatorSet, ends_epoch, parse_header
 

@@ -6,7 +6,7 @@ from typing import Literal
 
 from ..chain import Chain, sha256
 from ..codec import Json, Message, decode_record, is_name, parse, receipt_json
-from ..errors import require
+from ..base_error import require
 from ..signatures import PublicKey
 from ..transaction import is_ascending
 from .blocks import check_headers, parse_header

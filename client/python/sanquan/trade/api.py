@@ -13,7 +13,7 @@ from typing import Any, Self
 from ..errors import CallUnanswered, SanquanError, require
 from ..transport import Request, Transport, read_body, target_of
 from .call_licence import OpenedMeter
-from .call_window import Place, Window
+from .call_window import PendingCall, CallWindow
 from .meters import AsyncMeters, Meter
 from .service import find_service, seller_errors, transport_to
 from .session import Session, segment
@@ -52,7 +52,7 @@ class AsyncApi:
 
     def __init__(self, session: Session, meter: OpenedMeter) -> None:
         self.offer = meter.offer
-        self._session, self._meter, self._window = session, meter, Window(meter.calls, meter.offer.window)
+        self._session, self._meter, self._window = session, meter, CallWindow(meter.calls, meter.offer.window)
         self._transports: list[Transport] = []
         self._pass, self._is_closed = "", False
 
@@ -82,8 +82,8 @@ class AsyncApi:
         call = id or secrets.token_hex(16)
         request = Request(target, content, content_type, headers={"Accept": accept, "X-Sanquan-Call": call},
                           method=methods[route], answer_header=_ANSWER_HEADER)
-        async with self._window.place(call, may_repeat=bool(id)) as place:
-            return await self._patiently(request, call, place)
+        async with self._window.place(call, may_repeat=bool(id)) as pending:
+            return await self._patiently(request, call, pending)
 
     async def meter(self) -> Meter:
         """What the ledger has recorded. The seller claims its calls every few seconds."""
@@ -103,43 +103,43 @@ class AsyncApi:
     async def __aexit__(self, *_: object) -> None:
         await self.close()
 
-    async def _patiently(self, request: Request, call: str, place: Place) -> Answer:
+    async def _patiently(self, request: Request, call: str, pending: PendingCall) -> Answer:
         pause, deadline = 0.025, time.monotonic() + self._session.timeout
         if not self._transports:
             await self._find_seller()
         while True:
             try:
-                return await self._attempt(request, call, place)
+                return await self._attempt(request, call, pending)
             except SanquanError as error:
                 has_moved = error.code in ("SELLER_UNREACHABLE", "SELLER_KEY_WRONG") and await self._has_moved()
                 # The seller's node may not know a new meter yet.
                 may_recover = has_moved or error.code in ("SELLER_UNREACHABLE", "METER_UNKNOWN") or error.status in (429, 503)
                 if may_recover and time.monotonic() < deadline:
                     await asyncio.sleep(pause := min(2 * pause, 1))
-                elif place.in_doubt:
+                elif pending.in_doubt:
                     raise CallUnanswered(call, error) from error
                 elif error.code in _USED_UP and not self.calls_left:
                     raise SanquanError("CALL_LIMIT_REACHED", f"all {self._window.calls} calls are spent; open the API again") from error
                 else:
                     raise
 
-    async def _attempt(self, request: Request, call: str, place: Place) -> Answer:
-        transport, was_in_doubt = self._transports[-1], place.in_doubt
-        signature = self._sign("meter-total", str(place.total).encode())
+    async def _attempt(self, request: Request, call: str, pending: PendingCall) -> Answer:
+        transport, was_in_doubt = self._transports[-1], pending.in_doubt
+        signature = self._sign("meter-total", str(pending.total).encode())
         request.headers = {**request.headers,
-                           "Authorization": f"Sanquan-Call pass={self._pass}, total={place.total}, signature={signature}",
-                           **({"X-Sanquan-Retry": str(int((time.monotonic() - place.since) * 1000))} if was_in_doubt else {})}
+                           "Authorization": f"Sanquan-Call pass={self._pass}, total={pending.total}, signature={signature}",
+                           **({"X-Sanquan-Retry": str(int((time.monotonic() - pending.since) * 1000))} if was_in_doubt else {})}
         # The doubt comes first, so that it also covers a task that is cancelled.
-        place.in_doubt, request.sends = True, 0
+        pending.in_doubt, request.sends = True, 0
         try:
             with seller_errors(self._meter.seller, transport.nodes[0]):
                 async with transport.open(transport.nodes[0], request, _ANSWER_SECONDS) as response:
                     body, kind = await read_body(response), response.headers.get(_ANSWER_HEADER)
                     require(kind in ("charged", "repeated", "free"), "BAD_ANSWER", "without saying whether it charged the call")
         except SanquanError as error:
-            place.in_doubt = error.code not in _NEVER_CHARGED and (was_in_doubt or request.sends > (1 if error.problem else 0))
+            pending.in_doubt = error.code not in _NEVER_CHARGED and (was_in_doubt or request.sends > (1 if error.problem else 0))
             raise
-        place.in_doubt, place.is_paid = False, kind != "free" and response.headers.get("X-Sanquan-Meter") == self._meter.id
+        pending.in_doubt, pending.is_paid = False, kind != "free" and response.headers.get("X-Sanquan-Meter") == self._meter.id
         return Answer(call, response.status, response.headers.get("Content-Type", ""), body, kind != "free", kind == "repeated")
 
     async def _has_moved(self) -> bool:

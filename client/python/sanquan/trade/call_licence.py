@@ -11,8 +11,8 @@ from .balances import AsyncBalances
 from .call_offer import CallOffer
 from .listings import Listing
 from .orders import AsyncOrders, Order, check_price, own_purchase
-from .purchase import awaited_delivery, still_running
-from .service import Errand, Source
+from .purchase import awaited_delivery, settling_operations, still_running
+from .service import SellerRequests, Source
 from .session import Session
 
 _CALLS_MAX = 10**12
@@ -46,14 +46,14 @@ class MeterOpener:
     async def open(self) -> OpenedMeter:
         """Pays only if the limit and the balance allow a call, and the seller serves the API."""
         listing, terms = self._listing, self._terms
-        reference = terms.reference or (await own_purchase(self._session, listing.id))["reference"]
-        order = await self._orders.by_reference(reference) if reference else None
-        require(reference and (not order or order.listing == listing.id), "ALREADY_BOUGHT",
-                f"you have another order or licence for this asset; pass a new `reference` to buy the calls of {listing.id}")
+        reference = terms.reference or await self._default_reference()
+        order = await self._orders.by_reference(reference)
+        require(not order or order.listing == listing.id, "ALREADY_BOUGHT",
+                f"{reference!r} belongs to an order of another listing; pass a new `reference` to buy the calls of {listing.id}")
         price = None if order else listing.price
         calls = await self._count_calls(price, order)
         await self._check_funds(price, self._offer.cost(calls))
-        await Errand(self._session, Source(listing.seller, listing.asset, "")).probe()
+        await SellerRequests(self._session, Source(listing.seller, listing.asset, "")).probe()
         order = order or await self._orders.create(listing, reference=reference, purpose=terms.purpose)
         try:
             return await self._open(await self._have_delivered(order), calls)
@@ -61,6 +61,13 @@ class MeterOpener:
             if refusal.code != "ORDER_STATUS":
                 raise
             return await self._open(await self._orders.get(order), calls)
+
+    async def _default_reference(self) -> str:
+        """`sanquan call` chooses the same, so each finds the other's licence."""
+        own = await own_purchase(self._session, self._listing.id)
+        is_first = not own["order"] and not own["already_bought"]
+        # A licence from another listing of the asset has other routes and prices, or is for its file.
+        return str(own["reference"]) if is_first or own["listing"] == self._listing.id else f"call-{self._listing.id}"
 
     async def _count_calls(self, price: Money | None, order: Order | None) -> int:
         """The most that the limit, the licence and the caller allow."""
@@ -94,20 +101,18 @@ class MeterOpener:
         order = await still_running(self._session, order)
         if order.status != "FUNDED":
             return order
-        await Errand(self._session, Source(order.seller, order.asset, "", order.id)).ask_for_calls()
+        await SellerRequests(self._session, Source(order.seller, order.asset, "", order.id)).ask_for_calls()
         return await awaited_delivery(self._session, order)
 
     async def _open(self, order: Order, calls: int) -> OpenedMeter:
+        # A network that is not strict takes any fingerprint.
+        require(order.status != "DELIVERED" or order.delivered == order.content, "WRONG_CONTENT",
+                f"the seller recorded another delivery than you ordered; call orders.complain({order.id!r}, reason=…) before the deadline")
         key = PrivateKey.generate(self._session.client.chain.key_algorithm)
         meter: wire.OpenMeter = {"reference": f"meter-{secrets.token_hex(12)}", "order": order.id, "calls": calls,
                                  "key": {"algorithm": key.public_key.algorithm, "key": key.public_key.key},
                                  "purpose": self._terms.purpose or "", "until_ms": await self._session.now_ms() + self._terms.lasts_ms}
         if deposit := self._offer.cost(calls):
             meter["deposit"] = deposit.to_wire()
-        operations: list[wire.Operation] = []
-        if order.status == "DELIVERED":
-            operations.append({"accept_delivery": {"order": order.id, "received": order.delivered or ""}})
-        if order.status != "SETTLED":
-            operations.append({"settle_order": {"order": order.id}})
-        outcome = await self._session.client.send(*operations, {"open_meter": meter})
+        outcome = await self._session.client.send(*settling_operations(order), {"open_meter": meter})
         return OpenedMeter(outcome.results[-1]["subject"], key, calls, order.seller, self._offer)

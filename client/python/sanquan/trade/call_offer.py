@@ -18,7 +18,7 @@ class Route:
 class CallOffer:
     """`price` buys `per_calls` calls. A package has none, because the listing's price pays for its calls.
 
-    A dishonest seller can be paid for at most `window` calls that it has not answered.
+    At most `window` calls may lack an answer at once. Whatever it is, `client.api` signs only for calls that you make.
     """
 
     routes: tuple[Route, ...]

@@ -1,4 +1,7 @@
-"""Counts a meter's calls, so that the buyer never signs for more than one window beyond the answers that it has."""
+"""Decides the total that each call signs for: the paid answers that we have, plus the calls that are pending.
+
+SECURITY: the seller chooses the window, so the window can only hold calls back. It never raises a total.
+"""
 
 import asyncio
 import time
@@ -12,8 +15,8 @@ _AT_ONCE_MAX = 64
 
 
 @dataclass
-class Place:
-    """One call's place in the window. It stays taken while the call may have been charged without an answer."""
+class PendingCall:
+    """A call that runs, or that may have been charged without an answer."""
 
     total: int = 0
     in_doubt: bool = False
@@ -21,33 +24,33 @@ class Place:
     since: float = field(default_factory=time.monotonic)
 
 
-class Window:
+class CallWindow:
     def __init__(self, calls: int, size: int) -> None:
         self.calls, self.received, self._size = calls, 0, size
-        self._places: dict[str, Place] = {}
+        self._pending: dict[str, PendingCall] = {}
         self._running: set[str] = set()
         self._counted: set[str] = set()
         self._turn, self._freed = asyncio.Lock(), asyncio.Event()
 
     @asynccontextmanager
-    async def place(self, call: str, *, may_repeat: bool) -> AsyncIterator[Place]:
+    async def place(self, call: str, *, may_repeat: bool) -> AsyncIterator[PendingCall]:
         """Waits for room. A call that `may_repeat` is remembered, so that its stored answer is not counted again."""
         async with self._turn:
             while self._running and (call in self._running or len(self._running) >= _AT_ONCE_MAX or not self._has_room(call)):
                 await self._next_end()
         # A used-up meter still returns stored answers, so the seller is asked.
-        require(self._has_room(call) or not self._places, "CALL_WINDOW_FULL",
+        require(self._has_room(call) or not self._pending, "CALL_WINDOW_FULL",
                 "too many calls have no known outcome; repeat them with their ids, or close this API and open it again")
-        place = self._places.setdefault(call, Place())
-        place.total = min(self.calls, self.received + len(self._places))
+        pending = self._pending.setdefault(call, PendingCall())
+        pending.total = min(self.calls, self.received + len(self._pending))
         self._running.add(call)
         try:
-            yield place
+            yield pending
         finally:
             self._running.remove(call)
-            if place.is_paid or not place.in_doubt:
-                del self._places[call]
-            if place.is_paid and call not in self._counted:
+            if pending.is_paid or not pending.in_doubt:
+                del self._pending[call]
+            if pending.is_paid and call not in self._counted:
                 self.received += 1
                 if may_repeat:
                     self._counted.add(call)
@@ -60,8 +63,13 @@ class Window:
                 await self._next_end()
 
     def _has_room(self, call: str) -> bool:
-        return call in self._places or len(self._places) < min(self._size, self.calls - self.received)
+        return call in self._pending or len(self._pending) < min(self._size, self.calls - self.received)
 
     async def _next_end(self) -> None:
         self._freed.clear()
         await self._freed.wait()
+
+
+# Released programs may import these names.
+Place = PendingCall
+Window = CallWindow

@@ -19,6 +19,7 @@ _LICENCES_TRIED_MAX = 32
 _USE_NEEDED = "ACCESS_USE_NEEDED"
 _LACKS_LICENCE = ("ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED")
 _ADVICE = dict.fromkeys(_LACKS_LICENCE, "; listings.search finds a licence") | {
+    "ORDER_SEALED": "; only `sanquan buy` continues a sealed order",
     "OWNER_HAS_NO_DOWNLOAD": "; ownership gives no download, so ask the former owner or a co-owner for the file"}
 
 

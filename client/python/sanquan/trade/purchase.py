@@ -1,12 +1,13 @@
-"""A whole purchase. The order's status says what is left to do, so any program can continue where another one stopped."""
+"""A whole purchase. The order's status says what is left to do, so a program can continue where another one stopped."""
 
+import shlex
 from contextlib import suppress
 from dataclasses import dataclass, field
 from pathlib import Path
 
 from .. import wire
 from ..amounts import Price
-from ..errors import SanquanError, WrongContent, require
+from ..errors import Refused, SanquanError, WrongContent, require
 from ..proof.trade import Trade, verify_trade
 from .destination import Destination, replace_file
 from .listings import AsyncListings
@@ -27,10 +28,25 @@ class Purchase:
     trade: Trade | None = field(default=None, repr=False)
 
 
+async def _refunded_if_late(session: Session, order: Order) -> Order:
+    """Once the buyer has confirmed a sealed copy, the deadline for its key counts instead."""
+    seal = order.raw.get("sealed", {})
+    deadline = time_of(seal["release_deadline_ms"]) if seal.get("root") else order.delivery_deadline
+    block_ms = int(order.raw.get("stamp", {}).get("time_ms", 0))
+    if order.status != "FUNDED" or time_of(str(max(await session.now_ms(), block_ms))) <= deadline:
+        return order
+    try:
+        return await AsyncOrders(session).cancel(order, reason="not delivered in time")
+    except Refused as refusal:
+        # The ledger has the last word: our clock may be fast, or somebody else may have moved the order on.
+        if refusal.code not in ("ORDER_TOO_EARLY", "ORDER_STATUS"):
+            raise
+        return await AsyncOrders(session).get(order)
+
+
 async def still_running(session: Session, order: Order) -> Order:
     """Refunds an order that is late, and raises for one that cannot go on."""
-    if order.status == "FUNDED" and time_of(str(await session.now_ms())) > order.delivery_deadline:
-        order = await AsyncOrders(session).cancel(order, reason="not delivered in time")
+    order = await _refunded_if_late(session, order)
     require(order.status != "REFUNDED", "ORDER_REFUNDED", f"order {order.id} was refunded; pass a new `reference` to buy again")
     require(order.status != "COMPLAINED", "ORDER_DISPUTED", f"the complaint about order {order.id} waits for its decision")
     return order
@@ -41,16 +57,27 @@ async def awaited_delivery(session: Session, order: Order) -> Order:
     return await AsyncOrders(session).get(order)
 
 
+def settling_operations(order: Order) -> list[wire.Operation]:
+    """The steps that a delivered order still lacks. The caller has checked that it got what it ordered."""
+    operations: list[wire.Operation] = []
+    if order.status == "DELIVERED":
+        operations.append({"accept_delivery": {"order": order.id, "received": order.content or ""}})
+    if order.status != "SETTLED":
+        operations.append({"settle_order": {"order": order.id}})
+    return operations
+
+
 class Buyer:
     def __init__(self, session: Session, destination: Destination, progress: Progress | None) -> None:
         self._session, self._destination, self._progress = session, destination, progress
-        self._orders = AsyncOrders(session)
+        self._orders, self._reference = AsyncOrders(session), ""
 
     async def order(self, listing: str, reference: str | None, purpose: str | None, max_price: Price | None,
                     deliver_within: Duration) -> Order:
         """Pays only if the file can arrive."""
         offer: HasId | str = listing
-        if not await self._session.referenced("order", reference or await default_reference(self._session, listing)):
+        self._reference = reference or await default_reference(self._session, listing)
+        if not await self._session.referenced("order", self._reference):
             offer = await AsyncListings(self._session).get(listing)
             await check_price(self._session, offer.price, max_price)
             require(not offer.calls, "ACCESS_CALLS_ONLY", f"{listing} sells calls and no file; use `client.api`")
@@ -61,6 +88,15 @@ class Buyer:
         return await self._orders.create(offer, reference=reference, purpose=purpose, max_price=max_price, deliver_within=deliver_within)
 
     async def receive(self, order: Order) -> Purchase:
+        return await (self._receive_sealed(order) if order.raw.get("sealed") else self._receive_plain(order))
+
+    async def close(self, purchase: Purchase) -> Purchase:
+        order = purchase.order if purchase.order.status == "SETTLED" else await self._settle(purchase)
+        voucher, file = await self._orders.voucher(order), self._voucher_file(order)
+        replace_file(file, voucher)
+        return Purchase(order, purchase.file, purchase.content, file, verify_trade(voucher, self._session.client.chain.id))
+
+    async def _receive_plain(self, order: Order) -> Purchase:
         order = await still_running(self._session, order)
         if not order.content:
             raise SanquanError("ACCESS_NO_CONTENT", f"the asset of order {order.id} has no registered file")
@@ -72,11 +108,23 @@ class Buyer:
             raise WrongContent(content, order.delivered or "", self._destination.file, order.id)
         return Purchase(order, self._destination.file, content)
 
-    async def close(self, purchase: Purchase) -> Purchase:
-        order = purchase.order if purchase.order.status == "SETTLED" else await self._settle(purchase)
-        voucher, file = await self._orders.voucher(order), self._voucher_file(order)
-        replace_file(file, voucher)
-        return Purchase(order, purchase.file, purchase.content, file, verify_trade(voucher, self._session.client.chain.id))
+    async def _receive_sealed(self, order: Order) -> Purchase:
+        """This package can neither confirm a sealed copy nor prove it wrong.
+
+        Once the key is out, an honest seller also serves the plain file. If it does not, only the proof saves the price,
+        because an undecided complaint pays the seller.
+        """
+        order = await _refunded_if_late(self._session, order)
+        command = ["sanquan", "buy", order.listing, "-o", str(self._destination.file), "--reference", self._reference, "--as", order.buyer]
+        advice = f"order {order.id} is sealed, and this package cannot open its copy; run `{shlex.join(command)}`"
+        require(order.status not in ("FUNDED", "COMPLAINED"), "ORDER_SEALED", advice)
+        try:
+            return await self._receive_plain(order)
+        except SanquanError as error:
+            if order.status != "DELIVERED":
+                raise
+            detail = f"the download ended with {error.code}; {advice} now, because silence pays the seller"
+            raise SanquanError("ORDER_SEALED", detail) from error
 
     def _voucher_file(self, order: Order) -> Path:
         """The voucher of another trade keeps its name."""
@@ -91,11 +139,8 @@ class Buyer:
 
     async def _settle(self, purchase: Purchase) -> Order:
         client, order = self._session.client, purchase.order
-        operations: list[wire.Operation] = [{"settle_order": {"order": order.id}}]
-        if order.status == "DELIVERED":
-            operations.insert(0, {"accept_delivery": {"order": order.id, "received": purchase.content}})
         # An objection may delay the settlement, and the acceptance still stands.
-        outcome = await client.submit(await client.sign(await client.build(*operations, atomic=False)))
+        outcome = await client.submit(await client.sign(await client.build(*settling_operations(order), atomic=False)))
         await self._session.get_from(outcome.height, f"/v1/market/orders/{segment(order.id)}")
         order = await self._orders.get(order)
         if order.status != "SETTLED":  # a refusal does not matter if somebody else settled first

@@ -71,7 +71,7 @@ def _read_head(headers: Mapping[str, str], first: int, last: int | None) -> tupl
     return int(size), salt
 
 
-class Errand:
+class SellerRequests:
     """Signed requests to a seller. It keeps trying until nothing new has arrived for the client's `timeout`."""
 
     def __init__(self, session: Session, source: Source) -> None:
@@ -127,7 +127,7 @@ class Errand:
         return Request(target, headers=headers)
 
 
-class Download(Errand):
+class Download(SellerRequests):
     def __init__(self, session: Session, source: Source, destination: Destination, progress: Progress | None) -> None:
         super().__init__(session, source)
         self._destination, self._progress = destination, progress
@@ -165,3 +165,7 @@ class Download(Errand):
                     self._furthest, self._deadline = part.tell(), time.monotonic() + self._session.timeout
                 if self._progress:
                     self._progress(part.tell(), size)
+
+
+# Released programs may import this name.
+Errand = SellerRequests

@@ -1,24 +1,20 @@
 """What the typed calls share: a client, the ledger's time and currencies, and reads that wait for a lagging node."""
 
-from __future__ import annotations
-
 import asyncio
 import re
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing
 from dataclasses import dataclass
-from typing import TYPE_CHECKING, TypeVar
+from typing import TypeVar
 from urllib.parse import quote
 
 from ..amounts import Currencies
 from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from ..keys import Signer
+from ..ledger_client import LedgerClient
 from ..transaction import Outcome
-
-if TYPE_CHECKING:
-    from ..async_client import AsyncClient
 
 T = TypeVar("T")
 
@@ -39,7 +35,7 @@ async def collect(items: AsyncGenerator[Json, None], read: Callable[[Json], Awai
 
 @dataclass(frozen=True)
 class Session:
-    client: AsyncClient
+    client: LedgerClient
     currencies: Currencies
     now_ms: Callable[[], Awaitable[int]]
     signer: Callable[[], Awaitable[Signer | None]]
