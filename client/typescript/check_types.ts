@@ -1,5 +1,5 @@
 // Mistakes that tsc must find in a caller's program. It refuses an expectation that is not met, so the lint gate tests each line.
-import type { Client } from "./src/index.js";
+import type { Client, SanquanError } from "./src/index.js";
 import type { NodeClient } from "./src/node.js";
 
 export async function mistakes(client: NodeClient, inBrowser: Client): Promise<bigint | undefined> {
@@ -18,4 +18,10 @@ export async function mistakes(client: NodeClient, inBrowser: Client): Promise<b
   // @ts-expect-error browsers have no files
   await inBrowser.buy("L-1", { to: "rain.csv" });
   return (await client.as("X-OTHER").buy("L-1", { to: "rain.csv" })).order.price?.minor;
+}
+
+export function mistakesWithErrors(client: Client, error: SanquanError): unknown[] {
+  // @ts-expect-error an amount is not a number
+  const price: number | undefined = error.money?.price;
+  return [price, error.wouldPassMoney?.price.decimal, error.transaction && client.submit(error.transaction)];
 }

@@ -13,11 +13,12 @@ import { withUseReferences } from "./references.js";
 import { Assets } from "./trade/assets.js";
 import { Balances } from "./trade/balances.js";
 import { Cases } from "./trade/cases.js";
+import type { Identity, LedgerClient } from "./trade/ledger_client.js";
 import { Listings } from "./trade/listings.js";
 import { Meters } from "./trade/meters.js";
 import { Orders } from "./trade/orders.js";
 import { Rights } from "./trade/rights.js";
-import { Session } from "./trade/session.js";
+import { PATIENCE_MS, Session } from "./trade/session.js";
 import { type BuildOptions, type Operation, Transaction, VALIDITY_MS } from "./transaction.js";
 
 export interface ClientOptions {
@@ -37,13 +38,14 @@ export interface EventOptions {
   onRetry?: (error: Error) => void;
 }
 
-/** All keys sign transactions. The first also signs requests. */
-export type Identity = { organisation: string; signers: Signer[] };
+export type { Identity };
 
-export class Client {
+export class Client implements LedgerClient {
   readonly chain: Chain;
   language: "zh" | "en";
   identity?: Identity;
+  /** How long the typed calls wait for a seller or a node to come back. */
+  patienceMs = PATIENCE_MS;
   private nodes: Nodes;
 
   constructor(options: ClientOptions) {

@@ -1,8 +1,7 @@
 // The errors of this package. Their codes are those of docs/CODES.md.
+// Every module throws them, so transaction.ts and trade/money.ts declare the members that have their types.
 import { CODES } from "./generated/tables.js";
 import type { Outcome, Problem } from "./http/answers.js";
-import type { Money } from "./trade/money.js";
-import type { Transaction } from "./transaction.js";
 
 export class SanquanError extends Error {
   override name = "SanquanError";
@@ -11,8 +10,6 @@ export class SanquanError extends Error {
   declare problem?: Problem;
   /** Look this transaction up before you build it again. */
   declare transactionId?: string;
-  /** After TIMEOUT, submit this again. It takes effect at most once, and its `content` shows the references. */
-  declare transaction?: Transaction;
   /** A paid call may have been charged. Repeat it with this `id`: a new one could pay twice. */
   declare callId?: string;
   /** Holds the receipt, when a rule refused an operation. */
@@ -20,9 +17,6 @@ export class SanquanError extends Error {
   /** What that rule read, and what it would have accepted. Amounts in these texts are minor units. */
   declare facts?: Record<string, string>;
   declare wouldPass?: Record<string, string>;
-  /** The amounts among them. */
-  declare money?: Record<string, Money>;
-  declare wouldPassMoney?: Record<string, Money>;
 
   constructor(
     readonly code: string,

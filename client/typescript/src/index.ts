@@ -33,7 +33,16 @@ export type { Listing, ListingOptions, Share } from "./trade/listings.js";
 export type { Meter, RawMeter } from "./trade/meters.js";
 export { Money, type Price } from "./trade/money.js";
 export type { Order, OrderOptions, OrderStatus } from "./trade/orders.js";
+export { orderOperation, settlingOperations, useOperation } from "./trade/purchase_operations.js";
 export type { Grant, GrantOptions } from "./trade/rights.js";
-export { grantOperation, offerOperation, stageOperation } from "./trade/sale_operations.js";
+export { grantOperation, nextSaleStep, offerOperation, stageOperation } from "./trade/sale_operations.js";
+export {
+  type PartFile,
+  type SellerLink,
+  type SellerRequest,
+  SellerRequests,
+  type SellerWay,
+  type Source,
+} from "./trade/seller_requests.js";
 export type { Duration } from "./trade/values.js";
 export { type BuildOptions, type Operation, Transaction } from "./transaction.js";

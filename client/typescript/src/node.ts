@@ -68,7 +68,7 @@ async function loadKeys(chain: Chain, folder: string, passphraseFile: string, id
 /** A revoked key's file stays in the folder, and its signature would make every transaction inadmissible. */
 async function keysInForce(client: Client, id: string, signers: Signer[]): Promise<Signer[]> {
   const { keys } = await client.get<{ keys: RegisteredKey[] }>(`/v1/organisations/${id}`);
-  const now = Date.now();
+  const now = await client.ledgerTime();
   const live = keys.filter((key) => Number(key.valid_from_ms) <= now && now < (Number(key.valid_until_ms) || Infinity));
   return signers.filter((signer) => live.some((key) => key.key_id === signer.id));
 }

@@ -8,6 +8,13 @@ import { check } from "./error.js";
 import type * as decoded from "./generated/decoded.js";
 import type * as wire from "./generated/wire.js";
 
+declare module "./error.js" {
+  interface SanquanError {
+    /** After TIMEOUT, submit this again. It takes effect at most once, and its `content` shows the references. */
+    transaction?: Transaction;
+  }
+}
+
 export type Operation = wire.Operation;
 
 export interface BuildOptions {

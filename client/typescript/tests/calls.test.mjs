@@ -5,8 +5,8 @@ import { once } from "node:events";
 import { connect, createServer } from "node:net";
 import { test } from "node:test";
 import { inspect } from "node:util";
-import { Window } from "../dist/calls/window.js";
 import { openProfile } from "../dist/node.js";
+import { Orders } from "../dist/trade/orders.js";
 
 const { SANQUAN_PROFILE: profile, SANQUAN_PER_CALL: listing, SANQUAN_PACKAGE: bundle } = process.env;
 const [buyer, seller] = await Promise.all(["lake-ferry", "lake-weather"].map((name) => openProfile(profile, name)));
@@ -79,18 +79,6 @@ test("a lost answer is paid once", async () => {
   }
 });
 
-test("a seller that never answers gets signatures for one window", async () => {
-  const [window, totals] = [new Window(100, 3), []];
-  const call = (id, outcome) =>
-    window.within(id, true, (place) => Promise.resolve(totals.push(Object.assign(place, outcome).total)));
-  const results = await Promise.allSettled(["a", "b", "c", "d"].map((id) => call(id, { inDoubt: true })));
-  assert.equal(results[3].reason.code, "CALL_WINDOW_FULL");
-  await call("b", { inDoubt: false, isPaid: true });
-  await call("b", { isPaid: true });
-  await call("e", { inDoubt: true });
-  assert.deepEqual([totals, window.received], [[1, 2, 3, 3, 4, 4], 1]);
-});
-
 test("nothing is paid unless a call can follow", async () => {
   const [paid, reference] = [await purse(), "never"];
   await refused("CALL_LIMIT_NEEDED", buyer.api(listing, { reference }));
@@ -102,11 +90,22 @@ test("nothing is paid unless a call can follow", async () => {
   assert.deepEqual([await buyer.orders.byReference(reference), await paid()], [undefined, 0n]);
 });
 
+test("another delivery than the ordered one is not accepted", async (t) => {
+  const placed = await buyer.orders.create(listing, { reference: "other" });
+  const order = await seller.orders.deliver(placed, placed);
+  // Only a network that is not strict would record it.
+  t.mock.method(Orders.prototype, "byReference", async () => ({ ...order, delivered: "ab".repeat(32) }));
+  await refused("WRONG_CONTENT", buyer.api(listing, { limit: "1.00:CNY", reference: "other" }));
+  assert.equal((await buyer.orders.get(order)).status, "DELIVERED");
+});
+
 test("a package is bought once, and an abandoned meter gives its calls back", async () => {
   const paid = await purse();
+  await buyer.orders.create(process.env.SANQUAN_BESIDE_PACKAGE); // then `sanquan call` too takes the reference below
   await (await buyer.api(bundle, { limit: "5.00:CNY" })).call("rain");
   await refused("USE_COUNT_EXCEEDED", buyer.api(bundle));
   const [meter] = await buyer.meters.list();
+  assert.equal(meter.order, (await buyer.orders.byReference(`call-${bundle}`)).id);
   assert.equal((await buyer.meters.close(meter)).claimed, 1);
   const api = await buyer.api(bundle);
   await Promise.all([api.call("rain"), api.call("rain")]);

@@ -14,9 +14,11 @@ const problem = (code, status, detail) => () => json({ code, detail }, status);
 const lost = () => Promise.reject(new Error("connection reset"));
 const sealed = () => json({ id: transaction.id, stage: "sealed", accepted: true });
 
+/** Both nodes are at the same height, and the script gives every other answer. */
 function scripted(...script) {
   const calls = [];
-  const fetch = async (url, init) => script[calls.push({ url, ...init }) - 1](init);
+  const fetch = async (url, init) =>
+    url.endsWith("/v1/status") ? json({ height: "80" }) : script[calls.push({ url, ...init }) - 1](init);
   return {
     calls,
     client: new Client({ chain, nodes: ["https://a.invalid", "https://b.invalid"], fetch }).as("X-A", key),
@@ -172,14 +174,18 @@ test("a paid use gets a reference only where the rules know one", async () => {
   ];
   const referenceOf = async (client, operations) =>
     (await client.build(operations, { validUntilMs: 1 })).content.operations[0].record_use.reference;
-  const newest = scripted(() => json({ rules: 3 }));
+  const stating = (status, calls = []) => {
+    const fetch = async (url) => calls.push(url) && json(status);
+    return { calls, client: new Client({ chain, nodes: ["https://a.invalid"], fetch }).as("X-A", key) };
+  };
+  const newest = stating({ rules: 3 });
   const operations = use();
   assert.match(await referenceOf(newest.client, operations), /^use-[0-9a-f]{24}$/);
   assert.deepEqual(operations, use());
   assert.equal(await referenceOf(newest.client, use({ reference: "mine" })), "mine");
   assert.equal(newest.calls.length, 1);
   for (const status of [{}, { rules: 2 }]) {
-    const { client } = scripted(...Array(2).fill(() => json(status)));
+    const { client } = stating(status);
     assert.ok(!(await referenceOf(client, use())));
     await assert.rejects(client.build(use({ reference: "mine" })), { code: "UNKNOWN_FIELD" });
   }

@@ -18,7 +18,7 @@ sys.path[:0] = [str(ROOT), str(ROOT / "tests/e2e"), str(ROOT / "tests/clients")]
 
 from guarantees.play import Play  # noqa: E402
 from network import Network  # noqa: E402
-from practice import CallPractice, Practice, examples  # noqa: E402
+from practice import Practice, examples, shared_market  # noqa: E402
 
 from tests.vectors import ecdsa_test, ed25519_test  # noqa: E402
 
@@ -52,6 +52,15 @@ class Package(unittest.TestCase):
     def test_faults(self):
         run("faults")
 
+    def test_history(self):
+        run("history")
+
+    def test_totals(self):
+        run("totals")
+
+    def test_names(self):
+        run("names")
+
     def test_forgeries(self):
         run("forgeries")
 
@@ -64,14 +73,14 @@ class Package(unittest.TestCase):
 
     @unittest.skipUnless("--trade" in sys.argv, "needs --trade")
     def test_trade(self):
-        with Practice(BIN) as market:
-            run("trade", SANQUAN_PROFILE=str(market.network.root))
+        run("trade", SANQUAN_PROFILE=str(shared_market(BIN).network.root))
 
     @unittest.skipUnless("--trade" in sys.argv, "needs --trade")
     def test_trade_of_calls(self):
-        with CallPractice(BIN) as market:
-            run("calls", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PER_CALL=market.per_call, SANQUAN_PACKAGE=market.package)
-            self.assertIn("1 CNY 0.01 CNY 9.99", run_examples(market, "javascript"))
+        market = shared_market(BIN)
+        run("calls", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PER_CALL=market.per_call, SANQUAN_PACKAGE=market.package,
+            SANQUAN_BESIDE_PACKAGE=market.beside_package)
+        self.assertIn("1 CNY 0.01 CNY 9.99", run_examples(market, "javascript"))
 
     @long_only
     def test_sm3_network(self):

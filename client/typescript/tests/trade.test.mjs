@@ -23,6 +23,9 @@ const TERMS = { title: "大文件", sector: "tour", price: "500.00:CNY", term: "
 const [SELLER, EXCHANGE] = [seller.identity.organisation, exchange.identity.organisation];
 const cli = (as, ...words) => sanquan(["--profile", profile, ...words, "--as", as])[0];
 
+const single = join(profile, "once.csv");
+writeFileSync(single, "bought once");
+await seller.sell(single, TERMS); // its public notice passes while other tests run
 const file = join(profile, 'large "雨量".bin');
 writeFileSync(file, LARGE);
 const firstAnswer = await seller.sell(file, TERMS);
@@ -194,6 +197,22 @@ test("wrong answers are not accepted", async () => {
   await assert.rejects(buy(rain), { code: "ORDER_DISPUTED" });
 });
 
+test("a sealed order goes on only with the right plain file", async () => {
+  const { folder, reference, buy, paid } = await scene();
+  cli("lake-ferry", "buy", rain.id, "--sealed", "--inspect", "-o", join(folder, "first"), "--reference", reference);
+  const to = join(folder, "it's mine");
+  const { code, cause, message } = await withScriptedSeller(folder, undefined, (script) => {
+    script.headers = { "X-Sanquan-Size": 5, "Content-Length": 5 };
+    return buy(rain, { to }).catch((error) => error);
+  });
+  assert.deepEqual([code, cause.code], ["ORDER_SEALED", "WRONG_CONTENT"]);
+  execFileSync("sh", ["-c", `"$SANQUAN_BIN"/${message.split("`")[1]} --inspect`], { stdio: "pipe" });
+  assert.deepEqual(
+    [await fingerprint(to), (await buy(rain)).order.status, await paid()],
+    [rain.content, "SETTLED", PRICE],
+  );
+});
+
 test("a killed purchase continues", async () => {
   const { folder, to, reference, buy, paid } = await scene();
   // It has ordered, begun, received, and settled.
@@ -221,9 +240,7 @@ test("it and the command line continue each other, even after damage", async () 
 });
 
 test("an asset is bought once, whichever listing is named", async () => {
-  const { folder, to, reference, buy, paid } = await scene();
-  const single = join(folder, "once.csv");
-  writeFileSync(single, reference);
+  const { to, buy, paid } = await scene();
   const { asset } = await seller.sell(single, TERMS);
   for (const office of [secrecy, sector]) await office.cases.approve(asset, { evidence });
   const { listing, raw } = await seller.sell(single, TERMS);

@@ -6,11 +6,11 @@ import { check, SanquanError } from "../error.js";
 import { Service } from "../files/service.js";
 import { backOff, collect, type Query } from "../http/nodes.js";
 import type { CallOffer } from "../trade/call_offer.js";
-import type { Meter } from "../trade/meters.js";
-import { PATIENCE_MS, type Session } from "../trade/session.js";
+import { type Meter, Meters } from "../trade/meters.js";
+import type { Session } from "../trade/session.js";
 import { segment } from "../trade/values.js";
 import type { OpenedMeter } from "./licence.js";
-import { type Place, Window } from "./window.js";
+import { type PendingCall, CallWindow } from "./window.js";
 
 export interface CallOptions {
   query?: Query;
@@ -38,7 +38,7 @@ export interface CallAnswer {
 }
 
 type Request = { id: string; path: string; body?: Uint8Array; headers: Record<string, string> };
-type Line = { service: Service; pass: string };
+type SellerAccess = { service: Service; pass: string };
 
 const ANSWER_HEADER = "X-Sanquan-Answer";
 const BODY_BYTES_MAX = 256 << 10;
@@ -82,10 +82,10 @@ function leavesDoubt(error: SanquanError): boolean {
 /** A listing's API, with an open meter. Calls may run at once. Closing it brings back the rest of the deposit. */
 export class Api {
   readonly offer: CallOffer;
-  private readonly window: Window;
+  private readonly window: CallWindow;
   // Private names keep the meter's key and the pass out of logs.
   readonly #meter: OpenedMeter;
-  #line?: Line;
+  #access?: SellerAccess;
   private isClosed = false;
 
   constructor(
@@ -94,7 +94,7 @@ export class Api {
   ) {
     this.#meter = meter;
     this.offer = meter.offer;
-    this.window = new Window(meter.calls, meter.offer.window);
+    this.window = new CallWindow(meter.calls, meter.offer.window);
   }
 
   /** How many more calls the meter pays for. */
@@ -103,50 +103,50 @@ export class Api {
   }
 
   /**
-   * Calls a route of the offer, and retries for half a minute without paying twice. An error with `callId` has the id to repeat.
+   * Calls a route of the offer, and retries for the client's `patienceMs` without paying twice. An error with `callId` has the id to repeat.
    * A call that the service fails throws CALL_FAILED and costs nothing. At the limit, this throws CALL_LIMIT_REACHED.
    */
   async call(route: string, options: CallOptions = {}): Promise<CallAnswer> {
     check(!this.isClosed, "METER_CLOSED", "this API is closed; `client.api` opens it again");
     const request = makeRequest(this.#meter, route, options);
-    return this.window.within(request.id, options.id !== undefined, (place) => this.patiently(request, place));
+    return this.window.within(request.id, options.id !== undefined, (call) => this.patiently(request, call));
   }
 
   /** What the ledger has recorded. The seller claims its calls every few seconds. */
   meter(): Promise<Meter> {
-    return this.session.client.meters.get(this.#meter);
+    return new Meters(this.session).get(this.#meter);
   }
 
   /** Waits for running calls, and closes the meter as `meters.close` does. */
   async close(): Promise<Meter> {
     this.isClosed = true;
     await this.window.drain();
-    return this.session.client.meters.close(this.#meter);
+    return new Meters(this.session).close(this.#meter);
   }
 
-  private async patiently(request: Request, place: Place): Promise<CallAnswer> {
-    for (let failures = 0, deadline = Date.now() + PATIENCE_MS; ; ) {
-      const line = this.#line ?? (await this.findSeller());
+  private async patiently(request: Request, call: PendingCall): Promise<CallAnswer> {
+    for (let failures = 0, deadline = Date.now() + this.session.client.patienceMs; ; ) {
+      const access = this.#access ?? (await this.findSeller());
       try {
-        return await this.attempt(line, request, place);
+        return await this.attempt(access, request, call);
       } catch (error) {
         if (!(error instanceof SanquanError)) throw error;
         const { code, status } = error;
         const isLost = ["SELLER_UNREACHABLE", "SELLER_KEY_WRONG"].includes(code);
-        const hasMoved = isLost && (await this.findSeller().catch(() => line)) !== line;
+        const hasMoved = isLost && (await this.findSeller().catch(() => access)) !== access;
         // The seller's node may not know a new meter yet.
         const mayRecover =
           hasMoved || ["SELLER_UNREACHABLE", "METER_UNKNOWN"].includes(code) || status === 429 || status === 503;
-        if (!mayRecover || Date.now() > deadline) throw this.explained(error, request.id, place);
+        if (!mayRecover || Date.now() > deadline) throw this.explained(error, request.id, call);
         await backOff(failures++);
       }
     }
   }
 
-  private explained(cause: SanquanError, callId: string, place: Place): SanquanError {
+  private explained(cause: SanquanError, callId: string, call: PendingCall): SanquanError {
     const { code, message, status } = cause;
     const advice = `the call may have been charged, so repeat it with id: "${callId}"`;
-    if (place.inDoubt) return new SanquanError(code, `${message}; ${advice}`, { cause, status, callId });
+    if (call.inDoubt) return new SanquanError(code, `${message}; ${advice}`, { cause, status, callId });
     if (this.callsLeft > 0 || !USED_UP.includes(code)) return cause;
     return new SanquanError("CALL_LIMIT_REACHED", `all ${this.window.calls} calls are spent; open the API again`, {
       cause,
@@ -154,16 +154,16 @@ export class Api {
   }
 
   private async attempt(
-    { service, pass }: Line,
+    { service, pass }: SellerAccess,
     { id, path, body, ...request }: Request,
-    place: Place,
+    call: PendingCall,
   ): Promise<CallAnswer> {
-    const signature = await this.sign("meter-total", utf8(String(place.total)));
+    const signature = await this.sign("meter-total", utf8(String(call.total)));
     const headers = {
       ...request.headers,
       "Accept-Language": this.session.client.language,
-      Authorization: `Sanquan-Call pass=${pass}, total=${place.total}, signature=${signature}`,
-      ...(place.inDoubt && { "X-Sanquan-Retry": String(Math.floor(performance.now() - place.sinceMs)) }),
+      Authorization: `Sanquan-Call pass=${pass}, total=${call.total}, signature=${signature}`,
+      ...(call.inDoubt && { "X-Sanquan-Retry": String(Math.floor(performance.now() - call.sinceMs)) }),
     };
     let [head, status] = [new Headers(), 0];
     const stream = service.ask({
@@ -175,21 +175,22 @@ export class Api {
       onHead: (...seen) => void ([head, status] = seen),
     });
     const bytes = await collect(stream).catch((error: SanquanError) => {
-      place.inDoubt = !NEVER_CHARGED.includes(error.code) && (place.inDoubt || leavesDoubt(error));
+      call.inDoubt = !NEVER_CHARGED.includes(error.code) && (call.inDoubt || leavesDoubt(error));
       throw error;
     });
     const [charged, repeated] = [head.get(ANSWER_HEADER) !== "free", head.get(ANSWER_HEADER) === "repeated"];
-    Object.assign(place, { inDoubt: false, isPaid: charged && head.get("X-Sanquan-Meter") === this.#meter.id });
+    Object.assign(call, { inDoubt: false, isPaid: charged && head.get("X-Sanquan-Meter") === this.#meter.id });
     const [contentType, text] = [head.get("Content-Type") ?? "", () => new TextDecoder().decode(bytes)];
     return { id, status, contentType, body: bytes, charged, repeated, text, json: () => JSON.parse(text()) };
   }
 
-  /** The same line as before, unless the seller has published another address or key. */
-  private async findSeller(): Promise<Line> {
+  /** The same access as before, unless the seller has published another address or key. */
+  private async findSeller(): Promise<SellerAccess> {
     const service = await Service.find(this.session, this.#meter.seller);
     const pass = await this.sign("meter-pass", service.pin);
-    if (this.#line?.pass !== pass || this.#line.service.address !== service.address) this.#line = { service, pass };
-    return this.#line;
+    if (this.#access?.pass !== pass || this.#access.service.address !== service.address)
+      this.#access = { service, pass };
+    return this.#access;
   }
 
   private async sign(domain: string, what: Bytes): Promise<string> {

@@ -3,11 +3,13 @@ import { randomBytes } from "node:crypto";
 import { generateKey, keyAlgorithm, type Signer } from "../crypto/signer.js";
 import { check } from "../error.js";
 import { awaitedDelivery, stillRunning } from "../files/purchase.js";
-import { Errand } from "../files/service.js";
+import { PinnedRequests } from "../files/service.js";
+import { Balances } from "../trade/balances.js";
 import { type CallOffer, costOf } from "../trade/call_offer.js";
 import type { Listing } from "../trade/listings.js";
 import { Money, type Price } from "../trade/money.js";
-import { checkPrice, type Order, ownPurchase } from "../trade/orders.js";
+import { checkPrice, type Order, Orders, ownPurchase } from "../trade/orders.js";
+import { settlingOperations } from "../trade/purchase_operations.js";
 import { hasCode, type Session } from "../trade/session.js";
 import { type Duration, durationMs } from "../trade/values.js";
 import type { Operation } from "../transaction.js";
@@ -58,7 +60,7 @@ async function callsOfLicence(session: Session, listing: Listing, grant?: string
 
 async function checkFunds(session: Session, costs: Money[]): Promise<void> {
   for (const currency of new Set(costs.map((cost) => cost.currency))) {
-    const balance = await session.client.balances.get(currency);
+    const balance = await new Balances(session).get(currency);
     const minor = costs.reduce((sum, cost) => sum + (cost.currency === currency ? cost.minor : 0n), 0n);
     const needed = new Money(currency, minor, balance.places);
     check(
@@ -74,13 +76,24 @@ async function stepsLeft(session: Session, placed: Order): Promise<Operation[]> 
   let order = await stillRunning(session, placed);
   const { id, seller, asset } = order;
   if (order.status === "FUNDED") {
-    await new Errand(session, { seller, asset, content: "", order: id }).askForCalls();
+    await new PinnedRequests(session, { seller, asset, content: "", order: id }).askForCalls();
     order = await awaitedDelivery(session, id);
   }
-  return [
-    ...(order.status === "DELIVERED" ? [{ accept_delivery: { order: id, received: order.delivered } }] : []),
-    ...(order.status === "SETTLED" ? [] : [{ settle_order: { order: id } }]),
-  ];
+  // A network that is not strict takes any fingerprint.
+  check(
+    order.status !== "DELIVERED" || order.delivered === order.content,
+    "WRONG_CONTENT",
+    `the seller recorded another delivery than you ordered; call orders.complain("${id}") before the deadline`,
+  );
+  return settlingOperations(order, order.content);
+}
+
+/** `sanquan call` chooses the same, so each finds the other's licence. */
+async function referenceOfCalls(session: Session, listing: Listing): Promise<string> {
+  const own = await ownPurchase(session, listing);
+  const isFirst = !own.order && !own.already_bought;
+  // A licence from another listing of the asset has other routes and prices, or is for its file.
+  return isFirst || own.listing === listing.id ? own.reference : `call-${listing.id}`;
 }
 
 /** Pays only if the limit and the balance allow a call, and the seller serves the API. */
@@ -89,12 +102,12 @@ export async function openMeter(session: Session, listing: Listing, options: Api
   check(offer, "CALLS_NOT_OFFERED", `${listing.id} sells no calls; \`buy\` downloads its file`);
   const [lastsMs, most] = [durationMs(options.lasts ?? "1d"), options.calls ?? CALLS_MAX];
   check(Number.isInteger(most) && most > 0, "METER_TERMS", "a meter needs at least one call");
-  const reference = options.reference || (await ownPurchase(session, listing)).reference;
-  const held = reference ? await client.orders.byReference(reference) : undefined;
+  const reference = options.reference || (await referenceOfCalls(session, listing));
+  const held = await new Orders(session).byReference(reference);
   check(
-    reference && (!held || held.listing === listing.id),
+    !held || held.listing === listing.id,
     "ALREADY_BOUGHT",
-    `you have another order or licence for this asset; pass a new \`reference\` to buy the calls of ${listing.id}`,
+    `"${reference}" belongs to an order of another listing; pass a new \`reference\` to buy the calls of ${listing.id}`,
   );
   const price = held ? undefined : listing.price;
   const calls = Math.min(
@@ -104,8 +117,8 @@ export async function openMeter(session: Session, listing: Listing, options: Api
   );
   const deposit = costOf(offer, calls);
   await checkFunds(session, [price ?? [], deposit ?? []].flat());
-  await new Errand(session, { seller, asset, content: "" }).probe();
-  const order = held ?? (await client.orders.create(listing, { reference, purpose }));
+  await new PinnedRequests(session, { seller, asset, content: "" }).probe();
+  const order = held ?? (await new Orders(session).create(listing, { reference, purpose }));
   const key = generateKey(keyAlgorithm(client.chain));
   const open_meter = {
     reference: `meter-${randomBytes(12).toString("hex")}`,
@@ -120,7 +133,7 @@ export async function openMeter(session: Session, listing: Listing, options: Api
   // Another of the buyer's programs may have settled the order first.
   const outcome = await send(order).catch(async (error) => {
     if (!hasCode(error, "ORDER_STATUS")) throw error;
-    return send(await client.orders.get(order));
+    return send(await new Orders(session).get(order));
   });
   const id = outcome.receipt?.results?.at(-1)?.subject;
   check(id, "BAD_ANSWER", `the receipt of transaction ${outcome.id} names no meter`);

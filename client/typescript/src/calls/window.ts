@@ -1,14 +1,15 @@
-// Counts a meter's calls, so that the buyer never signs for more than one window beyond the answers that it has.
+// Decides the total that each call signs for: the paid answers that we have, plus the calls that are pending.
+// SECURITY: the seller chooses the window, so the window can only hold calls back. It never raises a total.
 import { check } from "../error.js";
 
-/** One call's place in the window. It stays taken while the call may have been charged without an answer. */
-export type Place = { total: number; inDoubt: boolean; isPaid: boolean; sinceMs: number };
+/** A call that runs, or that may have been charged without an answer. */
+export type PendingCall = { total: number; inDoubt: boolean; isPaid: boolean; sinceMs: number };
 
 const AT_ONCE_MAX = 64;
 
-export class Window {
+export class CallWindow {
   received = 0;
-  private readonly places = new Map<string, Place>();
+  private readonly pending = new Map<string, PendingCall>();
   private readonly running = new Set<string>();
   private readonly counted = new Set<string>();
   private queue: Promise<unknown> = Promise.resolve();
@@ -20,15 +21,15 @@ export class Window {
   ) {}
 
   /** Waits for room. A call that `mayRepeat` is remembered, so that its stored answer is not counted again. */
-  async within<T>(id: string, mayRepeat: boolean, work: (place: Place) => Promise<T>): Promise<T> {
+  async within<T>(id: string, mayRepeat: boolean, work: (call: PendingCall) => Promise<T>): Promise<T> {
     const mustWait = () => this.running.has(id) || this.running.size >= AT_ONCE_MAX || !this.hasRoom(id);
-    const place = await this.inTurn(mustWait, () => this.take(id));
+    const call = await this.inTurn(mustWait, () => this.take(id));
     try {
-      return await work(place);
+      return await work(call);
     } finally {
       this.running.delete(id);
-      if (!place.inDoubt) this.places.delete(id);
-      if (place.isPaid && !this.counted.has(id)) {
+      if (!call.inDoubt) this.pending.delete(id);
+      if (call.isPaid && !this.counted.has(id)) {
         this.received++;
         if (mayRepeat) this.counted.add(id);
       }
@@ -53,21 +54,24 @@ export class Window {
     return turn;
   }
 
-  private take(id: string): Place {
+  private take(id: string): PendingCall {
     // A used-up meter still returns stored answers, so the seller is asked.
     check(
-      this.hasRoom(id) || this.places.size === 0,
+      this.hasRoom(id) || this.pending.size === 0,
       "CALL_WINDOW_FULL",
       "too many calls have no known outcome; repeat them with their ids, or close this API and open it again",
     );
-    const place = this.places.get(id) ?? { total: 0, inDoubt: false, isPaid: false, sinceMs: performance.now() };
-    this.places.set(id, place);
+    const call = this.pending.get(id) ?? { total: 0, inDoubt: false, isPaid: false, sinceMs: performance.now() };
+    this.pending.set(id, call);
     this.running.add(id);
-    place.total = Math.min(this.calls, this.received + this.places.size);
-    return place;
+    call.total = Math.min(this.calls, this.received + this.pending.size);
+    return call;
   }
 
   private hasRoom(id: string): boolean {
-    return this.places.has(id) || this.places.size < Math.min(this.size, this.calls - this.received);
+    return this.pending.has(id) || this.pending.size < Math.min(this.size, this.calls - this.received);
   }
 }
+
+// Released programs may import these names.
+export { type PendingCall as Place, CallWindow as Window };

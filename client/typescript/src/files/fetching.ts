@@ -2,10 +2,12 @@
 import { randomBytes } from "node:crypto";
 import { check } from "../error.js";
 import type { GrantRecord } from "../generated/decoded.js";
-import type { RecordUse } from "../generated/wire.js";
 import type { Query } from "../http/nodes.js";
+import { Listings } from "../trade/listings.js";
 import type { Price } from "../trade/money.js";
-import { checkPrice, ownPurchase } from "../trade/orders.js";
+import { checkPrice, Orders, ownPurchase } from "../trade/orders.js";
+import { useOperation } from "../trade/purchase_operations.js";
+import { Rights } from "../trade/rights.js";
 import { hasCode, type Session } from "../trade/session.js";
 import type { Destination, DownloadOptions } from "./destination.js";
 import { Download, type Source } from "./service.js";
@@ -37,7 +39,7 @@ type Access = {
   use?: string;
 };
 
-type Rights = { state: string; owners: { organisation: string }[] };
+type Ownership = { state: string; owners: { organisation: string }[] };
 
 const LICENCES_TRIED_MAX = 32;
 const USE_NEEDED = "ACCESS_USE_NEEDED";
@@ -46,6 +48,7 @@ const LACKS_LICENCE = ["ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE
 
 function adviceFor(code: string): string {
   if (code === OWNER) return "; ownership gives no download, so ask the former owner or a co-owner for the file";
+  if (code === "ORDER_SEALED") return "; only `sanquan buy` continues a sealed order";
   return LACKS_LICENCE.includes(code) ? "; listings.search finds a licence" : "";
 }
 
@@ -59,7 +62,7 @@ export class Fetcher {
   async fetch(what: string): Promise<Fetched> {
     const { code, seller, asset, fingerprint, grant, use, ...access } = await this.find(what);
     check(code === "OK" || code === USE_NEEDED, code, `${what} cannot be downloaded${adviceFor(code)}`);
-    const order = access.order && !grant ? await this.session.client.orders.get(access.order) : undefined;
+    const order = access.order && !grant ? await new Orders(this.session).get(access.order) : undefined;
     // The seller may have recorded another fingerprint than the one that was ordered.
     const content = order?.content ?? fingerprint;
     const source = {
@@ -80,16 +83,19 @@ export class Fetcher {
   }
 
   private async find(named: string): Promise<Access> {
-    const { client, organisation } = this.session;
+    const { organisation } = this.session;
     const what = named.startsWith("L-")
-      ? (await ownPurchase(this.session, named)).order || (await client.listings.get(named)).asset
+      ? (await ownPurchase(this.session, named)).order || (await new Listings(this.session).get(named)).asset
       : named;
     if (what.startsWith("O-")) return this.access({ order: what });
     if (what.startsWith("G-")) return this.access({ grant: what });
     // A way that spends no use comes first.
     let best = await this.access({ asset: what });
     if (best.code === "OK") return best;
-    for (const { id, right } of await client.rights.list(what, { holder: organisation, limit: LICENCES_TRIED_MAX })) {
+    for (const { id, right } of await new Rights(this.session).list(what, {
+      holder: organisation,
+      limit: LICENCES_TRIED_MAX,
+    })) {
       if (right !== "USAGE") continue;
       const access = await this.access({ grant: id });
       if (access.code === "OK") return access;
@@ -97,7 +103,7 @@ export class Fetcher {
     }
     if (!LACKS_LICENCE.includes(best.code)) return best;
     // A licence is not the answer for an asset that is stopped, or for its owner.
-    const { state, owners } = await this.session.get<Rights>("/v1/rights", { asset: what });
+    const { state, owners } = await this.session.get<Ownership>("/v1/rights", { asset: what });
     if (state !== "OK") return { ...best, code: state };
     return owners.some((owner) => owner.organisation === organisation) ? { ...best, code: OWNER } : best;
   }
@@ -110,31 +116,17 @@ export class Fetcher {
   }
 
   private async spendUse(source: Source, grant: string): Promise<string> {
-    const use = await this.makeUse(grant);
-    await checkPrice(this.session, await this.session.optionalMoney(use.paid), this.options.maxPrice);
+    const { order = "", constraints = [] } = (await this.session.record<GrantRecord>(`grant/${grant}`)) ?? {};
+    const purpose = this.options.purpose || (order && (await new Orders(this.session).get(order)).purpose);
+    const reference = source.use ?? `fetch-${randomBytes(12).toString("hex")}`;
+    const use = useOperation(grant, { constraints }, { purpose, reference });
+    await checkPrice(this.session, await this.session.optionalMoney(use.record_use.paid), this.options.maxPrice);
     await new Download(this.session, source, this.destination).probe();
     // The reference reaches the disk first, so that a program that is killed here finds its use again.
-    const reference = source.use ?? `fetch-${randomBytes(12).toString("hex")}`;
     await this.destination.saveNote({ grant, use: reference });
-    await this.session.client.send([{ record_use: { ...use, reference } }]).catch((error) => {
+    await this.session.client.send([use]).catch((error) => {
       if (!hasCode(error, "REFERENCE_USED")) throw error;
     });
     return reference;
-  }
-
-  /** The price and the default purpose come from the licence and its order. */
-  private async makeUse(grant: string): Promise<RecordUse> {
-    const { order = "", constraints = [] } = (await this.session.record<GrantRecord>(`grant/${grant}`)) ?? {};
-    const price = constraints.find(({ left_operand }) => left_operand === "payAmount");
-    const purpose =
-      this.options.purpose ||
-      (order && (await this.session.client.orders.get(order)).purpose) ||
-      constraints.find(({ left_operand, operator }) => left_operand === "purpose" && operator === "eq")
-        ?.right_operand[0];
-    const paid = price && {
-      currency: price.unit,
-      amount: String(BigInt(price.right_operand[0]) + (price.operator === "gt" ? 1n : 0n)),
-    };
-    return { grant, action: "USE", count: "1", purpose, paid };
   }
 }

@@ -1,12 +1,13 @@
-// A whole purchase. The order's status says what is left to do, so any program can continue where another one stopped.
+// A whole purchase. The order's status says what is left to do, so a program can continue where another one stopped.
 import { existsSync, readFileSync } from "node:fs";
-import { attempt, check, WrongContent } from "../error.js";
+import { attempt, check, SanquanError, WrongContent } from "../error.js";
 import type { OrderRecord } from "../generated/decoded.js";
 import { type Trade, verifyTrade } from "../proof/trade.js";
-import { checkPrice, defaultReference, type Order, type OrderOptions } from "../trade/orders.js";
-import type { Session } from "../trade/session.js";
+import { Listings } from "../trade/listings.js";
+import { checkPrice, defaultReference, type Order, type OrderOptions, Orders } from "../trade/orders.js";
+import { settlingOperations } from "../trade/purchase_operations.js";
+import { hasCode, type Session } from "../trade/session.js";
 import { type Id, segment } from "../trade/values.js";
-import type { Operation } from "../transaction.js";
 import type { Destination, DownloadOptions } from "./destination.js";
 import { replaceFile } from "./disk.js";
 import { Download } from "./service.js";
@@ -27,10 +28,15 @@ export interface Purchase {
 }
 
 /** Pays only if the file can arrive. */
-async function place(session: Session, destination: Destination, listing: Id, options: OrderOptions): Promise<Order> {
-  const reference = options.reference || (await defaultReference(session, listing));
+async function place(
+  session: Session,
+  destination: Destination,
+  listing: Id,
+  reference: string,
+  options: OrderOptions,
+): Promise<Order> {
   if (!(await session.referenced("order", reference))) {
-    const offer = await session.client.listings.get(listing);
+    const offer = await new Listings(session).get(listing);
     await checkPrice(session, offer.price, options.maxPrice);
     check(!offer.calls, "ACCESS_CALLS_ONLY", `${offer.id} sells calls and no file; use \`client.api\``);
     check(
@@ -41,13 +47,26 @@ async function place(session: Session, destination: Destination, listing: Id, op
     await destination.holds(offer.content);
     await new Download(session, offer, destination).probe();
   }
-  return session.client.orders.create(listing, options);
+  return new Orders(session).create(listing, options);
+}
+
+/** Once the buyer has confirmed a sealed copy, the deadline for its key counts instead. */
+async function refundedIfLate(session: Session, order: Order): Promise<Order> {
+  const { sealed, stamp } = order.raw;
+  const deadlineMs = sealed?.root ? Number(sealed.release_deadline_ms) : order.deliveryDeadline.getTime();
+  if (order.status !== "FUNDED") return order;
+  if (Math.max(await session.client.ledgerTime(), Number(stamp?.time_ms ?? 0)) <= deadlineMs) return order;
+  const orders = new Orders(session);
+  return orders.cancel(order, { reason: "not delivered in time" }).catch((error) => {
+    // The ledger has the last word: our clock may be fast, or somebody else may have moved the order on.
+    if (!hasCode(error, "ORDER_TOO_EARLY", "ORDER_STATUS")) throw error;
+    return orders.get(order);
+  });
 }
 
 /** Refunds an order that is late, and throws for one that cannot go on. */
 export async function stillRunning(session: Session, placed: Order): Promise<Order> {
-  const isLate = placed.status === "FUNDED" && Date.now() > placed.deliveryDeadline.getTime();
-  const order = isLate ? await session.client.orders.cancel(placed, { reason: "not delivered in time" }) : placed;
+  const order = await refundedIfLate(session, placed);
   const { id, status } = order;
   check(status !== "REFUNDED", "ORDER_REFUNDED", `order ${id} was refunded; pass a new \`reference\` to buy again`);
   check(status !== "COMPLAINED", "ORDER_DISPUTED", `the complaint about order ${id} waits for its decision`);
@@ -59,7 +78,7 @@ export async function awaitedDelivery(session: Session, id: string): Promise<Ord
     ({ order }) => order.status !== "FUNDED",
     `/v1/market/orders/${segment(id)}`,
   );
-  return session.client.orders.get(id);
+  return new Orders(session).get(id);
 }
 
 async function receive(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
@@ -75,15 +94,42 @@ async function receive(session: Session, destination: Destination, placed: Order
   return { order, file: destination.file, content };
 }
 
+/**
+ * This package can neither confirm a sealed copy nor prove it wrong. Once the key is out, an honest seller also serves
+ * the plain file. If it does not, only the proof saves the price, because an undecided complaint pays the seller.
+ */
+async function receiveSealed(
+  session: Session,
+  destination: Destination,
+  placed: Order,
+  reference: string,
+): Promise<Purchase> {
+  const order = await refundedIfLate(session, placed);
+  const { id, status, listing, buyer } = order;
+  const command = ["sanquan", "buy", listing, "-o", destination.file, "--reference", reference, "--as", buyer];
+  const advice = `order ${id} is sealed, and this package cannot open its copy; run \`${command.map(shellWord).join(" ")}\``;
+  check(status !== "FUNDED" && status !== "COMPLAINED", "ORDER_SEALED", advice);
+  return receive(session, destination, order).catch((cause) => {
+    if (status !== "DELIVERED" || !(cause instanceof SanquanError)) throw cause;
+    throw new SanquanError(
+      "ORDER_SEALED",
+      `the download ended with ${cause.code}; ${advice} now, because silence pays the seller`,
+      { cause },
+    );
+  });
+}
+
+function shellWord(word: string): string {
+  return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`;
+}
+
 async function settle(session: Session, { order, content }: Purchase): Promise<Order> {
   const { client } = session;
-  const operations: Operation[] = [{ settle_order: { order: order.id } }];
-  if (order.status === "DELIVERED") operations.unshift({ accept_delivery: { order: order.id, received: content } });
   // An objection may delay the settlement, and the acceptance still stands.
-  const transaction = await client.build(operations, { mode: "INDEPENDENT" });
+  const transaction = await client.build(settlingOperations(order, content), { mode: "INDEPENDENT" });
   const outcome = await client.submit(await transaction.sign(...(client.identity?.signers ?? [])), { wait: "final" });
   await session.getAfter(outcome, `/v1/market/orders/${segment(order.id)}`);
-  const settled = await client.orders.get(order);
+  const settled = await new Orders(session).get(order);
   // A refusal does not matter if somebody else settled first.
   if (settled.status !== "SETTLED") throw await session.refusal(outcome);
   return settled;
@@ -103,10 +149,14 @@ export async function buy(
   listing: Id,
   options: BuyOptions,
 ): Promise<Purchase> {
-  const purchase = await receive(session, destination, await place(session, destination, listing, options));
+  const reference = options.reference || (await defaultReference(session, listing));
+  const placed = await place(session, destination, listing, reference, options);
+  const purchase = placed.raw.sealed
+    ? await receiveSealed(session, destination, placed, reference)
+    : await receive(session, destination, placed);
   if (options.inspect) return purchase;
   const order = purchase.order.status === "SETTLED" ? purchase.order : await settle(session, purchase);
-  const [bytes, voucher] = [await session.client.orders.voucher(order), voucherFile(session, destination, order)];
+  const [bytes, voucher] = [await new Orders(session).voucher(order), voucherFile(session, destination, order)];
   await replaceFile(voucher, bytes);
   return { ...purchase, order, voucher, trade: verifyTrade(bytes, session.client.chain.id).trade };
 }

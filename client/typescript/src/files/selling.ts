@@ -5,8 +5,9 @@ import type { OrganisationRecord } from "../generated/decoded.js";
 import type { AccessLevel, Level, RegisterAsset, Text } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type RawSale, readSale, type Sale } from "../trade/assets.js";
+import { Listings } from "../trade/listings.js";
 import type { Money, Price } from "../trade/money.js";
-import { grantOperation, offerOperation, stageOperation } from "../trade/sale_operations.js";
+import { grantOperation, nextSaleStep, offerOperation, stageOperation } from "../trade/sale_operations.js";
 import { hasCode, type Session, subjectOf } from "../trade/session.js";
 import { type Duration, durationMs, segment, sleep } from "../trade/values.js";
 import type { Operation } from "../transaction.js";
@@ -39,7 +40,6 @@ export interface SellOptions {
 }
 
 const POLL_MS = 500;
-const OWN_STEPS = ["grant", "license", "aggregate", "process", "offer"];
 const MEDIA_TYPES: Record<string, string> = {
   ".csv": "text/csv",
   ".json": "application/json",
@@ -155,7 +155,7 @@ export class Seller {
 
   private async checkListing({ listing }: Sale): Promise<void> {
     if (!listing) return;
-    const { price, termMs } = await this.session.client.listings.get(listing);
+    const { price, termMs } = await new Listings(this.session).get(listing);
     check(
       String(price) === String(this.price) && termMs === this.termMs,
       "NOT_AS_REGISTERED",
@@ -164,22 +164,19 @@ export class Seller {
   }
 
   /** Signs each of our steps at most once, whatever the node says. */
-  private async advance(sale: Sale, unsigned = OWN_STEPS): Promise<Sale> {
-    const step = sale.steps.find(({ name, state }) => state === "ready" && unsigned.includes(name))?.name;
-    const blocked = sale.steps.find(({ state }) => state === "blocked");
-    // A listing of a file that cannot be delivered would take buyers' money for nothing.
-    if (!step || (blocked && step === "offer")) {
+  private async advance(sale: Sale, signed: string[] = []): Promise<Sale> {
+    const { step, blocked } = nextSaleStep(sale.raw, signed);
+    if (!step) {
       if (!blocked) return sale;
-      const message = `${blocked.sentence} See assets.steps("${sale.asset}").`;
-      throw new SanquanError(blocked.refusal ?? "REFUSED_BY_LEDGER", message);
+      const message = `${this.session.text(blocked.sentence)} See assets.steps("${sale.asset}").`;
+      throw new SanquanError(blocked.refusal?.code ?? "REFUSED_BY_LEDGER", message);
     }
     this.last = await this.session.send(this.operation(step, sale.raw)).catch((error) => {
       // Another program, or the transaction of a killed one, came first.
       if (hasCode(error, "STAGE_ORDER", "REFERENCE_USED")) return error.outcome;
       throw error;
     });
-    const rest = unsigned.filter((name) => name !== step);
-    return this.advance(await this.load(sale.asset), rest);
+    return this.advance(await this.load(sale.asset), [...signed, step]);
   }
 
   private operation(step: string, way: RawSale): Operation {

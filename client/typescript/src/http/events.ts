@@ -59,9 +59,12 @@ export async function* follow(
     ...(await call.headers?.(method, target)),
     Accept: "text/event-stream; positions=1",
   });
+  let guard = nodes.makeLagGuard(call.signal);
   let own = parsePosition(after, "BAD_REQUEST");
-  for (let node = nodes.current, failures = 0; !call.signal?.aborted; node = nodes.leave(node)) {
+  for (let node = nodes.current, failures = 0; !call.signal?.aborted; ) {
     try {
+      // The stream of an archive that lags would stop without a word.
+      await guard.admit(node);
       const stream = nodes.stream(node, { ...call, headers, query: { after: own.height }, idleMs: IDLE_MS });
       for await (const event of parseEvents(stream)) {
         if (event.type === "position") {
@@ -77,6 +80,7 @@ export async function* follow(
           own = parsePosition(event.data.position ?? event.data.height);
           failures = 0;
           pruned.clear();
+          if (guard.pruned) guard = nodes.makeLagGuard(call.signal);
         }
         yield event;
       }
@@ -84,8 +88,11 @@ export async function* follow(
       if (call.signal?.aborted) return;
       if (!isTransient(error) || (error.code === "HISTORY_PRUNED" && pruned.add(node).size === nodes.addresses.length))
         throw error;
+      if (error.code === "HISTORY_PRUNED" && error.problem) await guard.notePruned(node);
       onRetry?.(error);
     }
+    // Other calls stay with a node that has only pruned, because the next one may lag.
+    node = guard.pruned ? nodes.after(node) : nodes.leave(node);
     await backOff(failures++);
   }
 }

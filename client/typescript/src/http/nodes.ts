@@ -2,6 +2,7 @@
 import { fromUtf8 } from "../bytes.js";
 import { attempt, check, SanquanError } from "../error.js";
 import type { Problem } from "./answers.js";
+import { isOpenTable, LagGuard } from "./lagging_nodes.js";
 
 export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
 export type Query = Record<string, string | number | bigint | boolean | undefined>;
@@ -24,6 +25,7 @@ export interface Call {
 
 export const ANSWER_BYTES_MAX = 64 << 20;
 const RATE_LIMIT_RETRIES = 5;
+const STATUS_MS = 5000;
 const CONNECTIONS_MAX = 32;
 
 /** Whether another node, or a later attempt, may succeed. */
@@ -32,6 +34,21 @@ export function isTransient(error: unknown): error is SanquanError {
   return error.status
     ? error.status === 429 || error.status >= 500
     : ["UNREACHABLE", "TIMEOUT", "WRONG_SERVER", "BAD_ANSWER"].includes(error.code);
+}
+
+function isDenial({ status }: SanquanError): boolean {
+  return status === 404 || status === 401;
+}
+
+/** Our own HISTORY_PRUNED has no `problem`, and says more than a node's because it names the node that lags. */
+function mostTelling(errors: SanquanError[]): SanquanError {
+  return (
+    errors.find(({ status }) => status === 404) ??
+    errors.find(({ code, problem }) => code === "HISTORY_PRUNED" && !problem) ??
+    errors.find(({ code, problem }) => problem && code !== "NODE_BEHIND") ??
+    errors.find(({ code }) => code === "NODE_BEHIND") ??
+    errors[0]
+  );
 }
 
 /** Waits longer after each failure, up to two seconds. Jitter keeps clients from returning all at once. */
@@ -74,9 +91,9 @@ function lacksHistory(answer: Uint8Array): boolean {
 }
 
 /** The target exactly as fetch will send it, since the signature covers it. */
-function targetOf({ path, query = {} }: Call, node: string): string {
+export function targetOf({ path, query = {} }: Call): string {
   check(/^\/(?![/\\])/.test(path), "BAD_REQUEST", "a path begins with one slash, as in /v1/status");
-  const url = new URL(path, node);
+  const url = new URL(path, "https://origin.invalid");
   const pairs = Object.entries(query).flatMap(([name, value]) =>
     value === undefined ? [] : `${name}=${encodeURIComponent(String(value))}`,
   );
@@ -114,12 +131,16 @@ export class Nodes {
 
   /** Moves on from a node that failed, and returns the next one. */
   leave(node: string): string {
-    return (this.current = this.addresses[(this.addresses.indexOf(node) + 1) % this.addresses.length]);
+    return (this.current = this.after(node));
+  }
+
+  after(node: string): string {
+    return this.addresses[(this.addresses.indexOf(node) + 1) % this.addresses.length];
   }
 
   /** One node's answer, as it arrives. */
   async *stream(node: string, call: Call): AsyncGenerator<Uint8Array> {
-    const [method, target] = [call.body ? "POST" : "GET", targetOf(call, node)];
+    const [method, target] = [call.body ? "POST" : "GET", targetOf(call)];
     const headers = await call.headers?.(method, target);
     const controller = new AbortController();
     const abort = () => controller.abort();
@@ -167,31 +188,59 @@ export class Nodes {
   /** The first answer of any node, for calls that change nothing. */
   async ask(call: Call): Promise<Uint8Array> {
     for (let round = 0; ; round++) {
-      const errors: SanquanError[] = [];
-      const first = this.current;
-      let partial: Uint8Array | undefined;
-      for (let node = first; errors.length < this.addresses.length; node = this.leave(node)) {
-        try {
-          const answer = await this.exchange(node, call);
-          if (!lacksHistory(answer)) {
-            // A node that has pruned is well, so the next call need not go to the archive.
-            if (errors[0]?.code === "HISTORY_PRUNED") this.current = first;
-            return answer;
-          }
-          partial = answer;
-          errors.push(new SanquanError("HISTORY_PRUNED", "a part of the answer is missing"));
-        } catch (error) {
-          // A node that lags may not know a record or a key yet. A payer who believed its "no such transaction" would pay twice.
-          if (!(error instanceof SanquanError && (error.status === 404 || error.status === 401 || isTransient(error))))
-            throw error;
-          errors.push(error);
-        }
-      }
-      if (partial) return partial; // it says itself what it lacks
-      if (round === RATE_LIMIT_RETRIES || !errors.some(({ status }) => status === 429)) {
-        throw errors.find(({ status }) => status === 404) ?? errors.find(({ problem }) => problem) ?? errors[0];
-      }
+      const answer = await this.askEach(call);
+      if (!Array.isArray(answer)) return answer;
+      if (round === RATE_LIMIT_RETRIES || !answer.some(({ status }) => status === 429)) throw mostTelling(answer);
       await backOff(round);
     }
+  }
+
+  makeLagGuard(signal?: AbortSignal): LagGuard {
+    return new LagGuard(async (node) =>
+      parseJson(await this.exchange(node, { path: "/v1/status", idleMs: STATUS_MS, signal })),
+    );
+  }
+
+  /** The first whole answer, otherwise a partial one, otherwise each node's error. */
+  private async askEach(call: Call): Promise<Uint8Array | SanquanError[]> {
+    const [errors, guard] = [new Map<string, SanquanError>(), this.makeLagGuard(call.signal)];
+    const first = this.addresses.indexOf(this.current);
+    const waiting = [...this.addresses.slice(first), ...this.addresses.slice(0, first)];
+    let partial: Uint8Array | undefined;
+    for (let node = waiting.shift(); node; node = waiting.shift()) {
+      let isAdmitted = false;
+      try {
+        await guard.admit(node);
+        isAdmitted = true;
+        const answer = await this.askCurrent(node, call, guard);
+        if (!lacksHistory(answer)) {
+          if (errors.size > 0 && !guard.pruned) this.current = node;
+          return answer;
+        }
+        partial = answer;
+        errors.set(node, new SanquanError("HISTORY_PRUNED", "a part of the answer is missing"));
+      } catch (error) {
+        // A node that lags may not know a record or a key yet. A payer who believed its "no such transaction" would pay twice.
+        if (!(error instanceof SanquanError && (isDenial(error) || isTransient(error)))) throw error;
+        errors.set(node, error);
+      }
+      if (!isAdmitted || errors.get(node)?.code !== "HISTORY_PRUNED") continue;
+      if (!guard.pruned) {
+        // A node that has pruned is well, so the next call goes to it. An earlier denial may have come from one that lags.
+        this.current = node;
+        waiting.push(...[...errors].filter(([, error]) => isDenial(error)).map(([earlier]) => earlier));
+      }
+      if (waiting.length > 0) await guard.notePruned(node);
+    }
+    return partial ?? [...errors.values()]; // a partial answer says itself what it lacks
+  }
+
+  private async askCurrent(node: string, call: Call, guard: LagGuard): Promise<Uint8Array> {
+    if (isOpenTable(targetOf(call))) await guard.checkCurrent(node);
+    return this.exchange(node, call).catch(async (error) => {
+      if (error?.status === 404 && /^\/v1\/(transactions\/|proofs\/receipt)/.test(call.path))
+        await guard.checkCurrent(node);
+      throw error;
+    });
   }
 }

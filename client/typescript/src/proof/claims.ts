@@ -7,18 +7,12 @@ import { checkKey, tlsPin, verifySignature } from "../crypto/signature.js";
 import { check } from "../error.js";
 import type { CheckpointClaim, MerklePath, Receipt, ReceiptClaim, Voucher } from "../generated/decoded.js";
 import type { Header } from "./header.js";
-import { verifyState } from "./state.js";
+import { type StateFact, verifyState } from "./state.js";
 
-export interface Claim {
-  kind: "receipt" | "held" | "absent" | "held-at" | "absent-at" | "checkpoint";
+export interface Claim extends Omit<StateFact, "kind"> {
+  kind: "receipt" | StateFact["kind"] | "checkpoint";
   /** Refusals have receipts too. An operation took effect only if its own code and the receipt's are both 0. */
   receipt?: Receipt;
-  key?: string;
-  /** The earlier height that "held-at" and "absent-at" are about. */
-  at?: string;
-  /** The height that set the value. */
-  since?: string;
-  value?: Record<string, unknown> | string;
   /** A checkpoint's HEIGHT:DIGEST. */
   anchor?: string;
   /** Anybody can add a signature under any name. Compare each pin with the ledger's record of that node. */

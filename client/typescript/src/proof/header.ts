@@ -3,10 +3,10 @@ import { decode } from "../codec.js";
 import { type Chain, domainDigest } from "../crypto/digest.js";
 import { check } from "../error.js";
 import type { BlockHeader } from "../generated/decoded.js";
-import { VALIDATORS_MAX } from "./validators.js";
 
 export type Header = BlockHeader & { digest: string };
 
+export const VALIDATORS_MAX = 128;
 const HEADERS_MAX = 130;
 
 export function follows(number: string, previous: string): boolean {

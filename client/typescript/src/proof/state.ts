@@ -4,7 +4,16 @@ import { decodeRecord } from "../codec.js";
 import { digest, type HashName, hexDigest } from "../crypto/digest.js";
 import { check } from "../error.js";
 import type { StateClaim } from "../generated/decoded.js";
-import type { Claim } from "./claims.js";
+
+export interface StateFact {
+  kind: "held" | "absent" | "held-at" | "absent-at";
+  key?: string;
+  /** The earlier height that "held-at" and "absent-at" are about. */
+  at?: string;
+  /** The height that set the value. */
+  since?: string;
+  value?: Record<string, unknown> | string;
+}
 
 /** `counters` are the bytes of `entries` and of the floor, which the root covers. */
 type State = { hash: HashName; root: string; counters: Uint8Array; entries: bigint };
@@ -71,7 +80,7 @@ function checkStateKey(hex: string): string {
 }
 
 /** `root` is the certified state after block `height`. */
-export function verifyState(hash: HashName, root: string, height: string, claim: StateClaim): Claim {
+export function verifyState(hash: HashName, root: string, height: string, claim: StateClaim): StateFact {
   const key = checkStateKey(claim.key);
   const reader = new ByteReader(fromHex(claim.proof));
   const kind = reader.byte() === 1 && KINDS[reader.byte()];

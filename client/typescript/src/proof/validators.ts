@@ -6,11 +6,12 @@ import { checkKey, encodeKey, isAdmissible, keyId, type PublicKey, verifySignatu
 import { check } from "../error.js";
 import type * as decoded from "../generated/decoded.js";
 import { Transaction } from "../transaction.js";
-import type { Header } from "./header.js";
+import { type Header, VALIDATORS_MAX } from "./header.js";
 
 export type ValidatorSet = decoded.ValidatorSet & { digest: string };
 
-export const VALIDATORS_MAX = 128;
+export { VALIDATORS_MAX };
+
 const INVALID = "CERTIFICATE_INVALID";
 
 export function decodeValidatorSet(chain: Chain, bytes: Uint8Array | string): ValidatorSet {

@@ -8,7 +8,7 @@ export interface CallOffer {
   /** It buys `perCalls` calls, so one may cost less than a fen. A package has none: the listing's price pays for its calls. */
   price?: Money;
   perCalls: number;
-  /** A dishonest seller can be paid for at most so many calls that it has not answered. */
+  /** The most calls that may lack an answer at once. Whatever it is, `client.api` signs only for calls that you make. */
   window: number;
 }
 

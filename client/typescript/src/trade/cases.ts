@@ -8,7 +8,7 @@ import type { Outcome } from "../http/answers.js";
 import type { Operation } from "../transaction.js";
 import { type RawStep, readStep, type Step } from "./assets.js";
 import type { Money } from "./money.js";
-import { PATIENCE_MS, readAll, type Session } from "./session.js";
+import { readAll, type Session } from "./session.js";
 import { type Duration, endMs, optionalTimeOf, sleep } from "./values.js";
 
 type RawCase = {
@@ -106,11 +106,11 @@ export class Cases {
       const grading = { asset, level: level ?? one.level, evidence, reason, seen: await this.seen(one) };
       operations.push({ review_grading: grading });
     }
-    const seen = await this.seen(one, level);
+    const [seen, now] = [await this.seen(one, level), await this.session.client.ledgerTime()];
     if (owes(one, "certify")) operations.push({ certify_asset: { asset, seen } });
-    operations.push(...reviews(one, { passed: true, evidence, reason, seen, valid_until_ms: endMs(until) }));
-    const pauseMs = (one.notBefore?.getTime() ?? 0) + CLOCK_MARGIN_MS - Date.now();
-    if (pauseMs > 0 && pauseMs < PATIENCE_MS) await sleep(pauseMs);
+    operations.push(...reviews(one, { passed: true, evidence, reason, seen, valid_until_ms: endMs(until, now) }));
+    const pauseMs = (one.notBefore?.getTime() ?? 0) + CLOCK_MARGIN_MS - now;
+    if (pauseMs > 0 && pauseMs < this.session.client.patienceMs) await sleep(pauseMs);
     return this.session.send(...operations);
   }
 

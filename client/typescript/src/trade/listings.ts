@@ -106,7 +106,7 @@ export class Listings {
       purposes: options.purposes,
       exclusive: options.exclusive,
       licence_term_ms: String(durationMs(options.term)),
-      valid_until_ms: endMs(options.until ?? "365d"),
+      valid_until_ms: endMs(options.until ?? "365d", await this.session.client.ledgerTime()),
     };
     try {
       const outcome = await this.session.send({ create_listing });

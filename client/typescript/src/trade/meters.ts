@@ -2,7 +2,7 @@
 import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
 import { Money } from "./money.js";
-import { hasCode, PATIENCE_MS, readAll, type Session } from "./session.js";
+import { hasCode, readAll, type Session } from "./session.js";
 import { type Id, idOf, segment, sleep, timeOf } from "./values.js";
 
 export type RawMeter = decoded.MeterRecord & { effective_status: Meter["status"]; offer: decoded.CallOffer };
@@ -45,7 +45,7 @@ export class Meters {
 
   /**
    * Ends your calls, and waits until the seller has made its last claim and the rest of the deposit is back.
-   * If the seller stays silent for half a minute, the meter is only ENDED. Repeat the call after its `claimUntil`.
+   * If the seller stays silent for the client's `patienceMs`, the meter is only ENDED. Repeat the call after its `claimUntil`.
    */
   async close(meter: Id): Promise<Meter> {
     let now = await this.get(meter);
@@ -55,7 +55,11 @@ export class Meters {
     } catch (error) {
       if (!hasCode(error, "METER_CLOSED", "METER_TOO_EARLY")) throw error;
     }
-    for (const deadline = Date.now() + PATIENCE_MS; now.status !== "CLOSED" && Date.now() < deadline; ) {
+    for (
+      const deadline = Date.now() + this.session.client.patienceMs;
+      now.status !== "CLOSED" && Date.now() < deadline;
+
+    ) {
       await sleep(POLL_MS);
       now = await this.get(meter);
     }

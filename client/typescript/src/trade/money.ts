@@ -1,6 +1,14 @@
 // Amounts as people read them. The ledger counts minor units, and says how many decimal places each currency has.
 import { check, SanquanError } from "../error.js";
 
+declare module "../error.js" {
+  interface SanquanError {
+    /** The amounts among `facts` and `wouldPass`. */
+    money?: Record<string, Money>;
+    wouldPassMoney?: Record<string, Money>;
+  }
+}
+
 /** The form of the HTTP API, in minor units. */
 export type WireMoney = { currency: string; amount: string };
 

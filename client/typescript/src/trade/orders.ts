@@ -6,13 +6,20 @@ import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
 import { verifyTrade } from "../proof/trade.js";
 import type { Operation } from "../transaction.js";
-import type { Listing } from "./listings.js";
+import { type Listing, Listings } from "./listings.js";
 import { Money, type Price } from "./money.js";
+import { orderOperation } from "./purchase_operations.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, type Id, idOf, optionalTimeOf, segment, timeOf } from "./values.js";
 
 export type OrderStatus = Exclude<decoded.OrderStatus, "ORDER_STATUS_UNSPECIFIED">;
-type RawOrder = { order: decoded.OrderRecord; ordered_content?: string; complaint_deadline_ms?: string };
+type RawOrder = {
+  order: decoded.OrderRecord;
+  ordered_content?: string;
+  complaint_deadline_ms?: string;
+  sealed?: decoded.SealedOrderRecord;
+  stamp?: { time_ms: string };
+};
 
 /** A purchase of a licence. The price waits in escrow until the order is settled or refunded. */
 export interface Order {
@@ -48,8 +55,6 @@ export interface OrderOptions {
   /** An hour by default. */
   deliverWithin?: Duration;
 }
-
-const ACCEPTANCE_MS = 7 * 86_400_000;
 
 type OwnPurchase = { already_bought: boolean; reference: string; order: string; listing: string; grant: string };
 
@@ -88,7 +93,7 @@ export class Orders {
     const reference = options.reference || (await defaultReference(this.session, listing));
     const order =
       (await this.byReference(reference)) ??
-      (await this.place(await this.session.client.listings.get(listing), reference, options));
+      (await this.place(await new Listings(this.session).get(listing), reference, options));
     check(
       order.listing === idOf(listing) || !options.reference,
       "REFERENCE_USED",
@@ -155,17 +160,13 @@ export class Orders {
 
   private async place(listing: Listing, reference: string, options: OrderOptions): Promise<Order> {
     await checkPrice(this.session, listing.price, options.maxPrice);
-    const deliverBy = (await this.session.client.ledgerTime()) + durationMs(options.deliverWithin ?? "1h");
-    const acceptanceMs = Math.min(ACCEPTANCE_MS, Number(listing.raw.acceptance_ms_max) || ACCEPTANCE_MS);
-    const place_order = {
-      client_reference: reference,
-      listing: listing.id,
-      price: listing.price?.toJSON(),
+    const operation = orderOperation(listing.raw, {
+      reference,
       purpose: options.purpose || onlyPurpose(listing.purposes),
-      delivery_deadline_ms: String(deliverBy),
-      acceptance_deadline_ms: String(deliverBy + acceptanceMs),
-    };
-    return this.load(await this.session.send({ place_order }).then(subjectOf, firstUse));
+      nowMs: await this.session.client.ledgerTime(),
+      deliverWithinMs: durationMs(options.deliverWithin ?? "1h"),
+    });
+    return this.load(await this.session.send(operation).then(subjectOf, firstUse));
   }
 
   private async step(order: Id, operation: Operation): Promise<Order> {

@@ -18,6 +18,20 @@ const OFFER_MS = 365 * DAY_MS;
 // A licence begins when its order is settled, and must end within the seller's grant.
 const SETTLING_MS = 60 * DAY_MS;
 const SKIPPED: Record<string, Stage> = { aggregate: "AGGREGATED", process: "PROCESSED" };
+const OWN_STEPS = ["grant", "license", "aggregate", "process", "offer"];
+
+/** The owner's first step that is ready and not among the `signed` ones, and the first step that is blocked. */
+export function nextSaleStep<Step extends { step: string; state: string }>(
+  { steps }: { steps: Step[] },
+  signed: string[] = [],
+): { step?: string; blocked?: Step } {
+  const ready = steps.find(
+    ({ step, state }) => state === "ready" && OWN_STEPS.includes(step) && !signed.includes(step),
+  );
+  const blocked = steps.find(({ state }) => state === "blocked");
+  // A listing of a file that cannot be delivered would take buyers' money for nothing.
+  return { step: blocked && ready?.step === "offer" ? undefined : ready?.step, blocked };
+}
 
 /** The owner gives itself the right to operate the asset. */
 export function grantOperation(way: Way, { seller, termMs }: Terms): Operation {

@@ -1,5 +1,4 @@
 // What the typed calls share: a client, the ledger's currencies, and reads that outlast a restarting or lagging node.
-import type { Client } from "../client.js";
 import type { Chain } from "../crypto/digest.js";
 import { check, SanquanError } from "../error.js";
 import type { CurrencyRecord, ReferenceRecord, SectorRecord } from "../generated/decoded.js";
@@ -7,6 +6,7 @@ import type { Text } from "../generated/wire.js";
 import type { Outcome, Schemas } from "../http/answers.js";
 import { backOff, parseJson, type Query } from "../http/nodes.js";
 import type { Operation } from "../transaction.js";
+import type { LedgerClient } from "./ledger_client.js";
 import { type Money, type Price, readMoney, type WireMoney } from "./money.js";
 
 type Stamped = { stamp: Schemas["Stamp"] };
@@ -26,7 +26,7 @@ export function textsIn(facts: Fact[] = []): Record<string, string> {
 }
 
 export class Session {
-  constructor(readonly client: Client) {}
+  constructor(readonly client: LedgerClient) {}
 
   get organisation(): string {
     check(this.client.identity, "NO_SIGNING_KEY", "this client has no identity; use client.as(organisation, key)");
@@ -43,7 +43,7 @@ export class Session {
   }
 
   async file(path: string, query?: Query): Promise<Uint8Array> {
-    for (let failures = 0, deadline = Date.now() + PATIENCE_MS; ; failures++) {
+    for (let failures = 0, deadline = Date.now() + this.client.patienceMs; ; failures++) {
       try {
         return await this.client.file(path, query);
       } catch (error) {
@@ -59,7 +59,7 @@ export class Session {
 
   /** Reads until the answer shows what we know to have happened. */
   async getWhen<T>(isCurrent: (answer: T) => boolean, path: string, query?: Query): Promise<T> {
-    for (let failures = 0, deadline = Date.now() + PATIENCE_MS; ; failures++) {
+    for (let failures = 0, deadline = Date.now() + this.client.patienceMs; ; failures++) {
       const answer = await this.get<T>(path, query);
       if (isCurrent(answer)) return answer;
       check(Date.now() < deadline, "TIMEOUT", "the node lags behind the ledger; repeat the call");

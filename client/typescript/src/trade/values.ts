@@ -27,8 +27,8 @@ export function durationMs(duration: Duration): number {
   return Number(match[1]) * UNITS_MS[match[2]];
 }
 
-/** A duration counts from now. */
-export function endMs(until: Date | Duration, nowMs = Date.now()): string {
+/** A duration counts from `nowMs`, which is the ledger's time. */
+export function endMs(until: Date | Duration, nowMs: number): string {
   return String(until instanceof Date ? until.getTime() : nowMs + durationMs(until));
 }
 
