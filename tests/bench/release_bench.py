@@ -15,6 +15,7 @@ from ratio_chart import make_chart
 from released_cases import add_release_options, released_programs, with_client
 
 FIRST_RELEASE = "1e4ed69"  # It has no policy set and no journal.
+SECOND_RELEASE = "dc14a9b"  # A build should be faster than this one, and as fast as any later one.
 UNBUNDLED, BOTH_SIGNED = "unbundled_" + SINGLES, "both_signed_" + SINGLES
 # For each network: its options, and the options of each benchmark on it.
 NETWORKS = (
@@ -40,7 +41,7 @@ class Figure:
         return [new / old for old, new in zip(self.old, self.new, strict=True)]
 
 
-def figures_of(pairs):
+def figures_of(pairs, release):
     def figure(name, key, goal=0, *, is_delay=False):
         return Figure(name, [old[key] for old, _ in pairs], [new[key] for _, new in pairs], goal, is_delay)
 
@@ -48,7 +49,7 @@ def figures_of(pairs):
              ("sales/s among 2,048 parties", BOTH_SIGNED, 2), ("sales/s, one request each", UNBUNDLED, 1.5),
              ("sales/s in batches, with journal", BATCHES, 1.5))
     return [
-        *(figure(*rate) for rate in rates),
+        *(figure(name, key, gain if release == SECOND_RELEASE else 1) for name, key, gain in rates),
         figure("final at light load, p50, ms", "finality_ms_p50", 1, is_delay=True),
         figure("final at light load, p99, ms", "finality_ms_p99", 1, is_delay=True),
         *(figure("processor µs for each of: " + name, key + "_processor_us") for name, key, _ in rates),
@@ -93,7 +94,7 @@ def main():
         found = {name: measure(f"Pair {count} of {options.pairs}: {name}", programs, options) for name, programs in sides}
         pairs.append((found[release], found["this build"]))
         sides.reverse()  # so that a drifting machine favours neither
-    figures = figures_of(pairs)
+    figures = figures_of(pairs, release)
     table(("figure", release, "this build", "ratio", "goal"),
           [(one.name, spread(one.old), spread(one.new), spread(one.ratios),
             verdict(median(one.ratios), one.goal, at_most=one.is_delay) if one.goal else "") for one in figures])

@@ -20,6 +20,8 @@ NESTED = {"Voucher.trust": "TrustFile", "Voucher.headers": "BlockHeader", "Trust
 def recordings():
     """(the release's answers, its vouchers by name) for each recorded ledger. They span set changes and a restart."""
     for path in sorted(ROOT.glob("tests/released/*/*.tar.xz")):
+        if path.name == "sm_suite.tar.xz":  # `sealed` below computes SHA-256; suite_test.py has the vouchers of that suite
+            continue
         with tarfile.open(path) as archive:
             files = {Path(one.name).name: archive.extractfile(one).read() for one in archive if one.name.endswith((".voucher", ".json"))}
         yield json.loads(files.pop("expected.json")), files

@@ -11,6 +11,7 @@ import sys
 from clock_cases import correct_under_load, run_with_slow_clock
 from epoch_cases import decide, operate
 from network import Failure, Network, expect, heights_of, on_ledger, wait_for
+from released_trade import mixed_trade
 from upgrade_cases import (
     expect_behind,
     fetch_voucher,
@@ -21,10 +22,10 @@ from upgrade_cases import (
     wait_until_connected,
 )
 
-RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2}  # the newest rules version that each knows
+RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2, "0985a185": 3}  # the newest rules version that each knows
 # What a release that knows these rules says of data, and of blocks, under the next ones.
-REFUSAL_OF_RULES = {1: "another version", 2: "needs a newer program"}
-STOP_OF_RULES = {1: "UNKNOWN_FIELD", 2: "RULES_UNKNOWN"}
+REFUSAL_OF_RULES = {1: "another version", 2: "needs a newer program", 3: "needs a newer program"}
+STOP_OF_RULES = {1: "UNKNOWN_FIELD", 2: "RULES_UNKNOWN", 3: "RULES_UNKNOWN"}
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
@@ -44,7 +45,7 @@ def released_programs(options, *, optimised=True):
         if not (folder / "sanquan-node").exists():
             sys.exit(f"{folder} has no sanquan-node; name the folder with the programs of {release}.")
         version = subprocess.check_output([folder / "sanquan-node", "--version"], text=True).strip()
-        if not any(other in version for other in RULES_OF_RELEASE if other != release):
+        if not any(other[:7] in version for other in RULES_OF_RELEASE if other != release):
             return folder
         # `./check --long` runs every release, but the variable can name only one.
         if options.released_programs:
@@ -188,6 +189,12 @@ def wrong_clocks(old, new, rules):
             steps(network)
 
 
+def newest_rules(programs):
+    with Network(programs, validators=1) as network:
+        network.start()
+        return network.validators[0].status()["rules_known"]
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", type=pathlib.Path, help="folder of today's sanquan and sanquan-node")
@@ -199,10 +206,12 @@ def main():
     if options.build_only:
         return 0
     new, rules = options.programs.resolve(), RULES_OF_RELEASE[options.release]
+    cases = [rolling_upgrade, missed_upgrade] if rules < newest_rules(new) else []
     # A node cannot go back to the first release, which does not read today's data directory.
-    upgrades = (rolling_upgrade, missed_upgrade, *([rolling_programs] if rules > 1 else []))
+    cases += [rolling_programs] if rules > 1 else []
+    cases += [mixed_trade] if rules > 2 else []  # earlier releases have neither `buy` nor `serve`
     failed = False
-    for case in (*upgrades, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
+    for case in (*cases, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
         print(f"{case.__name__}: {case.__doc__}", flush=True)
         try:
             case(old, new, rules)

@@ -41,7 +41,7 @@ def check_ledger(programs, folder):
     expected = json.loads((folder / "expected.json").read_text())
     check_kept(expected["data"], answer(programs / "sanquan-node", "verify-data", folder / "data"), "verify-data")
     verify = [programs / "sanquan", "verify", "--genesis-digest", expected["genesis_digest"]]
-    for name, verdict in expected["vouchers"].items():
+    for name, verdict in (expected["vouchers"] | expected.get("trades", {})).items():
         check_kept(verdict, answer(*verify, folder / name), name)
     forged = bytearray((folder / "receipt.voucher").read_bytes())
     forged[len(forged) // 2] ^= 1

@@ -16,7 +16,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 TABLES = "tests/unit/contracts"
-LIBRARIES = ["contracts", "state_view", "model", "codec", "wire", "crypto", "base"]
+LIBRARY_FOLDERS = ["node/reports", "contracts", "ledger"]
 
 
 @dataclasses.dataclass
@@ -24,6 +24,7 @@ class Recipe:
     units: dict  # the recorder's translation units and their files; table tests that share names stand apart
     tables: list  # played besides the release's own
     ledgers: dict  # end-to-end cases and their modules
+    folders: tuple = ()  # modules that leave a seller's and a buyer's business open
 
 
 RECIPES = {
@@ -38,6 +39,14 @@ RECIPES = {
                     "agreement_test", "statements_test", "policy_set_test", "guarantees_test"]},
         [],
         {"upgraded": "upgraded_ledger"}),
+    "0985a185": Recipe(
+        {"tables": ["../../support/catch_main", "../../support/sample_genesis", "world", "world_run", "script", "asset_words",
+                    "market_words", "meter_words", "node_words", "party_words", "sealed_words", "server_words", "party_table_test",
+                    "asset_table_test", "market_table_test", "agreement_test", "statements_test", "policy_set_test",
+                    "guarantees_test"]},
+        [],
+        {"upgraded": "trading_ledgers", "sm_suite": "trading_ledgers"},
+        folders=("open_trades",)),
 }
 
 
@@ -51,11 +60,14 @@ def build_recorder(release, out, work):
         (work / f"{unit}.cc").write_text("".join(f'#include "{TABLES}/{name}.cc"\n' for name in names))
     subprocess.run([os.environ.get("CXX", "g++"), "-std=c++20", "-I.", f"-I{release}", f"-I{build}/generated",
                     '-DSANQUAN_SOURCE_DIR="."', *(f"{unit}.cc" for unit in units), "-o", "recorder",
-                    *(next(build.rglob(f"libsanquan_{name}.a")) for name in LIBRARIES),
-                    "-lprotobuf", "-lcrypto", "-lcrypto++"], cwd=work, check=True)
+                    "-Wl,--start-group", *(file for folder in LIBRARY_FOLDERS for file in (build / folder).rglob("*.a")),
+                    "-Wl,--end-group", "-lp11-kit", "-lprotobuf", "-lcrypto", "-lcrypto++"], cwd=work, check=True)
 
 
-def record_stories(out, work):
+def record_stories(release, out, work):
+    for folder in release.iterdir():  # some tests read files of the tree
+        if folder.is_dir() and not (work / folder.name).exists():
+            (work / folder.name).symlink_to(folder)
     for table in RECIPES[out.name].tables:
         shutil.copy(HERE / table, work / TABLES)
     done = subprocess.run(["./recorder", "--out", "report"], cwd=work, stdout=subprocess.PIPE, check=False)
@@ -77,12 +89,26 @@ def save_vouchers(network, folder):
     for earlier in network.directory.rglob("*.voucher"):
         shutil.copy(earlier, folder)
     digest = network.audits[0].status()["chain_id"]
-    verdicts = {}
+    verdicts, trades = {}, {}
     for file in sorted(folder.glob("*.voucher")):
         verdict = json.loads(network.cli("--json", "verify", str(file), "--genesis-digest", digest, profile=False).stdout)
+        if "trade" in verdict:  # another format, which the libraries verify with another function
+            trades[file.rename(file.with_suffix(".trade")).name] = {"trade": verdict["trade"]}
+            continue
         del verdict["file"], verdict["assumptions"]["sentence"]  # a temporary path, and wording that may improve
         verdicts[file.name] = verdict
-    return {"genesis_digest": digest, "vouchers": verdicts}
+    return {"genesis_digest": digest, "vouchers": verdicts, "trades": trades}
+
+
+def pack(folder, out):
+    """The archive says nothing about who made it, or when."""
+    def anonymous(entry):
+        entry.uid, entry.gid, entry.uname, entry.gname, entry.mtime = 0, 0, "", "", 0
+        return entry
+
+    out.mkdir(exist_ok=True)
+    with tarfile.open(out / f"{folder.name}.tar.xz", "w:xz") as archive:
+        archive.add(folder, ".", filter=anonymous)
 
 
 def save_ledger(network, out, folder):
@@ -98,8 +124,7 @@ def save_ledger(network, out, folder):
         sys.exit(report)
     shutil.copytree(audit.data, folder / "data", ignore=shutil.ignore_patterns("LOG", "LOG.old"))
     (folder / "expected.json").write_text(json.dumps(expected | {"data": json.loads(report)}, indent=1))
-    with tarfile.open(out / f"{folder.name}.tar.xz", "w:xz") as archive:
-        archive.add(folder, ".")
+    pack(folder, out)
 
 
 def record_ledger(release, out, work, case):
@@ -118,16 +143,22 @@ def record_ledger(release, out, work, case):
     getattr(module, case)(str(release / "build/ci/bin"))
 
 
+def record_folders(release, out, work, case):
+    getattr(importlib.import_module(case), case)(str(release / "build/ci/bin"), work / case)
+    pack(work / case, out / "folders")
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("release", type=Path, help="a checkout of a release whose programs are built in build/ci")
-    parser.add_argument("parts", nargs="+", help="what to record: stories, or the name of a ledger")
+    parser.add_argument("parts", nargs="+", help="what to record: stories, or the name of an archive")
     options = parser.parse_args()
     release = options.release.resolve()
-    out = HERE / subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=release, text=True)[:7]
+    commit = subprocess.check_output(["git", "rev-parse", "HEAD"], cwd=release, text=True)
+    out = HERE / next((name for name in RECIPES if commit.startswith(name)), commit[:8])
     if out.name not in RECIPES:
         parser.error(f"{release} is at {out.name}; check out one of {', '.join(RECIPES)}")
-    known = ["stories", *RECIPES[out.name].ledgers]
+    known = ["stories", *RECIPES[out.name].ledgers, *RECIPES[out.name].folders]
     if not set(options.parts) <= set(known):
         parser.error(f"the parts of {out.name} are {', '.join(known)}")
     sys.dont_write_bytecode = True
@@ -137,7 +168,9 @@ def main():
         with tempfile.TemporaryDirectory() as work:
             if part == "stories":
                 build_recorder(release, out, Path(work))
-                record_stories(out, Path(work))
+                record_stories(release, out, Path(work))
+            elif part in RECIPES[out.name].folders:
+                record_folders(release, out, Path(work), part)
             else:
                 record_ledger(release, out, Path(work), part)
 
