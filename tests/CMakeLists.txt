@@ -1,4 +1,6 @@
 include(${PROJECT_SOURCE_DIR}/cmake/SanquanTests.cmake)
+# Catch2 then catches an exception once for each test case, and not around each assertion.
+add_compile_definitions(CATCH_CONFIG_FAST_COMPILE)
 add_custom_target(threaded_tests) # what tsan has something to say about: the tests with the label `threads`
 add_subdirectory(support)
 add_subdirectory(unit)

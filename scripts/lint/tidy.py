@@ -76,7 +76,7 @@ class Tidy:
         with tempfile.TemporaryDirectory() as scratch:
             unit = Path(scratch) / UNIT
             unit.write_text("".join(f'#include "{name}"\n' for name in names), encoding="utf-8")
-            return complaints([PROGRAM, "--quiet", "--config-file=.clang-tidy", f"--checks={checks}",
+            return complaints(["nice", "-n", "19", PROGRAM, "--quiet", "--config-file=.clang-tidy", f"--checks={checks}",
                                f"--header-filter=/({'|'.join(map(re.escape, names))})$", str(unit), "--", *FLAGS, *flags],
                               self.root)
 

@@ -1,5 +1,7 @@
-sanquan_library(game_play FOLDERS . EXCEPT main.cc table_test.cc waivers_test.cc DEPENDS sanquan_contract_world)
+sanquan_library(game_play FOLDERS . EXCEPT main.cc table_test.cc waivers_test.cc DEPENDS sanquan_contract_world HEADERS hot)
 sanquan_program(sanquan_game SOURCES main.cc DEPENDS sanquan_game_play)
+sanquan_headers(sanquan_game commands)
+sanquan_hot_first(sanquan_game)
 sanquan_test(game_table SOURCES table_test.cc DEPENDS sanquan_game_play sanquan_contract_script LABELS game TIMEOUT 600)
 sanquan_test(game_waivers SOURCES waivers_test.cc DEPENDS sanquan_base LABELS game)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).

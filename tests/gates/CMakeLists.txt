@@ -43,7 +43,8 @@ foreach(tool exempt ruff mypy eslint prettier tsc clang-tidy)
                                           --only ${tool} --build ${PROJECT_BINARY_DIR})
   set_tests_properties(gate_lint_${tool} PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 600)
 endforeach()
-set_tests_properties(gate_lint_clang-tidy PROPERTIES TIMEOUT 2400 RUN_SERIAL ON) # it uses every core
+# It starts first and runs at a low priority, in the time that the other tests leave idle.
+set_tests_properties(gate_lint_clang-tidy PROPERTIES TIMEOUT 3600 COST 5000)
 add_test(NAME gate_lint_is_red COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/lint_test.py)
 set_tests_properties(gate_lint_is_red PROPERTIES LABELS "gate;lint;thorough" TIMEOUT 600)
 add_test(NAME gate_lint_java COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/java_test.py)

@@ -2,6 +2,7 @@
 sanquan_program(sanquan_scenarios SOURCES main.cc script.cc speak.cc stage.cc DEPENDS sanquan_simulation_mutable)
 sanquan_unite(sanquan_scenarios)
 sanquan_unoptimised(sanquan_scenarios)
+sanquan_hot_first(sanquan_scenarios)
 add_test(NAME scenarios COMMAND sanquan_scenarios ${CMAKE_CURRENT_SOURCE_DIR}
                                 --spec ${PROJECT_SOURCE_DIR}/consensus/SPEC.md)
 set_tests_properties(scenarios PROPERTIES TIMEOUT 240 LABELS "scenario")

@@ -1,5 +1,2 @@
-sanquan_test(unit_asset_code SOURCES asset_code_test.cc DEPENDS sanquan_model LABELS unit)
-sanquan_test(unit_fact_names SOURCES fact_names_test.cc DEPENDS sanquan_model LABELS unit)
-sanquan_test(unit_social_credit_code SOURCES social_credit_code_test.cc DEPENDS sanquan_model LABELS unit)
-sanquan_test(unit_genesis SOURCES genesis_test.cc header_rules_test.cc DEPENDS sanquan_sample_genesis LABELS unit)
-sanquan_test(unit_fact_money SOURCES fact_money_test.cc DEPENDS sanquan_fact_money LABELS unit)
+sanquan_test(unit_model SOURCES asset_code_test.cc fact_money_test.cc fact_names_test.cc genesis_test.cc header_rules_test.cc social_credit_code_test.cc
+             DEPENDS sanquan_fact_money sanquan_sample_genesis LABELS unit)
