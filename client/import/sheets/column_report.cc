@@ -55,7 +55,7 @@ std::string columns_option(const SheetTable& table,
     }
     std::string all;
     for (const auto& [field, heading] : choices) {
-        all.append(all.empty() ? "" : {0} ",").append(field).append("=").append(heading);
+        all.append(all.empty() ? "" : ",").append(field).append("=").append(heading);
     }
     return "--columns " + quoted_for_shell(all);
 }
