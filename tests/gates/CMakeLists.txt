@@ -12,6 +12,7 @@ function(sanquan_gate name)
 endfunction()
 
 sanquan_gate(includes ${Python3_EXECUTABLE} scripts/check_includes.py)
+sanquan_gate(imports ${Python3_EXECUTABLE} scripts/check_imports.py)
 sanquan_gate(nondet ${Python3_EXECUTABLE} scripts/check_nondet.py)
 sanquan_gate(size ${Python3_EXECUTABLE} scripts/check_size.py)
 sanquan_gate(python ${Python3_EXECUTABLE} scripts/check_python.py)

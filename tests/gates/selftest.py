@@ -126,6 +126,7 @@ def ban(rule, name, line):
 
 
 BUILD = os.environ.get("SANQUAN_BUILD_DIR", str(ROOT / "build/ci"))
+CONSOLE = "client/console/src"
 
 # gate -> (command, [(what, plant, what the output must say)])
 GATES = {
@@ -161,6 +162,20 @@ GATES = {
         ("link cycle", planted("ledger/base/CMakeLists.txt", "\ntarget_link_libraries(sanquan_base PUBLIC sanquan_crypto)\n", True),
          ["targets depend on each other", "sanquan_crypto -> sanquan_base"]),
         ("project header in angles", planted("node/planted.h", "#include <ledger/base/bytes.h>\n"), ["node/planted.h:1", "quotes"]),
+    ]),
+    "imports": (["python3", "scripts/check_imports.py"], [
+        ("page imports a page", planted(f"{CONSOLE}/pages/shop/planted.ts", "import {\n  a,\n} from '../desk/tasks';\n"),
+         ["pages/shop/planted.ts:3", "shop may not import desk"]),
+        ("page loads a page", planted(f"{CONSOLE}/pages/shop/Planted.vue", "<script>import('../desk/TaskRow.vue')</script>\n"),
+         ["Planted.vue:1", "shop may not import desk"]),
+        ("frame imports a shared part", planted(f"{CONSOLE}/frame/planted.ts", "import '../shared/forms/desk.css';\n"),
+         ["frame/planted.ts:1", "comes later in the folder order"]),
+        ("against the shared order", planted(f"{CONSOLE}/shared/forms/planted.ts", "export * from '../orders/view';\n"),
+         ["forms/planted.ts:1", "comes later in the folder order"]),
+        ("loose shared file", planted(f"{CONSOLE}/shared/planted.ts", "\n"), ["shared/planted.ts:1", "has no place"]),
+        ("unresolved import", planted(f"{CONSOLE}/planted.ts", "import './gone';\n"), ["planted.ts:1", "is not a file of"]),
+        ("console circle", planted(f"{CONSOLE}/frame/setting.ts", "import { t } from '.';\n", True),
+         ["import each other", "frame/setting.ts"]),
     ]),
     "nondet": (["python3", "scripts/check_nondet.py"], [
         ban("unordered", "contracts/planted.cc", "std::unordered_map<int, int> m;"),

@@ -1,9 +1,8 @@
 // SM3 of a file in pieces, which the client's own library cannot do. Only a network of the SM suite loads this file.
 import { createSM3 } from 'hash-wasm';
-import type { Hasher } from './fingerprint';
 import { t } from './language';
 
-export async function openSm3(): Promise<Hasher> {
+export async function openSm3() {
   const state = await createSM3().catch((cause) => {
     throw new Error(
       t(
@@ -13,5 +12,5 @@ export async function openSm3(): Promise<Hasher> {
       { cause },
     );
   });
-  return { update: (piece) => state.update(piece), finish: () => state.digest('hex') };
+  return { update: (piece: Uint8Array) => state.update(piece), finish: () => state.digest('hex') };
 }

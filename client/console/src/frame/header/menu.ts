@@ -1,7 +1,7 @@
 // The pages' names, and which of them each reader is offered. A page that is not offered still opens by its address.
 import { computed } from 'vue';
-import { handlesAlerts, isSupervisor } from '../../pages/alert/roles';
 import { t } from '../language';
+import { handlesAlerts, isSupervisor } from '../roles';
 import { me } from '../state';
 
 const OVERSEERS = [

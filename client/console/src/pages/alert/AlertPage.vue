@@ -1,9 +1,9 @@
 <!-- The list of alerts, or one of them as a case. -->
 <script setup lang="ts">
 import { me, route, SignInPrompt, t } from '../../frame';
+import { handlesAlerts } from '../../frame/roles';
 import CaseList from './CaseList.vue';
 import CaseView from './CaseView.vue';
-import { handlesAlerts } from './roles';
 </script>
 
 <template>

@@ -1,9 +1,9 @@
 <!-- An asset of a case, with its state and the button that freezes it. -->
 <script setup lang="ts">
 import { AssetName, get, LoadState, useLoad, word } from '../../frame';
-import type { Asset } from '../asset/answers';
-import FreezeButton from '../asset/FreezeButton.vue';
-import { toneOf } from '../asset/tone';
+import FreezeButton from '../../shared/assets/FreezeButton.vue';
+import { toneOf } from '../../shared/assets/tone';
+import type { Asset } from '../../shared/records/assets';
 
 const { code } = defineProps<{ code: string }>();
 const asset = useLoad(() => get<Asset>(`/v1/assets/${encodeURIComponent(code)}`));

@@ -2,17 +2,17 @@
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
 import { AssetName, count, go, link, NoticeBar, PartyName, type Query, route, t } from '../../frame';
-import CurrencyChoice from '../market/CurrencyChoice.vue';
-import ExportButton from '../market/ExportButton.vue';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
-import { ALL_TIME, periodAddress, periodIn, periodQuery } from '../market/period';
-import PeriodChoice from '../market/PeriodChoice.vue';
-import SectorChoice from '../market/SectorChoice.vue';
-import { rowsOf, type Sheet } from '../market/sheet';
-import CaseRows from './CaseRows.vue';
-import { CASES_PATH, casesOf, countOf, ruleName, rulesOf, STATUSES, statusName } from './cases';
-import { isSupervisor } from './roles';
+import { isSupervisor } from '../../frame/roles';
+import CaseRows from '../../shared/alerts/CaseRows.vue';
+import { CASES_PATH, casesOf, countOf, ruleName, rulesOf, STATUSES, statusName } from '../../shared/alerts/cases';
+import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
+import { ALL_TIME, periodAddress, periodIn, periodQuery } from '../../shared/figures/period';
+import PeriodChoice from '../../shared/figures/PeriodChoice.vue';
+import ExportButton from '../../shared/lists/ExportButton.vue';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
+import SectorChoice from '../../shared/lists/SectorChoice.vue';
+import { rowsOf, type Sheet } from '../../shared/records/tables';
 
 const period = computed(() => periodIn(route.query, ALL_TIME));
 // Those who only receive cases have no open ones.

@@ -18,12 +18,12 @@ import {
   useLoad,
 } from '../../frame';
 import type { Beat } from '../../frame/story';
-import '../desk/desk.css';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
-import { amountOf, type JournalRow, kindName, rowsOf, type Sheet } from '../market/sheet';
+import { amountNames, CASES_PATH, caseSentence, casesOf, ruleName, statusName, statusTone } from '../../shared/alerts/cases';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
+import { amountOf, type JournalRow, kindName, rowsOf, type Sheet } from '../../shared/records/tables';
 import CaseAsset from './CaseAsset.vue';
-import { amountNames, CASES_PATH, caseSentence, casesOf, ruleName, statusName, statusTone } from './cases';
 import { closeCase, handOver } from './decisions';
 
 interface Step {

@@ -1,7 +1,7 @@
 // Closing a case and handing it over, each with a signed statement.
 import { genesis, get, getAll, me, t, type Text, text } from '../../frame';
-import { type Action, action, type Field, primary } from '../desk/forms/form';
-import type { Case } from './cases';
+import type { Case } from '../../shared/alerts/cases';
+import { type Action, action, type Field, primary } from '../../shared/forms/form';
 
 const REASON_BYTES_MAX = 512;
 

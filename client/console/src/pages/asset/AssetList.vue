@@ -1,13 +1,13 @@
 <script setup lang="ts">
 // A table of assets with their owners and present state.
 import { type Query, link, t, text, word } from '../../frame';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
-import OfferLink from '../shop/OfferLink.vue';
-import { useOffers } from '../shop/offers';
-import OwnerList from './OwnerList.vue';
-import type { AssetsPage } from './answers';
-import { toneOf } from './tone';
+import OwnerList from '../../shared/assets/OwnerList.vue';
+import { toneOf } from '../../shared/assets/tone';
+import OfferLink from '../../shared/listings/OfferLink.vue';
+import { useOffers } from '../../shared/listings/offers';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
+import type { AssetsPage } from '../../shared/records/assets';
 
 const props = defineProps<{ filter: Query }>();
 const assets = usePages(

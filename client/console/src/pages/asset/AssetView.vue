@@ -18,23 +18,23 @@ import {
   useLoad,
   word,
 } from '../../frame';
-import SaleButton from '../money/SaleButton.vue';
-import AssetAlerts from '../alert/AssetAlerts.vue';
-import StatementList from '../policy/StatementList.vue';
-import OfferLink from '../shop/OfferLink.vue';
-import { useOffers } from '../shop/offers';
-import CopyNotice from './CopyNotice.vue';
-import FreezeButton from './FreezeButton.vue';
-import OfficerNotice from './OfficerNotice.vue';
-import OwnerList from './OwnerList.vue';
-import ProvenancePicture from './ProvenancePicture.vue';
+import CopyNotice from '../../shared/assets/CopyNotice.vue';
+import FreezeButton from '../../shared/assets/FreezeButton.vue';
+import OfficerNotice from '../../shared/assets/OfficerNotice.vue';
+import OwnerList from '../../shared/assets/OwnerList.vue';
+import { toneOf } from '../../shared/assets/tone';
+import OfferLink from '../../shared/listings/OfferLink.vue';
+import { useOffers } from '../../shared/listings/offers';
+import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
+import type { Asset, Provenance } from '../../shared/records/assets';
+import StatementList from '../../shared/statements/StatementList.vue';
+import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
+import AssetAlerts from './AssetAlerts.vue';
 import RevisionList from './RevisionList.vue';
 import RightsAt from './RightsAt.vue';
+import SaleButton from './SaleButton.vue';
 import StopNotice from './StopNotice.vue';
 import TimeLine from './TimeLine.vue';
-import VoucherButton from './VoucherButton.vue';
-import type { Asset, Provenance } from './answers';
-import { toneOf } from './tone';
 
 const props = defineProps<{ code: string }>();
 const path = `/v1/assets/${encodeURIComponent(props.code)}`;

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // Who revised a dataset's entry, when and why, and what it said before.
 import { FieldList, PartyName, dateTime, t, word } from '../../frame';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
 
 interface Revision {
   revision: number;

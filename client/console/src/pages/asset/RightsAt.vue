@@ -18,8 +18,8 @@ import {
   word,
   zone,
 } from '../../frame';
-import VoucherButton from './VoucherButton.vue';
-import type { Grant } from './answers';
+import type { Grant } from '../../shared/records/assets';
+import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
 import { changeSince, endOf, loadRights } from './rights';
 
 const props = defineProps<{ code: string }>();

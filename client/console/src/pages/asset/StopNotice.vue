@@ -1,9 +1,9 @@
 <script setup lang="ts">
 // The red bar of an asset that is frozen or otherwise stopped, with as much of the reason as the reader may see.
 import { NoticeBar, PartyName, dateTime, explain, t, word } from '../../frame';
-import StopList from './StopList.vue';
-import type { Asset } from './answers';
-import { toneOf } from './tone';
+import StopList from '../../shared/assets/StopList.vue';
+import { toneOf } from '../../shared/assets/tone';
+import type { Asset } from '../../shared/records/assets';
 
 defineProps<{ shown: Asset }>();
 </script>

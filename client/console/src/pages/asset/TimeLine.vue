@@ -2,9 +2,9 @@
 // What happened to an asset, oldest first. Anybody can add refusals to a history, so they appear only on request.
 import { computed, ref } from 'vue';
 import { PartyName, dateTime, explain, link, t } from '../../frame';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
-import type { HistoryEntry, Trade } from './answers';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
+import type { HistoryEntry, Trade } from '../../shared/records/assets';
 import { isDone, sentenceOf } from './sentences';
 
 const props = defineProps<{ path: string; trades: Trade[] }>();

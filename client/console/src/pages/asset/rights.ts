@@ -1,6 +1,6 @@
 // Reads who could use an asset at a moment.
 import { Problem, get } from '../../frame';
-import type { Grant, Rights } from './answers';
+import type { Grant, Rights } from '../../shared/records/assets';
 
 /** Reads up to `pages` pages from one height. `when` is an RFC 3339 time, or '' for now. */
 export async function loadRights(asset: string, when: string, pages: number): Promise<Rights | undefined> {

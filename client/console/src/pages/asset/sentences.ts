@@ -1,6 +1,6 @@
 // Turns an entry of an asset's history into a sentence.
 import { type Money, type Text, callCount, date, money, t, text, word } from '../../frame';
-import type { HistoryEntry, Trade } from './answers';
+import type { HistoryEntry, Trade } from '../../shared/records/assets';
 
 // {name} is a field of the operation. A [part] is left out when the reader may not see its fields.
 // A key with a second word applies when the operation has that verdict or change.

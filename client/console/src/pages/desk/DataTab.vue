@@ -2,13 +2,13 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { date, explain, link, LoadState, percent, t, text, useLoad, word } from '../../frame';
-import StopList from '../asset/StopList.vue';
-import { mandateToSell } from '../money/mandates';
-import { sellOwnership } from '../money/sale';
-import { grantActions } from './actions/grants';
-import ActionButtons from './forms/ActionButtons.vue';
-import ItemList from './ItemList.vue';
-import { loadList, myId, type Asset } from './records';
+import { mandateToSell } from '../../shared/accounts/mandates';
+import { sellOwnership } from '../../shared/accounts/ownership-sale';
+import { grantActions } from '../../shared/assets/grants';
+import StopList from '../../shared/assets/StopList.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ItemList from '../../shared/lists/ItemList.vue';
+import { loadList, myId, type Asset } from '../../shared/records/records';
 
 const assets = useLoad(() => loadList<Asset>('/v1/assets', 'assets', { owner: myId() }));
 const filter = ref('');

@@ -3,8 +3,8 @@
 import { ElButton } from 'element-plus';
 import { computed, watchEffect } from 'vue';
 import { get, link, me, money, revision, route, SignInPrompt, t, useLoad, word } from '../../frame';
-import './desk.css';
-import ActionDialog from './forms/ActionDialog.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
 import { seats, tabs, type Seat } from './tabs';
 
 watchEffect(() => {

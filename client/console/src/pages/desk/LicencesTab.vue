@@ -3,10 +3,10 @@
 import { ElButton } from 'element-plus';
 import { computed, ref } from 'vue';
 import { AssetName, date, explain, get, link, LoadState, PartyName, percent, t, useLoad, word } from '../../frame';
-import { revoke } from './actions/grants';
-import ActionButtons from './forms/ActionButtons.vue';
-import ItemList from './ItemList.vue';
-import { loadGrants, myId, type Grant, type Tables } from './records';
+import { revoke } from '../../shared/assets/grants';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ItemList from '../../shared/lists/ItemList.vue';
+import { loadGrants, myId, type Grant, type Tables } from '../../shared/records/records';
 
 const STEP = 15;
 const assetsMax = ref(STEP);

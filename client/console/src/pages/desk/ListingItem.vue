@@ -1,11 +1,11 @@
 <!-- One listing, with the buttons of whoever looks at it. -->
 <script setup lang="ts">
 import { AssetName, date, duration, explain, link, PartyName, sectorName, t, word } from '../../frame';
-import StopList from '../asset/StopList.vue';
-import { listingActions } from './actions/offers';
-import { priceText } from './actions/orders';
-import ActionButtons from './forms/ActionButtons.vue';
-import { isStopped, type Listing } from './records';
+import StopList from '../../shared/assets/StopList.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { listingActions } from '../../shared/listings/actions';
+import { priceText } from '../../shared/orders/actions';
+import { isStopped, type Listing } from '../../shared/records/records';
 
 defineProps<{ listing: Listing }>();
 </script>

@@ -1,12 +1,12 @@
 <!-- The organisation's open negotiations, and the listings that it sells or hosts. -->
 <script setup lang="ts">
 import { AssetName, LoadState, money, PartyName, t, useLoad, visible, word } from '../../frame';
-import { negotiationActions } from './actions/offers';
-import { priceText } from './actions/orders';
-import ActionButtons from './forms/ActionButtons.vue';
-import ItemList from './ItemList.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { negotiationActions } from '../../shared/listings/actions';
+import ItemList from '../../shared/lists/ItemList.vue';
+import { priceText } from '../../shared/orders/actions';
+import { loadListings, loadRecords, myId, type Negotiation } from '../../shared/records/records';
 import ListingItem from './ListingItem.vue';
-import { loadListings, loadRecords, myId, type Negotiation } from './records';
 
 const offers = useLoad(async () => {
   const [listings, records] = await Promise.all([loadListings(), loadRecords<Negotiation>('negotiation/')]);

@@ -2,12 +2,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { AssetName, dateTime, isoDay, keyOfId, money, PartyName, recordLink, t, word, zone } from '../../frame';
-import ExportButton from '../market/ExportButton.vue';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
-import UsageCard from '../order/UsageCard.vue';
-import { inDays } from './forms/form';
-import type { Tables } from './records';
+import UsageCard from '../../shared/calls/UsageCard.vue';
+import { inDays } from '../../shared/forms/form';
+import ExportButton from '../../shared/lists/ExportButton.vue';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
+import type { Tables } from '../../shared/records/records';
 
 type Line = { kind: string } & Partial<
   Record<

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { count, t } from '../../frame';
-import SectorChoice from '../market/SectorChoice.vue';
+import SectorChoice from '../../shared/lists/SectorChoice.vue';
 import { kindName, type Kind } from './task-words';
 
 export interface TaskFilter {

@@ -2,10 +2,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { dateTime, money, PartyName, relative, t, useLoad, visible } from '../../frame';
-import DisputeSummary from '../dispute/DisputeSummary.vue';
-import { loadStatement } from '../policy/statement';
-import GroupTask from '../proposal/GroupTask.vue';
-import ActionButtons from './forms/ActionButtons.vue';
+import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { loadStatement } from '../../shared/records/statements';
+import GroupTask from './GroupTask.vue';
 import { kindName, kindSentence } from './task-words';
 import { isDispute, taskActions, taskDetail, taskHeading, taskLink, type Task } from './tasks';
 

@@ -2,13 +2,13 @@
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
 import { count, language, t } from '../../frame';
-import HandedCases from '../alert/HandedCases.vue';
-import OfficeWork from '../join/OfficeWork.vue';
-import RequestTask from '../join/RequestTask.vue';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
+import OfficeWork from '../../shared/accounts/OfficeWork.vue';
+import RequestTask from '../../shared/accounts/RequestTask.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
 import { bulkActions, isForBulk } from './actions/bulk';
-import ActionButtons from './forms/ActionButtons.vue';
+import HandedCases from './HandedCases.vue';
 import TaskFilters, { type KindCount, type TaskFilter } from './TaskFilters.vue';
 import TaskRow from './TaskRow.vue';
 import { isRequest, taskHeading, type Task } from './tasks';

@@ -1,10 +1,10 @@
 // The desk's tabs, and the roles that have a use for each.
 import { computed } from 'vue';
 import { me, t } from '../../frame';
+import OrderList from '../../shared/orders/OrderList.vue';
 import DataTab from './DataTab.vue';
 import LicencesTab from './LicencesTab.vue';
 import OffersTab from './OffersTab.vue';
-import OrdersTab from './OrdersTab.vue';
 import StatementTab from './StatementTab.vue';
 import WaitingTab from './WaitingTab.vue';
 
@@ -21,7 +21,7 @@ export const seats = computed((): Seat[] => (me.value?.roles.length ? me.value.r
 
 export const tabs = computed(() => [
   { id: 'waiting', title: t('待办', 'Waiting'), view: WaitingTab, seats: ['bank', 'exchange', 'authority', 'trader'] },
-  { id: 'orders', title: t('订单', 'Orders'), view: OrdersTab, seats: ['exchange', 'trader'] },
+  { id: 'orders', title: t('订单', 'Orders'), view: OrderList, seats: ['exchange', 'trader'] },
   { id: 'offers', title: t('挂牌与磋商', 'Offers'), view: OffersTab, seats: ['exchange', 'trader'] },
   { id: 'data', title: t('我的数据', 'My data'), view: DataTab, seats: ['trader'] },
   { id: 'licences', title: t('授权', 'Licences'), view: LicencesTab, seats: ['trader'] },

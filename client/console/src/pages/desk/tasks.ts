@@ -1,16 +1,16 @@
 // Turns a row of /v1/waiting into a heading, buttons and the page of its case.
 import { assetTitle, link, partyName, recordLink, t, text, word } from '../../frame';
-import { decideComplaint } from '../dispute/actions';
-import { ANSWER_FORM } from '../join/requests';
-import { closeMeter } from '../order/meters';
-import { attest } from '../policy/statement';
-import { vote } from '../proposal/votes';
+import { ANSWER_FORM } from '../../shared/accounts/requests';
+import { closeMeter } from '../../shared/calls/meters';
+import { decideComplaint } from '../../shared/disputes/actions';
+import type { Action } from '../../shared/forms/form';
+import * as decisions from '../../shared/governance/decisions';
+import { vote } from '../../shared/governance/votes';
+import { approve } from '../../shared/listings/actions';
+import { accept, cancel, complain, deliver, settle } from '../../shared/orders/actions';
+import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
-import * as decisions from './actions/decisions';
-import { approve } from './actions/offers';
-import { accept, cancel, complain, deliver, settle } from './actions/orders';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
-import type { Action } from './forms/form';
 import { kindName, type Kind } from './task-words';
 
 export interface Task extends Kind {

@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { money, PartyName, percent, t } from '../../frame';
-import { outcomeOf, priceOf, WHOLE, type Case } from './dispute';
+import { outcomeOf, priceOf, WHOLE, type Case } from '../../frame/refunds';
 
 const { found } = defineProps<{ found: Case }>();
 const outcome = computed(() => outcomeOf(found));

@@ -15,14 +15,15 @@ import {
   t,
   useLoad,
 } from '../../frame';
-import '../desk/desk.css';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
-import { myId, type Asset } from '../desk/records';
-import { caseActions } from './actions';
-import { loadCase, outcomeOf, outcomeText, stageName, stageOf } from './dispute';
+import { outcomeOf } from '../../frame/refunds';
+import { caseActions } from '../../shared/disputes/actions';
+import { loadCase, outcomeText, stageName, stageOf } from '../../shared/disputes/dispute';
+import { nextBeats, pastBeats, type CaseBeat, type Filing } from '../../shared/disputes/story';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
+import { myId, type Asset } from '../../shared/records/records';
 import DisputeMoney from './DisputeMoney.vue';
-import { nextBeats, pastBeats, type CaseBeat, type Filing } from './story';
 
 const { id } = route;
 const loaded = useLoad(

@@ -16,15 +16,15 @@ import {
 } from '../../frame';
 import { isOffice, officeNames } from '../../frame/offices';
 import { refreshRoles, signInWith } from '../../frame/signing/keys';
-import { confirm } from '../desk/actions/decisions';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { just, primary, type Action } from '../desk/forms/form';
-import { creditForm, loadBalances } from '../money/banking';
-import { newKey, openLink, saveApplication } from './application';
-import RequestItem from './RequestItem.vue';
-import { askToBeAdmitted, hasRequests, isOpen, loadRequests } from './requests';
+import { newKey, openLink, saveApplication } from '../../shared/accounts/application';
+import { creditForm, loadBalances } from '../../shared/accounts/banking';
+import RequestItem from '../../shared/accounts/RequestItem.vue';
+import { askToBeAdmitted, hasRequests, isOpen, loadRequests } from '../../shared/accounts/requests';
+import { admitting, differsFromRegister, loadStanding, registering } from '../../shared/accounts/standing';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { just, primary, type Action } from '../../shared/forms/form';
+import { confirm } from '../../shared/governance/decisions';
 import SendApplication from './SendApplication.vue';
-import { admitting, differsFromRegister, loadStanding, registering } from './standing';
 import { joiningSteps, type Step } from './steps';
 
 const { id, packed } = defineProps<{ id: string; packed?: string }>();

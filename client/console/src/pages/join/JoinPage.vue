@@ -3,12 +3,12 @@
 import { computed } from 'vue';
 import { me, route, t } from '../../frame';
 import { isOffice } from '../../frame/offices';
-import '../desk/desk.css';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
+import OfficeWork from '../../shared/accounts/OfficeWork.vue';
+import WaitingRequests from '../../shared/accounts/WaitingRequests.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
 import ApplicantView from './ApplicantView.vue';
 import ApplyForm from './ApplyForm.vue';
-import OfficeWork from './OfficeWork.vue';
-import WaitingRequests from './WaitingRequests.vue';
 
 const decides = computed(() => isOffice('INFORMATISATION_AUTHORITY') || isOffice('EXCHANGE'));
 const applicant = computed(() => route.id || (decides.value ? '' : me.value?.id));

@@ -4,7 +4,7 @@ import type { Application } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import { NoticeBar, t, text } from '../../frame';
 import { officeNames } from '../../frame/offices';
-import { applicationLink, newKey, saveApplication } from './application';
+import { applicationLink, newKey, saveApplication } from '../../shared/accounts/application';
 import { saveNewKey } from './apply';
 
 const { application } = defineProps<{ application: Application }>();

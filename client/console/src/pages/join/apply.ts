@@ -3,8 +3,8 @@ import { createKeyFile, keyAlgorithm, signApplication, type Applicant } from '@s
 import { download, t } from '../../frame';
 import { officeNames } from '../../frame/offices';
 import { checkSuite, connect, openKey } from '../../frame/signing/keys';
-import { applicationLink, idForName, isCreditCode, newKey } from './application';
-import { loadStanding } from './standing';
+import { applicationLink, idForName, isCreditCode, newKey } from '../../shared/accounts/application';
+import { loadStanding } from '../../shared/accounts/standing';
 
 export const PASSPHRASE_LENGTH_MIN = 12;
 

@@ -1,7 +1,7 @@
 // The four steps from an application to money to spend.
 import { t, type Beat } from '../../frame';
 import { officesWith } from '../../frame/offices';
-import type { Standing } from './standing';
+import type { Standing } from '../../shared/accounts/standing';
 
 export type Step = Beat & { name: 'apply' | 'register' | 'admit' | 'deposit' };
 

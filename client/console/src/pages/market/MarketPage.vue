@@ -2,11 +2,11 @@
 <script setup lang="ts">
 import { ref } from 'vue';
 import { askSignIn, link, me, t } from '../../frame';
-import { isSupervisor } from '../alert/roles';
+import { isSupervisor } from '../../frame/roles';
+import { periodAddress, periodText, today } from '../../shared/figures/period';
+import PeriodChoice from '../../shared/figures/PeriodChoice.vue';
+import SectorChoice from '../../shared/lists/SectorChoice.vue';
 import MarketReport from './MarketReport.vue';
-import { periodAddress, periodText, today } from './period';
-import PeriodChoice from './PeriodChoice.vue';
-import SectorChoice from './SectorChoice.vue';
 import TradeList from './TradeList.vue';
 import { period, show, view } from './view';
 

@@ -2,14 +2,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { LoadState, count, dateTime, t, useLoad } from '../../frame';
-import NewestCases from '../alert/NewestCases.vue';
-import { isSupervisor } from '../alert/roles';
-import CurrencyChoice from './CurrencyChoice.vue';
-import ExportButton from './ExportButton.vue';
-import { loadFigures, REPORT_PATH, type Turnover } from './figures';
-import MarketFigures from './MarketFigures.vue';
-import MarketRankings from './MarketRankings.vue';
-import { rowsOf } from './sheet';
+import { isSupervisor } from '../../frame/roles';
+import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
+import { loadFigures, REPORT_PATH, type Turnover } from '../../shared/figures/figures';
+import MarketFigures from '../../shared/figures/MarketFigures.vue';
+import MarketRankings from '../../shared/figures/MarketRankings.vue';
+import ExportButton from '../../shared/lists/ExportButton.vue';
+import { rowsOf } from '../../shared/records/tables';
+import NewestCases from './NewestCases.vue';
 import { linkTo, period, scope, show, view } from './view';
 
 const figures = useLoad(() => loadFigures(period(), view.sector, view.currency));

@@ -17,8 +17,8 @@ import {
   useLoad,
   word,
 } from '../../frame';
-import VoucherButton from '../asset/VoucherButton.vue';
-import { type JournalRow, type Sheet, amountOf, kindName, rowsOf } from './sheet';
+import { type JournalRow, type Sheet, amountOf, kindName, rowsOf } from '../../shared/records/tables';
+import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
 
 const props = defineProps<{ id: string; known?: JournalRow }>();
 defineEmits<{ close: [] }>();

@@ -3,11 +3,11 @@
 import { ElButton } from 'element-plus';
 import { computed, ref, watch } from 'vue';
 import { AssetName, PartyName, assetTitle, dateTime, explain, partyName, t } from '../../frame';
-import ExportButton from './ExportButton.vue';
-import PagedList from './PagedList.vue';
+import ExportButton from '../../shared/lists/ExportButton.vue';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
+import { type JournalRow, type Sheet, amountOf, blank, kindName, rowsOf } from '../../shared/records/tables';
 import TradeDetails from './TradeDetails.vue';
-import { usePages } from './pages';
-import { type JournalRow, type Sheet, amountOf, blank, kindName, rowsOf } from './sheet';
 import { linkTo, scope, show, view } from './view';
 
 const isRefusals = computed(() => view.kind === 'refusal' || view.code !== '');

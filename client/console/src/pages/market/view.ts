@@ -1,7 +1,7 @@
 // The market page keeps its period and filters in the address, so that a view can be shared and Back undoes a click.
 import { computed, reactive } from 'vue';
 import { type Query, go, link, route } from '../../frame';
-import { type Period, lastDays, periodIn, periodQuery } from './period';
+import { type Period, lastDays, periodIn, periodQuery } from '../../shared/figures/period';
 
 // One computed value per parameter: opening a row must not reload the report.
 const parameter = (name: string) => computed(() => route.query[name] ?? '');

@@ -3,12 +3,12 @@
 import { computed, watch } from 'vue';
 import { link, LoadState, money, NoticeBar, revision, route, t, useLoad } from '../../frame';
 import { officeNames } from '../../frame/offices';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { myId } from '../desk/records';
-import RequestItem from '../join/RequestItem.vue';
-import { hasRequests, isOpen, loadRequests } from '../join/requests';
+import { loadBalances } from '../../shared/accounts/banking';
+import RequestItem from '../../shared/accounts/RequestItem.vue';
+import { hasRequests, isOpen, loadRequests } from '../../shared/accounts/requests';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { myId } from '../../shared/records/records';
 import { deposit, withdraw } from './account';
-import { loadBalances } from './banking';
 import DealList from './DealList.vue';
 import MandateList from './MandateList.vue';
 

@@ -1,9 +1,9 @@
 <!-- The deposits and payouts that a bank has booked, newest first. -->
 <script setup lang="ts">
 import { dateTime, money, PartyName, t, visible } from '../../frame';
-import type { Tables } from '../desk/records';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
+import type { Tables } from '../../shared/records/records';
 
 type Booking = Record<'id' | 'kind' | 'time' | 'subject' | 'currency' | 'amount' | 'reference', string>;
 

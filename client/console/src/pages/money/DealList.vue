@@ -1,7 +1,7 @@
 <!-- Payouts and sales of ownership that still lack a signature. -->
 <script setup lang="ts">
 import { AssetName, dateTime, LoadState, me, money, PartyName, partyName, t, useLoad } from '../../frame';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { dealActions, loadDeals, type Deal } from './drafts';
 
 const deals = useLoad(loadDeals);

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { AssetName, date, link, LoadState, money, PartyName, t, useLoad } from '../../frame';
 import { loadParameter } from '../../frame/parameters';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { loadMandates, mandateToBuy, mandateToSell, revokeMandate, type Mandate } from './mandates';
+import { loadMandates, mandateToBuy, mandateToSell, revokeMandate, type Mandate } from '../../shared/accounts/mandates';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
 
 const mandates = useLoad(loadMandates);
 // Rules version 1 lacks the parameter.

@@ -2,10 +2,10 @@
 <script setup lang="ts">
 import { me, revision, SignInPrompt, t } from '../../frame';
 import { isOffice } from '../../frame/offices';
-import '../desk/desk.css';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
-import OfficeWork from '../join/OfficeWork.vue';
-import WaitingRequests from '../join/WaitingRequests.vue';
+import OfficeWork from '../../shared/accounts/OfficeWork.vue';
+import WaitingRequests from '../../shared/accounts/WaitingRequests.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
 import AccountView from './AccountView.vue';
 import BookingList from './BookingList.vue';
 import DealList from './DealList.vue';

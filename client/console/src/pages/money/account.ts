@@ -1,9 +1,9 @@
 // What an account holder asks of its bank.
 import { money, parseMoney, t } from '../../frame';
-import { action, primary, type Field } from '../desk/forms/form';
-import { myId } from '../desk/records';
-import { asking, officeField } from '../join/requests';
-import { amountField, loadBalances } from './banking';
+import { amountField, loadBalances } from '../../shared/accounts/banking';
+import { asking, officeField } from '../../shared/accounts/requests';
+import { action, primary, type Field } from '../../shared/forms/form';
+import { myId } from '../../shared/records/records';
 
 function requestForm(form: string, note: string, amount: Field) {
   const ask = asking(form);

@@ -1,9 +1,9 @@
 // Payouts and sales that wait for a signature.
 import type { wire } from '@sanquan/client';
 import { t } from '../../frame';
-import { answerDraft } from '../desk/actions/decisions';
-import type { Action } from '../desk/forms/form';
-import { loadList, myId } from '../desk/records';
+import type { Action } from '../../shared/forms/form';
+import { answerDraft } from '../../shared/governance/decisions';
+import { loadList, myId } from '../../shared/records/records';
 
 interface Draft {
   id: string;

@@ -2,12 +2,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { download, NoticeBar, t } from '../../frame';
-import { arrivals, fetchFile, stopFile } from './arrival';
-import NoForwarder from './NoForwarder.vue';
-import { recall } from './notes';
-import { reachesSellers } from './seller';
-import { sweep } from './spool';
-import type { Contact, OrderView } from './view';
+import { arrivals, fetchFile, stopFile } from '../../shared/downloads/arrival';
+import NoForwarder from '../../shared/downloads/NoForwarder.vue';
+import { reachesSellers } from '../../shared/downloads/seller';
+import { sweep } from '../../shared/downloads/spool';
+import { recall } from '../../shared/orders/notes';
+import type { Contact, OrderView } from '../../shared/orders/view';
 
 const { view, contact } = defineProps<{ view: OrderView; contact: Contact }>();
 const { id } = view.order;

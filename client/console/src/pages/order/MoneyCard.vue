@@ -2,9 +2,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { money, PartyName, t, word } from '../../frame';
-import { priceText } from '../desk/actions/orders';
-import { isClosed } from '../desk/records';
-import { division, orderedPrice, type OrderView } from './view';
+import { priceText } from '../../shared/orders/actions';
+import { division, orderedPrice, type OrderView } from '../../shared/orders/view';
+import { isClosed } from '../../shared/records/records';
 
 const { view } = defineProps<{ view: OrderView }>();
 const parts = computed(() => division(view));

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { AssetName, duration, link, PartyName, t, useLoad, visible } from '../../frame';
-import { loadListing } from '../desk/records';
-import type { Contact, OrderView } from './view';
+import type { Contact, OrderView } from '../../shared/orders/view';
+import { loadListing } from '../../shared/records/records';
 
 const { view, contact } = defineProps<{ view: OrderView; contact?: Contact }>();
 const { id, listing, asset, buyer, seller, exchange, purpose } = view.order;

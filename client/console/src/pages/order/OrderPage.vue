@@ -14,26 +14,26 @@ import {
   useAttempt,
   useLoad,
 } from '../../frame';
-import { accept, anotherFileText, complain, orderActions } from '../desk/actions/orders';
-import '../desk/desk.css';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
-import type { Action } from '../desk/forms/form';
-import HoldNotice from '../desk/HoldNotice.vue';
-import { isClosed, loadListing, type Order } from '../desk/records';
-import OrdersTab from '../desk/OrdersTab.vue';
-import DisputeSummary from '../dispute/DisputeSummary.vue';
-import { arrivals } from './arrival';
+import HowToCall from '../../shared/calls/HowToCall.vue';
+import UsageCard from '../../shared/calls/UsageCard.vue';
+import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
+import { arrivals } from '../../shared/downloads/arrival';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
+import type { Action } from '../../shared/forms/form';
+import { accept, anotherFileText, complain, orderActions } from '../../shared/orders/actions';
+import HoldNotice from '../../shared/orders/HoldNotice.vue';
+import OrderBadge from '../../shared/orders/OrderBadge.vue';
+import OrderList from '../../shared/orders/OrderList.vue';
+import { loadTimes, story } from '../../shared/orders/story';
+import { deliveredAnother, deliveryDeadline, isPast, loadContact, loadOrderView, wasDisputed } from '../../shared/orders/view';
+import { isClosed, loadListing, type Order } from '../../shared/records/records';
+import { saveTradeVoucher } from '../../shared/vouchers/trade-voucher';
 import FileCard from './FileCard.vue';
-import HowToCall from './HowToCall.vue';
 import MoneyCard from './MoneyCard.vue';
-import OrderBadge from './OrderBadge.vue';
 import OrderFacts from './OrderFacts.vue';
 import SealedCard from './SealedCard.vue';
-import UsageCard from './UsageCard.vue';
-import { loadTimes, story } from './story';
-import { deliveredAnother, deliveryDeadline, isPast, loadContact, loadOrderView, wasDisputed } from './view';
-import { saveTradeVoucher } from './voucher';
 
 const { id } = route;
 const found = useLoad(async () => (id && me.value ? loadOrderView(id) : undefined), { live: true });
@@ -78,7 +78,7 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
     <h1>{{ t('订单', id ? 'Order' : 'Orders') }}</h1>
     <SignInPrompt v-if="!me" />
     <LoadState v-else-if="id" :of="found" />
-    <div v-else><OrdersTab /></div>
+    <div v-else><OrderList /></div>
   </div>
   <div v-else>
     <div>

@@ -1,8 +1,8 @@
 <!-- What the buyer of a sealed order does next. Only the program that holds the copy can confirm it or prove it wrong. -->
 <script setup lang="ts">
 import { t } from '../../frame';
-import CommandHint from './CommandHint.vue';
-import type { OrderView } from './view';
+import CommandHint from '../../frame/components/CommandHint.vue';
+import type { OrderView } from '../../shared/orders/view';
 
 defineProps<{ view: OrderView }>();
 </script>

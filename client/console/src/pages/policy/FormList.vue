@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { link, LoadState, t, text, useLoad } from '../../frame';
-import { loadForms, signersText, type FormRow } from './statement';
+import { loadForms, signersText, type FormRow } from '../../shared/statements/statement';
 import { byTopic } from './topics';
 
 const { of } = defineProps<{ of?: string }>();

@@ -16,10 +16,10 @@ import {
   text,
   useLoad,
 } from '../../frame';
-import ActionForm from '../desk/forms/ActionForm.vue';
-import { makeReference } from '../desk/forms/form';
-import { descriptionOf, isReview, isSubject, loadForm, loadQuestions, signersText } from './statement';
-import StatementList from './StatementList.vue';
+import ActionForm from '../../shared/forms/ActionForm.vue';
+import { makeReference } from '../../shared/forms/form';
+import { descriptionOf, isReview, isSubject, loadForm, loadQuestions, signersText } from '../../shared/statements/statement';
+import StatementList from '../../shared/statements/StatementList.vue';
 
 const { name } = defineProps<{ name: string }>();
 // A reload keeps the reference, so that sending again after a time-out cannot count twice.

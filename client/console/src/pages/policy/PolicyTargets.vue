@@ -1,7 +1,7 @@
 <!-- The policy's targets against the ledger: the report `targets`. -->
 <script setup lang="ts">
 import { count, dateTime, get, language, LoadState, t, useLoad } from '../../frame';
-import { rowsOf, type Sheet } from '../market/sheet';
+import { rowsOf, type Sheet } from '../../shared/records/tables';
 
 interface Target {
   measure: string;

@@ -1,6 +1,6 @@
 // Groups the forms by the row of docs/POLICY.md that each names first. An answer stands under the form that it follows.
 import { t } from '../../frame';
-import type { FormRow } from './statement';
+import type { FormRow } from '../../shared/statements/statement';
 
 const TOPICS: [zh: string, en: string, clauses: number[]][] = [
   ['挂牌前的审查', 'Reviews before a listing', [40, 44, 63, 65, 76]],

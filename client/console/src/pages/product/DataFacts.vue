@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { date, formatName, link, t, text, visible, word } from '../../frame';
-import OwnerList from '../asset/OwnerList.vue';
-import { fieldsOf, topicsOf } from '../sell/fields';
+import { fieldsOf, topicsOf } from '../../shared/assets/field-keywords';
+import OwnerList from '../../shared/assets/OwnerList.vue';
 import type { Product } from './product';
 
 const { product } = defineProps<{ product: Product }>();

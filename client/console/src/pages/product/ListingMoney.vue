@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { count, dateTime, link, LoadState, money, PartyName, percent, t, useLoad, word } from '../../frame';
-import { isClosed, type Listing, loadList, type Order, RECORDS_MAX } from '../desk/records';
+import { isClosed, type Listing, loadList, type Order, RECORDS_MAX } from '../../shared/records/records';
 
 const ORDERS_SHOWN = 8;
 const { listing } = defineProps<{ listing: Listing }>();

@@ -1,7 +1,7 @@
 <!-- The listing's story, for its seller and its exchange. -->
 <script setup lang="ts">
 import { LoadState, StoryLine, t, useLoad } from '../../frame';
-import type { Listing } from '../desk/records';
+import type { Listing } from '../../shared/records/records';
 import { loadChanges, storyOf } from './story';
 
 const { listing } = defineProps<{ listing: Listing }>();

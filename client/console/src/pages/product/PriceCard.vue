@@ -2,14 +2,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { explain, me, PartyName, t, word } from '../../frame';
-import StopList from '../asset/StopList.vue';
-import { listingActions, proposePrice } from '../desk/actions/offers';
-import '../desk/desk.css';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
-import { isStopped, type Listing } from '../desk/records';
-import BuyButton from '../order/BuyButton.vue';
-import PriceTag from '../shop/PriceTag.vue';
+import StopList from '../../shared/assets/StopList.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
+import { listingActions, proposePrice } from '../../shared/listings/actions';
+import PriceTag from '../../shared/listings/PriceTag.vue';
+import { isStopped, type Listing } from '../../shared/records/records';
+import BuyButton from './BuyButton.vue';
 
 const { listing } = defineProps<{ listing: Listing; manages: boolean }>();
 const isOpen = computed(() => listing.effective_status === 'LISTED');

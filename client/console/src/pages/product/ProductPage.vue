@@ -2,10 +2,9 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { get, link, LoadState, me, route, sectorName, t, text, useLoad } from '../../frame';
-import type { Provenance } from '../asset/answers';
-import ProvenancePicture from '../asset/ProvenancePicture.vue';
-import UsageCard from '../order/UsageCard.vue';
-import SampleView from '../sell/SampleView.vue';
+import UsageCard from '../../shared/calls/UsageCard.vue';
+import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
+import type { Provenance } from '../../shared/records/assets';
 import CallRoutes from './CallRoutes.vue';
 import DataFacts from './DataFacts.vue';
 import ListingMoney from './ListingMoney.vue';
@@ -14,6 +13,7 @@ import PriceCard from './PriceCard.vue';
 import { loadProduct } from './product';
 import PublicityChoice from './PublicityChoice.vue';
 import QualityReport from './QualityReport.vue';
+import SampleView from './SampleView.vue';
 import SealedOffer from './SealedOffer.vue';
 import { termsOf } from './terms';
 

@@ -1,7 +1,7 @@
 <!-- Tells the seller whether visitors see the listing, and lets it change that. -->
 <script setup lang="ts">
 import { t, transact } from '../../frame';
-import { hasPublicListings, publicListing } from '../shop/publicity';
+import { hasPublicListings, publicListing } from '../../shared/listings/publicity';
 import type { Product } from './product';
 
 const { product } = defineProps<{ product: Product }>();

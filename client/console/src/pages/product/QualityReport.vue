@@ -1,7 +1,7 @@
 <!-- The scores of the newest quality report in force. Only members may read one. -->
 <script setup lang="ts">
 import { date, findRow, getAll, LoadState, me, PartyName, Problem, t, text, useLoad, word } from '../../frame';
-import type { Statement } from '../policy/statement';
+import type { Statement } from '../../shared/records/statements';
 
 const FORM = 'quality-report';
 const { asset } = defineProps<{ asset: string }>();

@@ -1,8 +1,8 @@
 <!-- What sealed delivery gives a buyer, what it costs the buyer, and how to ask for it. -->
 <script setup lang="ts">
 import { me, t } from '../../frame';
-import type { Listing } from '../desk/records';
-import CommandHint from '../order/CommandHint.vue';
+import CommandHint from '../../frame/components/CommandHint.vue';
+import type { Listing } from '../../shared/records/records';
 
 defineProps<{ listing: Listing }>();
 </script>

@@ -1,9 +1,9 @@
 // A listing with its asset, as the product page reads them.
 import type { decoded } from '@sanquan/client';
 import { get, me, Problem } from '../../frame';
-import type { Asset } from '../asset/answers';
-import type { Listing } from '../desk/records';
-import type { About } from '../shop/offers';
+import type { About } from '../../shared/listings/offers';
+import type { Asset } from '../../shared/records/assets';
+import type { Listing } from '../../shared/records/records';
 
 export interface Product {
   listing: Listing;

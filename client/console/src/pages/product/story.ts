@@ -1,8 +1,8 @@
 // What has happened to a listing, and what happens next.
 import type { decoded } from '@sanquan/client';
 import { type Beat, date, explain, get, Problem, t } from '../../frame';
-import { isStopped, type Listing } from '../desk/records';
-import { type JournalRow, rowsOf, type Sheet } from '../market/sheet';
+import { isStopped, type Listing } from '../../shared/records/records';
+import { type JournalRow, rowsOf, type Sheet } from '../../shared/records/tables';
 
 const CHANGES_MAX = 12;
 

@@ -15,7 +15,7 @@ import {
   rowTitle,
   t,
 } from '../../frame';
-import type { Listing } from '../desk/records';
+import type { Listing } from '../../shared/records/records';
 
 export interface Term {
   label: string;

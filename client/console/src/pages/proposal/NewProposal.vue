@@ -3,8 +3,8 @@
 import { computed, onMounted, ref } from 'vue';
 import { NoticeBar, route, status, t, useAttempt, useLoad } from '../../frame';
 import { loadParameter, POLICY_PARAMETER } from '../../frame/parameters';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { action, opened } from '../desk/forms/form';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { action, opened } from '../../shared/forms/form';
 import * as forms from './forms';
 
 const hasRows = computed(() => (status.value?.rules ?? 1) > 1);

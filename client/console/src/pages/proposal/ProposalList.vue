@@ -4,8 +4,6 @@ import { computed, ref } from 'vue';
 import { count, dateTime, link, LoadState, me, PartyName, t, useLoad } from '../../frame';
 import { isOffice } from '../../frame/offices';
 import MarkedText from '../../frame/signing/MarkedText.vue';
-import { loadRecords } from '../desk/records';
-import NewProposal from './NewProposal.vue';
 import {
   awaits,
   isOpen,
@@ -15,7 +13,9 @@ import {
   votesFor,
   withWords,
   type ProposalRecord,
-} from './proposals';
+} from '../../shared/governance/proposals';
+import { loadRecords } from '../../shared/records/records';
+import NewProposal from './NewProposal.vue';
 
 const SCREEN_ROWS = 20;
 const limit = ref(SCREEN_ROWS);

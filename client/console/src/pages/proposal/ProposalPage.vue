@@ -1,8 +1,8 @@
 <!-- The leading group's proposals: #/proposal lists them, and #/proposal/ID shows one. -->
 <script setup lang="ts">
 import { me, route, SignInPrompt, t } from '../../frame';
-import '../desk/desk.css';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
 import ProposalList from './ProposalList.vue';
 import ProposalView from './ProposalView.vue';
 </script>

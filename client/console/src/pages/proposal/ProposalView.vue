@@ -6,10 +6,10 @@ import { parameterValue } from '../../frame/parameters';
 import MarkedText from '../../frame/signing/MarkedText.vue';
 import { closed } from '../../frame/signing/sentences/marks';
 import { rowNotes } from '../../frame/signing/sentences/rows';
-import ActionButtons from '../desk/forms/ActionButtons.vue';
-import { awaits, isOpen, loadGroup, loadProposal, loadSetting, newReading, standingOf } from './proposals';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { awaits, isOpen, loadGroup, loadProposal, loadSetting, newReading, standingOf } from '../../shared/governance/proposals';
+import { vote } from '../../shared/governance/votes';
 import { storyOf } from './story';
-import { vote } from './votes';
 
 const { id } = defineProps<{ id: string }>();
 const load = useLoad(

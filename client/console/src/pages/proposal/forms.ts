@@ -18,10 +18,10 @@ import {
   type Answers,
   type Field,
   type Form,
-} from '../desk/forms/form';
-import { termField, termMs, untilMs } from '../desk/forms/term';
-import { loadChoices } from '../policy/fields';
-import { loadSetting } from './proposals';
+} from '../../shared/forms/form';
+import { termField, termMs, untilMs } from '../../shared/forms/term';
+import { loadSetting } from '../../shared/governance/proposals';
+import { loadChoices } from '../../shared/statements/fields';
 
 type Change = Omit<wire.SubmitProposal, 'reference' | 'reason' | 'voting_ends_ms'>;
 interface Questions {

@@ -2,7 +2,7 @@
 import type { decoded } from '@sanquan/client';
 import { count, get, status, t, type Beat } from '../../frame';
 import { loadParameter } from '../../frame/parameters';
-import { isOpen, votesFor, type Group, type Proposal } from './proposals';
+import { isOpen, votesFor, type Group, type Proposal } from '../../shared/governance/proposals';
 
 /** A node that keeps only recent blocks may not have the header. */
 const timeOf = (height: number | string) =>

@@ -1,8 +1,8 @@
 <!-- The stops on an organisation, which its record does not show. -->
 <script setup lang="ts">
 import { get, me, NoticeBar, t, useLoad } from '../../frame';
-import type { Stop } from '../asset/answers';
-import StopList from '../asset/StopList.vue';
+import StopList from '../../shared/assets/StopList.vue';
+import type { Stop } from '../../shared/records/assets';
 
 const { id } = defineProps<{ id: string }>();
 const party = useLoad(async () => me.value && get<{ stops: Stop[] }>('/v1/stops', { subject: `organisation/${id}` }));

@@ -16,9 +16,9 @@ import {
   useLoad,
   word,
 } from '../../frame';
-import StatementList from '../policy/StatementList.vue';
-import PartyStops from './PartyStops.vue';
+import StatementList from '../../shared/statements/StatementList.vue';
 import { loadContent } from './content';
+import PartyStops from './PartyStops.vue';
 import RecordContent from './RecordContent.vue';
 
 const key = route.id;

@@ -2,12 +2,12 @@
 <script setup lang="ts">
 import { computed, ref } from 'vue';
 import { go, link, LoadState, me, NoticeBar, route, SignInPrompt, t, useLoad } from '../../frame';
-import '../desk/desk.css';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
-import ActionForm from '../desk/forms/ActionForm.vue';
-import SaleProgress from '../sell/SaleProgress.vue';
-import { makeSuggester } from './description';
-import { loadRegistrant, registrationForm } from './registration';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import ActionForm from '../../shared/forms/ActionForm.vue';
+import '../../shared/forms/desk.css';
+import { makeSuggester } from '../../shared/registration/description';
+import { loadRegistrant, registrationForm } from '../../shared/registration/registration';
+import SaleProgress from '../../shared/selling/SaleProgress.vue';
 import SheetImport from './sheet/SheetImport.vue';
 
 const registrant = useLoad(async () => (me.value && !route.id ? loadRegistrant() : undefined));

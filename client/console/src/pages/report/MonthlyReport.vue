@@ -2,12 +2,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { count, dateTime, link, me, money, PartyName, type Query, t } from '../../frame';
-import { countOf, ruleName, rulesOf, STATUSES, statusName } from '../alert/cases';
-import { currencyName, type Figures, type Turnover, turnoverIn } from '../market/figures';
-import MarketFigures from '../market/MarketFigures.vue';
-import MarketRankings from '../market/MarketRankings.vue';
-import { type Period, periodText, today } from '../market/period';
-import { rowsOf, type Sheet } from '../market/sheet';
+import { countOf, ruleName, rulesOf, STATUSES, statusName } from '../../shared/alerts/cases';
+import { currencyName, type Figures, type Turnover, turnoverIn } from '../../shared/figures/figures';
+import MarketFigures from '../../shared/figures/MarketFigures.vue';
+import MarketRankings from '../../shared/figures/MarketRankings.vue';
+import { type Period, periodText, today } from '../../shared/figures/period';
+import { rowsOf, type Sheet } from '../../shared/records/tables';
 import TargetTable from './TargetTable.vue';
 
 const { name, period, figures, targets, cases } = defineProps<{

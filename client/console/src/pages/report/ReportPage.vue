@@ -2,12 +2,12 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { get, go, LoadState, locale, me, route, SignInPrompt, t, useLoad } from '../../frame';
-import { loadCases } from '../alert/cases';
-import { isSupervisor } from '../alert/roles';
-import CurrencyChoice from '../market/CurrencyChoice.vue';
-import { loadFigures, type Turnover } from '../market/figures';
-import { monthOf, periodQuery, today } from '../market/period';
-import { rowsOf, type Sheet } from '../market/sheet';
+import { isSupervisor } from '../../frame/roles';
+import { loadCases } from '../../shared/alerts/cases';
+import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
+import { loadFigures, type Turnover } from '../../shared/figures/figures';
+import { monthOf, periodQuery, today } from '../../shared/figures/period';
+import { rowsOf, type Sheet } from '../../shared/records/tables';
 import MonthlyReport from './MonthlyReport.vue';
 
 const MONTHS_OFFERED = 36;

@@ -1,7 +1,7 @@
 <!-- The report `targets` as a table, which takes little room on paper. -->
 <script setup lang="ts">
 import { count, t } from '../../frame';
-import { rowsOf, type Sheet } from '../market/sheet';
+import { rowsOf, type Sheet } from '../../shared/records/tables';
 
 type Target = Record<'measure' | 'name' | 'name_zh' | 'reached' | 'target' | 'met', string>;
 defineProps<{ report: Sheet }>();

@@ -2,8 +2,8 @@
 <script setup lang="ts">
 import { reactive } from 'vue';
 import { count, link, me, NoticeBar, route, status, t, text, useAttempt, word } from '../../frame';
-import OfferLink from '../shop/OfferLink.vue';
-import { useOffers } from '../shop/offers';
+import OfferLink from '../../shared/listings/OfferLink.vue';
+import { useOffers } from '../../shared/listings/offers';
 import { addressOf, Search } from './search';
 
 const words = route.id;

@@ -2,16 +2,16 @@
 <script setup lang="ts">
 import { shallowRef } from 'vue';
 import { duration, errorText, FileDrop, go, money, parseMoney, t, useLoad } from '../../frame';
-import ActionForm from '../desk/forms/ActionForm.vue';
-import { daysMs, type Answers, type Form } from '../desk/forms/form';
-import { makeSuggester } from '../register/description';
-import { registration, type Registrant } from '../register/registration';
-import { mayHaveSample, openSample } from './consent';
-import { leaveHandover } from './handover';
-import { keepPlan } from './plan';
+import ActionForm from '../../shared/forms/ActionForm.vue';
+import { daysMs, type Answers, type Form } from '../../shared/forms/form';
+import { makeSuggester } from '../../shared/registration/description';
+import { registration, type Registrant } from '../../shared/registration/registration';
+import { mayHaveSample, openSample } from '../../shared/samples/consent';
+import { firstRows } from '../../shared/samples/sample';
+import SampleTable from '../../shared/samples/SampleTable.vue';
+import { leaveHandover } from '../../shared/selling/handover';
+import { keepPlan } from '../../shared/selling/plan';
 import { saleFields } from './sale-fields';
-import { firstRows } from './sample';
-import SampleTable from './SampleTable.vue';
 
 const { registrant, hasService } = defineProps<{ registrant: Registrant; hasService: boolean }>();
 const suggest = makeSuggester();

@@ -1,13 +1,13 @@
 <!-- Sell data: the form for one file or, given an asset's code, its way to the market. -->
 <script setup lang="ts">
 import { link, LoadState, me, route, SignInPrompt, t, useLoad } from '../../frame';
-import '../desk/desk.css';
-import ActionDialog from '../desk/forms/ActionDialog.vue';
-import { loadRegistrant } from '../register/registration';
-import { canDeliver, hasServices, loadService } from './delivery';
-import NodeNotice from './NodeNotice.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
+import { loadRegistrant } from '../../shared/registration/registration';
+import { canDeliver, hasServices, loadService } from '../../shared/selling/delivery';
+import NodeNotice from '../../shared/selling/NodeNotice.vue';
+import SaleProgress from '../../shared/selling/SaleProgress.vue';
 import SaleForm from './SaleForm.vue';
-import SaleProgress from './SaleProgress.vue';
 
 const seller = useLoad(async () => {
   if (!me.value || route.id) return undefined;

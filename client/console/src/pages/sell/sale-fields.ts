@@ -1,9 +1,9 @@
 // The questions of the form that sells a file.
 import { parseMoney, t } from '../../frame';
-import { daysField, priceField, type Field } from '../desk/forms/form';
-import { registrationFields, type Registrant } from '../register/registration';
-import { audienceField } from './audience';
-import { addressField, canDeliver } from './delivery';
+import { daysField, priceField, type Field } from '../../shared/forms/form';
+import { registrationFields, type Registrant } from '../../shared/registration/registration';
+import { audienceField } from '../../shared/selling/audience';
+import { addressField, canDeliver } from '../../shared/selling/delivery';
 
 /** The form answers these itself. */
 const IMPLIED = ['translation', 'access', 'catalogue', 'publisher', 'media_type'];

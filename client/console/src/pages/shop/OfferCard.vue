@@ -1,8 +1,8 @@
 <!-- One offer in the shop. The title's link covers the whole card. -->
 <script setup lang="ts">
 import { formatName, link, sectorName, t, text } from '../../frame';
-import type { Offer } from './offers';
-import PriceTag from './PriceTag.vue';
+import type { Offer } from '../../shared/listings/offers';
+import PriceTag from '../../shared/listings/PriceTag.vue';
 
 defineProps<{ offer: Offer }>();
 </script>

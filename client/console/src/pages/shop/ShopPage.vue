@@ -2,10 +2,10 @@
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue';
 import { assetTitle, count, go, link, me, route, sectorName, t } from '../../frame';
-import PagedList from '../market/PagedList.vue';
-import { usePages } from '../market/pages';
+import type { ShopAnswer } from '../../shared/listings/offers';
+import PagedList from '../../shared/lists/PagedList.vue';
+import { usePages } from '../../shared/lists/paging';
 import OfferCard from './OfferCard.vue';
-import type { ShopAnswer } from './offers';
 
 const CARDS = 24;
 const filter = computed(() => ({ q: route.query.q, sector: route.query.sector, asset: route.query.asset }));

@@ -5,9 +5,9 @@ import FieldList from '../../frame/components/FieldList.vue';
 import NoticeBar from '../../frame/components/NoticeBar.vue';
 import ResultList from '../../frame/components/ResultList.vue';
 import { t, visible } from '../../frame/language';
-import { receiptOf, tradeOf, type Finding, type Records } from './check';
+import { receiptOf, tradeOf, type Finding, type Records } from '../../shared/vouchers/check';
+import { sentence, tradeRows, tradeSentence } from '../../shared/vouchers/sentence';
 import ProofBasis from './ProofBasis.vue';
-import { sentence, tradeRows, tradeSentence } from './sentence';
 
 const { finding, records } = defineProps<{ finding: Finding; records: Records }>();
 const proof = computed(() => finding.proofs.at(0));

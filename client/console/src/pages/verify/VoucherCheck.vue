@@ -6,7 +6,7 @@ import NoticeBar from '../../frame/components/NoticeBar.vue';
 import { PROVEN_NAMES } from '../../frame/fields';
 import { errorText, t } from '../../frame/language';
 import { useLoad } from '../../frame/load';
-import { check, provenName, provenRecords, readBounded, warmUp } from './check';
+import { check, provenName, provenRecords, readBounded, warmUp } from '../../shared/vouchers/check';
 import DigestScanner from './DigestScanner.vue';
 import FindingCard from './FindingCard.vue';
 

@@ -1,8 +1,8 @@
 // Listings, haggling, and the life of an order.
 import type { decoded } from '@sanquan/client';
-import { outcomeOf, type Case } from '../../../pages/dispute/dispute';
 import { callPriceText, money, percent } from '../../format';
 import { t, text } from '../../language';
+import { outcomeOf, type Case } from '../../refunds';
 import { caseNotes } from './assets';
 import type { Deed, Wordings } from './deed';
 import { listed, quoted, titled, when } from './marks';

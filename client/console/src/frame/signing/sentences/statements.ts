@@ -1,8 +1,8 @@
 // Statements. Any form has a sentence from its title, and the forms of everyday work have one of their own.
 import type { decoded } from '@sanquan/client';
-import { refundOf } from '../../../pages/dispute/dispute';
 import { money, percent } from '../../format';
 import { t } from '../../language';
+import { refundOf } from '../../refunds';
 import type { Deed, Wordings } from './deed';
 import { quoted, until, when } from './marks';
 import { readOrder, statementText, subjectText } from './phrases';

@@ -1,8 +1,8 @@
 // The answers to an agreement that waits: signing or declining it, and ruling on a breach.
 import type { wire } from '@sanquan/client';
 import { t } from '../../../frame';
-import { action, just, primary, withReason, type Form } from '../forms/form';
-import { loadRecord } from '../records';
+import { action, just, primary, withReason, type Form } from '../../../shared/forms/form';
+import { loadRecord } from '../../../shared/records/records';
 
 const underTerms = (agreement: string, form: Form) => async () => ({
   record: await loadRecord<object>(`agreement/${agreement}`),

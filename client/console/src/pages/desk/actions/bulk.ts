@@ -1,8 +1,8 @@
 // One decision for many tasks, in one signature.
 import type { wire } from '@sanquan/client';
 import { count, t } from '../../../frame';
-import { action, daysField, evidenceField, inDays, primary, reasonField } from '../forms/form';
-import type { Action, Answers, Field } from '../forms/form';
+import { action, daysField, evidenceField, inDays, primary, reasonField } from '../../../shared/forms/form';
+import type { Action, Answers, Field } from '../../../shared/forms/form';
 import { flagOf, type Task } from '../tasks';
 
 type Decide = (task: Task, answers: Answers) => wire.Operation;

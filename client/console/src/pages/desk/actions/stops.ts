@@ -1,8 +1,8 @@
 // The decisions on a freeze, on a stop that was appealed, and on the answer to an incident or a finding.
 import { dateTime, t } from '../../../frame';
 import { loadParameter } from '../../../frame/parameters';
-import { action, answersTo, DAY_MS, primary, reasonField, type Field } from '../forms/form';
-import { termField, termMs, untilMs } from '../forms/term';
+import { action, answersTo, DAY_MS, primary, reasonField, type Field } from '../../../shared/forms/form';
+import { termField, termMs, untilMs } from '../../../shared/forms/term';
 
 export const ratify = (subject: string) =>
   primary(t('追认冻结', 'Ratify'), async () => {

@@ -3,9 +3,9 @@
 import { computed, ref, shallowRef } from 'vue';
 import { download, FileDrop, getAll, LoadState, NoticeBar, t, useAttempt, useLoad, type Text } from '../../../frame';
 import { credentials } from '../../../frame/session';
-import type { Registrant } from '../registration';
-import { fieldLabel, FIELDS, tableOf } from './columns';
-import { ENCODINGS, readSheets, type Sheet } from './file';
+import type { Registrant } from '../../../shared/registration/registration';
+import { fieldLabel, FIELDS, tableOf } from '../../../shared/sheets/columns';
+import { ENCODINGS, readSheets, type Sheet } from '../../../shared/sheets/file';
 import SheetPlan from './SheetPlan.vue';
 
 defineProps<{ registrant: Registrant }>();

@@ -3,13 +3,13 @@
 import { contentHash } from '@sanquan/client';
 import { computed, reactive, ref, watchEffect } from 'vue';
 import { status, t, text, visible, type Text } from '../../../frame';
-import { choicesOf } from '../../desk/forms/form';
-import { myId } from '../../desk/records';
-import type { Registrant } from '../registration';
-import { fieldLabel, FIELDS, folded, guessColumns, type Table } from './columns';
+import { choicesOf } from '../../../shared/forms/form';
+import { myId } from '../../../shared/records/records';
+import type { Registrant } from '../../../shared/registration/registration';
+import { fieldLabel, FIELDS, folded, guessColumns, type Table } from '../../../shared/sheets/columns';
+import { oneOf } from '../../../shared/sheets/values';
 import { publisherOf, type Plan } from './entries';
 import SheetResults from './SheetResults.vue';
-import { oneOf } from './values';
 
 const { table, registrant, organisations } = defineProps<{
   table: Table;

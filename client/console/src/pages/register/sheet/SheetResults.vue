@@ -15,8 +15,8 @@ import {
   visible,
 } from '../../../frame';
 import ResultList from '../../../frame/components/ResultList.vue';
+import { fieldLabel, type Table } from '../../../shared/sheets/columns';
 import { advance } from './batches';
-import { fieldLabel, type Table } from './columns';
 import { entriesOf, type Entry, type Plan } from './entries';
 import SheetSignature from './SheetSignature.vue';
 

@@ -5,7 +5,7 @@ import { count, language, LoadState, t, useLoad } from '../../../frame';
 import MarkedText from '../../../frame/signing/MarkedText.vue';
 import { meaningOf } from '../../../frame/signing/sentences';
 import { Reading } from '../../../frame/signing/sentences/reading';
-import { myId } from '../../desk/records';
+import { myId } from '../../../shared/records/records';
 
 const { operations } = defineProps<{ operations: wire.Operation[] }>();
 const emit = defineEmits<{ sign: [] }>();

@@ -4,7 +4,7 @@ import { explain, t } from '../../../frame';
 import { credentials } from '../../../frame/session';
 import { connect } from '../../../frame/signing/keys';
 import type { Receipt } from '../../../frame/signing/transact';
-import { myId } from '../../desk/records';
+import { myId } from '../../../shared/records/records';
 import type { Entry } from './entries';
 
 const BATCH_ENTRIES_MAX = 100; // A node runs heavier trials one at a time.

@@ -2,11 +2,11 @@
 import { digest, toHex, type HashName, type Operation, type wire } from '@sanquan/client';
 import type { Text } from '../../../frame';
 import type { Receipt } from '../../../frame/signing/transact';
-import { faultOf, type Row } from './cells';
-import { listedColumns, type Columns, type FieldName, type Table } from './columns';
-import { dateColumn } from './dates';
-import { ownHeading } from './headings';
-import { bilingual, readAccess, readLevel, readMediaType, readPeriod, readSourceClass } from './values';
+import { faultOf, type Row } from '../../../shared/sheets/cells';
+import { listedColumns, type Columns, type FieldName, type Table } from '../../../shared/sheets/columns';
+import { dateColumn } from '../../../shared/sheets/dates';
+import { ownHeading } from '../../../shared/sheets/headings';
+import { bilingual, readAccess, readLevel, readMediaType, readPeriod, readSourceClass } from '../../../shared/sheets/values';
 
 export interface Plan {
   columns: Columns;

@@ -1,0 +1,165 @@
+<!-- Takes a reader from a listing to its file, or to whatever it must do first. -->
+<script setup lang="ts">
+import { computed, ref } from 'vue';
+import {
+  askSignIn,
+  explain,
+  go,
+  link,
+  LoadState,
+  me,
+  money,
+  NoticeBar,
+  t,
+  transact,
+  useAttempt,
+  useLoad,
+} from '../../frame';
+import HowToCall from '../../shared/calls/HowToCall.vue';
+import NoForwarder from '../../shared/downloads/NoForwarder.vue';
+import { reachesSellers } from '../../shared/downloads/seller';
+import { loadPurchase, placeOrder } from '../../shared/listings/purchase';
+import { myId, type Money } from '../../shared/records/records';
+
+const { listing } = defineProps<{ listing: string }>();
+const found = useLoad(async () => (me.value ? loadPurchase(listing, me.value.id) : undefined));
+const purchase = computed(() => found.data);
+const purposes = computed(() => purchase.value?.listing.terms.purposes ?? []);
+const chosen = ref<string>();
+const purpose = computed({
+  get: () => chosen.value ?? purposes.value[0] ?? '',
+  set: (value) => (chosen.value = value),
+});
+const isServed = computed(() => purchase.value?.about.has_service && purchase.value.about.download === 'OK');
+const downloads = computed(() => Boolean(isServed.value && reachesSellers.value));
+const { busy, failure, attempt } = useAttempt();
+const serviceFailed = ref(false);
+
+async function buy(withDownload: boolean) {
+  serviceFailed.value = false;
+  // Another tab, or an attempt whose answer was lost, may have ordered since this page was loaded.
+  const now = await loadPurchase(listing, myId());
+  if (now.order) return go('order', now.order);
+  if (now.isLicensed) return found.reload();
+  // The product page need not wait for the cryptography.
+  const [{ probe }, { fetchFile }] = await Promise.all([import('../../shared/downloads/transfer'), import('../../shared/downloads/arrival')]);
+  if (withDownload)
+    await probe(now.listing.seller, now.listing.terms.asset, now.about.content ?? '').catch((error) => {
+      serviceFailed.value = true;
+      throw error;
+    });
+  const order = (await transact([placeOrder(now, purpose.value, withDownload)]))?.results[0].subject;
+  if (!order) return;
+  if (withDownload) void fetchFile(order);
+  go('order', order);
+}
+
+/** The page of deposits takes an amount in yuan only. */
+const depositLink = (lacking: Money) =>
+  link('money', '', { amount: lacking.currency === 'CNY' ? money(lacking).replace(/[^\d.]/g, '') : '' });
+
+function hint(): string {
+  if (downloads.value)
+    return purchase.value?.listing.terms.price
+      ? t(
+          '签名后立即下载。款项先行托管，查看文件后再决定验收或投诉。',
+          'The download starts when you sign. Your money waits in escrow while you look at the file, and then you accept or complain.',
+        )
+      : t('签名后立即下载。', 'The download starts when you sign.');
+  return t('三天内未交付的，可收回款项。', 'If nothing is delivered within three days, you can take your money back.');
+}
+
+function withoutService(): string {
+  const code = purchase.value?.about.download;
+  return code && code !== 'OK'
+    ? t('此数据无法下载。', 'This data cannot be downloaded. ') + explain(code)
+    : t(
+        '卖方未开通下载服务，将通过其他途径发送文件。',
+        'The seller has no download service, and sends the file in another way.',
+      );
+}
+</script>
+
+<template>
+  <div class="stack buy">
+    <template v-if="!me">
+      <button class="button primary large" data-test="buy" @click="askSignIn">{{ t('购买', 'Buy') }}</button>
+      <p class="muted">
+        {{ t('购买前需登录。还不是会员？', 'You sign in first. Not a member yet?') }}
+        <a :href="link('join')">{{ t('申请加入', 'Join the market') }}</a>
+      </p>
+    </template>
+    <LoadState v-else :of="found">
+      <template v-if="!purchase" />
+      <p v-else-if="purchase.listing.seller === me.id" class="muted">
+        {{ t('这是贵方自己的挂牌。', 'This is your own listing.') }}
+      </p>
+      <template v-else-if="purchase.order">
+        <a class="button primary large" :href="link('order', purchase.order)">{{ t('查看订单', 'Open your order') }}</a>
+        <HowToCall v-if="purchase.listing.calls" :listing="purchase.listing" />
+        <p v-else class="muted">
+          {{ t('贵方已订购此数据，无需再次付款。', 'You have ordered this data, and need not pay again.') }}
+        </p>
+      </template>
+      <p v-else-if="purchase.isLicensed">
+        {{ t('贵方已持有此数据的使用权。', 'You already hold a licence for this data.') }}
+        <a :href="link('desk', 'licences')">{{ t('查看授权', 'See your licences') }}</a>
+      </p>
+      <p v-else-if="purchase.listing.effective_status !== 'LISTED'" class="muted">
+        {{ t('此挂牌目前无法下单。', 'This listing takes no orders now.') }}
+      </p>
+      <template v-else-if="!purchase.isMember">
+        <a class="button primary large" :href="link('join')">{{ t('申请成为会员', 'Become a member') }}</a>
+        <p class="muted">{{ t('只有交易中心的会员才能购买。', 'Only members of the exchange can buy.') }}</p>
+      </template>
+      <template v-else-if="purchase.shortfall">
+        <a class="button primary large" :href="depositLink(purchase.shortfall)">{{ t('前往入金', 'Add money') }}</a>
+        <p class="muted">
+          {{ t(`贵方余额尚差 ${money(purchase.shortfall)}。`, `Your balance is ${money(purchase.shortfall)} short.`) }}
+        </p>
+      </template>
+      <HowToCall v-else-if="purchase.listing.calls" :listing="purchase.listing" />
+      <template v-else>
+        <NoticeBar v-if="!isServed">{{ withoutService() }}</NoticeBar>
+        <NoForwarder v-else-if="!downloads" />
+        <label v-if="purposes.length > 1">
+          {{ t('用途', 'Purpose') }}
+          <select v-model="purpose" class="input" translate="no">
+            <option v-for="one in purposes" :key="one" :value="one">{{ one }}</option>
+          </select>
+        </label>
+        <button
+          class="button large"
+          :class="{ primary: downloads }"
+          data-test="buy"
+          :disabled="busy"
+          @click="attempt(() => buy(downloads))"
+        >
+          {{ downloads ? t('购买', 'Buy') : t('下单（不下载）', 'Order without a download') }}
+        </button>
+        <p class="muted" role="status">{{ busy ? t('正在准备订单…', 'Preparing your order…') : hint() }}</p>
+        <NoticeBar v-if="failure" kind="bad" :title="failure">
+          <template v-if="serviceFailed">
+            <p>{{ t('未下单，也未付款。', 'Nothing was ordered or paid.') }}</p>
+            <button class="button" @click="attempt(() => buy(false))">{{ t('仍然下单', 'Order anyway') }}</button>
+          </template>
+        </NoticeBar>
+      </template>
+    </LoadState>
+  </div>
+</template>
+
+<style scoped>
+.large {
+  width: 100%;
+}
+label {
+  display: block;
+}
+.buy {
+  font-size: 14px;
+}
+.buy > .large + p {
+  margin-top: 8px;
+}
+</style>

@@ -1,0 +1,13 @@
+<!-- A request on its addressee's desk. -->
+<script setup lang="ts">
+import { LoadState, useLoad } from '../../frame';
+import { loadStatement } from '../records/statements';
+import RequestItem from './RequestItem.vue';
+
+const { id } = defineProps<{ id: string }>();
+const request = useLoad(() => loadStatement(id));
+</script>
+
+<template>
+  <LoadState :of="request"><RequestItem v-if="request.data" :request="request.data" /></LoadState>
+</template>

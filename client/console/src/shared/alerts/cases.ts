@@ -1,0 +1,78 @@
+// Alerts as cases: what /v1/alert-cases answers, in words (docs/JOURNAL.md).
+import { get, percent, type Query, t } from '../../frame';
+import { rowsOf, type Sheet } from '../records/tables';
+
+export type Status = 'open' | 'handed-over' | 'closed';
+
+export interface Case {
+  id: string;
+  time: string;
+  rule: string;
+  status: Status;
+  sentence: string;
+  sentence_zh: string;
+  /** Several codes, for datasets in combination. */
+  asset?: string;
+  sector?: string;
+  party?: string;
+  parties: string[];
+  holders?: string[];
+  currency?: string;
+  amount?: string;
+  compared?: string;
+  count: string;
+  rows: string[];
+}
+
+export const CASES_PATH = '/v1/alert-cases';
+export const STATUSES = ['open', 'handed-over', 'closed'] as const;
+
+/** With lang=zh, the answer has both languages. */
+export const loadCases = (query: Query) => get<Sheet>(CASES_PATH, { ...query, lang: 'zh' });
+export const casesOf = (sheet?: Sheet) => rowsOf<Case>(sheet, 'cases');
+export const countsOf = (sheet?: Sheet) => rowsOf<{ rule: string; status: Status; alerts: string }>(sheet, 'counts');
+export const rulesOf = (sheet?: Sheet) => [...new Set(countsOf(sheet).map(({ rule }) => rule))];
+
+/** An empty rule or status stands for all. */
+export const countOf = (sheet: Sheet | undefined, rule = '', status = '') =>
+  countsOf(sheet)
+    .filter((row) => (!rule || row.rule === rule) && (!status || row.status === status))
+    .reduce((sum, row) => sum + Number(row.alerts), 0);
+
+export const statusName = (status: Status) =>
+  ({ open: t('待处理', 'Open'), 'handed-over': t('已移交', 'Handed over'), closed: t('已结案', 'Closed') })[status];
+export const statusTone = (status: Status) => ({ open: 'warn', 'handed-over': '', closed: 'good' })[status];
+
+export function ruleName(rule: string): string {
+  const names: Record<string, string> = {
+    return: t('资产回流', 'Sold back'),
+    'to-and-fro': t('对倒交易', 'Back and forth'),
+    mutual: t('互为买卖', 'Mutual sales'),
+    circle: t('循环交易', 'Circle of sales'),
+    'price-jump': t('价格突变', 'Price jump'),
+    'price-outlier': t('价格偏离', 'Unusual price'),
+    concentration: t('交易过度集中', 'Concentration'),
+    dormant: t('沉寂后频繁交易', 'Sudden activity'),
+    related: t('关联交易', 'Related parties'),
+    combination: t('信息汇聚', 'Datasets in combination'),
+  };
+  return names[rule] ?? t('其他预警', 'Other alert');
+}
+
+export function caseSentence({ rule, count, sentence, sentence_zh }: Case): string {
+  return rule === 'related'
+    ? t(`交易双方存在 ${percent(count)} 的持股关联。`, `A stake of ${percent(count)} links the two parties.`)
+    : t(sentence_zh, sentence);
+}
+
+/** What the alert's amount and the amount that it is compared with stand for. */
+export function amountNames(rule: string): [string, string] {
+  const price = t('本次成交价', 'This price');
+  const names: Record<string, [string, string]> = {
+    'price-jump': [price, t('上次成交价', 'The price before')],
+    'price-outlier': [price, t('行业中位价', 'The sector’s median')],
+    concentration: [t('该主体成交额', 'This party’s trades'), t('行业成交总额', 'All of the sector’s')],
+    related: [price, ''],
+  };
+  return names[rule] ?? [price, t('首笔成交价', 'The first price')];
+}

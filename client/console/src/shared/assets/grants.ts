@@ -1,0 +1,110 @@
+// Owners grant the right to operate or to use an asset, and grantors take it back.
+import type { decoded, wire } from '@sanquan/client';
+import { date, parseMoney, partyName, t } from '../../frame';
+import {
+  action,
+  basisPoints,
+  DAY_MS,
+  daysField,
+  inDays,
+  priceField,
+  withReason,
+  type Answers,
+  type Field,
+  type Form,
+} from '../forms/form';
+import { loadRecords, type Asset, type Grant } from '../records/records';
+
+// A browser's clock may run ahead of the ledger's, and the grant should be usable at once.
+const CLOCK_MARGIN_MS = 60_000;
+
+const USUAL_DAYS = 730;
+
+/** Under an exclusive franchise, the ledger accepts only its holder as the operator, and only until it ends. */
+function holderFields(franchise?: decoded.FranchiseRecord): Field[] {
+  const holder = { name: 'holder', label: t('被授权方', 'Holder') };
+  const term = t('授权期限', 'Term');
+  if (!franchise) return [{ ...holder, kind: 'party' }, daysField('days', term, USUAL_DAYS)];
+  const { platform, valid_until_ms } = franchise;
+  const daysLeft = (Number(valid_until_ms) - Date.now()) / DAY_MS;
+  const ends = date(valid_until_ms);
+  return [
+    {
+      ...holder,
+      initial: platform,
+      choices: [
+        {
+          value: platform,
+          get label() {
+            return partyName(platform);
+          },
+        },
+      ],
+      hint: t(`该机构独家经营本行业数据，至 ${ends}。`, `It alone may operate this sector’s data, until ${ends}.`),
+    },
+    daysField('days', term, USUAL_DAYS, daysLeft < 1 ? Math.floor(daysLeft * 100) / 100 : Math.floor(daysLeft)),
+  ];
+}
+
+async function loadExclusiveFranchise(code: string): Promise<decoded.FranchiseRecord | undefined> {
+  const sector = code.slice(6, 9);
+  const now = Date.now();
+  return (await loadRecords<decoded.FranchiseRecord>('franchise/'))
+    .map(({ record }) => record)
+    .find(
+      (one) =>
+        one.exclusive && one.sector === sector && Number(one.valid_from_ms) <= now && now < Number(one.valid_until_ms),
+    );
+}
+
+function grantForm({ code, asset }: Asset, fields: Field[], terms: (answers: Answers) => wire.GrantRight): Form {
+  return {
+    fields,
+    signers: () => asset.owners.map((owner) => owner.organisation),
+    operations(answers) {
+      const term = { valid_from_ms: String(Date.now() - CLOCK_MARGIN_MS), valid_until_ms: inDays(answers.days) };
+      return [{ grant_right: { asset: code, holder: answers.holder, ...term, ...terms(answers) } }];
+    },
+  };
+}
+
+export async function operationForm(asset: Asset): Promise<Form> {
+  const holder = holderFields(await loadExclusiveFranchise(asset.code));
+  const share: Field = {
+    name: 'share',
+    kind: 'number',
+    label: t('所有权人分成（%）', "Owners' share (%)"),
+    hint: t('适用于此后每笔收入，含衍生产品。', 'It applies to every later price, including those of products.'),
+    check: (answer) =>
+      !(basisPoints(answer) > 0 && basisPoints(answer) <= 10_000) &&
+      t('请输入 0.01 至 100。', 'Enter a number from 0.01 to 100.'),
+  };
+  return grantForm(
+    asset,
+    [...holder, share, { ...priceField('CNY', t('最低售价', 'Lowest price')), optional: true }],
+    (answers) => ({
+      right: 'OPERATION_MANAGEMENT',
+      actions: ['AGGREGATE', 'PROCESS', 'LIST', 'PRICE', 'SUBLICENSE'],
+      owners_basis_points: basisPoints(answers.share),
+      price_min: answers.price ? parseMoney(answers.price, 'CNY') : undefined,
+    }),
+  );
+}
+
+export const grantActions = (asset: Asset) => [
+  action(t('授权经营', 'Appoint an operator'), () => operationForm(asset)),
+  action(t('授权使用', 'Allow use'), () =>
+    grantForm(asset, holderFields(), () => ({ right: 'USAGE', actions: ['USE'] })),
+  ),
+];
+
+export const revoke = ({ id }: Grant) =>
+  action(t('撤销', 'Revoke'), () =>
+    withReason(
+      (reason) => ({ revoke_right: { grant: id, reason } }),
+      t(
+        '撤销后无法恢复，依据此授权的挂牌和衍生产品将不能继续出售。',
+        'This cannot be undone. Listings and products that rest on this grant can no longer be sold.',
+      ),
+    ),
+  );

@@ -1,0 +1,143 @@
+// What each party can do in a dispute. These functions only choose the buttons; the ledger's rules decide.
+import type { wire } from '@sanquan/client';
+import { money, t } from '../../frame';
+import { fingerprint } from '../../frame/fingerprint';
+import { priceOf, refundOf, WHOLE, type Case } from '../../frame/refunds';
+import {
+  action,
+  answersTo,
+  basisPoints,
+  evidenceField,
+  just,
+  makeReference,
+  primary,
+  reasonField,
+  withReason,
+  type Action,
+  type Answers,
+  type Field,
+  type Form,
+} from '../forms/form';
+import { myId } from '../records/records';
+import { isUndecided, loadCase, outcomeText, sittingPanel, stageOf } from './dispute';
+import { refundFields, refundPreview } from './opinion';
+
+const SEATS_MIN = 3;
+
+/** Call it when a form opens, so that sending the form twice files once. */
+function filing(form: string, order: string, terms: (answers: Answers) => wire.MakeStatement): Form['operations'] {
+  const reference = makeReference();
+  return (answers) => [{ make_statement: { form, subject: `order/${order}`, reference, ...terms(answers) } }];
+}
+
+/** These forms demand evidence. Without a file, the fingerprint of the stated value serves. */
+const stating = (name: string, value: string, evidence: string): wire.MakeStatement => ({
+  values: [{ name, value }],
+  evidence: evidence || fingerprint(value),
+});
+
+const optionalEvidence = (): Field => ({ ...evidenceField(), optional: true });
+
+const pleaForm = (form: string, order: string, note: string): Form => ({
+  note,
+  fields: [reasonField(), optionalEvidence()],
+  operations: filing(form, order, ({ reason, evidence }) => stating('reason', reason, evidence)),
+});
+
+const convene = (order: string) =>
+  primary(t('组成评审组', 'Convene a panel'), () => {
+    const seats = Array.from(
+      { length: SEATS_MIN },
+      (_, index): Field => ({
+        name: `seat#seat${index}`,
+        kind: 'party',
+        label: t(`成员 ${index + 1}`, `Member ${index + 1}`),
+        many: index === SEATS_MIN - 1,
+      }),
+    );
+    return {
+      note: t(
+        '评审组由 3、5 或 7 家机构组成。买方、卖方、交易中心、数据所有权人和原评审组成员不得担任。',
+        'A panel has 3, 5 or 7 organisations. The buyer, the seller, the exchange, the data’s owners and members of an earlier panel cannot sit on it.',
+      ),
+      fields: seats,
+      operations: filing('dispute-panel', order, (answers) => ({
+        addressees: [...new Set(answersTo(answers, 'seat'))].sort(),
+      })),
+    };
+  });
+
+const giveOpinion = (found: Case) =>
+  primary(t('发表评审意见', 'Give your opinion'), () => {
+    const price = priceOf(found);
+    return {
+      note: t(
+        `价款为 ${money(price)}。应向买方退还多少？裁定取多数成员支持的最高退款额，意见提交后不能更改。`,
+        `The price is ${money(price)}. How much should the buyer get back? The ruling is the highest refund that a majority supports, and you cannot change your opinion later.`,
+      ),
+      fields: [...refundFields(price), optionalEvidence()],
+      preview: refundPreview(price),
+      operations: filing('dispute-opinion', found.order.id, ({ percent, evidence }) =>
+        stating('refund_basis_points', String(basisPoints(percent)), evidence),
+      ),
+    };
+  });
+
+export function decideComplaint(order: string): Action[] {
+  const decide = (label: string, refund: boolean) =>
+    action(label, async () =>
+      withReason(
+        (reason) => ({ resolve_complaint: { order, reason, refund } }),
+        outcomeText(refundOf(priceOf(await loadCase(order)), refund ? WHOLE : 0)),
+      ),
+    );
+  return [decide(t('退款给买方', 'Refund the buyer'), true), decide(t('驳回投诉', 'Dismiss the complaint'), false)];
+}
+
+function hearingActions(found: Case, hasStanding: boolean): Action[] {
+  const { order, hearing, dispute } = found;
+  const isSeated = sittingPanel(found)?.seats.some((seat) => seat.organisation === myId() && !seat.opinion);
+  const isFirstAnswer = order.seller === myId() && !dispute?.seller_evidence;
+  const label = isFirstAnswer ? t('答辩', 'Answer the complaint') : t('补充证据', 'Add evidence');
+  const note = t(
+    '各方和评审组都会看到理由。文件不会上传，请另行送交。',
+    'The parties and the panel will read your reason. A file is not uploaded, so send it to them yourself.',
+  );
+  return [
+    ...(isSeated ? [giveOpinion(found)] : []),
+    ...(hearing?.may_convene ? [convene(order.id)] : []),
+    ...(hearing?.may_resolve ? decideComplaint(order.id) : []),
+    ...(hasStanding && dispute
+      ? [(isFirstAnswer ? primary : action)(label, () => pleaForm('dispute-evidence', order.id, note))]
+      : []),
+  ];
+}
+
+/** `isOwner` says that the reader owns a share of the data. */
+export function caseActions(found: Case, isOwner: boolean): Action[] {
+  const { order, ruling } = found;
+  const isSide = [order.buyer, order.seller].includes(myId());
+  const mayPay = isSide || isOwner || order.exchange === myId();
+  const pay = (label: string, isRefund: boolean) =>
+    primary(label, () =>
+      just(isRefund ? { cancel_order: { order: order.id } } : { settle_order: { order: order.id } }),
+    );
+  const note = t(
+    '只能申诉一次。由新的评审组裁定，其裁定立即生效，结果也可能对贵方更为不利。',
+    'There is only one appeal. A new panel decides, and its ruling is final at once. It can also be worse for you.',
+  );
+  switch (stageOf(found)) {
+    case 'CLOSED':
+      return mayPay && order.status === 'DELIVERY_ACCEPTED' ? [pay(t('结算', 'Settle'), false)] : [];
+    case 'FINAL':
+      return mayPay ? [pay(t('执行裁定', 'Carry out the ruling'), ruling?.refund_basis_points === WHOLE)] : [];
+    case 'DECIDED':
+      return isSide || (isOwner && ruling?.refund_basis_points)
+        ? [action(t('申诉', 'Appeal'), () => pleaForm('dispute-appeal', order.id, note))]
+        : [];
+    default:
+      if (!isUndecided(found)) return hearingActions(found, isSide || isOwner);
+      if (!mayPay) return [];
+      return [found.sealed ? pay(t('结算', 'Settle'), false) : pay(t('取消并退款', 'Cancel and refund'), true)];
+  }
+}

@@ -1,0 +1,41 @@
+// A complaint about an order: where it stands, and what its ruling means in money.
+import { get, money, percent, status, t } from '../../frame';
+import { WHOLE, type Case, type Outcome, type Stage } from '../../frame/refunds';
+
+export const loadCase = (id: string) => get<Case>(`/v1/market/orders/${encodeURIComponent(id)}`);
+
+/** An idle ledger makes few blocks, so the clock may know first. */
+export const hasPassed = (ms?: string) =>
+  Number(ms) > 0 && Math.max(Date.now(), Number(status.value?.time_ms ?? 0)) >= Number(ms);
+
+export function stageOf({ order, ruling, dispute_status = 'OPENED' }: Case): Stage {
+  if (order.status !== 'COMPLAINED') return 'CLOSED';
+  return hasPassed(ruling?.appeal_ends_ms) ? 'FINAL' : dispute_status;
+}
+
+/** Nobody ruled in time. The buyer is then refunded, unless the order is sealed. */
+export const isUndecided = ({ order, ruling, hearing }: Case) =>
+  order.status === 'COMPLAINED' && !ruling && hasPassed(hearing?.decision_deadline_ms);
+
+export const sittingPanel = ({ dispute }: Case) => (dispute?.appeal ? dispute.appeal_panel : dispute?.panel);
+
+export function outcomeText({ back, kept, basisPoints }: Outcome): string {
+  if (basisPoints === 0)
+    return t(`不予退款，卖方一方获得 ${money(kept)}。`, `Nothing is refunded. The seller’s side gets ${money(kept)}.`);
+  if (basisPoints === WHOLE)
+    return t(`向买方全额退还 ${money(back)}。`, `The buyer gets ${money(back)} back, which is the whole price.`);
+  return t(
+    `向买方退还 ${money(back)}（${percent(basisPoints)}），卖方一方获得 ${money(kept)}。`,
+    `The buyer gets ${money(back)} back (${percent(basisPoints)}). The seller’s side gets ${money(kept)}.`,
+  );
+}
+
+export const stageName = (stage: Stage) =>
+  ({
+    OPENED: t('投诉待处理', 'Complaint open'),
+    PANEL: t('评审组审理中', 'Before the panel'),
+    DECIDED: t('已裁定，可申诉', 'Ruled, open to appeal'),
+    APPEALED: t('申诉审理中', 'Under appeal'),
+    FINAL: t('裁定已生效', 'Ruling final'),
+    CLOSED: t('争议已了结', 'Dispute closed'),
+  })[stage];

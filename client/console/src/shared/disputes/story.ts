@@ -1,0 +1,195 @@
+// The story of a dispute: what has happened, and what everybody waits for.
+import type { decoded } from '@sanquan/client';
+import { money, percent, t } from '../../frame';
+import { outcomeOf, priceOf, refundOf, type Case } from '../../frame/refunds';
+import type { Beat } from '../../frame/story';
+import { isUndecided, outcomeText, sittingPanel, stageOf } from './dispute';
+
+export type Filing = decoded.StatementRecord;
+/** `evidence` is the fingerprint of a document that the party holds. */
+export type CaseBeat = Beat & { evidence?: string; members?: string[] };
+
+const pleaBeat = (title: string, { organisation, reason, evidence, time_ms }: decoded.Plea): CaseBeat => ({
+  title,
+  party: organisation,
+  quote: reason,
+  evidence,
+  ms: time_ms,
+});
+
+function opening({ order, ordered_content, dispute, sealed }: Case): CaseBeat[] {
+  const comparison =
+    order.delivered === ordered_content
+      ? t(
+          '卖方登记交付的文件与该资产登记的指纹一致。',
+          'The file recorded as delivered matches the registered fingerprint.',
+        )
+      : t(
+          '卖方登记交付的文件与该资产登记的指纹不符。',
+          'The file recorded as delivered differs from the registered fingerprint.',
+        );
+  const title = t('提出投诉', 'Complaint');
+  return [
+    { title: t('下单并付款至托管', 'Ordered and paid into escrow'), party: order.buyer, ms: order.placed_ms },
+    sealed
+      ? { title: t('公布加密副本的密钥', 'Key of the sealed copy released'), party: order.seller }
+      : { title: t('交付', 'Delivered'), party: order.seller, detail: ordered_content && comparison },
+    dispute?.complaint ? pleaBeat(title, dispute.complaint) : { title, party: order.buyer, evidence: order.complaint },
+  ];
+}
+
+/** The record keeps only each side's latest evidence. The statements have all of it, for those who may read them. */
+function evidenceBeats({ dispute }: Case, filings: Filing[]): CaseBeat[] {
+  const filed = filings
+    .filter(({ terms }) => terms?.form === 'dispute-evidence')
+    .map(({ signer, terms, made_ms }) => ({
+      organisation: signer,
+      reason: terms?.values.find(({ name }) => name === 'reason')?.value ?? '',
+      evidence: terms?.evidence ?? '',
+      time_ms: made_ms,
+    }));
+  const latest = [dispute?.buyer_evidence, dispute?.seller_evidence].filter((plea) => !!plea);
+  const missing = latest.filter((plea) => !filed.some(({ time_ms }) => time_ms === plea.time_ms));
+  return [...filed, ...missing].map((plea) => pleaBeat(t('提交证据', 'Evidence'), plea));
+}
+
+/** The highest refund that a majority supports. */
+function supportedBy({ seats }: decoded.Panel): number | undefined {
+  const refunds = seats.filter((seat) => seat.opinion).map((seat) => seat.refund_basis_points);
+  return refunds.sort((a, b) => b - a)[Math.floor(seats.length / 2)];
+}
+
+function panelBeats(found: Case, panel: decoded.Panel | undefined, hasRuled: boolean, filings: Filing[]): CaseBeat[] {
+  if (!panel) return [];
+  const members = panel.seats.map((seat) => seat.organisation);
+  const convened = filings.find(
+    ({ terms }) => terms?.form === 'dispute-panel' && String(terms.addressees) === String(members),
+  );
+  const inMoney = (basisPoints: number) => outcomeText(refundOf(priceOf(found), basisPoints));
+  const proposal = (basisPoints: number) => {
+    const [back, share] = [money(refundOf(priceOf(found), basisPoints).back), percent(basisPoints)];
+    return t(`主张退还 ${back}（${share}）。`, `It would refund ${back} (${share}).`);
+  };
+  const opinions = panel.seats
+    .filter((seat) => seat.opinion)
+    .map((seat) => ({
+      title: t('评审意见', 'Opinion'),
+      party: seat.organisation,
+      detail: proposal(seat.refund_basis_points),
+      ms: filings.find(({ id }) => id === seat.opinion)?.made_ms,
+    }))
+    .sort((a, b) => Number(a.ms ?? 0) - Number(b.ms ?? 0));
+  const ruled = hasRuled ? supportedBy(panel) : undefined;
+  return [
+    {
+      title: t('组成评审组', 'Panel convened'),
+      party: panel.convened_by,
+      members,
+      ms: convened?.made_ms,
+    },
+    ...opinions,
+    ...(ruled === undefined
+      ? []
+      : [{ title: t('评审组裁定', 'The panel’s ruling'), detail: inMoney(ruled), ms: panel.last_opinion_ms }]),
+  ];
+}
+
+/** Each piece of evidence follows the last beat that is known to be earlier. */
+function inOrder(beats: CaseBeat[], evidence: CaseBeat[]): CaseBeat[] {
+  const all = [...beats];
+  for (const beat of evidence) {
+    const before = all.map(({ ms }) => Number(ms) <= Number(beat.ms)).lastIndexOf(true);
+    all.splice(before + 1, 0, beat);
+  }
+  return all;
+}
+
+export function pastBeats(found: Case, filings: Filing[]): CaseBeat[] {
+  const { dispute, ruling } = found;
+  const beats = [
+    ...opening(found),
+    ...panelBeats(found, dispute?.panel, Boolean(ruling), filings),
+    ...(dispute?.appeal ? [pleaBeat(t('提出申诉', 'Appeal'), dispute.appeal)] : []),
+    ...panelBeats(found, dispute?.appeal_panel, stageOf(found) !== 'APPEALED', filings),
+  ];
+  return inOrder(beats, evidenceBeats(found, filings));
+}
+
+function awaitedDecision(found: Case): Beat[] {
+  const { order, dispute, hearing } = found;
+  const panel = sittingPanel(found);
+  const now = { state: 'now' } as const;
+  if (found.sealed && isUndecided(found)) {
+    const detail = t(
+      '期限内无人裁定，密封订单的价款归卖方。',
+      'Nobody ruled in time, so the price of this sealed order goes to the seller.',
+    );
+    return [{ ...now, title: t('结算', 'Settlement'), detail }];
+  }
+  if (isUndecided(found)) {
+    const detail = t(
+      '期限内无人裁定，买方可收回全部价款。',
+      'Nobody ruled in time, so the buyer can take the whole price back.',
+    );
+    return [{ ...now, title: t('退款', 'Refund'), party: order.buyer, detail }];
+  }
+  if (panel) {
+    const awaited = { ...now, title: t('等待评审意见', 'Opinion awaited'), ms: panel.opinions_due_ms };
+    return panel.seats.filter((seat) => !seat.opinion).map((seat) => ({ ...awaited, party: seat.organisation }));
+  }
+  if (dispute?.appeal) {
+    const detail = t(
+      '由信息化主管部门或领导小组另行选定成员。届时仍无新裁定的，原裁定生效。',
+      'The informatisation authority or the leading group chooses new members. Without a new ruling by then, the first one stands.',
+    );
+    return [{ ...now, title: t('另组评审组', 'A new panel is convened'), detail, ms: dispute.appeal_lapses_ms }];
+  }
+  const ms = hearing?.decision_deadline_ms;
+  const title = hearing?.needs_panel
+    ? t('等待组成评审组', 'A panel is convened')
+    : t('等待裁定，或组成评审组', 'The exchange decides, or convenes a panel');
+  const detail =
+    ms &&
+    (found.sealed
+      ? t(
+          '此为密封订单，届时仍无裁定的，向卖方付款。',
+          'The order is sealed, so without a ruling by then, the seller is paid.',
+        )
+      : t(
+          '届时仍无裁定的，买方可收回全部价款。',
+          'Without a ruling by then, the buyer can take the whole price back.',
+        ));
+  return [{ ...now, title, party: order.exchange, detail, ms }];
+}
+
+/** What is still to come, or how it ended. */
+export function nextBeats(found: Case): Beat[] {
+  const { order, ruling } = found;
+  const payment = {
+    title: t('按裁定付款', 'The money is paid out'),
+    detail: t('裁定生效后，任何一方均可执行。', 'Once the ruling is final, either side can carry it out.'),
+  };
+  switch (stageOf(found)) {
+    case 'CLOSED': {
+      const outcome = outcomeOf(found);
+      const detail = outcome && outcomeText(outcome);
+      if (order.status === 'DELIVERY_ACCEPTED')
+        return [{ title: t('投诉被驳回，等待结算', 'Dismissed; the order can be settled'), detail, state: 'now' }];
+      return [{ title: t('款项已付清', 'The money was paid out'), detail, ms: order.settled_ms }];
+    }
+    case 'FINAL':
+      return [{ ...payment, state: 'now' }];
+    case 'DECIDED': {
+      const detail = t(
+        '可申诉一次。届时无人申诉的，裁定生效。',
+        'There is one appeal. If nobody appeals by then, the ruling is final.',
+      );
+      return [
+        { title: t('申诉期', 'Time to appeal'), detail, ms: ruling?.appeal_ends_ms, state: 'now' },
+        { ...payment, state: 'later' },
+      ];
+    }
+    default:
+      return [...awaitedDecision(found), { ...payment, state: 'later' }];
+  }
+}

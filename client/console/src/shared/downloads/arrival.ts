@@ -1,0 +1,107 @@
+// The downloads of this tab, by order. They go on while the reader looks at other pages.
+import type { decoded } from '@sanquan/client';
+import { mediaTypes } from 'virtual:vocabulary';
+import { shallowReactive, watch } from 'vue';
+import { download, errorText, explain, me, Problem, revision, t, text } from '../../frame';
+import { openHasher } from '../../frame/fingerprint';
+import { remember } from '../orders/notes';
+import { loadContact, loadOrderView } from '../orders/view';
+import { sourceOf } from './entitlement';
+import { openSpool } from './spool';
+import { probe, Transfer } from './transfer';
+
+export interface Arrival {
+  state: 'running' | 'stopped' | 'saved' | 'wrong';
+  name?: string;
+  received?: number;
+  size?: number;
+  failure?: string;
+  /** What arrived instead of the registered file. It is the evidence of a complaint. */
+  wrong?: { fingerprint: string; file: Blob };
+}
+
+const PROGRESS_MS = 100;
+
+export const arrivals = shallowReactive(new Map<string, Arrival>());
+const unfinished = new Map<string, Transfer>();
+const running = new Map<string, AbortController>();
+
+/** SECURITY: the seller chooses the identifier, so it names the file only if it ends like a known data format. */
+function fileName(dataset: decoded.Dataset | undefined, asset: string): string {
+  const { identifier = '', title, media_type = '' } = dataset ?? {};
+  const ending = /\.(\w+)$/.exec(identifier)?.[1].toLowerCase() ?? '';
+  const isData = [...mediaTypes.values()].some((spellings) => spellings.includes(ending));
+  const name = isData ? identifier : `${text(title) || asset}.${mediaTypes.get(media_type)?.[0] ?? 'data'}`;
+  return name.replace(/[\p{C}/\\]/gu, '_');
+}
+
+function discard(order: string): void {
+  void unfinished.get(order)?.spool.discard();
+  unfinished.delete(order);
+}
+
+async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arrival>) => void): Promise<void> {
+  const { order, ordered_content: content } = await loadOrderView(id);
+  if (!content) throw new Error(explain('ACCESS_NO_CONTENT'));
+  const name = fileName((await loadContact(order)).dataset, order.asset);
+  const source = await sourceOf(order, () => probe(order.seller, order.asset, content));
+  if (!source) return void arrivals.delete(id);
+  const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
+  unfinished.set(id, transfer);
+  let shownMs = 0;
+  const fingerprint = await transfer.run(source, signal, () => {
+    if (Date.now() - shownMs < PROGRESS_MS) return;
+    shownMs = Date.now();
+    show({ name, received: transfer.received, size: transfer.size });
+  });
+  const file = await transfer.spool.finish();
+  unfinished.delete(id);
+  remember('use', id);
+  if (fingerprint !== content) return show({ state: 'wrong', name, wrong: { fingerprint, file } });
+  download(name, file);
+  remember('checked', id, content);
+  show({ state: 'saved', name, size: file.size });
+}
+
+function failureText(error: unknown): string {
+  return error instanceof DOMException && error.name === 'QuotaExceededError'
+    ? t(
+        '浏览器可用的存储空间不足。请清理磁盘，或退出无痕模式后重试。',
+        'The browser has too little room for the file. Free some disk space, or leave private browsing, and try again.',
+      )
+    : errorText(error);
+}
+
+/** Downloads the order's file, checks it and saves it. After a stop, it continues where it was. */
+export async function fetchFile(order: string): Promise<void> {
+  if (running.has(order)) return;
+  const stop = new AbortController();
+  running.set(order, stop);
+  const earlier = unfinished.get(order);
+  const arrival = shallowReactive<Arrival>({ state: 'running', received: earlier?.received, size: earlier?.size });
+  const show = (news: Partial<Arrival>) => void Object.assign(arrival, news);
+  arrivals.set(order, arrival);
+  try {
+    await receive(order, stop.signal, show);
+  } catch (error) {
+    const code = error instanceof Problem ? error.code : '';
+    if (code === 'USE_SPENT') remember('use', order);
+    if (!stop.signal.aborted && (!code || code === 'SELLER_ANSWER_INVALID')) discard(order);
+    show({ state: 'stopped', failure: stop.signal.aborted ? '' : failureText(error) });
+  }
+  running.delete(order);
+  revision.value++; // The service has recorded its delivery.
+}
+
+export const stopFile = (order: string) => running.get(order)?.abort();
+
+watch(
+  () => me.value?.id,
+  () => {
+    [...running.keys()].forEach(stopFile);
+    [...unfinished.keys()].forEach(discard);
+    arrivals.clear();
+  },
+);
+// A reload would lose the bytes that have arrived, so the browser asks first.
+addEventListener('beforeunload', (event) => running.size && event.preventDefault());

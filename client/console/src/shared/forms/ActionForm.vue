@@ -1,0 +1,150 @@
+<!-- Asks a form's questions, checks the answers and hands the operations to the signing dialogue. -->
+<script setup lang="ts">
+import { ElButton, ElInput } from 'element-plus';
+import { computed, nextTick, reactive, ref, useId } from 'vue';
+import { FieldList, NoticeBar, partyName, t } from '../../frame';
+import { myId } from '../records/records';
+import FileDigest from './FileDigest.vue';
+import { basisPoints, send, type Answers, type Field, type Form } from './form';
+import PartyInput from './PartyInput.vue';
+import ShareRows from './ShareRows.vue';
+
+const { form } = defineProps<{ form: Form }>();
+const emit = defineEmits<{ sent: [{ subject: string; isDraft: boolean }]; file: [File, Answers] }>();
+const id = useId();
+const root = ref<HTMLFormElement>();
+const answers = reactive<Answers>(
+  Object.fromEntries((form.fields ?? []).map((field) => [field.name, field.initial ?? ''])),
+);
+const shares = ref((form.shares?.initial ?? []).map((share) => ({ ...share })));
+const added = reactive<{ to: string; name: string }[]>([]);
+const fields = computed(() =>
+  (form.fields ?? []).flatMap((field) => [
+    field,
+    ...added.filter(({ to }) => to === field.name).map(({ name }) => ({ ...field, name, optional: true, many: false })),
+  ]),
+);
+const wasTried = ref(false);
+const others = computed(() =>
+  [...new Set(form.signers?.(answers, shares.value))].filter((party) => party && party !== myId()).map(partyName),
+);
+
+function addAnother({ name: to }: Field) {
+  const name = `${to}#${added.length}`;
+  answers[name] = '';
+  added.push({ to, name });
+}
+
+function mistakeIn(field: Field) {
+  const answer = answers[field.name]?.trim();
+  if (answer) return (wasTried.value || field.kind === 'file') && field.check?.(answer, answers);
+  return wasTried.value && !field.optional && t('此项必填。', 'This is required.');
+}
+
+const sharesMistake = computed(() => {
+  if (!form.shares || !wasTried.value) return false;
+  if (shares.value.some((share) => !share.organisation || !(basisPoints(share.percent) > 0))) {
+    return t(
+      '每行须填写机构和大于 0 的比例，最多两位小数。',
+      'Each row needs an organisation and a share above 0, with at most two decimals.',
+    );
+  }
+  const total = shares.value.reduce((sum, share) => sum + basisPoints(share.percent), 0) / 100;
+  return total !== 100 && t(`比例合计须为 100%，现为 ${total}%。`, `The shares must add up to 100%, not ${total}%.`);
+});
+
+const attributes = (field: Field) => ({
+  id: id + field.name,
+  'aria-invalid': Boolean(mistakeIn(field)),
+  'aria-describedby': `${id}${field.name}-hint`,
+});
+
+async function submit() {
+  wasTried.value = true;
+  if (sharesMistake.value || fields.value.some(mistakeIn)) {
+    await nextTick();
+    root.value?.querySelector('.desk-mistake')?.parentElement?.querySelector<HTMLElement>('input, select')?.focus();
+    return;
+  }
+  const sent = await send(
+    form,
+    Object.fromEntries(Object.entries(answers).map(([name, answer]) => [name, answer.trim()])),
+    shares.value,
+  );
+  if (sent) emit('sent', sent);
+}
+</script>
+
+<template>
+  <form ref="root" class="desk-form" @submit.prevent="submit">
+    <p v-if="form.note" class="wide">{{ form.note }}</p>
+    <div v-if="form.record" class="wide"><FieldList :fields="form.record" /></div>
+    <div
+      v-for="field in fields"
+      :key="field.name"
+      :class="{ wide: field.wide || field.kind === 'file' || field.name === 'reason' }"
+    >
+      <h2 v-if="field.heading" class="desk-section">{{ field.heading }}</h2>
+      <label class="desk-label" :for="id + field.name">
+        {{ field.label }}<span v-if="field.optional" class="muted">{{ t('（选填）', ' (optional)') }}</span>
+      </label>
+      <FileDigest
+        v-if="field.kind === 'file'"
+        v-model="answers[field.name]"
+        :aria-label="field.label"
+        :hint="field.hint"
+        @file="emit('file', $event, answers)"
+      />
+      <PartyInput v-else-if="field.kind === 'party'" v-model="answers[field.name]" v-bind="attributes(field)" />
+      <select v-else-if="field.choices" v-model="answers[field.name]" class="desk-input" v-bind="attributes(field)">
+        <option value="" :disabled="!field.optional">{{ t('请选择', 'Choose') }}</option>
+        <option v-for="choice in field.choices" :key="choice.value" :value="choice.value">{{ choice.label }}</option>
+      </select>
+      <ElInput v-else-if="field.kind === 'date'" v-model="answers[field.name]" type="date" v-bind="attributes(field)" />
+      <ElInput
+        v-else
+        v-model="answers[field.name]"
+        :type="field.kind === 'long' ? 'textarea' : 'text'"
+        :inputmode="field.kind === 'number' ? 'decimal' : 'text'"
+        v-bind="attributes(field)"
+        @input="field.changed?.($event, answers)"
+      />
+      <p v-if="mistakeIn(field)" :id="`${id}${field.name}-hint`" class="desk-mistake" role="alert">
+        {{ mistakeIn(field) }}
+      </p>
+      <NoticeBar
+        v-else-if="answers[field.name] && field.warn?.(answers[field.name])"
+        :id="`${id}${field.name}-hint`"
+        kind="warn"
+        >{{ field.warn(answers[field.name]) }}</NoticeBar
+      >
+      <p v-else :id="`${id}${field.name}-hint`" class="desk-hint">{{ field.kind === 'file' ? '' : field.hint }}</p>
+      <slot :name="field.name" :answers="answers" />
+      <ElButton v-if="field.many" link type="primary" @click="addAnother(field)">{{
+        t('再添加一项', 'Add another')
+      }}</ElButton>
+    </div>
+    <fieldset v-if="form.shares" class="wide">
+      <legend class="desk-label">{{ form.shares.label }}</legend>
+      <ShareRows v-model="shares" :parts="form.shares.parts" />
+      <p v-if="sharesMistake" class="desk-mistake" role="alert">{{ sharesMistake }}</p>
+    </fieldset>
+    <div v-if="form.preview" class="wide stats" role="status">
+      <div v-for="[label, value] in form.preview(answers)" :key="label" class="stat">
+        <span>{{ label }}</span
+        ><strong>{{ value }}</strong>
+      </div>
+    </div>
+    <p v-if="others.length" class="wide">
+      {{
+        t(
+          `还须${others.join('、')}在其工作台签署后生效。`,
+          `This takes effect once it is also signed by ${others.join(', ')}. It will wait on their desk.`,
+        )
+      }}
+    </p>
+    <div class="wide">
+      <ElButton type="primary" native-type="submit">{{ t('下一步', 'Continue') }}</ElButton>
+    </div>
+  </form>
+</template>

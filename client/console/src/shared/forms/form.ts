@@ -1,0 +1,130 @@
+// An action is a button that asks a few questions and turns the answers into operations.
+import type { wire } from '@sanquan/client';
+import { shallowRef } from 'vue';
+import { askSignIn, go, me, parseMoney, t, transact, word } from '../../frame';
+import { myId } from '../records/records';
+
+export type Answers = Record<string, string>;
+
+export interface Field {
+  name: string;
+  label: string;
+  /** A file's answer is its fingerprint, and a party's is its id. */
+  kind?: 'long' | 'number' | 'date' | 'file' | 'party';
+  choices?: { value: string; label: string }[];
+  initial?: string;
+  optional?: boolean;
+  wide?: boolean;
+  /** The user may add further answers, which `answersTo` collects. */
+  many?: boolean;
+  hint?: string;
+  /** Begins a section of a long form. */
+  heading?: string;
+  /** Called as the user types. It may fill in other answers. */
+  changed?: (answer: string, answers: Answers) => void;
+  /** Says what is wrong with an answer that is not empty. */
+  check?: (answer: string, answers?: Answers) => string | false;
+  /** Says what is doubtful about an answer that may be sent all the same. */
+  warn?: (answer: string) => string | false;
+}
+
+export interface Share {
+  part?: wire.SplitShare['part'];
+  organisation: string;
+  percent: string;
+}
+
+export interface Form {
+  note?: string;
+  /** A record to read before deciding. */
+  record?: object;
+  fields?: Field[];
+  shares?: { label: string; initial: Share[]; parts?: readonly string[] };
+  /** What the answers come to, as labels and values. Empty while they are incomplete. */
+  preview?(answers: Answers): [string, string][];
+  /** The tab of the desk that shows the result. */
+  tab?: string;
+  operations(answers: Answers, shares: Share[]): wire.Operation[];
+  /** Everybody who must agree. When that includes others, the operations reach their desks as a draft. */
+  signers?(answers: Answers, shares: Share[]): string[];
+}
+
+export interface Action {
+  label: string;
+  primary?: boolean;
+  /** Gives no form when there is nothing to sign. */
+  open(): Form | Promise<Form | void>;
+}
+
+/** The form in the dialogue. It lives outside the lists, so that reloading them keeps what was typed. */
+export const opened = shallowRef<{ title: string; form: Form }>();
+
+export const DAY_MS = 86_400_000;
+const DRAFT_DAYS = 7;
+
+export const action = (label: string, open: Action['open']): Action => ({ label, open });
+export const primary = (label: string, open: Action['open']): Action => ({ label, open, primary: true });
+export const just = (operation: wire.Operation): Form => ({ operations: () => [operation] });
+export const daysMs = (days: string | number) => Math.round(Number(days) * DAY_MS);
+export const inDays = (days: string | number) => String(Date.now() + daysMs(days));
+export const basisPoints = (percent: string) =>
+  /^\d{1,3}(\.\d{1,2})?$/.test(percent.trim()) ? Math.round(Number(percent) * 100) : NaN;
+export const answersTo = (answers: Answers, name: string) =>
+  Object.keys(answers)
+    .filter((key) => key.split('#')[0] === name && answers[key])
+    .map((key) => answers[key]);
+export const choicesOf = (...values: string[]) => values.map((value) => ({ value, label: word(value) }));
+
+/** Make one when a form opens: the ledger refuses a repeated reference, so sending the form twice never pays twice. */
+export const makeReference = () => `web-${crypto.getRandomValues(new BigUint64Array(1))[0].toString(36)}`;
+
+export const reasonField = (): Field => ({ name: 'reason', label: t('理由', 'Reason') });
+export const evidenceField = (): Field => ({ name: 'evidence', kind: 'file', label: t('证明材料', 'Evidence') });
+
+export function daysField(name: string, label: string, initial: number, most = 3650): Field {
+  const check = (answer: string) =>
+    !(Number(answer) > 0 && Number(answer) <= most) &&
+    t(`请输入大于 0、不超过 ${most} 的天数。`, `Enter a number of days above 0 and up to ${most}.`);
+  return {
+    name,
+    label: label + t('（天）', ' (days)'),
+    kind: 'number',
+    initial: String(Math.min(initial, most)),
+    check,
+  };
+}
+
+export function priceField(currency: string, label = t('价格', 'Price')): Field {
+  const check = (answer: string) =>
+    !parseMoney(answer, currency) && t('请输入金额，例如 1,250.00。', 'Enter an amount such as 1,250.00.');
+  const unit = currency === 'CNY' ? t('（元）', ' (yuan)') : ` (${currency})`;
+  return { name: 'price', label: label + unit, kind: 'number', check };
+}
+
+export function withReason(make: (reason: string) => wire.Operation, note?: string): Form {
+  return { note, fields: [reasonField()], operations: ({ reason }) => [make(reason)] };
+}
+
+/** The operations happen when the last of the signers has signed. */
+export const draftOf = (operations: wire.Operation[], signers: string[]): wire.Operation => ({
+  submit_draft: { reference: makeReference(), signers, operations, expires_ms: inDays(DRAFT_DAYS) },
+});
+
+/** Resolves to what the first operation created, or to nothing when the user or the ledger said no. */
+export async function send(form: Form, answers: Answers = {}, shares: Share[] = []) {
+  const operations = form.operations(answers, shares);
+  const signers = [...new Set(form.signers?.(answers, shares))].filter((id) => id !== myId()).sort();
+  const isDraft = signers.length > 0;
+  const receipt = await transact(isDraft ? [draftOf(operations, signers)] : operations);
+  if (receipt && form.tab) go('desk', form.tab);
+  return receipt && { subject: receipt.results[0].subject ?? '', isDraft };
+}
+
+/** An action with nothing to ask or show goes straight to the signing dialogue. */
+export async function startAction({ label, open }: Action): Promise<void> {
+  if (!me.value) return askSignIn();
+  const form = await open();
+  if (!form) return;
+  if (form.fields || form.record) opened.value = { title: label, form };
+  else await send(form);
+}

@@ -1,0 +1,54 @@
+<!-- One order, with the buttons of whoever looks at it. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { assetTitle, dateTime, link, PartyName, t, useLoad } from '../../frame';
+import DisputeSummary from '../disputes/DisputeSummary.vue';
+import ActionButtons from '../forms/ActionButtons.vue';
+import { isClosed, type Order } from '../records/records';
+import { orderActions, priceText } from './actions';
+import HoldNotice from './HoldNotice.vue';
+import OrderBadge from './OrderBadge.vue';
+import { ending, stepsAhead } from './story';
+import { loadOrderView, orderedPrice, wasDisputed, type OrderView } from './view';
+
+const { order } = defineProps<{ order: Order }>();
+// The list does not say whether an order is sealed, or for calls.
+const isPlain = computed(() => !order.complaint && isClosed(order) && Boolean(order.price));
+const found = useLoad(async () => (isPlain.value ? undefined : await loadOrderView(order.id)));
+const view = computed((): OrderView => ({ ...found.data, order }));
+const step = computed(() => ending(view.value) ?? stepsAhead(view.value)[0]);
+</script>
+
+<template>
+  <div>
+    <h2>
+      <a :href="link('order', order.id)" translate="no">{{ assetTitle(order.asset) }}</a>
+      <OrderBadge :order="order" />
+    </h2>
+    <p class="desk-facts">
+      <span>{{ t('买方', 'Buyer') }} <PartyName :id="order.buyer" /></span>
+      <span>{{ t('卖方', 'Seller') }} <PartyName :id="order.seller" /></span>
+      <span>{{ t('下单于', 'Ordered') }} {{ dateTime(order.placed_ms) }}</span>
+    </p>
+    <DisputeSummary v-if="wasDisputed(view) && !isClosed(order)" :order="order.id" class="notice-above" />
+    <p v-else-if="isClosed(order)">{{ step.detail }}</p>
+    <p v-else-if="found.data">
+      {{ t(`下一步：${step.title}`, `Next: ${step.title}`)
+      }}{{ step.ms ? t(`，截止 ${dateTime(step.ms)}。`, `, by ${dateTime(step.ms)}. `) : t('。', '. ')
+      }}{{ step.detail }}
+    </p>
+    <HoldNotice :hold="view.hold" class="notice-above" />
+  </div>
+  <strong class="desk-price">{{
+    !order.price && view.calls?.price ? t('按次计费', 'By the call') : priceText(orderedPrice(view))
+  }}</strong>
+  <ActionButtons :actions="isPlain || found.data ? orderActions(view) : []">
+    <a :href="link('order', order.id)">{{ t('查看订单', 'Open the order') }}</a>
+  </ActionButtons>
+</template>
+
+<style scoped>
+.notice-above {
+  margin-top: 10px;
+}
+</style>

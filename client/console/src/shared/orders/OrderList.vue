@@ -1,0 +1,25 @@
+<!-- Orders from escrow to voucher. Open ones come first. -->
+<script setup lang="ts">
+import { LoadState, t, useLoad } from '../../frame';
+import ItemList from '../lists/ItemList.vue';
+import { isClosed, loadList, type Order } from '../records/records';
+import OrderItem from './OrderItem.vue';
+
+const orders = useLoad(async () => {
+  const all = await loadList<Order>('/v1/market/orders', 'orders');
+  return all.sort((a, b) => Number(isClosed(a)) - Number(isClosed(b)) || Number(b.placed_ms) - Number(a.placed_ms));
+});
+</script>
+
+<template>
+  <LoadState :of="orders">
+    <ItemList
+      v-slot="{ item: order }"
+      :items="orders.data ?? []"
+      :loaded="orders.data?.length"
+      :empty="t('暂无订单。可在“数据商城”中选购。', 'You have no orders. Find data in the shop.')"
+    >
+      <OrderItem :key="order.id" :order="order" />
+    </ItemList>
+  </LoadState>
+</template>

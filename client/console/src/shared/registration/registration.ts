@@ -1,0 +1,94 @@
+// The form that registers one dataset.
+import type { wire } from '@sanquan/client';
+import { get, t, text } from '../../frame';
+import { basisPoints, choicesOf, type Answers, type Field, type Form, type Share } from '../forms/form';
+import { levelField } from '../governance/decisions';
+import { loadRecords, myId, type Text } from '../records/records';
+import { bilingual } from '../sheets/values';
+import { described, descriptionFields } from './description';
+
+export async function loadRegistrant() {
+  const [{ organisation }, sectors] = await Promise.all([
+    get<{ organisation: { name: Text; region: string } }>(`/v1/organisations/${myId()}`),
+    loadRecords<{ name: Text }>('sector/'),
+  ]);
+  return { ...organisation, sectors };
+}
+
+export type Registrant = Awaited<ReturnType<typeof loadRegistrant>>;
+
+export const registrationFields = ({ name, sectors }: Registrant): Field[] => [
+  { name: 'content', kind: 'file', label: t('数据文件', 'Data file') },
+  { name: 'title', label: t('数据名称', 'Title'), wide: true },
+  { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true, wide: true },
+  ...descriptionFields(),
+  {
+    name: 'sector',
+    label: t('所属行业', 'Sector'),
+    choices: sectors.map(({ key, record }) => ({ value: key.split('/')[1], label: text(record.name) })),
+  },
+  {
+    name: 'source_class',
+    label: t('数据来源', 'Kind of data'),
+    choices: choicesOf('ENTERPRISE_DATA', 'PUBLIC_DATA', 'PERSONAL_DATA'),
+    hint: t('个人数据须脱敏后才能出售。', 'Personal data must be desensitised before it is sold.'),
+  },
+  {
+    ...levelField('GENERAL'),
+    hint: t(
+      '重要数据须经安全审查，核心数据不得交易。',
+      'Important data needs a security review. Core data cannot be traded.',
+    ),
+  },
+  {
+    name: 'access',
+    label: t('开放程度', 'Access'),
+    choices: choicesOf('PUBLIC', 'RESTRICTED_PUBLIC', 'NON_PUBLIC'),
+    hint: t('公开数据的登记信息无须登录即可查看。', 'Anybody can read the entry of a public dataset.'),
+  },
+  { name: 'catalogue', label: t('所属目录', 'Catalogue'), initial: myId().toLowerCase() },
+  {
+    name: 'identifier',
+    label: t('目录内编号', 'Identifier'),
+    hint: t('同一目录内不得重复。', 'It must be unique in the catalogue.'),
+  },
+  { name: 'publisher', label: t('发布单位', 'Publisher'), initial: text(name) },
+  {
+    name: 'media_type',
+    label: t('媒体类型', 'Media type'),
+    hint: t('根据文件自动填写。', 'It is read from the file.'),
+  },
+];
+
+const ownership = (shares: Share[]) =>
+  shares
+    .map(({ organisation, percent }) => ({ organisation, basis_points: basisPoints(percent) }))
+    .sort((a, b) => (a.organisation < b.organisation ? -1 : 1));
+
+const soleOwner = (): Share[] => [{ organisation: myId(), percent: '100' }];
+
+export function registration(registrant: Registrant, answers: Answers, shares = soleOwner()): wire.Operation {
+  const { content, title, translation, sector, source_class, level, access, identifier, media_type } = answers;
+  const { catalogue = myId(), publisher = text(registrant.name) } = answers;
+  const { details, ...words } = described(answers);
+  return {
+    register_asset: {
+      dataset: { title: bilingual(title, translation), access, catalogue, identifier, publisher, media_type, ...words },
+      details,
+      owners: ownership(shares),
+      sector,
+      source_class,
+      level,
+      content,
+      region: registrant.region,
+      responsible_officer: shares[0].organisation,
+    } as wire.RegisterAsset,
+  };
+}
+
+export const registrationForm = (registrant: Registrant): Form => ({
+  fields: registrationFields(registrant),
+  shares: { label: t('所有权人', 'Owners'), initial: soleOwner() },
+  signers: (_, shares) => shares.map((share) => share.organisation),
+  operations: (answers, shares) => [registration(registrant, answers, shares)],
+});

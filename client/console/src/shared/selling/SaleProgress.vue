@@ -1,0 +1,87 @@
+<!-- An asset's way to the market, beside its delivery and its sample. It finishes what the form began. -->
+<script setup lang="ts">
+import { computed, ref, watch, watchEffect } from 'vue';
+import { LoadState, NoticeBar, transact, useAttempt, useLoad } from '../../frame';
+import { pending } from '../../frame/signing/transact';
+import { opened, startAction } from '../forms/form';
+import { myId } from '../records/records';
+import { consentTo, mayHaveSample } from '../samples/consent';
+import AssetSteps from './AssetSteps.vue';
+import { canDeliver, hasServices, loadPublication, loadService } from './delivery';
+import DeliveryCard from './DeliveryCard.vue';
+import { takeHandover, type Handover } from './handover';
+import { startService, storeFile, storeSample } from './local';
+import { keepPlan } from './plan';
+import SampleCard from './SampleCard.vue';
+import { loadProgress } from './steps';
+
+const { code } = defineProps<{ code: string }>();
+const progress = useLoad(() => loadProgress(code), { live: true });
+const way = computed(() => progress.data?.way);
+// Personal data is delivered only as the desensitised file, which has another fingerprint.
+const content = computed(() => {
+  const asset = way.value?.asset;
+  return !asset || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised) ? '' : asset.content;
+});
+const isSeller = computed(() => way.value?.seller === myId());
+const handover = takeHandover(code);
+const storedPart = ref<number>();
+const { busy, failure, attempt } = useAttempt();
+
+async function store(file: File) {
+  await storeFile(code, content.value, file, (part) => (storedPart.value = part)).finally(
+    () => (storedPart.value = undefined),
+  );
+}
+
+async function handOver({ file, sample, address }: Handover) {
+  const service = await loadService();
+  if (service && !(await startService())) return;
+  await store(file);
+  if (sample) await storeSample(code, sample.bytes);
+  const publication = service ? [] : (await loadPublication())(address);
+  const operations = [...publication, ...(sample ? [consentTo(code, sample)] : [])];
+  if (operations.length) await transact(operations);
+}
+
+watch(way, () => handover && content.value && canDeliver.value && attempt(() => handOver(handover)), { once: true });
+
+// Each signature is proposed once. After a "no", its button stays in the line.
+const proposed = new Set<string>();
+watchEffect(
+  () => {
+    const move = progress.data?.move;
+    if (!move || busy.value || pending.value || opened.value || proposed.has(move.step)) return;
+    proposed.add(move.step);
+    void startAction(move.action);
+  },
+  { flush: 'post' },
+);
+watch(
+  () => way.value?.listing,
+  (listing) => listing && keepPlan(code),
+);
+</script>
+
+<template>
+  <LoadState :of="progress">
+    <div v-if="progress.data && way" class="split">
+      <div class="stack"><AssetSteps :progress="progress.data" /></div>
+      <div v-if="hasServices && content" class="stack">
+        <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+        <DeliveryCard
+          v-if="isSeller"
+          :code="code"
+          :content="content"
+          :stored-part="storedPart"
+          @file="attempt(() => store($event))"
+        />
+        <SampleCard
+          v-if="mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
+          :way="way"
+          :suggested="handover?.sample"
+        />
+      </div>
+    </div>
+  </LoadState>
+</template>

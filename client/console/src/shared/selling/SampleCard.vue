@@ -1,0 +1,77 @@
+<!-- Where a seller chooses a sample, and each owner gives or withdraws its consent. -->
+<script setup lang="ts">
+import { computed, shallowRef } from 'vue';
+import { FileDrop, LoadState, NoticeBar, PartyName, t, transact, useAttempt, useLoad } from '../../frame';
+import ActionButtons from '../forms/ActionButtons.vue';
+import { action, primary, withReason } from '../forms/form';
+import { myId } from '../records/records';
+import { consentTo, loadConsents, openSample, type Sample } from '../samples/consent';
+import SampleTable from '../samples/SampleTable.vue';
+import { canDeliver } from './delivery';
+import { storeSample } from './local';
+import type { Way } from './way';
+
+const { way, suggested } = defineProps<{ way: Way; suggested?: Sample }>();
+const { code } = way;
+const consents = useLoad(() => loadConsents(code), { live: true });
+const chosen = shallowRef(suggested);
+const { failure, attempt } = useAttempt();
+
+const given = computed(() => consents.data?.filter(({ signer }) => way.owners.includes(signer)) ?? []);
+const mine = computed(() => given.value.find(({ signer }) => signer === myId()));
+const proposed = computed(() => given.value.at(0)?.terms.evidence);
+const hasAgreed = (owner: string) =>
+  given.value.some(({ signer, terms }) => signer === owner && terms.evidence === proposed.value);
+const differs = computed(() =>
+  given.value.some(({ signer, terms }) => signer !== myId() && terms.evidence !== chosen.value?.digest),
+);
+
+async function choose(file: File) {
+  chosen.value = undefined;
+  const sample = await openSample(file, way.asset.content);
+  if (way.seller === myId() && canDeliver.value) await storeSample(code, sample.bytes);
+  chosen.value = sample;
+}
+
+const actions = computed(() => {
+  const [sample, statement] = [chosen.value, mine.value?.id];
+  const mayAgree = sample && way.owners.includes(myId()) && mine.value?.terms.evidence !== sample.digest;
+  const agree = async (shown: Sample) => void (await transact([consentTo(code, shown)]));
+  const withdraw = () => withReason((reason) => ({ end_statement: { statement, reason } }));
+  return [
+    ...(mayAgree ? [primary(t('同意展示', 'Agree to show it'), () => agree(sample))] : []),
+    ...(statement ? [action(t('撤回同意', 'Withdraw the consent'), withdraw)] : []),
+  ];
+});
+</script>
+
+<template>
+  <section class="card stack" data-test="consent">
+    <h2>{{ t('样例', 'Sample') }}</h2>
+    <LoadState :of="consents">
+      <p class="muted">
+        {{
+          t(
+            '全体所有权人均同意同一份样例的，任何人都可在商品页查看。',
+            'Anybody can read a sample on the product’s page while all owners agree to the same file.',
+          )
+        }}
+      </p>
+      <div v-for="owner in proposed ? way.owners : []" :key="owner" class="page-head">
+        <PartyName :id="owner" />
+        <span v-if="hasAgreed(owner)" class="badge good">{{ t('已同意', 'Agreed') }}</span>
+        <span v-else class="badge warn">{{ t('尚未同意', 'Not yet') }}</span>
+      </div>
+      <SampleTable v-if="chosen" :rows="chosen.rows" />
+      <NoticeBar v-if="chosen && differs" kind="warn">
+        {{ t('其他所有权人同意的是另一份样例。', 'Another owner agreed to a different file.') }}
+      </NoticeBar>
+      <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+      <ActionButtons :actions="actions" />
+      <FileDrop
+        :label="mine ? t('更换样例', 'Choose another sample') : t('选择样例文件', 'Choose the sample')"
+        @file="attempt(() => choose($event))"
+      />
+    </LoadState>
+  </section>
+</template>

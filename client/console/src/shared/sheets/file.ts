@@ -1,0 +1,137 @@
+// Reads a CSV file or an Excel workbook into cells of text. Each parser is loaded when a file needs it.
+import { t } from '../../frame';
+import { widthOf, type Row } from './cells';
+
+export interface Sheet {
+  name: string;
+  /** Trimmed, and without blank rows. */
+  rows: Row[];
+}
+
+export const ENCODINGS = ['utf-8', 'gb18030', 'big5', 'windows-1252', 'utf-16le', 'utf-16be'];
+const FILE_BYTES_MAX = 16 << 20;
+const ROWS_MAX = 20_000;
+const COLUMNS_MAX = 256;
+const SAMPLE_BYTES = 1 << 16;
+
+const tooLarge = () =>
+  new Error(
+    t(
+      '表格过大。请拆分后再试，或使用 sanquan import catalogue。',
+      'This spreadsheet is too large. Split it, or use sanquan import catalogue.',
+    ),
+  );
+const unreadable = () =>
+  new Error(
+    t(
+      '无法读取该文件。请另存为不带密码的 .xlsx 或 CSV。',
+      'This file cannot be read. Save it as .xlsx without a password, or as CSV.',
+    ),
+  );
+
+function guessEncoding(bytes: Uint8Array): string {
+  if ((bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0) return 'utf-16le';
+  if ((bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0) return 'utf-16be';
+  // A text that begins in Chinese has its first zero byte later, at the latest in a line break.
+  const lineEnd = bytes.subarray(0, SAMPLE_BYTES).findIndex((byte, at) => byte === 10 && bytes[at ^ 1] === 0);
+  if (lineEnd >= 0) return lineEnd % 2 ? 'utf-16be' : 'utf-16le';
+  const start = Math.max(
+    0,
+    bytes.findIndex((byte) => byte > 127),
+  );
+  const found = (encoding: string, pattern: RegExp) =>
+    new TextDecoder(encoding).decode(bytes.subarray(start, start + SAMPLE_BYTES)).match(pattern)?.length ?? 0;
+  if (found('utf-8', /\ufffd/g) * 4 <= found('utf-8', /\P{ASCII}/gu)) return 'utf-8';
+  // Each Chinese encoding keeps its everyday characters in one block, while Western accents stand among ASCII letters.
+  let [pairs, high, simplified, traditional] = [0, 0, 0, 0];
+  for (let at = 0; at < bytes.length; at++) {
+    if (bytes[at] < 0x80) continue;
+    const [lead, trail] = [bytes[at], bytes[++at]];
+    pairs++;
+    high += Number(trail >= 0x80);
+    simplified += Number(lead >= 0xb0 && lead <= 0xd7 && trail >= 0xa1);
+    traditional += Number(lead >= 0xa4 && lead <= 0xc6 && trail >= 0x40);
+  }
+  if (4 * Math.min(high, Math.max(simplified, traditional)) < pairs) return 'windows-1252';
+  return traditional > simplified ? 'big5' : 'gb18030';
+}
+
+/** Many portals export such a table under the name .xls. */
+const markupTable = () =>
+  new Error(
+    t(
+      '该文件实为 HTML 或 XML 表格。请用 Excel 或 WPS 打开，另存为 .xlsx。',
+      'This is a table in HTML or XML, whatever the file’s name. Open it in Excel or WPS, and save it as .xlsx.',
+    ),
+  );
+
+const rowsOf = (grid: string[][]): Row[] =>
+  grid.map((cells, index) => ({ number: index + 1, cells: cells.map((cell) => cell.trim()) })).filter(widthOf);
+
+/** The size of the largest block of equally wide rows, which the right separator yields. */
+function blockOf(rows: Row[]): number {
+  const sizes = new Map<number, number>();
+  for (const width of rows.map(widthOf)) sizes.set(width, (sizes.get(width) ?? 0) + width - 1);
+  return Math.max(0, ...sizes.values());
+}
+
+async function readCsv(written: string): Promise<Row[]> {
+  const start = written.slice(0, SAMPLE_BYTES);
+  if (/^\s*(<|MIME-Version:)/i.test(start) && /<table|schemas-microsoft-com:office:/i.test(start)) throw markupTable();
+  if (written.includes('\0') || /^\s*(<|\{|\[\s*\{|%PDF)/.test(written)) throw unreadable();
+  const { default: Papa } = await import('papaparse');
+  const body = written.replace(/\r\n?/g, '\n');
+  const separators = ['\t', ';', ',', '|'];
+  const blocks = separators.map((delimiter) =>
+    blockOf(rowsOf(Papa.parse<string[]>(body.slice(0, SAMPLE_BYTES), { delimiter }).data)),
+  );
+  const best = Math.max(...blocks);
+  const delimiter = /^sep=(.)/.exec(body)?.[1] ?? (best ? separators[blocks.indexOf(best)] : ',');
+  const { data, errors } = Papa.parse<string[]>(body, { delimiter, preview: 2 * ROWS_MAX });
+  if (data.length >= 2 * ROWS_MAX) throw tooLarge();
+  if (errors.length === 0) return rowsOf(data);
+  const row = (errors[0].row ?? 0) + 1;
+  throw new Error(
+    t(
+      `第 ${row} 行的引号不成对，请修改后重新选择文件。`,
+      `Row ${row} has an unmatched quotation mark. Correct it and choose the file again.`,
+    ),
+  );
+}
+
+/** Every row gets the width of its sheet, since a workbook has no separators that could shift its cells. */
+async function readWorkbookSheets(bytes: Uint8Array): Promise<Sheet[]> {
+  const [{ readWorkbook }, { budget }] = await Promise.all([import('./workbook'), import('./workbook-parts')]);
+  try {
+    const spendCells = budget(ROWS_MAX * COLUMNS_MAX);
+    return readWorkbook(bytes).map(({ name, rows }) => {
+      const length = rows.reduce((widest, row) => Math.max(widest, widthOf(row)), 0);
+      spendCells(length * rows.length);
+      const filled = (cells: string[] = []) => Array.from({ length }, (_, index) => cells[index] ?? '');
+      return { name, rows: rows.map((row) => ({ ...row, cells: filled(row.cells), earlier: filled(row.earlier) })) };
+    });
+  } catch (error) {
+    throw error instanceof RangeError ? tooLarge() : unreadable();
+  }
+}
+
+/** Returns the sheets that have content. A workbook has no `encoding`. */
+export async function readSheets(file: File, chosen?: string): Promise<{ sheets: Sheet[]; encoding?: string }> {
+  if (file.size > FILE_BYTES_MAX) throw tooLarge();
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const encoding =
+    String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04' ? undefined : (chosen ?? guessEncoding(bytes));
+  const all = encoding
+    ? [{ name: file.name, rows: await readCsv(new TextDecoder(encoding).decode(bytes)) }]
+    : await readWorkbookSheets(bytes);
+  const sheets = all.filter(({ rows }) => rows.length > 1);
+  if (sheets.some(({ rows }) => rows.length - 1 > ROWS_MAX || rows.some(({ cells }) => cells.length > COLUMNS_MAX)))
+    throw tooLarge();
+  if (sheets.length) return { sheets, encoding };
+  throw new Error(
+    t(
+      '表格需要一行表头，其下每行一个数据集。',
+      'The spreadsheet needs a row of headings, followed by one row for each dataset.',
+    ),
+  );
+}
