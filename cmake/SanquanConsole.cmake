@@ -9,7 +9,7 @@ list(FILTER web_sources EXCLUDE REGEX /src/generated/)
 # Types, codes and words are generated from these.
 file(GLOB web_definitions ledger/codec/*.proto ledger/base/codes/*.def contracts/*.def docs/openapi.yaml
      ledger/display/words/*.tsv client/cli/operations/table/*.cc ledger/model/actors.def network-config/codes/*.csv
-     ledger/model/tables.def)
+     ledger/model/tables.def node/reports/duties.def)
 
 add_custom_command(
   OUTPUT ${SANQUAN_CONSOLE_DIR}/index.html ${SANQUAN_CONSOLE_DIR}/verify.html

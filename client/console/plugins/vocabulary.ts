@@ -7,7 +7,8 @@ const MODULE = 'virtual:vocabulary';
 const CODES = 'ledger/base/codes/';
 const TEST_CURRENCY = ['XTS', 18]; // ISO 4217 gives it no exponent, so client/cli/founding/code_lists.cc does.
 
-const linesOf = (path: string) => readFileSync(new URL(path, ROOT), 'utf8').split('\n');
+const textOf = (path: string) => readFileSync(new URL(path, ROOT), 'utf8');
+const linesOf = (path: string) => textOf(path).split('\n');
 
 /** The rows of a table in ledger/display/words, whose README gives the format. */
 function wordRows(table: string): string[][] {
@@ -19,20 +20,29 @@ function wordRows(table: string): string[][] {
 const spellings = (table: string) => wordRows(table).map(([value, others]) => [value, others.split(' ')]);
 
 /**
- * The name and the two sentences of each row of a .def table. The rules compile these tables, so they stay lists of macros.
- * A row is one line, and its only quoted cells are these three.
+ * The `count` quoted cells of each row of a .def table. The programs compile these tables, so they stay lists of macros.
+ * A row begins a line, and goes on in indented lines.
  */
-function phrases(paths: string[], macro: string) {
-  const rows = paths.flatMap(linesOf).filter((line) => line.startsWith(`${macro}(`));
+function quotedCells(paths: string[], macro: string, count: number): string[][] {
+  const rows = paths.flatMap((path) => textOf(path).split(/\n(?! )/)).filter((row) => row.startsWith(`${macro}(`));
   if (rows.length === 0) throw new Error(`${paths.join(', ')}: no row begins with ${macro}`);
   return rows.map((row) => {
     const quoted = row
       .replaceAll('\\"', '\\u0022')
       .split('"')
       .filter((_, index) => index % 2 === 1);
-    if (quoted.length !== 3) throw new Error(`expected a name, English and Chinese in ${row}`);
-    const [name, en, zh] = quoted.map((cell): string => JSON.parse(`"${cell}"`));
-    return [name, { en, zh }];
+    if (quoted.length !== count) throw new Error(`expected ${count} quoted cells in ${row}`);
+    return quoted.map((cell): string => JSON.parse(`"${cell}"`));
+  });
+}
+
+const phrases = (paths: string[], macro: string) =>
+  quotedCells(paths, macro, 3).map(([name, en, zh]) => [name, { en, zh }]);
+
+function duties() {
+  return quotedCells(['node/reports/duties.def'], 'SANQUAN_DUTY', 8).map(([kind, ...cells]) => {
+    const [name, en, zh] = cells.slice(-3);
+    return [kind, { name, sentence: { en, zh } }];
   });
 }
 
@@ -50,6 +60,7 @@ function source(): string {
     codes: phrases(codeFiles, 'SANQUAN_CODE'),
     actors: phrases(['ledger/model/actors.def'], 'SANQUAN_ACTOR'),
     subjects: phrases(['ledger/model/actors.def'], 'SANQUAN_SUBJECT'),
+    duties: duties(),
     headings: wordRows('inventory_headings').map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
     headingParts: wordRows('heading_parts').flatMap(([part, words]) => words.split(' ').map((word) => [word, part])),
     headingPatterns: wordRows('heading_patterns').map(([field, kind, all]) => [

@@ -3,7 +3,7 @@
 import { computed, ref } from 'vue';
 import { count, t } from '../../frame';
 import SectorChoice from '../../shared/lists/SectorChoice.vue';
-import { kindName, type Kind } from './task-words';
+import { kindName, type Kind } from './tasks';
 
 export interface TaskFilter {
   q: string;

@@ -6,8 +6,7 @@ import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { loadStatement } from '../../shared/records/statements';
 import GroupTask from './GroupTask.vue';
-import { kindName, kindSentence } from './task-words';
-import { isDispute, taskActions, taskDetail, taskHeading, taskLink, type Task } from './tasks';
+import { isDispute, kindName, kindSentence, taskActions, taskDetail, taskHeading, taskLink, type Task } from './tasks';
 
 const { task } = defineProps<{ task: Task }>();
 const heading = computed(() => taskHeading(task));

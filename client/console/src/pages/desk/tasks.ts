@@ -1,4 +1,5 @@
 // Turns a row of /v1/waiting into a heading, buttons and the page of its case.
+import { duties } from 'virtual:vocabulary';
 import { assetTitle, link, partyName, recordLink, t, text, word } from '../../frame';
 import { ANSWER_FORM } from '../../shared/accounts/requests';
 import { closeMeter } from '../../shared/calls/meters';
@@ -11,7 +12,11 @@ import { accept, cancel, complain, deliver, settle } from '../../shared/orders/a
 import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
-import { kindName, type Kind } from './task-words';
+
+export interface Kind {
+  kind: string;
+  kind_zh?: string;
+}
 
 export interface Task extends Kind {
   id: string;
@@ -32,6 +37,10 @@ export interface Task extends Kind {
 }
 
 const DISPUTE_KINDS = ['complaint', 'complained', 'panel', 'opinion', 'ruling'];
+
+export const kindName = ({ kind, kind_zh = '' }: Kind) => t(kind_zh, duties.get(kind)?.name ?? kind);
+/** Empty for a kind that a newer node has added. */
+export const kindSentence = (kind: string) => text(duties.get(kind)?.sentence);
 
 /** Only the command carries a task's details, such as the kind of review. */
 export const flagOf = ({ command }: Task, name: string) => new RegExp(`--${name} (\\S+)`).exec(command)?.[1] ?? '';
