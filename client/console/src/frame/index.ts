@@ -1,5 +1,6 @@
 // What pages use of the frame.
 export * from './attempt';
+export * from './clock';
 export * from './download';
 export * from './format';
 export * from './language';

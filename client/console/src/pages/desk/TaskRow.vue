@@ -1,7 +1,7 @@
 <!-- One task, with its deadline and the buttons that deal with it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { dateTime, money, PartyName, relative, t, useLoad, visible } from '../../frame';
+import { dateTime, hasPassed, money, PartyName, relative, t, useLoad, visible } from '../../frame';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { loadStatement } from '../../shared/records/statements';
@@ -32,7 +32,7 @@ const linkLabel = computed(() => {
         visible(task.publisher)
       }}</span>
       <template v-if="task.deadline">
-        <span v-if="Number(task.deadline) < Date.now()" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
+        <span v-if="hasPassed(task.deadline)" class="badge bad">{{ t('已逾期', 'Overdue') }}</span>
         <span :title="relative(task.deadline)">{{ t('截止', 'Due') }} {{ dateTime(task.deadline) }}</span>
       </template>
     </p>

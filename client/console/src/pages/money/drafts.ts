@@ -1,6 +1,6 @@
 // Payouts and sales that wait for a signature.
 import type { wire } from '@sanquan/client';
-import { t } from '../../frame';
+import { hasPassed, t } from '../../frame';
 import type { Action } from '../../shared/forms/form';
 import { answerDraft } from '../../shared/governance/decisions';
 import { loadList, myId } from '../../shared/records/records';
@@ -17,7 +17,7 @@ export type Deal = Draft & Pick<wire.Operation, 'redeem_money' | 'trade_ownershi
 /** Other drafts are on the desk. */
 export async function loadDeals(): Promise<Deal[]> {
   return (await loadList<Draft>('/v1/drafts', 'drafts'))
-    .filter(({ draft }) => draft.operations.length === 1 && Number(draft.expires_ms) > Date.now())
+    .filter(({ draft }) => draft.operations.length === 1 && !hasPassed(draft.expires_ms))
     .map((one) => ({
       ...one,
       ...one.draft.operations[0],

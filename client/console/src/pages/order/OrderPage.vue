@@ -1,19 +1,7 @@
 <!-- One order: the buyer's file, the story so far with the reader's next step, and the money. -->
 <script setup lang="ts">
 import { computed, watch } from 'vue';
-import {
-  assetTitle,
-  link,
-  LoadState,
-  me,
-  NoticeBar,
-  route,
-  SignInPrompt,
-  StoryLine,
-  t,
-  useAttempt,
-  useLoad,
-} from '../../frame';
+import { assetTitle, hasPassed, link, LoadState, me, NoticeBar, route, SignInPrompt, StoryLine, t, useAttempt, useLoad } from '../../frame';
 import HowToCall from '../../shared/calls/HowToCall.vue';
 import UsageCard from '../../shared/calls/UsageCard.vue';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
@@ -27,7 +15,7 @@ import HoldNotice from '../../shared/orders/HoldNotice.vue';
 import OrderBadge from '../../shared/orders/OrderBadge.vue';
 import OrderList from '../../shared/orders/OrderList.vue';
 import { loadTimes, story } from '../../shared/orders/story';
-import { deliveredAnother, deliveryDeadline, isPast, loadContact, loadOrderView, wasDisputed } from '../../shared/orders/view';
+import { deliveredAnother, deliveryDeadline, loadContact, loadOrderView, wasDisputed } from '../../shared/orders/view';
 import { isClosed, loadListing, type Order } from '../../shared/records/records';
 import { saveTradeVoucher } from '../../shared/vouchers/trade-voucher';
 import FileCard from './FileCard.vue';
@@ -51,7 +39,7 @@ const extras = useLoad(async () => {
 const isBuyer = computed(() => view.value?.order.buyer === me.value?.id);
 const isParty = computed(() => isBuyer.value || view.value?.order.seller === me.value?.id);
 const hasData = computed(() => {
-  const isLate = view.value?.order.status === 'FUNDED' && isPast(deliveryDeadline(view.value));
+  const isLate = view.value?.order.status === 'FUNDED' && hasPassed(deliveryDeadline(view.value));
   return isBuyer.value && orderStatus.value !== 'REFUNDED' && !isLate;
 });
 const needsCopy = computed(

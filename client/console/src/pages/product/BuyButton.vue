@@ -18,8 +18,8 @@ import {
 import HowToCall from '../../shared/calls/HowToCall.vue';
 import NoForwarder from '../../shared/downloads/NoForwarder.vue';
 import { reachesSellers } from '../../shared/downloads/seller';
-import { loadPurchase, placeOrder } from '../../shared/listings/purchase';
-import { myId, type Money } from '../../shared/records/records';
+import { myId, type Money, type Order } from '../../shared/records/records';
+import { loadPurchase, placeOrder } from './purchase';
 
 const { listing } = defineProps<{ listing: string }>();
 const found = useLoad(async () => (me.value ? loadPurchase(listing, me.value.id) : undefined));
@@ -40,7 +40,7 @@ async function buy(withDownload: boolean) {
   // Another tab, or an attempt whose answer was lost, may have ordered since this page was loaded.
   const now = await loadPurchase(listing, myId());
   if (now.order) return go('order', now.order);
-  if (now.isLicensed) return found.reload();
+  if (now.isAlreadyBought) return found.reload();
   // The product page need not wait for the cryptography.
   const [{ probe }, { fetchFile }] = await Promise.all([import('../../shared/downloads/transfer'), import('../../shared/downloads/arrival')]);
   if (withDownload)
@@ -57,6 +57,16 @@ async function buy(withDownload: boolean) {
 /** The page of deposits takes an amount in yuan only. */
 const depositLink = (lacking: Money) =>
   link('money', '', { amount: lacking.currency === 'CNY' ? money(lacking).replace(/[^\d.]/g, '') : '' });
+
+function buttonText(): string {
+  if (!downloads.value) return t('下单（不下载）', 'Order without a download');
+  return purchase.value?.ended ? t('再次购买', 'Buy again') : t('购买', 'Buy');
+}
+
+const endedText = ({ status }: Order) =>
+  status === 'REFUNDED'
+    ? t('贵方上一笔订单已退款。', 'Your last order was refunded.')
+    : t('贵方上一笔订单的许可已终止。', 'The licence from your last order has ended.');
 
 function hint(): string {
   if (downloads.value)
@@ -97,11 +107,14 @@ function withoutService(): string {
       <template v-else-if="purchase.order">
         <a class="button primary large" :href="link('order', purchase.order)">{{ t('查看订单', 'Open your order') }}</a>
         <HowToCall v-if="purchase.listing.calls" :listing="purchase.listing" />
+        <p v-else-if="purchase.isAlreadyBought" class="muted">
+          {{ t('贵方已通过另一挂牌或自定单号订购此数据。', 'You already bought this data, from another listing or under your own reference.') }}
+        </p>
         <p v-else class="muted">
           {{ t('贵方已订购此数据，无需再次付款。', 'You have ordered this data, and need not pay again.') }}
         </p>
       </template>
-      <p v-else-if="purchase.isLicensed">
+      <p v-else-if="purchase.isAlreadyBought">
         {{ t('贵方已持有此数据的使用权。', 'You already hold a licence for this data.') }}
         <a :href="link('desk', 'licences')">{{ t('查看授权', 'See your licences') }}</a>
       </p>
@@ -120,6 +133,10 @@ function withoutService(): string {
       </template>
       <HowToCall v-else-if="purchase.listing.calls" :listing="purchase.listing" />
       <template v-else>
+        <NoticeBar v-if="purchase.ended">
+          {{ endedText(purchase.ended) }}
+          <a :href="link('order', purchase.ended.id)">{{ t('查看该订单', 'See that order') }}</a>
+        </NoticeBar>
         <NoticeBar v-if="!isServed">{{ withoutService() }}</NoticeBar>
         <NoForwarder v-else-if="!downloads" />
         <label v-if="purposes.length > 1">
@@ -135,7 +152,7 @@ function withoutService(): string {
           :disabled="busy"
           @click="attempt(() => buy(downloads))"
         >
-          {{ downloads ? t('购买', 'Buy') : t('下单（不下载）', 'Order without a download') }}
+          {{ buttonText() }}
         </button>
         <p class="muted" role="status">{{ busy ? t('正在准备订单…', 'Preparing your order…') : hint() }}</p>
         <NoticeBar v-if="failure" kind="bad" :title="failure">

@@ -1,6 +1,6 @@
 // A mandate lets an exchange buy or sell whole assets in the grantor's name, within limits.
 import type { decoded } from '@sanquan/client';
-import { parseMoney, status, t } from '../../frame';
+import { hasPassed, parseMoney, status, t } from '../../frame';
 import { action, daysField, inDays, just, makeReference, priceField, type Field, type Form } from '../forms/form';
 import { loadRecord, loadRecords, myId } from '../records/records';
 import { officeField } from './requests';
@@ -68,5 +68,5 @@ export async function loadMandates(): Promise<Mandate[]> {
     budget: totals.find(({ mandate }) => mandate === id),
   });
   const all = await Promise.all(indexes.flatMap(({ record }) => record.mandates).map(load));
-  return all.filter(({ revoked_ms, terms }) => !Number(revoked_ms) && Number(terms.valid_until_ms) > Date.now());
+  return all.filter(({ revoked_ms, terms }) => !Number(revoked_ms) && !hasPassed(terms.valid_until_ms));
 }

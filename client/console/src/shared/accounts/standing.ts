@@ -1,6 +1,6 @@
 // How far an applicant has come, as the public register tells it.
 import type { decoded, wire } from '@sanquan/client';
-import { get, Problem } from '../../frame';
+import { get, hasPassed, Problem } from '../../frame';
 import { fingerprintOf, type Checked } from './application';
 
 export interface Entry {
@@ -19,7 +19,7 @@ export interface Standing {
 
 const unlessMissing = (error: unknown) =>
   error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error);
-const lasts = (until = '0') => !Number(until) || Number(until) > Date.now();
+const lasts = (until?: string) => !hasPassed(until);
 
 export async function loadStanding(id: string): Promise<Standing> {
   const entry = await get<Entry>(`/v1/organisations/${encodeURIComponent(id)}`).catch(unlessMissing);

@@ -2,7 +2,7 @@
 // Lets an authority freeze the asset or lift its freeze. The dry run before signing applies the exact rules.
 import { ElButton, ElDialog, ElInput } from 'element-plus';
 import { computed, ref } from 'vue';
-import { me, t, transact } from '../../frame';
+import { ledgerTime, me, t, transact } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import type { Asset } from '../records/assets';
 
@@ -25,7 +25,7 @@ const hours = ref('0.5');
 
 async function send(): Promise<void> {
   const terms = { subject: `asset/${props.shown.code}`, reason: reason.value };
-  const expires_ms = String(Date.now() + Math.round(Number(hours.value) * HOUR_MS));
+  const expires_ms = String(ledgerTime() + Math.round(Number(hours.value) * HOUR_MS));
   const freeze = { ...terms, expires_ms, evidence: fingerprint(evidence.value) };
   isOpen.value = false;
   if (await transact([isFrozen.value ? { lift_freeze: terms } : { freeze }])) reason.value = '';

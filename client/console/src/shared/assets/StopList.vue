@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // The stops on an asset or a listing: what each is, who made it and why, when it ends, and how its appeal stands.
-import { PartyName, dateTime, recordLink, rowTitle, t, visible, word } from '../../frame';
+import { dateTime, hasPassed, PartyName, recordLink, rowTitle, t, visible, word } from '../../frame';
 import type { Stop } from '../records/assets';
 
 defineProps<{ stops?: Stop[] }>();
@@ -12,7 +12,7 @@ function termOf({ until_ms }: Stop): string {
 
 function deadlineOf(decideBy: string): string {
   const due = dateTime(decideBy);
-  return Number(decideBy) < Date.now()
+  return hasPassed(decideBy)
     ? t(`裁定期限 ${due} 已过。`, `The decision was due by ${due} and is overdue.`)
     : t(`应于 ${due} 前裁定。`, `A decision is due by ${due}.`);
 }

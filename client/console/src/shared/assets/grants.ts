@@ -1,6 +1,6 @@
 // Owners grant the right to operate or to use an asset, and grantors take it back.
 import type { decoded, wire } from '@sanquan/client';
-import { date, parseMoney, partyName, t } from '../../frame';
+import { date, ledgerTime, parseMoney, partyName, t } from '../../frame';
 import {
   action,
   basisPoints,
@@ -26,7 +26,7 @@ function holderFields(franchise?: decoded.FranchiseRecord): Field[] {
   const term = t('授权期限', 'Term');
   if (!franchise) return [{ ...holder, kind: 'party' }, daysField('days', term, USUAL_DAYS)];
   const { platform, valid_until_ms } = franchise;
-  const daysLeft = (Number(valid_until_ms) - Date.now()) / DAY_MS;
+  const daysLeft = (Number(valid_until_ms) - ledgerTime()) / DAY_MS;
   const ends = date(valid_until_ms);
   return [
     {
@@ -48,7 +48,7 @@ function holderFields(franchise?: decoded.FranchiseRecord): Field[] {
 
 async function loadExclusiveFranchise(code: string): Promise<decoded.FranchiseRecord | undefined> {
   const sector = code.slice(6, 9);
-  const now = Date.now();
+  const now = ledgerTime();
   return (await loadRecords<decoded.FranchiseRecord>('franchise/'))
     .map(({ record }) => record)
     .find(
@@ -62,7 +62,7 @@ function grantForm({ code, asset }: Asset, fields: Field[], terms: (answers: Ans
     fields,
     signers: () => asset.owners.map((owner) => owner.organisation),
     operations(answers) {
-      const term = { valid_from_ms: String(Date.now() - CLOCK_MARGIN_MS), valid_until_ms: inDays(answers.days) };
+      const term = { valid_from_ms: String(ledgerTime() - CLOCK_MARGIN_MS), valid_until_ms: inDays(answers.days) };
       return [{ grant_right: { asset: code, holder: answers.holder, ...term, ...terms(answers) } }];
     },
   };

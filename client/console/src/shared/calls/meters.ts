@@ -1,7 +1,6 @@
 // The reader's meters, and the step that ends one.
 import type { RawMeter } from '@sanquan/client';
-import { get, t } from '../../frame';
-import { hasPassed } from '../disputes/dispute';
+import { get, hasPassed, t } from '../../frame';
 import { action, just, type Action } from '../forms/form';
 import { loadList, myId } from '../records/records';
 import { rowsOf, type JournalRow, type Sheet } from '../records/tables';

@@ -1,12 +1,8 @@
 // A complaint about an order: where it stands, and what its ruling means in money.
-import { get, money, percent, status, t } from '../../frame';
+import { get, hasPassed, money, percent, t } from '../../frame';
 import { WHOLE, type Case, type Outcome, type Stage } from '../../frame/refunds';
 
 export const loadCase = (id: string) => get<Case>(`/v1/market/orders/${encodeURIComponent(id)}`);
-
-/** An idle ledger makes few blocks, so the clock may know first. */
-export const hasPassed = (ms?: string) =>
-  Number(ms) > 0 && Math.max(Date.now(), Number(status.value?.time_ms ?? 0)) >= Number(ms);
 
 export function stageOf({ order, ruling, dispute_status = 'OPENED' }: Case): Stage {
   if (order.status !== 'COMPLAINED') return 'CLOSED';

@@ -1,7 +1,7 @@
 // An action is a button that asks a few questions and turns the answers into operations.
 import type { wire } from '@sanquan/client';
 import { shallowRef } from 'vue';
-import { askSignIn, go, me, parseMoney, t, transact, word } from '../../frame';
+import { askSignIn, go, ledgerTime, me, parseMoney, t, transact, word } from '../../frame';
 import { myId } from '../records/records';
 
 export type Answers = Record<string, string>;
@@ -66,7 +66,7 @@ export const action = (label: string, open: Action['open']): Action => ({ label,
 export const primary = (label: string, open: Action['open']): Action => ({ label, open, primary: true });
 export const just = (operation: wire.Operation): Form => ({ operations: () => [operation] });
 export const daysMs = (days: string | number) => Math.round(Number(days) * DAY_MS);
-export const inDays = (days: string | number) => String(Date.now() + daysMs(days));
+export const inDays = (days: string | number) => String(ledgerTime() + daysMs(days));
 export const basisPoints = (percent: string) =>
   /^\d{1,3}(\.\d{1,2})?$/.test(percent.trim()) ? Math.round(Number(percent) * 100) : NaN;
 export const answersTo = (answers: Answers, name: string) =>

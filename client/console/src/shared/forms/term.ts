@@ -1,5 +1,5 @@
 // A length of time that a rule limits. Limits range from minutes to years, so people name the unit.
-import { duration, t } from '../../frame';
+import { duration, ledgerTime, t } from '../../frame';
 import { DAY_MS, type Field } from './form';
 
 // The ledger measures a term from its own clock, which may be behind this computer's.
@@ -37,4 +37,4 @@ export function termField(name: string, label: string, usual: number, longest: n
 }
 
 export const untilMs = (answer: string, longest: number) =>
-  String(Date.now() + Math.min(termMs(answer), longest - Math.min(CLOCK_MARGIN_MS, longest / 10)));
+  String(ledgerTime() + Math.min(termMs(answer), longest - Math.min(CLOCK_MARGIN_MS, longest / 10)));

@@ -1,6 +1,6 @@
 // A proposal with its words, and with where its vote stands.
 import type { decoded } from '@sanquan/client';
-import { language, t } from '../../frame';
+import { hasPassed, language, t } from '../../frame';
 import { loadParameter, parameterValue } from '../../frame/parameters';
 import { changeText, readProposal } from '../../frame/signing/sentences/governance';
 import { capital } from '../../frame/signing/sentences/marks';
@@ -47,7 +47,7 @@ export const loadSetting = (name: string) =>
   );
 
 export const isOpen = ({ status, proposal }: ProposalRecord) =>
-  status === 'PROPOSAL_OPEN' && Date.now() < Number(proposal.voting_ends_ms);
+  status === 'PROPOSAL_OPEN' && !hasPassed(proposal.voting_ends_ms);
 
 export const awaits = (record: ProposalRecord, member = '') =>
   isOpen(record) && ![...record.approvals, ...record.rejections].includes(member);

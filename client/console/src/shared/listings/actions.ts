@@ -1,9 +1,9 @@
 // What buyers, sellers and the exchange can do with a listing, and each side's turn in a negotiation.
 import type { wire } from '@sanquan/client';
-import { parseMoney, t } from '../../frame';
+import { go, parseMoney, t } from '../../frame';
 import { action, just, makeReference, priceField, primary, withReason, type Action, type Form } from '../forms/form';
-import { orderForm } from '../orders/actions';
 import { loadListing, myId, type Listing, type Negotiation } from '../records/records';
+import { orderForm } from './order-form';
 
 const priceForm = (currency: string, message: wire.Negotiate): Form => ({
   fields: [priceField(currency)],
@@ -36,7 +36,8 @@ export function listingActions(listing: Listing): Action[] {
   if (listing.seller === myId()) return sellerActions(listing);
   if (exchange === myId()) return listing.status === 'COMPLIANCE_CHECK' ? [approve(listing.id)] : [];
   if (listing.effective_status !== 'LISTED') return [];
-  const order = primary(t('下单', 'Order'), () => orderForm(listing));
+  // A page makes no calls. The product's page names the program that orders and makes them.
+  const order = primary(t('下单', 'Order'), async () => (listing.calls ? go('product', listing.id) : orderForm(listing)));
   return price ? [order, proposePrice(listing)] : [order];
 }
 

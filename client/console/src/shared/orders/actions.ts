@@ -1,91 +1,16 @@
 // The life of an order. These functions only choose which buttons to show; the ledger's rules decide.
-import { assetTitle, duration, money, t } from '../../frame';
+import { hasPassed, money, t } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import { WHOLE } from '../../frame/refunds';
 import { isUndecided, stageOf } from '../disputes/dispute';
-import {
-  action,
-  DAY_MS,
-  daysField,
-  daysMs,
-  evidenceField,
-  inDays,
-  just,
-  makeReference,
-  primary,
-  reasonField,
-  withReason,
-} from '../forms/form';
+import { action, evidenceField, just, primary, reasonField, withReason } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
-import { myId, type Listing, type Money, type Negotiation, type Order } from '../records/records';
+import { myId, type Money, type Order } from '../records/records';
 import { saveTradeVoucher } from '../vouchers/trade-voucher';
 import { recall } from './notes';
-import {
-  complaintDeadline,
-  deliveredAnother,
-  deliveryDeadline,
-  isPast,
-  loadContact,
-  loadOrderView,
-  type Contact,
-  type OrderView,
-} from './view';
+import { complaintDeadline, deliveredAnother, deliveryDeadline, loadContact, loadOrderView, type Contact, type OrderView } from './view';
 
 export const priceText = (price?: Money) => (price ? money(price) : t('免费', 'Free'));
-
-function purposeField(purposes: string[]): Field {
-  const field = { name: 'purpose', label: t('用途', 'Purpose') };
-  if (!purposes.length) return { ...field, optional: true };
-  return { ...field, initial: purposes[0], choices: purposes.map((value) => ({ value, label: value })) };
-}
-
-export function orderForm({ id, terms, acceptance_ms_max }: Listing, negotiation?: Negotiation): Form {
-  const price = negotiation?.price ?? terms.price;
-  const [title, term] = [assetTitle(terms.asset), duration(Number(terms.licence_term_ms))];
-  const escrow = price
-    ? t(
-        `下单后 ${money(price)} 转入托管，结算时才付给卖方。`,
-        ` ${money(price)} stays in escrow until the order is settled.`,
-      )
-    : '';
-  return {
-    note: t(`订购“${title}”的使用权，期限 ${term}。`, `You order a licence to use "${title}" for ${term}.`) + escrow,
-    record: terms.constraints.length ? { constraints: terms.constraints } : undefined,
-    fields: [
-      purposeField(terms.purposes),
-      {
-        name: 'reference',
-        label: t('我方单号', 'Your reference'),
-        initial: makeReference(),
-        hint: t('同一单号不会重复扣款。', 'One reference is never charged twice.'),
-      },
-      daysField('delivery', t('交付期限', 'Time to deliver'), 3, 300),
-      daysField(
-        'acceptance',
-        t('此后的验收期限', 'Further time to accept'),
-        7,
-        Number(acceptance_ms_max ?? 30 * DAY_MS) / DAY_MS,
-      ),
-    ],
-    tab: 'orders',
-    operations({ purpose, reference, delivery, acceptance }) {
-      const due = inDays(delivery);
-      const deadlines = { delivery_deadline_ms: due, acceptance_deadline_ms: String(Number(due) + daysMs(acceptance)) };
-      return [
-        {
-          place_order: {
-            client_reference: reference,
-            listing: id,
-            negotiation: negotiation?.id,
-            price,
-            purpose,
-            ...deadlines,
-          },
-        },
-      ];
-    },
-  };
-}
 
 export const anotherFileText = () =>
   t(
@@ -204,10 +129,10 @@ export function orderActions(view: OrderView, verdicts = [accept(view.order.id),
   const refund = isBuyer && hold && !hold.until_ms ? [cancel(id)] : [];
   switch (order.status) {
     case 'FUNDED':
-      if (isPast(deliveryDeadline(view))) return isBuyer || isSeller ? [cancel(id)] : [];
+      if (hasPassed(deliveryDeadline(view))) return isBuyer || isSeller ? [cancel(id)] : [];
       return isSeller ? [...(view.sealed || view.calls ? [] : [deliver(id)]), cancel(id)] : [];
     case 'DELIVERED':
-      if (isPast(complaintDeadline(view))) return [...settling, ...refund];
+      if (hasPassed(complaintDeadline(view))) return [...settling, ...refund];
       return isBuyer ? [...verdicts, ...refund] : [];
     case 'DELIVERY_ACCEPTED':
       return [...settling, ...refund];
@@ -217,7 +142,7 @@ export function orderActions(view: OrderView, verdicts = [accept(view.order.id),
       if (ruling?.refund_basis_points === WHOLE) return isBuyer || isSeller || isExchange ? [cancel(id)] : [];
       return [...settling, ...refund];
     case 'SETTLED': {
-      const mayIssue = isExchange || ((isBuyer || isSeller) && isPast(order.acceptance_deadline_ms));
+      const mayIssue = isExchange || ((isBuyer || isSeller) && hasPassed(order.acceptance_deadline_ms));
       return [
         saveVoucher(order),
         ...(mayIssue && !order.voucher ? [issueVoucher(id)] : []),

@@ -1,10 +1,10 @@
 // An order in words: what has happened, and what happens next.
-import { get, money, t, type Beat } from '../../frame';
+import { get, hasPassed, money, t, type Beat } from '../../frame';
 import { nextBeats } from '../disputes/story';
 import type { Order } from '../records/records';
 import { rowsOf, type JournalRow, type Sheet } from '../records/tables';
 import { awaitedKey, sealedBeats } from './sealed-story';
-import { complaintDeadline, deliveryDeadline, division, isPast, orderedPrice, wasDisputed, type OrderView, type Times } from './view';
+import { complaintDeadline, deliveryDeadline, division, orderedPrice, wasDisputed, type OrderView, type Times } from './view';
 
 
 /** The order's record lacks these times. The story can do without them, so a failure gives none. */
@@ -75,11 +75,11 @@ const acceptance = (view: OrderView): Beat => ({
 export function stepsAhead(view: OrderView): Beat[] {
   switch (view.order.status) {
     case 'FUNDED':
-      if (isPast(deliveryDeadline(view))) return [lateDelivery(view)];
+      if (hasPassed(deliveryDeadline(view))) return [lateDelivery(view)];
       if (view.calls) return [awaitedDelivery(view)];
       return [...(view.sealed ? awaitedKey(view) : [awaitedDelivery(view)]), acceptance(view), settlement()];
     case 'DELIVERED':
-      return isPast(complaintDeadline(view)) ? [settlement()] : [acceptance(view), settlement()];
+      return hasPassed(complaintDeadline(view)) ? [settlement()] : [acceptance(view), settlement()];
     case 'DELIVERY_ACCEPTED':
       return [settlement()];
     case 'COMPLAINED':

@@ -25,7 +25,6 @@ export async function loadOrderView(id: string): Promise<OrderView> {
   return { ...found, calls: knownCalls.get(listing) };
 }
 
-export const isPast = (deadline: string) => Date.now() > Number(deadline);
 /** After it, the buyer of a funded order can take its money back. */
 export const deliveryDeadline = ({ order, sealed }: OrderView) =>
   sealed?.root ? sealed.release_deadline_ms : order.delivery_deadline_ms;

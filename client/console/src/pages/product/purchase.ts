@@ -1,0 +1,51 @@
+// What stands between a reader and a listing.
+import { get, ledgerTime } from '../../frame';
+import { DAY_MS } from '../../shared/forms/form';
+import { loadHolding, type Holding } from '../../shared/listings/holding';
+import type { Listing, Money } from '../../shared/records/records';
+
+const HOUR_MS = 3_600_000;
+const BUYING_ROLES = ['exchange-member', 'data-user'];
+
+export interface Purchase extends Holding {
+  listing: Listing;
+  about: { content?: string; download?: string; has_service?: boolean };
+  isMember: boolean;
+  /** What the balance lacks. */
+  shortfall?: Money;
+}
+
+export async function loadPurchase(id: string, buyer: string): Promise<Purchase> {
+  const [path, party] = [`/v1/market/listings/${encodeURIComponent(id)}`, encodeURIComponent(buyer)];
+  const [{ listing, about }, holding, { balances }, { roles }] = await Promise.all([
+    get<Pick<Purchase, 'listing' | 'about'>>(path),
+    loadHolding(id, buyer),
+    get<{ balances: Record<string, string> }>(`/v1/balances/${party}`),
+    get<{ roles: { role: string }[] }>(`/v1/organisations/${party}`),
+  ]);
+  const { price } = listing.terms;
+  const lacking = price ? BigInt(price.amount) - BigInt(balances[price.currency] ?? 0) : 0n;
+  return {
+    listing,
+    about,
+    ...holding,
+    isMember: roles.some(({ role }) => BUYING_ROLES.includes(role)),
+    shortfall: price && lacking > 0n ? { currency: price.currency, amount: String(lacking) } : undefined,
+  };
+}
+
+/** A service delivers at once, whereas a person needs some days. */
+export function placeOrder({ listing, reference }: Purchase, purpose: string, downloads: boolean): object {
+  const deliverBy = ledgerTime() + (downloads ? HOUR_MS : 3 * DAY_MS);
+  const acceptanceMs = Math.min(7 * DAY_MS, Number(listing.acceptance_ms_max) || Infinity);
+  return {
+    place_order: {
+      client_reference: reference,
+      listing: listing.id,
+      price: listing.terms.price,
+      purpose,
+      delivery_deadline_ms: String(deliverBy),
+      acceptance_deadline_ms: String(deliverBy + acceptanceMs),
+    },
+  };
+}
