@@ -1,4 +1,5 @@
 // What stands between a reader and a listing.
+import { orderOperation } from '@sanquan/client';
 import { get, ledgerTime } from '../../frame';
 import { DAY_MS } from '../../shared/forms/form';
 import { loadHolding, type Holding } from '../../shared/listings/holding';
@@ -36,16 +37,6 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
 
 /** A service delivers at once, whereas a person needs some days. */
 export function placeOrder({ listing, reference }: Purchase, purpose: string, downloads: boolean): object {
-  const deliverBy = ledgerTime() + (downloads ? HOUR_MS : 3 * DAY_MS);
-  const acceptanceMs = Math.min(7 * DAY_MS, Number(listing.acceptance_ms_max) || Infinity);
-  return {
-    place_order: {
-      client_reference: reference,
-      listing: listing.id,
-      price: listing.terms.price,
-      purpose,
-      delivery_deadline_ms: String(deliverBy),
-      acceptance_deadline_ms: String(deliverBy + acceptanceMs),
-    },
-  };
+  const deliverWithinMs = downloads ? HOUR_MS : 3 * DAY_MS;
+  return orderOperation(listing, { reference, purpose, nowMs: ledgerTime(), deliverWithinMs });
 }

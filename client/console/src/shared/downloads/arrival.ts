@@ -1,5 +1,5 @@
 // The downloads of this tab, by order. They go on while the reader looks at other pages.
-import type { decoded } from '@sanquan/client';
+import { SanquanError, type decoded } from '@sanquan/client';
 import { mediaTypes } from 'virtual:vocabulary';
 import { shallowReactive, watch } from 'vue';
 import { download, errorText, explain, me, Problem, revision, t, text } from '../../frame';
@@ -44,7 +44,7 @@ async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arr
   const { order, ordered_content: content } = await loadOrderView(id);
   if (!content) throw new Error(explain('ACCESS_NO_CONTENT'));
   const name = fileName((await loadContact(order)).dataset, order.asset);
-  const source = await sourceOf(order, () => probe(order.seller, order.asset, content));
+  const source = await sourceOf(order, content, () => probe(order.seller, order.asset, content));
   if (!source) return void arrivals.delete(id);
   const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
   unfinished.set(id, transfer);
@@ -52,7 +52,7 @@ async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arr
   const fingerprint = await transfer.run(source, signal, () => {
     if (Date.now() - shownMs < PROGRESS_MS) return;
     shownMs = Date.now();
-    show({ name, received: transfer.received, size: transfer.size });
+    show({ name, received: transfer.held, size: transfer.size });
   });
   const file = await transfer.spool.finish();
   unfinished.delete(id);
@@ -78,13 +78,13 @@ export async function fetchFile(order: string): Promise<void> {
   const stop = new AbortController();
   running.set(order, stop);
   const earlier = unfinished.get(order);
-  const arrival = shallowReactive<Arrival>({ state: 'running', received: earlier?.received, size: earlier?.size });
+  const arrival = shallowReactive<Arrival>({ state: 'running', received: earlier?.held, size: earlier?.size });
   const show = (news: Partial<Arrival>) => void Object.assign(arrival, news);
   arrivals.set(order, arrival);
   try {
     await receive(order, stop.signal, show);
   } catch (error) {
-    const code = error instanceof Problem ? error.code : '';
+    const code = error instanceof Problem || error instanceof SanquanError ? error.code : '';
     if (code === 'USE_SPENT') remember('use', order);
     if (!stop.signal.aborted && (!code || code === 'SELLER_ANSWER_INVALID')) discard(order);
     show({ state: 'stopped', failure: stop.signal.aborted ? '' : failureText(error) });

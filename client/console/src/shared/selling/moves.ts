@@ -1,5 +1,5 @@
 // The signatures that a sole owner's plan leads to. The node only says whose turn it is.
-import { grantOperation, offerOperation, stageOperation, type Operation } from '@sanquan/client';
+import { grantOperation, nextSaleStep, offerOperation, stageOperation, type Operation } from '@sanquan/client';
 import { t } from '../../frame';
 import { primary, type Action, type Field } from '../forms/form';
 import { hasPublicListings, publicListing } from '../listings/publicity';
@@ -40,10 +40,8 @@ function preparation(way: Way, plan: Plan, needsGrant: boolean): Action {
 /** Nothing while others must act, and for data that needs more than a plan can say. */
 export function nextMove(way: Way, plan?: Plan): Move | undefined {
   const isPlain = way.owners.join() === myId() && way.asset.source_class === 'ENTERPRISE_DATA';
+  const { step, blocked } = nextSaleStep(way);
   // Grants and stages cannot be taken back, so none is proposed on a way that leads nowhere.
-  if (!plan || !isPlain || way.steps.some(({ state }) => state === 'blocked')) return undefined;
-  const { step } =
-    way.steps.find((one) => one.state === 'ready' && ['grant', ...STAGES, 'offer'].includes(one.step)) ?? {};
-  if (!step) return undefined;
+  if (!plan || !isPlain || !step || blocked) return undefined;
   return { step, action: step === 'offer' ? offer(way, plan) : preparation(way, plan, step === 'grant') };
 }
