@@ -122,6 +122,15 @@ test('the seller reads the story and the money, shows a listing to visitors and 
   await stage.sign(page);
   assert.deepEqual(await anonymous('/v1/shop').then(({ total, sectors }) => [total, sectors]), [0, []]);
   assert.equal((await anonymous(`/v1/market/listings/${rain.listing}`)).code, 'AUTHENTICATION_REQUIRED');
+  // A further listing must not show the hidden one again.
+  await page.evaluate((hash) => (location.hash = hash), `#/sell/${rain.asset}`);
+  await click('Add another listing');
+  await page.getByLabel('Price (yuan)').fill('7');
+  for (const label of ['Licence term', 'On offer for']) await page.getByLabel(label).fill('1');
+  await page.locator('.desk-form [type=submit]').click();
+  await stage.sign(page);
+  assert.equal((await anonymous('/v1/shop')).total, 0);
+  await page.goBack();
   await click('Show to visitors');
   await stage.sign(page);
   await sayPublic(seller, wind);

@@ -18,7 +18,7 @@ import type { Action, Field, Share } from '../forms/form';
 import { hasPublicListings, publicListing } from '../listings/publicity';
 import { loadRecords, myId, type Asset, type Grant } from '../records/records';
 import { loadChoices } from '../statements/fields';
-import { audienceField } from './audience';
+import { audienceField, furtherAudienceField } from './audience';
 import type { Plan } from './plan';
 
 /** The order in which the rules want a split. */
@@ -107,16 +107,17 @@ async function loadExchangeField(): Promise<Field> {
   return { name: 'exchange', kind: 'party', label: t('交易中心', 'Exchange'), initial: exchanges[0] };
 }
 
-export const list = (asset: Asset, grant: Grant, leastShare: number, plan?: Plan) =>
+export const list = (asset: Asset, grant: Grant, leastShare: number, isFurther: boolean, plan?: Plan) =>
   primary(t('挂牌', 'Create a listing'), async () => {
     const reference = makeReference();
+    const audience = isFurther ? furtherAudienceField() : audienceField();
     return {
       fields: [
         { ...priceField('CNY'), initial: plan && money(plan.price).replace(/^\D+/, '') },
         await loadExchangeField(),
         daysField('term', t('买方使用期', 'Licence term'), plan ? plan.termMs / DAY_MS : 90),
         daysField('days', t('挂牌期限', 'On offer for'), 90),
-        ...(asset.asset.access === 'PUBLIC' && hasPublicListings.value ? [audienceField()] : []),
+        ...(asset.asset.access === 'PUBLIC' && hasPublicListings.value ? [audience] : []),
       ],
       shares: {
         label: t('收益分配', 'Who receives the price'),

@@ -32,8 +32,8 @@ export async function loadProgress(code: string) {
 
 export type Progress = Awaited<ReturnType<typeof loadProgress>>;
 
-export const listActions = ({ entry, grant, leastShare, plan }: Progress) =>
-  grant ? [list(entry, grant, leastShare, plan)] : [];
+export const listActions = ({ entry, way, grant, leastShare, plan }: Progress) =>
+  grant ? [list(entry, grant, leastShare, Boolean(way.listing || way.last_listing), plan)] : [];
 
 /** A seller may draw up its listing while only statements are missing. The dry run then leads to their forms. */
 function lacksOnlyStatements({ way }: Progress, step: Step) {
