@@ -3,6 +3,17 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 import { startStage } from './stage.mjs';
 
+/** A page that a lagging node serves has nobody else to ask. It must not deny a record that the node may only lack. */
+async function lagsAlone(stage) {
+  const page = await stage.open(`${stage.nodeUrl}#/verify`, { as: 'X-REGULATOR' });
+  const status = await stage.play('get', ['/v1/status']);
+  await page.route('**/v1/status', (route) => route.fulfill({ json: { ...status, health: { blocks_behind: '70' } } }));
+  await page.getByText('This node is behind the ledger').waitFor();
+  await page.evaluate((hash) => (location.hash = hash), `#/record/transaction/${'ab'.repeat(32)}`);
+  assert.match(await page.getByRole('main').getByRole('alert').innerText(), /behind/);
+  await page.close();
+}
+
 test('Network', async (t) => {
   const stage = await startStage({ validators: 4, forward: true });
   t.after(() => stage.close());
@@ -12,6 +23,8 @@ test('Network', async (t) => {
   await sees('5 of 5 nodes agree');
   await sees('The network is healthy');
   assert.equal(await page.innerText('[data-test=margin]'), '1');
+
+  await lagsAlone(stage);
 
   const troubles = [
     { device_fault: 'DEVICE_LOCKED', abstaining: 'the token is locked', history: { first_height: '12000' } },

@@ -8,6 +8,10 @@ export interface Report {
 }
 
 const LAG_BLOCKS_MAX = 20;
+const BLOCKS_BEHIND_MAX = 64; // Beyond this, a node refuses its tables with NODE_BEHIND.
+
+/** By the node's own word, which is all that a page has when that node serves it. */
+export const isCatchingUp = (status?: NodeStatus) => Number(status?.health?.blocks_behind) > BLOCKS_BEHIND_MAX;
 
 /** A node checks each certified root itself, so it can differ unnoticed only at its newest height. */
 export function judge({ status }: Report, reports: Report[]): Verdict {
@@ -18,7 +22,7 @@ export function judge({ status }: Report, reports: Report[]): Verdict {
   const alike = level.filter((other) => other.state_root === status.state_root);
   if (status.diverged || alike.length * 2 <= level.length) return 'disagrees';
   const ahead = sound.filter((other) => Number(other.height) - Number(status.height) > LAG_BLOCKS_MAX);
-  return ahead.length * 2 >= sound.length ? 'behind' : 'agrees';
+  return isCatchingUp(status) || ahead.length * 2 >= sound.length ? 'behind' : 'agrees';
 }
 
 export const quorumOf = (validators: number) => validators - Math.floor((validators - 1) / 3);

@@ -1,8 +1,10 @@
 // Reads from the server of this page, as the signed-in party if there is one.
+import { isCatchingUp } from './agreement';
 import { download } from './download';
 import { explain, language, t } from './language';
 import { queryText, type Query } from './route';
 import { credentials } from './session';
+import { status } from './state';
 
 const TIMEOUT_MS = 30_000;
 const RETRY_MS = 500;
@@ -50,6 +52,8 @@ async function request(
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
     return request(method, target, body, deadline);
   }
+  // The record may stand in a block that this node lacks.
+  if (answer.status === 404 && isCatchingUp(status.value)) throw new Problem(503, 'NODE_BEHIND', explain('NODE_BEHIND'));
   throw new Problem(answer.status, code, explain(code), detail);
 }
 

@@ -1,6 +1,6 @@
 // Asks how the ledger and its nodes are, while somebody looks at the page. A hidden tab sends nothing.
 import { computed, ref, shallowRef, watch } from 'vue';
-import { judge, type Report } from './agreement';
+import { isCatchingUp, judge, type Report } from './agreement';
 import { genesis, revision, status, type Genesis, type NodeStatus } from './state';
 
 const PERIOD_MS = 4000;
@@ -44,7 +44,7 @@ async function poll() {
 }
 
 export async function followLedger(): Promise<never> {
-  watch(lost, (now) => now || revision.value++);
+  watch(() => lost.value || isCatchingUp(status.value), (isTroubled) => isTroubled || revision.value++);
   for (;;) {
     await poll();
     await new Promise((resume) => setTimeout(resume, PERIOD_MS));

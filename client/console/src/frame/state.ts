@@ -21,7 +21,7 @@ export interface NodeStatus {
   abstaining: string;
   rules?: number;
   device_fault?: string;
-  health?: { table_alarm?: string };
+  health?: { table_alarm?: string; blocks_behind?: string };
   /** A `reason` says why the node cannot repair the file, and is empty while it tries. */
   data_check?: { damaged: { file: string; reason: string }[] };
   history?: { first_height: string; archive: boolean };

@@ -1,7 +1,8 @@
 <!-- Whether the nodes agree. Good news waits below the page, and bad news stands above it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { link, NoticeBar, t } from '..';
+import { dateTime, link, NoticeBar, status, t } from '..';
+import { isCatchingUp } from '../agreement';
 import { forwarded, lost, nodes } from '../pulse';
 
 defineProps<{ when: 'well' | 'troubled' }>();
@@ -28,6 +29,9 @@ const agreement = computed(() => {
           'What you see may be out of date. The page updates itself when a node returns.',
         )
       }}
+    </NoticeBar>
+    <NoticeBar v-else-if="isCatchingUp(status)" kind="bad" :title="t('本节点落后于账本', 'This node is behind the ledger')">
+      {{ t(`页面内容截至 ${dateTime(status?.time_ms)}，此后的记录尚未同步。`, `The pages lack all that happened after ${dateTime(status?.time_ms)}.`) }}
     </NoticeBar>
     <a v-else class="badge bad" :href="link('network')">! {{ agreement }}</a>
   </aside>
