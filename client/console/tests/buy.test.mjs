@@ -99,6 +99,25 @@ test('a counted licence spends one use for a download, also when the first attem
   await stage.shot(page, 'buy-settled');
 });
 
+/** A released console named a second order after the first. Today's counts on, as the node does. */
+async function ordersAgain(refunded) {
+  const cancel = (order) => stage.play('do', [SELLER, 'cancel_order'], { order, reason: 'sold out' });
+  const client_reference = `buy-${wind.asset}-after-${refunded}`;
+  const released = await stage.play('order', [buyerId, wind.listing], { client_reference });
+  await visit(buyer, `#/product/${wind.listing}`);
+  await buyer.follow('Open your order');
+  await button(buyer, 'Download the file').waitFor();
+  assert(buyer.page.url().endsWith(released));
+  await cancel(released);
+  await buyer.page.route(FILES, (route) => route.fulfill({ status: 409, json: { code: 'FILE_CHANGED' } }));
+  await visit(buyer, `#/product/${wind.listing}`);
+  await buyer.act('Buy again');
+  await buyer.sees('has changed since its registration');
+  const { order, reference } = await stage.play('get', [`/v1/market/listings/${wind.listing}/purchase`, buyerId]);
+  assert.equal(reference, `buy-${wind.asset}-2`);
+  await cancel(order);
+}
+
 test('wrong bytes are not saved and cannot be accepted, and too little money leads to a deposit', async () => {
   const { page } = buyer;
   await page.route(FILES, async (route) =>
@@ -116,6 +135,7 @@ test('wrong bytes are not saved and cannot be accepted, and too little money lea
 
   const order = page.url().split('/').pop();
   await stage.play('do', [['X-DATA-EXCHANGE', SELLER], 'resolve_complaint'], { order, refund: true, reason: 'agreed' });
+  await ordersAgain(order);
   await stage.play('order', [buyerId, rain.listing]);
   await visit(buyer, `#/product/${wind.listing}`);
   assert.equal(await buyer.main.getByRole('link', { name: 'Add money' }).getAttribute('href'), '#/money?amount=50.00');

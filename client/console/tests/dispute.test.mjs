@@ -45,6 +45,8 @@ test('a negotiated order ends in a refund by the exchange', async () => {
   await turn(seller, 'Offers', 'Conclude');
   await turn(buyer, 'Offers', 'Order at this price', {});
   assert.equal(await stage.play('balance', [buyerId]), 950);
+  const own = await stage.play('get', [`/v1/market/listings/${listing}/purchase`, buyerId]);
+  assert(own.order && !own.already_bought, '`sanquan buy` would continue this order');
 
   const empty = fileOf('empty.csv', '');
   await turn(seller, 'Orders', 'Deliver', { 'The file': empty });
