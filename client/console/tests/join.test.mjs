@@ -134,12 +134,30 @@ async function joins() {
   await office.act('Admit');
 }
 
+const requestOn = async (form) => (await stage.play('get', [`/v1/statements?form=${form}`])).statements[0];
+
+/** The general form and the statement's own card must not approve a request and leave its money out. */
+async function bareDecisionIsRefused(form, button) {
+  const desk = new URL(office.page.url()).hash;
+  await visit(office, `#/policy/account-decision?answers=${(await requestOn(form)).id}`);
+  await assert.rejects(office.submit({ Result: { option: 'positive' } }), /without moving its money/);
+  await office.page.keyboard.press('Escape');
+  await visit(office, `#/policy/${form}`);
+  await office.main.getByRole('button', { name: button, exact: true }).waitFor();
+  await visit(office, desk);
+}
+
 async function deposits() {
   await ferry.follow('Deposit money');
   await ferry.act('Deposit', { Amount: '2,000.50' });
   await turnOf(BANK, '#/desk');
   await office.sees('¥2,000.50');
   await stage.shot(office.page, 'join-bank-desk');
+  await bareDecisionIsRefused('deposit-notice', 'Credit');
+  await office.click('Credit a deposit');
+  await office.fill({ 'Account holder': { party: BUYER } });
+  await office.sees('it could be booked twice');
+  await office.click('Close this dialog');
   await office.act('Credit', { Booking: 'in-1' });
   await ferry.page.locator('[data-test=balance]', { hasText: '¥2,000.50' }).waitFor();
   assert.equal(await balance(), 200_050);
@@ -187,11 +205,16 @@ async function withdraws() {
   await ferry.form.getByRole('alert').getByText('You have ¥1,500.50').waitFor();
   await ferry.submit({ Amount: '100.50' });
   await turnOf(BANK, '#/money');
+  await bareDecisionIsRefused('withdrawal-request', 'Pay out');
+  await office.sees('Requests that wait for you');
   await office.act('Pay out', { Booking: 'out-1' });
+  await office.sees('Waiting for the holder');
+  assert.notEqual((await requestOn('withdrawal-request')).status, 'ANSWERED');
   await ferry.sees('Confirm the payout');
   await stage.shot(ferry.page, 'join-money');
   await ferry.act('Confirm the payout');
   assert.equal(await balance(), 140_000);
+  assert.equal((await requestOn('withdrawal-request')).status, 'ANSWERED');
   await office.act('Credit a deposit', { 'Account holder': { party: SELLER }, Amount: '10', Booking: 'in-2' });
   await office.sees('Paid out');
   await stage.shot(office.page, 'join-bank');

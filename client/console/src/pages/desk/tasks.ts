@@ -1,7 +1,6 @@
 // Turns a row of /v1/waiting into a heading, buttons and the page of its case.
 import { duties } from 'virtual:vocabulary';
 import { assetTitle, link, partyName, recordLink, t, text, word } from '../../frame';
-import { ANSWER_FORM } from '../../shared/accounts/requests';
 import { closeMeter } from '../../shared/calls/meters';
 import { decideComplaint } from '../../shared/disputes/actions';
 import type { Action } from '../../shared/forms/form';
@@ -9,6 +8,7 @@ import * as decisions from '../../shared/governance/decisions';
 import { vote } from '../../shared/governance/votes';
 import { approve } from '../../shared/listings/actions';
 import { accept, cancel, complain, deliver, settle } from '../../shared/orders/actions';
+import { ANSWER_FORM } from '../../shared/records/statements';
 import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';

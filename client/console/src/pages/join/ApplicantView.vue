@@ -19,11 +19,12 @@ import { refreshRoles, signInWith } from '../../frame/signing/keys';
 import { newKey, openLink, saveApplication } from '../../shared/accounts/application';
 import { creditForm, loadBalances } from '../../shared/accounts/banking';
 import RequestItem from '../../shared/accounts/RequestItem.vue';
-import { askToBeAdmitted, hasRequests, isOpen, loadRequests } from '../../shared/accounts/requests';
+import { askToBeAdmitted, isOpen, loadRequests } from '../../shared/accounts/requests';
 import { admitting, differsFromRegister, loadStanding, registering } from '../../shared/accounts/standing';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { just, primary, type Action } from '../../shared/forms/form';
 import { confirm } from '../../shared/governance/decisions';
+import { hasRequests } from '../../shared/records/statements';
 import SendApplication from './SendApplication.vue';
 import { joiningSteps, type Step } from './steps';
 

@@ -4,10 +4,12 @@ import { computed, watch } from 'vue';
 import { link, LoadState, money, NoticeBar, revision, route, t, useLoad } from '../../frame';
 import { officeNames } from '../../frame/offices';
 import { loadBalances } from '../../shared/accounts/banking';
+import { loadDeals } from '../../shared/accounts/deals';
 import RequestItem from '../../shared/accounts/RequestItem.vue';
-import { hasRequests, isOpen, loadRequests } from '../../shared/accounts/requests';
+import { isOpen, loadRequests } from '../../shared/accounts/requests';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { myId } from '../../shared/records/records';
+import { hasRequests } from '../../shared/records/statements';
 import { deposit, withdraw } from './account';
 import DealList from './DealList.vue';
 import MandateList from './MandateList.vue';
@@ -18,14 +20,17 @@ const account = useLoad(
     const [balances, all] = await Promise.all([loadBalances(myId()), loadRequests(myId())]);
     const requests = all.filter(({ statement }) => statement.terms.form !== 'membership-request');
     const closed = requests.filter((request) => !isOpen(request));
-    return { balances: { CNY: '0', ...balances }, open: requests.filter(isOpen), closed };
+    const open = requests.filter(isOpen);
+    const awaitsPayout = open.some(({ statement }) => statement.terms.form === 'withdrawal-request');
+    const deals = awaitsPayout ? (await loadDeals()).length : 0;
+    return { balances: { CNY: '0', ...balances }, open, closed, news: `${closed.length} ${deals}` };
   },
   { live: true },
 );
 const requests = computed(() => account.data && [...account.data.open, ...account.data.closed.slice(0, CLOSED_MAX)]);
-// An answer of the bank may bring a payout to confirm. Drafts cost too much to read at every block.
+// An answer of the bank may bring a payout to confirm. Drafts cost much, so only a waiting withdrawal reads them at each block.
 watch(
-  () => account.data?.closed.length,
+  () => account.data?.news,
   (_, before) => before === undefined || revision.value++,
 );
 </script>

@@ -1,8 +1,8 @@
 <!-- Payouts and sales of ownership that still lack a signature. -->
 <script setup lang="ts">
 import { AssetName, dateTime, LoadState, me, money, PartyName, partyName, t, useLoad } from '../../frame';
+import { dealActions, loadDeals, type Deal } from '../../shared/accounts/deals';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
-import { dealActions, loadDeals, type Deal } from './drafts';
 
 const deals = useLoad(loadDeals);
 const names = ({ missing }: Deal) => missing.map((id) => partyName(id)).join(t('、', ', '));

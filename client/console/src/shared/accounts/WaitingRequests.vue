@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { get, link, LoadState, t, useLoad } from '../../frame';
 import type { Tables } from '../records/records';
-import { ANSWER_FORM } from './requests';
+import { ANSWER_FORM } from '../records/statements';
 import RequestTask from './RequestTask.vue';
 
 const SHOWN_MAX = 20;

@@ -1,13 +1,16 @@
 // What a settlement bank signs. Money leaves the ledger only with its holder's signature, so a payout is a draft.
 import type { wire } from '@sanquan/client';
-import { get, money, parseMoney, partyName, t, type Money } from '../../frame';
+import { get, getAll, money, parseMoney, partyName, t, type Money } from '../../frame';
 import { action, draftOf, priceField, primary, type Answers, type Field, type Form } from '../forms/form';
+import { hasRequests, type Statement } from '../records/statements';
 
 /** What is known before the form opens, and what is signed together with the booking. */
 interface Booking {
   holder?: string;
   amount?: Money;
   then?: wire.Operation[];
+  /** Those whose request waits. A booking beside a request leaves it open, so it could be paid a second time. */
+  askers?: string[];
 }
 
 export const loadBalances = async (id: string) =>
@@ -22,7 +25,14 @@ export function amountField(currency = 'CNY'): Field {
   };
 }
 
-function bookingFields({ holder, amount }: Booking): Field[] {
+async function loadAskers(form: string): Promise<string[]> {
+  if (!hasRequests.value) return [];
+  const open = await Promise.all(['OPEN', 'OVERDUE'].map((state) => getAll<Statement>('/v1/statements', 'statements', { form, status: state })));
+  return open.flat().map(({ statement }) => statement.signer);
+}
+
+function bookingFields({ holder, amount, askers = [] }: Booking): Field[] {
+  const warn = (party: string) => askers.includes(party) && t('该机构有申请待办理。如为同一笔款项，请直接办理该申请，以免重复记账。', 'A request of this organisation is waiting. If it is about the same money, answer the request instead, or it could be booked twice.');
   const reference: Field = {
     name: 'reference',
     label: t('银行流水号', 'Booking number'),
@@ -32,7 +42,7 @@ function bookingFields({ holder, amount }: Booking): Field[] {
       t('只能使用英文字母、数字和半角符号，不能有空格。', 'Use only Latin letters, digits and signs, without spaces.'),
   };
   return [
-    ...(holder ? [] : [{ name: 'holder', kind: 'party', label: t('账户持有方', 'Account holder') } as const]),
+    ...(holder ? [] : [{ name: 'holder', kind: 'party', label: t('账户持有方', 'Account holder'), warn } as const]),
     ...(amount ? [] : [amountField()]),
     reference,
   ];
@@ -74,12 +84,12 @@ export async function payOutForm(known: Booking = {}): Promise<Form> {
     fields: bookingFields(known),
     operations(answers) {
       const { holder: from, terms } = booked(known, answers);
-      return [draftOf([{ redeem_money: { from, ...terms } }], [from]), ...(known.then ?? [])];
+      return [draftOf([{ redeem_money: { from, ...terms } }, ...(known.then ?? [])], [from])];
     },
   };
 }
 
 export const bankActions = () => [
-  primary(t('记入入金', 'Credit a deposit'), () => creditForm()),
-  action(t('发起出金', 'Start a payout'), () => payOutForm()),
+  primary(t('记入入金', 'Credit a deposit'), async () => creditForm({ askers: await loadAskers('deposit-notice') })),
+  action(t('发起出金', 'Start a payout'), async () => payOutForm({ askers: await loadAskers('withdrawal-request') })),
 ];

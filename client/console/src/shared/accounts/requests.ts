@@ -1,20 +1,17 @@
 // What an organisation asks of an exchange or a bank, and how they answer. From rules version 3 on, a request is a statement.
 import type { wire } from '@sanquan/client';
-import { computed } from 'vue';
-import { getAll, status, t, type Money } from '../../frame';
+import { getAll, t, type Money } from '../../frame';
 import { officesWith } from '../../frame/offices';
 import { action, makeReference, primary, withReason, type Action, type Field } from '../forms/form';
 import { myId } from '../records/records';
-import type { Statement } from '../records/statements';
+import { ANSWER_FORM, hasRequests, type Statement } from '../records/statements';
 import { creditForm, payOutForm } from './banking';
 import { admitting, loadStanding } from './standing';
 
-export const ANSWER_FORM = 'account-decision';
-const REQUEST_FORMS = ['membership-request', 'deposit-notice', 'withdrawal-request'];
+export const REQUEST_FORMS = ['membership-request', 'deposit-notice', 'withdrawal-request'];
 
 export type Request = Statement & { decision?: Statement };
 
-export const hasRequests = computed(() => (status.value?.rules ?? 1) >= 3);
 export const isOpen = ({ status: state }: Statement) => state === 'OPEN' || state === 'OVERDUE';
 export const valueIn = ({ statement }: Statement, name: string) =>
   statement.terms.values.find((one) => one.name === name)?.value;

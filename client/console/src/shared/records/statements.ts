@@ -1,6 +1,11 @@
 // The node's answer for a statement.
 import type { decoded } from '@sanquan/client';
-import { get } from '../../frame';
+import { computed } from 'vue';
+import { get, status } from '../../frame';
+
+/** An exchange or a bank closes a request on this form. */
+export const ANSWER_FORM = 'account-decision';
+export const hasRequests = computed(() => (status.value?.rules ?? 1) >= 3);
 
 export interface Statement {
   id: string;

@@ -2,9 +2,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { date, dateTime, link, me, PartyName, rowTitle, StatementValues, SubjectName, t, visible } from '../../frame';
+import { REQUEST_FORMS, requestActions } from '../accounts/requests';
 import ActionButtons from '../forms/ActionButtons.vue';
-import { action, withReason } from '../forms/form';
-import type { Statement } from '../records/statements';
+import { action, withReason, type Action } from '../forms/form';
+import { ANSWER_FORM, type Statement } from '../records/statements';
 import { attest, type FormRow } from './statement';
 
 const { item, forms } = defineProps<{ item: Statement; forms: FormRow[]; withSubject?: boolean }>();
@@ -24,6 +25,12 @@ const status = computed(() => {
   return { text, liveTone };
 });
 
+/** A request is granted together with what it asks for. */
+function answersOn(form: string): Action[] {
+  if (form !== ANSWER_FORM || !REQUEST_FORMS.includes(terms.value.form)) return [{ ...attest(form, { answers: item.id }), primary: false }];
+  return terms.value.addressees.includes(me.value?.id ?? '') ? requestActions(item) : [];
+}
+
 // The ledger decides who may sign. The signing dialogue asks it first, so a wrong button costs nothing.
 const actions = computed(() => {
   if (!me.value) return [];
@@ -38,7 +45,7 @@ const actions = computed(() => {
     .filter(
       ({ form }) => isMine || !form.signers.length || form.signers.some((actor) => !actor.split('+').includes('asker')),
     )
-    .map(({ key }) => ({ ...attest(key, { answers: item.id }), primary: false }));
+    .flatMap(({ key }) => answersOn(key));
   const own = forms.find(({ key }) => key === terms.value.form)?.form;
   const mayEnd = isLive && (isMine ? !own?.irrevocable : own?.enders.length);
   return mayEnd

@@ -40,7 +40,7 @@ export class Reading {
     /** Who does the operations. */
     readonly actor: string,
     /** They may name what others among them create. */
-    private readonly operations: decoded.Operation[] = [],
+    readonly operations: decoded.Operation[] = [],
     private readonly answers = new Map<string, Promise<unknown>>(),
   ) {}
 

@@ -30,6 +30,20 @@ async function alertText({ read, take }: Occasion): Promise<string> {
   return title ? t(`关于${title}的预警`, `the alert about ${title}`) : t('该预警', 'the alert');
 }
 
+/** The ledger closes a request on the bank's word alone, and a closed one leaves every desk. */
+function checkBooked(holder: string, asked: decoded.MakeStatement | undefined, { operations }: Reading): void {
+  const isDeposit = asked?.form === 'deposit-notice';
+  if (!isDeposit && asked?.form !== 'withdrawal-request') return;
+  const amount = asked.values.find(({ name }) => name === 'amount')?.value;
+  const isBooked = operations.some(({ issue_money, redeem_money }) => {
+    const [party, sum] = isDeposit ? [issue_money?.to, issue_money?.money] : [redeem_money?.from, redeem_money?.money];
+    return party === holder && `${sum?.amount} ${sum?.currency}` === amount;
+  });
+  if (isBooked) return;
+  throw new Error(t('此操作会办结申请，却不划转款项，因此不提供签名。请在工作台对该申请选择“入账”“办理出金”或“驳回”。',
+    'This would close the request without moving its money, so nothing can be signed. Choose Credit, Pay out or Decline on your desk.'));
+}
+
 const OWN = new Map<string, Own>(
   Object.entries({
     'membership-request': ({ to }) => t(`向${to}申请入会`, `ask ${to} for admission as a member`),
@@ -43,6 +57,7 @@ const OWN = new Map<string, Own>(
     },
     async 'account-decision'({ read, terms }) {
       const { signer, terms: asked } = await read.statement(terms.answers);
+      if (!terms.negative) checkBooked(signer, asked, read);
       const [who, form] = [await read.party(signer), await read.formTitle(asked?.form ?? '')];
       const request = t(`${who}的“${form}”`, `the request “${form}” by ${who}`);
       return terms.negative ? t('驳回', 'decline ') + request : { does: t('办结', 'close ') + request, isAside: true };

@@ -1,9 +1,10 @@
 // Payouts and sales that wait for a signature.
 import type { wire } from '@sanquan/client';
 import { hasPassed, t } from '../../frame';
-import type { Action } from '../../shared/forms/form';
-import { answerDraft } from '../../shared/governance/decisions';
-import { loadList, myId } from '../../shared/records/records';
+import type { Action } from '../forms/form';
+import { answerDraft } from '../governance/decisions';
+import { loadList, myId } from '../records/records';
+import { ANSWER_FORM } from '../records/statements';
 
 interface Draft {
   id: string;
@@ -14,16 +15,25 @@ interface Draft {
 
 export type Deal = Draft & Pick<wire.Operation, 'redeem_money' | 'trade_ownership'> & { missing: string[] };
 
-/** Other drafts are on the desk. */
-export async function loadDeals(): Promise<Deal[]> {
+/** A payout's draft also closes the request for it. */
+export const closedRequest = ({ make_statement }: wire.Operation) => make_statement?.form === ANSWER_FORM ? make_statement.answers : undefined;
+
+async function readDeals(): Promise<Deal[]> {
   return (await loadList<Draft>('/v1/drafts', 'drafts'))
-    .filter(({ draft }) => draft.operations.length === 1 && !hasPassed(draft.expires_ms))
+    .filter(({ draft }) => draft.operations.slice(1).every(closedRequest) && !hasPassed(draft.expires_ms))
     .map((one) => ({
       ...one,
       ...one.draft.operations[0],
       missing: one.draft.signers.filter((id) => !one.signed.includes(id)),
     }))
     .filter((deal) => deal.redeem_money ?? deal.trade_ownership);
+}
+
+let reading: Promise<Deal[]> | undefined;
+
+/** Other drafts are on the desk. The rows of a list ask together, and share one answer. */
+export function loadDeals(): Promise<Deal[]> {
+  return (reading ??= readDeals().finally(() => (reading = undefined)));
 }
 
 export function dealActions({ id, submitter, missing, trade_ownership: sale }: Deal): Action[] {
