@@ -1,6 +1,5 @@
 <!-- The frame around every page: the header, the ledger's pulse and the two dialogues. -->
 <script setup lang="ts">
-import { ElConfigProvider } from 'element-plus';
 import en from 'element-plus/es/locale/lang/en';
 import zh from 'element-plus/es/locale/lang/zh-cn';
 import { defineAsyncComponent, ref, watch, watchEffect, type Component } from 'vue';
@@ -12,6 +11,7 @@ import NodeAgreement from './frame/header/NodeAgreement.vue';
 import PageHeader from './frame/header/PageHeader.vue';
 import { signingIn } from './frame/session';
 import { pending } from './frame/signing/transact';
+import { ElConfigProvider } from './frame/widgets';
 
 // The first page need not wait for the cryptography.
 const SignIn = defineAsyncComponent(() => import('./frame/signing/SignIn.vue'));

@@ -1,9 +1,9 @@
 <!-- Says in one sentence what a signature would mean, and then signs and sends. -->
 <script setup lang="ts">
-import { ElDialog, ElMessage } from 'element-plus';
 import { computed, ref, watch } from 'vue';
 import { count, dateTime, FieldList, FileDrop, NoticeBar, OperationList, partyName, route, t, useAttempt } from '..';
 import ResultList from '../components/ResultList.vue';
+import { ElDialog, ElMessage } from '../widgets';
 import DeedList from './DeedList.vue';
 import MarkedText from './MarkedText.vue';
 import { capital, closed, listed } from './sentences/marks';

@@ -1,9 +1,9 @@
 <!-- Opens a key file inside the page. -->
 <script setup lang="ts">
-import { ElDialog } from 'element-plus';
 import { reactive } from 'vue';
 import { FileDrop, link, NoticeBar, t, useAttempt } from '..';
 import { signingIn } from '../session';
+import { ElDialog } from '../widgets';
 import { readKeyFile, signIn } from './keys';
 
 const form = reactive({ name: '', pem: '', passphrase: '', organisation: '' });

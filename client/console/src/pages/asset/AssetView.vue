@@ -1,6 +1,5 @@
 <script setup lang="ts">
 // One asset: its state now, its provenance, who may use it and what happened to it.
-import { ElButton } from 'element-plus';
 import { computed, watch } from 'vue';
 import {
   FieldList,
@@ -18,6 +17,7 @@ import {
   useLoad,
   word,
 } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import CopyNotice from '../../shared/assets/CopyNotice.vue';
 import FreezeButton from '../../shared/assets/FreezeButton.vue';
 import OfficerNotice from '../../shared/assets/OfficerNotice.vue';

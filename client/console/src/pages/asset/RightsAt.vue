@@ -1,6 +1,5 @@
 <script setup lang="ts">
 // Answers "who could use it on 3 May?", with a voucher for each record that the answer rests on.
-import { ElButton } from 'element-plus';
 import { computed, ref } from 'vue';
 import {
   LoadState,
@@ -18,6 +17,7 @@ import {
   word,
   zone,
 } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import type { Grant } from '../../shared/records/assets';
 import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
 import { changeSince, endOf, loadRights } from './rights';

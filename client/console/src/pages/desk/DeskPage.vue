@@ -1,8 +1,8 @@
 <!-- My desk: the work of the signed-in organisation, by its roles. Only the open tab asks the node. -->
 <script setup lang="ts">
-import { ElButton } from 'element-plus';
 import { computed, watchEffect } from 'vue';
 import { get, link, me, money, revision, route, SignInPrompt, t, useLoad, word } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
 import { seats, tabs, type Seat } from './tabs';

@@ -1,8 +1,8 @@
 <!-- Grants held and given. The node lists grants by asset, so the journal says which assets to ask about. -->
 <script setup lang="ts">
-import { ElButton } from 'element-plus';
 import { computed, ref } from 'vue';
 import { AssetName, date, explain, get, link, LoadState, PartyName, percent, t, useLoad, word } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import { revoke } from '../../shared/assets/grants';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ItemList from '../../shared/lists/ItemList.vue';

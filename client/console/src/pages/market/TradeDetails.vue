@@ -1,6 +1,5 @@
 <script setup lang="ts">
 // One trade or refusal: its parties, where the money went, and its voucher.
-import { ElDialog } from 'element-plus';
 import { computed } from 'vue';
 import {
   AssetName,
@@ -17,6 +16,7 @@ import {
   useLoad,
   word,
 } from '../../frame';
+import { ElDialog } from '../../frame/widgets';
 import { type JournalRow, type Sheet, amountOf, kindName, rowsOf } from '../../shared/records/tables';
 import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // The trades or refusals behind the figures, in all currencies.
-import { ElButton } from 'element-plus';
 import { computed, ref, watch } from 'vue';
 import { AssetName, PartyName, assetTitle, dateTime, explain, partyName, t } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import ExportButton from '../../shared/lists/ExportButton.vue';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';

@@ -1,9 +1,9 @@
 <script setup lang="ts">
 // Lets an authority freeze the asset or lift its freeze. The dry run before signing applies the exact rules.
-import { ElButton, ElDialog, ElInput } from 'element-plus';
 import { computed, ref } from 'vue';
 import { ledgerTime, me, t, transact } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
+import { ElButton, ElDialog, ElInput } from '../../frame/widgets';
 import type { Asset } from '../records/assets';
 
 const HOUR_MS = 3_600_000;

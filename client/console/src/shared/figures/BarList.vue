@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // A ranking as bars. Each bar is a link with its figure in text, so it needs neither colour nor a mouse.
-import { ElButton } from 'element-plus';
 import { computed, ref } from 'vue';
 import { t } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 
 export interface Bar {
   id: string;

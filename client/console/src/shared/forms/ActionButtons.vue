@@ -1,7 +1,7 @@
 <!-- One button for each action. -->
 <script setup lang="ts">
-import { ElButton } from 'element-plus';
 import { useAttempt } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import { startAction, type Action } from './form';
 
 defineProps<{ actions: Action[] }>();

@@ -1,7 +1,7 @@
 <!-- Shows the form of the action that was clicked. Each page with actions has one. -->
 <script setup lang="ts">
-import { ElDialog } from 'element-plus';
 import { onUnmounted } from 'vue';
+import { ElDialog } from '../../frame/widgets';
 import ActionForm from './ActionForm.vue';
 import { opened } from './form';
 

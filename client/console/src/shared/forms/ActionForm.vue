@@ -1,8 +1,8 @@
 <!-- Asks a form's questions, checks the answers and hands the operations to the signing dialogue. -->
 <script setup lang="ts">
-import { ElButton, ElInput } from 'element-plus';
 import { computed, nextTick, reactive, ref, useId } from 'vue';
 import { FieldList, NoticeBar, partyName, t } from '../../frame';
+import { ElButton, ElInput } from '../../frame/widgets';
 import { myId } from '../records/records';
 import FileDigest from './FileDigest.vue';
 import { basisPoints, send, type Answers, type Field, type Form } from './form';

@@ -1,8 +1,8 @@
 <!-- Finds an organisation by either of its names, or takes its id as typed. -->
 <script setup lang="ts">
-import { ElOption, ElSelect } from 'element-plus';
 import { computed, ref } from 'vue';
 import { partyName, t, text, useLoad } from '../../frame';
+import { ElOption, ElSelect } from '../../frame/widgets';
 import { loadList, type Text } from '../records/records';
 
 const MATCHES_MAX = 30;

@@ -1,7 +1,7 @@
 <!-- Divides a whole among organisations: the ownership of an asset, or the price of a listing. -->
 <script setup lang="ts">
-import { ElButton, ElInput } from 'element-plus';
 import { t, word } from '../../frame';
+import { ElButton, ElInput } from '../../frame/widgets';
 import type { Share } from './form';
 import PartyInput from './PartyInput.vue';
 

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // Saves all pages of a table as CSV for people: names and titles first, then identifiers, and last the height and state root.
-import { ElButton } from 'element-plus';
 import { onUnmounted, ref } from 'vue';
 import { type Query, download, getResponse, language, t, useAttempt } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 
 const props = defineProps<{ name: string; path: string; query: Query }>();
 const page = ref(0);

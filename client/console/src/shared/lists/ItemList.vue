@@ -1,8 +1,8 @@
 <!-- A list of cards, drawn a screenful at a time because each card looks up names. -->
 <script setup lang="ts" generic="T">
-import { ElButton } from 'element-plus';
 import { ref } from 'vue';
 import { count, t } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import { RECORDS_MAX } from '../records/records';
 
 const STEP = 20;

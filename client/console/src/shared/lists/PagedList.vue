@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Surrounds a screen of usePages with its progress, its empty state and the buttons that turn it.
-import { ElButton } from 'element-plus';
 import { LoadState, t } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import type { Turnable } from './paging';
 
 defineProps<{ of: Turnable; empty: string }>();

@@ -1,8 +1,8 @@
 <script setup lang="ts">
 // Draws the provenance. The browser scrolls and scales the finished picture, so no script runs while it moves.
-import { ElButton } from 'element-plus';
 import { computed, nextTick, onMounted, ref } from 'vue';
 import { me, money, partyName, t, text, word } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import { toneOf } from '../assets/tone';
 import type { Provenance } from '../records/assets';
 import BoxDetails from './BoxDetails.vue';

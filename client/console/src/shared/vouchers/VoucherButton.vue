@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // Saves the voucher of a trade, of a transaction, or of a record now or at a height.
-import { ElButton } from 'element-plus';
 import { downloadProof, get, useAttempt } from '../../frame';
+import { ElButton } from '../../frame/widgets';
 import { saveTradeVoucher } from './trade-voucher';
 
 const props = defineProps<{ trade?: string; transaction?: string; record?: string; at?: string; link?: boolean }>();
