@@ -16,5 +16,7 @@ file(GLOB page_tests CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/console/test
 foreach(file ${page_tests})
   get_filename_component(name ${file} NAME_WE)
   sanquan_web_test(${name} console node --test ${file})
+  # A page, its driver and the node take turns, so a test keeps one core busy at most.
+  set_tests_properties(web_${name} PROPERTIES PROCESSORS 1 TIMEOUT 600)
 endforeach()
 sanquan_thorough_except(web_client web_reading web_verify web_desk)

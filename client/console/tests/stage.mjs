@@ -29,13 +29,11 @@ function converse(program, words, end) {
   };
 }
 
+/** The headless shell has the same engine without a window's parts, and needs half the processor time. */
 function launch() {
-  const executablePath =
-    env.CHROMIUM ??
-    env.PATH.split(delimiter)
-      .map((folder) => join(folder, 'chromium'))
-      .find(existsSync);
-  assert(executablePath, 'install the package chromium, or set CHROMIUM');
+  const places = (name) => env.PATH.split(delimiter).map((folder) => join(folder, name));
+  const executablePath = env.CHROMIUM ?? ['chromium-headless-shell', 'chromium'].flatMap(places).find(existsSync);
+  assert(executablePath, 'install the package chromium-headless-shell, or set CHROMIUM');
   return chromium.launch({
     executablePath,
     args: [

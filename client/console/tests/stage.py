@@ -7,6 +7,7 @@ import sys
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[3] / "tests" / "e2e"))
 
+import network as harness
 from guarantees.play import Play
 from guarantees.shares import award_franchise
 from network import Failure, Network
@@ -40,6 +41,7 @@ def main():
         first = network.validators[0]
         first.edit("[client]\n", f"[client]\nconsole_dir = {json.dumps(sys.argv[2])}\n")
         network.start()
+        harness.POLL_SECONDS = 0.5  # From here on, a wait is for a period of notice, and each try starts a program.
         stage = Stage(network)
         print(json.dumps({"value": {"profile": str(network.root), "nodes": [node.name for node in network.nodes],
                                     "nodeUrl": f"https://{first.config['client']['listen']}/"}}), flush=True)
