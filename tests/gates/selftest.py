@@ -176,6 +176,12 @@ GATES = {
         ("unresolved import", planted(f"{CONSOLE}/planted.ts", "import './gone';\n"), ["planted.ts:1", "is not a file of"]),
         ("console circle", planted(f"{CONSOLE}/frame/setting.ts", "import { t } from '.';\n", True),
          ["import each other", "frame/setting.ts"]),
+        ("TypeScript circle", many(planted("client/typescript/src/a.ts", 'import type { B } from "./b.js";\n'),
+                                   planted("client/typescript/src/b.ts", 'export * from "./a.js";\n')),
+         ["import each other", "typescript/src/a.ts"]),
+        ("Python circle", many(planted("client/python/sanquan/a.py", "def late():\n    import sanquan.trade.b\n"),
+                               planted("client/python/sanquan/trade/b.py", "from .. import a\n")),
+         ["import each other", "sanquan/a.py"]),
     ]),
     "nondet": (["python3", "scripts/check_nondet.py"], [
         ban("unordered", "contracts/planted.cc", "std::unordered_map<int, int> m;"),
