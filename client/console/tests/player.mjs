@@ -40,7 +40,8 @@ async function order({ max_price, anew }) {
   const seen = await firstOf(sights, { ...ENDINGS, ...(!anew && EARLIER_ORDERS) });
   if (seen === 'open') return sights.open.click();
   if (seen !== 'buy') return seen;
-  if (max_price && yuanIn(await main.locator('.price').first().innerText()) > yuanIn(max_price)) return 'PRICE_ABOVE_LIMIT';
+  if (max_price && yuanIn(await main.locator('.price').first().innerText()) > yuanIn(max_price))
+    return 'PRICE_ABOVE_LIMIT';
   await sights.buy.click();
   const next = await firstOf({ signing: page.locator('[data-test=signing]') });
   if (next !== 'signing') return next;

@@ -25,7 +25,9 @@ const vite = await createServer({
 });
 after(() => vite.close());
 const [{ readSheets }, { guessColumns, tableOf }, { entriesOf }] = await Promise.all(
-  ['shared/sheets/file', 'shared/sheets/columns', 'pages/register/sheet/entries'].map((name) => vite.ssrLoadModule(`/src/${name}.ts`)),
+  ['shared/sheets/file', 'shared/sheets/columns', 'pages/register/sheet/entries'].map((name) =>
+    vite.ssrLoadModule(`/src/${name}.ts`),
+  ),
 );
 
 const summary = ({ identifier, title, publisher, access, issued }) =>

@@ -53,7 +53,15 @@ async function request(
     return request(method, target, body, deadline);
   }
   // The record may stand in a block that this node lacks.
-  if (answer.status === 404 && isCatchingUp(status.value)) throw new Problem(503, 'NODE_BEHIND', t('本节点落后于账本，无法确定该记录是否存在。请稍后重试。', 'This node is behind the ledger, and cannot tell whether the record exists. Try again later.'));
+  if (answer.status === 404 && isCatchingUp(status.value))
+    throw new Problem(
+      503,
+      'NODE_BEHIND',
+      t(
+        '本节点落后于账本，无法确定该记录是否存在。请稍后重试。',
+        'This node is behind the ledger, and cannot tell whether the record exists. Try again later.',
+      ),
+    );
   throw new Problem(answer.status, code, explain(code), detail);
 }
 

@@ -44,7 +44,10 @@ async function poll() {
 }
 
 export async function followLedger(): Promise<never> {
-  watch(() => lost.value || isCatchingUp(status.value), (isTroubled) => isTroubled || revision.value++);
+  watch(
+    () => lost.value || isCatchingUp(status.value),
+    (isTroubled) => isTroubled || revision.value++,
+  );
   for (;;) {
     await poll();
     await new Promise((resume) => setTimeout(resume, PERIOD_MS));

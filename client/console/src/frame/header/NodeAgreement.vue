@@ -30,8 +30,17 @@ const agreement = computed(() => {
         )
       }}
     </NoticeBar>
-    <NoticeBar v-else-if="isCatchingUp(status)" kind="bad" :title="t('本节点落后于账本', 'This node is behind the ledger')">
-      {{ t(`页面内容截至 ${dateTime(status?.time_ms)}，此后的记录尚未同步。`, `The pages lack all that happened after ${dateTime(status?.time_ms)}.`) }}
+    <NoticeBar
+      v-else-if="isCatchingUp(status)"
+      kind="bad"
+      :title="t('本节点落后于账本', 'This node is behind the ledger')"
+    >
+      {{
+        t(
+          `页面内容截至 ${dateTime(status?.time_ms)}，此后的记录尚未同步。`,
+          `The pages lack all that happened after ${dateTime(status?.time_ms)}.`,
+        )
+      }}
     </NoticeBar>
     <a v-else class="badge bad" :href="link('network')">! {{ agreement }}</a>
   </aside>

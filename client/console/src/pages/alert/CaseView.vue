@@ -18,7 +18,15 @@ import {
   useLoad,
 } from '../../frame';
 import type { Beat } from '../../frame/story';
-import { amountNames, CASES_PATH, caseSentence, casesOf, ruleName, statusName, statusTone } from '../../shared/alerts/cases';
+import {
+  amountNames,
+  CASES_PATH,
+  caseSentence,
+  casesOf,
+  ruleName,
+  statusName,
+  statusTone,
+} from '../../shared/alerts/cases';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';

@@ -1,7 +1,20 @@
 <!-- One order: the buyer's file, the story so far with the reader's next step, and the money. -->
 <script setup lang="ts">
 import { computed, watch } from 'vue';
-import { assetTitle, hasPassed, link, LoadState, me, NoticeBar, route, SignInPrompt, StoryLine, t, useAttempt, useLoad } from '../../frame';
+import {
+  assetTitle,
+  hasPassed,
+  link,
+  LoadState,
+  me,
+  NoticeBar,
+  route,
+  SignInPrompt,
+  StoryLine,
+  t,
+  useAttempt,
+  useLoad,
+} from '../../frame';
 import HowToCall from '../../shared/calls/HowToCall.vue';
 import UsageCard from '../../shared/calls/UsageCard.vue';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';

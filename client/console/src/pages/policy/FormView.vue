@@ -18,7 +18,14 @@ import {
 } from '../../frame';
 import ActionForm from '../../shared/forms/ActionForm.vue';
 import { makeReference } from '../../shared/forms/form';
-import { descriptionOf, isReview, isSubject, loadForm, loadQuestions, signersText } from '../../shared/statements/statement';
+import {
+  descriptionOf,
+  isReview,
+  isSubject,
+  loadForm,
+  loadQuestions,
+  signersText,
+} from '../../shared/statements/statement';
 import StatementList from '../../shared/statements/StatementList.vue';
 
 const { name } = defineProps<{ name: string }>();

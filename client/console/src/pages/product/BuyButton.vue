@@ -42,7 +42,10 @@ async function buy(withDownload: boolean) {
   if (now.order) return go('order', now.order);
   if (now.isAlreadyBought) return found.reload();
   // The product page need not wait for the cryptography.
-  const [{ probe }, { fetchFile }] = await Promise.all([import('../../shared/downloads/transfer'), import('../../shared/downloads/arrival')]);
+  const [{ probe }, { fetchFile }] = await Promise.all([
+    import('../../shared/downloads/transfer'),
+    import('../../shared/downloads/arrival'),
+  ]);
   if (withDownload)
     await probe(now.listing.seller, now.listing.terms.asset, now.about.content ?? '').catch((error) => {
       serviceFailed.value = true;
@@ -108,7 +111,12 @@ function withoutService(): string {
         <a class="button primary large" :href="link('order', purchase.order)">{{ t('查看订单', 'Open your order') }}</a>
         <HowToCall v-if="purchase.listing.calls" :listing="purchase.listing" />
         <p v-else-if="purchase.isAlreadyBought" class="muted">
-          {{ t('贵方已通过另一挂牌或自定单号订购此数据。', 'You already bought this data, from another listing or under your own reference.') }}
+          {{
+            t(
+              '贵方已通过另一挂牌或自定单号订购此数据。',
+              'You already bought this data, from another listing or under your own reference.',
+            )
+          }}
         </p>
         <p v-else class="muted">
           {{ t('贵方已订购此数据，无需再次付款。', 'You have ordered this data, and need not pay again.') }}

@@ -7,7 +7,15 @@ import MarkedText from '../../frame/signing/MarkedText.vue';
 import { closed } from '../../frame/signing/sentences/marks';
 import { rowNotes } from '../../frame/signing/sentences/rows';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
-import { awaits, isOpen, loadGroup, loadProposal, loadSetting, newReading, standingOf } from '../../shared/governance/proposals';
+import {
+  awaits,
+  isOpen,
+  loadGroup,
+  loadProposal,
+  loadSetting,
+  newReading,
+  standingOf,
+} from '../../shared/governance/proposals';
 import { vote } from '../../shared/governance/votes';
 import { storyOf } from './story';
 

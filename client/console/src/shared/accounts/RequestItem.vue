@@ -17,7 +17,11 @@ const titles = computed<Record<string, string>>(() => ({
 }));
 // A withdrawal stays open until its holder has signed the bank's draft.
 const mayHaveDraft = computed(() => isOpen(request) && terms.value.form === 'withdrawal-request');
-const drafted = useLoad(async () => mayHaveDraft.value && (await loadDeals()).some(({ draft }) => draft.operations.map(closedRequest).includes(request.id)));
+const drafted = useLoad(
+  async () =>
+    mayHaveDraft.value &&
+    (await loadDeals()).some(({ draft }) => draft.operations.map(closedRequest).includes(request.id)),
+);
 const state = computed(() => {
   if (drafted.data) return { tone: 'warn', words: t('待持有方确认', 'Waiting for the holder') };
   if (isOpen(request)) return { tone: 'warn', words: t('待办理', 'Waiting') };

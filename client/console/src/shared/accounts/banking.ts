@@ -27,12 +27,19 @@ export function amountField(currency = 'CNY'): Field {
 
 async function loadAskers(form: string): Promise<string[]> {
   if (!hasRequests.value) return [];
-  const open = await Promise.all(['OPEN', 'OVERDUE'].map((state) => getAll<Statement>('/v1/statements', 'statements', { form, status: state })));
+  const open = await Promise.all(
+    ['OPEN', 'OVERDUE'].map((state) => getAll<Statement>('/v1/statements', 'statements', { form, status: state })),
+  );
   return open.flat().map(({ statement }) => statement.signer);
 }
 
 function bookingFields({ holder, amount, askers = [] }: Booking): Field[] {
-  const warn = (party: string) => askers.includes(party) && t('该机构有申请待办理。如为同一笔款项，请直接办理该申请，以免重复记账。', 'A request of this organisation is waiting. If it is about the same money, answer the request instead, or it could be booked twice.');
+  const warn = (party: string) =>
+    askers.includes(party) &&
+    t(
+      '该机构有申请待办理。如为同一笔款项，请直接办理该申请，以免重复记账。',
+      'A request of this organisation is waiting. If it is about the same money, answer the request instead, or it could be booked twice.',
+    );
   const reference: Field = {
     name: 'reference',
     label: t('银行流水号', 'Booking number'),

@@ -16,7 +16,8 @@ interface Draft {
 export type Deal = Draft & Pick<wire.Operation, 'redeem_money' | 'trade_ownership'> & { missing: string[] };
 
 /** A payout's draft also closes the request for it. */
-export const closedRequest = ({ make_statement }: wire.Operation) => make_statement?.form === ANSWER_FORM ? make_statement.answers : undefined;
+export const closedRequest = ({ make_statement }: wire.Operation) =>
+  make_statement?.form === ANSWER_FORM ? make_statement.answers : undefined;
 
 async function readDeals(): Promise<Deal[]> {
   return (await loadList<Draft>('/v1/drafts', 'drafts'))

@@ -18,7 +18,11 @@ async function spendUse({ id, usage_grant: grant, purpose }: Order): Promise<str
 }
 
 /** Gives nothing if the reader declines to spend a use. `beforePaying` throws if the file cannot arrive. */
-export async function sourceOf(order: Order, content: string, beforePaying: () => Promise<void>): Promise<Source | undefined> {
+export async function sourceOf(
+  order: Order,
+  content: string,
+  beforePaying: () => Promise<void>,
+): Promise<Source | undefined> {
   const { id, seller, asset, usage_grant: grant } = order;
   const file = { seller, asset, content };
   if (!grant) return { ...file, order: id };

@@ -6,7 +6,10 @@ import { credentials } from '../../frame/session';
 import { askSeller, sellerProblem, SellerProblem } from './seller';
 import type { Spool } from './spool';
 
-async function* answerOf(seller: string, { target, headers, signal, onHead }: SellerRequest): AsyncGenerator<Uint8Array> {
+async function* answerOf(
+  seller: string,
+  { target, headers, signal, onHead }: SellerRequest,
+): AsyncGenerator<Uint8Array> {
   const answer = await askSeller(seller, target, { headers, signal });
   const reader = answer.body?.getReader();
   // A cut only ends the pieces. The client notices what is missing, and asks for it.
@@ -27,11 +30,17 @@ function requestsFor(source: Source, { signal, endsAt }: { signal?: AbortSignal;
       yield* answerOf(source.seller, request);
     } catch (error) {
       if (!(error instanceof SellerProblem) || error.code === endsAt) throw error;
-      throw Object.assign(new SanquanError(error.code, error.message), { status: error.status, problem: { time_ms: error.timeMs } });
+      throw Object.assign(new SanquanError(error.code, error.message), {
+        status: error.status,
+        problem: { time_ms: error.timeMs },
+      });
     }
   }
   const chain = { id: status.value.chain_id, hash: status.value.hash };
-  return new SellerRequests({ chain, language: language.value, signer: credentials.value?.signer, way, signal }, source);
+  return new SellerRequests(
+    { chain, language: language.value, signer: credentials.value?.signer, way, signal },
+    source,
+  );
 }
 
 /** Throws unless the seller offers the file now. A service that is still hashing it gets some time. */

@@ -37,7 +37,9 @@ export function listingActions(listing: Listing): Action[] {
   if (exchange === myId()) return listing.status === 'COMPLIANCE_CHECK' ? [approve(listing.id)] : [];
   if (listing.effective_status !== 'LISTED') return [];
   // A page makes no calls. The product's page names the program that orders and makes them.
-  const order = primary(t('下单', 'Order'), async () => (listing.calls ? go('product', listing.id) : orderForm(listing)));
+  const order = primary(t('下单', 'Order'), async () =>
+    listing.calls ? go('product', listing.id) : orderForm(listing),
+  );
   return price ? [order, proposePrice(listing)] : [order];
 }
 

@@ -14,7 +14,13 @@ function purposeField(purposes: string[]): Field {
 function referenceField({ reference, order, isAlreadyBought }: Holding): Field {
   const field = { name: 'reference', label: t('我方单号', 'Your reference') };
   if (order || isAlreadyBought)
-    return { ...field, hint: t('贵方已订购或持有此数据。如需再次购买，请填写新的单号。', 'You have already ordered or licensed this data. Enter a new reference to buy it again.') };
+    return {
+      ...field,
+      hint: t(
+        '贵方已订购或持有此数据。如需再次购买，请填写新的单号。',
+        'You have already ordered or licensed this data. Enter a new reference to buy it again.',
+      ),
+    };
   return { ...field, initial: reference, hint: t('同一单号不会重复扣款。', 'One reference is never charged twice.') };
 }
 
@@ -60,4 +66,3 @@ export async function orderForm({ id, terms, acceptance_ms_max }: Listing, negot
     },
   };
 }
-

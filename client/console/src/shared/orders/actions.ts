@@ -8,7 +8,15 @@ import type { Action, Field, Form } from '../forms/form';
 import { myId, type Money, type Order } from '../records/records';
 import { saveTradeVoucher } from '../vouchers/trade-voucher';
 import { recall } from './notes';
-import { complaintDeadline, deliveredAnother, deliveryDeadline, loadContact, loadOrderView, type Contact, type OrderView } from './view';
+import {
+  complaintDeadline,
+  deliveredAnother,
+  deliveryDeadline,
+  loadContact,
+  loadOrderView,
+  type Contact,
+  type OrderView,
+} from './view';
 
 export const priceText = (price?: Money) => (price ? money(price) : t('免费', 'Free'));
 

@@ -4,8 +4,15 @@ import { nextBeats } from '../disputes/story';
 import type { Order } from '../records/records';
 import { rowsOf, type JournalRow, type Sheet } from '../records/tables';
 import { awaitedKey, sealedBeats } from './sealed-story';
-import { complaintDeadline, deliveryDeadline, division, orderedPrice, wasDisputed, type OrderView, type Times } from './view';
-
+import {
+  complaintDeadline,
+  deliveryDeadline,
+  division,
+  orderedPrice,
+  wasDisputed,
+  type OrderView,
+  type Times,
+} from './view';
 
 /** The order's record lacks these times. The story can do without them, so a failure gives none. */
 export async function loadTimes({ id, asset, buyer, placed_ms }: Order): Promise<Times> {

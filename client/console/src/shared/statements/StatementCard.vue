@@ -27,7 +27,8 @@ const status = computed(() => {
 
 /** A request is granted together with what it asks for. */
 function answersOn(form: string): Action[] {
-  if (form !== ANSWER_FORM || !REQUEST_FORMS.includes(terms.value.form)) return [{ ...attest(form, { answers: item.id }), primary: false }];
+  if (form !== ANSWER_FORM || !REQUEST_FORMS.includes(terms.value.form))
+    return [{ ...attest(form, { answers: item.id }), primary: false }];
   return terms.value.addressees.includes(me.value?.id ?? '') ? requestActions(item) : [];
 }
 

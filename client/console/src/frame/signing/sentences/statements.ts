@@ -40,8 +40,12 @@ function checkBooked(holder: string, asked: decoded.MakeStatement | undefined, {
     return party === holder && `${sum?.amount} ${sum?.currency}` === amount;
   });
   if (isBooked) return;
-  throw new Error(t('此操作会办结申请，却不划转款项，因此不提供签名。请在工作台对该申请选择“入账”“办理出金”或“驳回”。',
-    'This would close the request without moving its money, so nothing can be signed. Choose Credit, Pay out or Decline on your desk.'));
+  throw new Error(
+    t(
+      '此操作会办结申请，却不划转款项，因此不提供签名。请在工作台对该申请选择“入账”“办理出金”或“驳回”。',
+      'This would close the request without moving its money, so nothing can be signed. Choose Credit, Pay out or Decline on your desk.',
+    ),
+  );
 }
 
 const OWN = new Map<string, Own>(

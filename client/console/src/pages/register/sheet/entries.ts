@@ -6,7 +6,14 @@ import { faultOf, type Row } from '../../../shared/sheets/cells';
 import { listedColumns, type Columns, type FieldName, type Table } from '../../../shared/sheets/columns';
 import { dateColumn } from '../../../shared/sheets/dates';
 import { ownHeading } from '../../../shared/sheets/headings';
-import { bilingual, readAccess, readLevel, readMediaType, readPeriod, readSourceClass } from '../../../shared/sheets/values';
+import {
+  bilingual,
+  readAccess,
+  readLevel,
+  readMediaType,
+  readPeriod,
+  readSourceClass,
+} from '../../../shared/sheets/values';
 
 export interface Plan {
   columns: Columns;
