@@ -2,6 +2,8 @@
 #pragma once
 
 #include <algorithm>
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
 #include <functional>
 #include <map>
 #include <string>
@@ -60,7 +62,39 @@ class ScriptedLedger final : public Ledger {
     [[nodiscard]] const Member& member() const override { return member_; }
     TimeMs time() override { return {clock.wall().value + buyer_clock_ahead_ms}; }
 
+    // The answer goes through its text, so that its numbers have the types that a client sees.
     Result<boost::json::object> get(const std::string& target) override {
+        SANQUAN_TRY_ASSIGN(const auto answer, look_up(target));
+        return boost::json::parse(boost::json::serialize(answer)).as_object();
+    }
+
+    Result<boost::json::object> post(const std::string& target,
+                                     const boost::json::object& /*body*/) override {
+        return get(target);
+    }
+
+    Result<Sent> send(const Submission& submission) override {
+        Sent sent;
+        for (const wire::Operation& operation : submission.operations) {
+            const std::string name = to_json(operation).begin()->key();
+            sent.refusal =
+                refusals.contains(name) ? refusals[name] : apply(operation, sent.subject);
+            if (sent.refusal != Code::kOk) {
+                break;
+            }
+            done += (done.empty() ? "" : " ") + name;
+            after(operation);
+        }
+        return std::exchange(loses_next_receipt, false) ? fail(Code::kTimeout) : Result<Sent>(sent);
+    }
+
+    Result<ProvenTrade> prove_trade(const std::string& id) override {
+        REQUIRE(orders.at(id).status() == wire::SETTLED);
+        return ProvenTrade{"voucher of " + id, {}};
+    }
+
+  private:
+    Result<boost::json::object> look_up(const std::string& target) {
         using Object = boost::json::object;
         const std::string last = target.substr(target.rfind('/') + 1);
         if (answers.contains(target)) {
@@ -101,32 +135,6 @@ class ScriptedLedger final : public Ledger {
         return fail(Code::kNotFound, target);
     }
 
-    Result<boost::json::object> post(const std::string& target,
-                                     const boost::json::object& /*body*/) override {
-        return get(target);
-    }
-
-    Result<Sent> send(const Submission& submission) override {
-        Sent sent;
-        for (const wire::Operation& operation : submission.operations) {
-            const std::string name = to_json(operation).begin()->key();
-            sent.refusal =
-                refusals.contains(name) ? refusals[name] : apply(operation, sent.subject);
-            if (sent.refusal != Code::kOk) {
-                break;
-            }
-            done += (done.empty() ? "" : " ") + name;
-            after(operation);
-        }
-        return std::exchange(loses_next_receipt, false) ? fail(Code::kTimeout) : Result<Sent>(sent);
-    }
-
-    Result<ProvenTrade> prove_trade(const std::string& id) override {
-        REQUIRE(orders.at(id).status() == wire::SETTLED);
-        return ProvenTrade{"voucher of " + id, {}};
-    }
-
-  private:
     Code place(const wire::PlaceOrder& placed, std::string& id) {
         id = "O-" + std::to_string(orders.size() + 1);
         if (!subjects_.emplace(placed.client_reference(), id).second) {
