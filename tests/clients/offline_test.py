@@ -37,6 +37,9 @@ class Verifier(unittest.TestCase):
             for name, verdict in expected["vouchers"].items():
                 fact, was = sanquan.verify(files[name], expected["genesis_digest"]), verdict["fact"]
                 self.assertEqual(fact.audits, {one["node"]: one["tls_pin"] for one in was.pop("audits", [])})
+                for result in was.get("receipt", {}).get("results", []):
+                    for one in result["facts"]:
+                        one.pop("money", None)  # the command line derives it for display; the voucher does not hold it
                 check_kept(was, {field: str(value) for field, value in vars(fact).items()}
                            | {"receipt": fact.receipt, "value": fact.record, "anchor": fact.block}, name)
                 self.assertEqual([fact.signers, fact.trust.restarts], [verdict["assumptions"][one] for one in ("signers", "restarts")])

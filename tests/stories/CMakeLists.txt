@@ -1,0 +1,11 @@
+set(players cli python)
+if(SANQUAN_CONSOLE)
+  list(APPEND players typescript console)
+endif()
+add_test(NAME purchase_stories COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${players})
+set_tests_properties(purchase_stories PROPERTIES LABELS e2e TIMEOUT 600 PROCESSORS 2 COST 1000 ENVIRONMENT
+  "PYTHONPYCACHEPREFIX=${PROJECT_BINARY_DIR}/pycache;SANQUAN_CONSOLE_DIR=${SANQUAN_CONSOLE_DIR}"
+  ENVIRONMENT_MODIFICATION SANQUAN_PROFILE=unset:)
+sanquan_thorough(purchase_stories)
+
+sanquan_allow_for_sanitizers()
