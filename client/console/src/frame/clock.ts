@@ -2,10 +2,17 @@
 import { watch } from 'vue';
 import { status } from './state';
 
-let blockSeenAt = 0;
+let block = { timeMs: 0, seenAt: 0 };
+
+/** An answer may come from a later block than the last status, and hold a deadline that this block has just set. */
+export function noteBlock(timeMs?: string): void {
+  if (Number(timeMs) > block.timeMs) block = { timeMs: Number(timeMs), seenAt: performance.now() };
+}
+
+// A status may also set the time back, so that one node's wrong answer does not last.
 watch(
   () => status.value?.time_ms,
-  () => (blockSeenAt = performance.now()),
+  (timeMs) => (block = { timeMs: Number(timeMs), seenAt: performance.now() }),
   { flush: 'sync' },
 );
 
@@ -17,6 +24,6 @@ export const ledgerTime = () => Math.max(Date.now(), Number(status.value?.time_m
  * A fast clock on this computer must not take away a step that the ledger still allows.
  */
 export function hasPassed(deadlineMs?: string | number): boolean {
-  const now = status.value ? Number(status.value.time_ms) + performance.now() - blockSeenAt : Date.now();
-  return Number(deadlineMs) > 0 && now > Number(deadlineMs);
+  const now = status.value ? block.timeMs + (performance.now() - block.seenAt) : Date.now();
+  return Number(deadlineMs) > 0 && now >= Number(deadlineMs);
 }

@@ -1,5 +1,6 @@
 // Reads from the server of this page, as the signed-in party if there is one.
 import { isCatchingUp } from './agreement';
+import { noteBlock } from './clock';
 import { download } from './download';
 import { explain, language, t } from './language';
 import { queryText, type Query } from './route';
@@ -66,7 +67,11 @@ async function request(
 }
 
 export const getResponse = (path: string, query?: Query) => request('GET', path + queryText(query));
-export const get = async <T>(path: string, query?: Query): Promise<T> => (await getResponse(path, query)).json();
+export async function get<T>(path: string, query?: Query): Promise<T> {
+  const answer = await (await getResponse(path, query)).json();
+  noteBlock(answer?.stamp?.time_ms);
+  return answer;
+}
 export const getBytes = async (path: string, query?: Query) =>
   new Uint8Array(await (await getResponse(path, query)).arrayBuffer());
 export const post = async <T>(path: string, json: unknown): Promise<T> =>
