@@ -3,6 +3,7 @@
 #include <google/protobuf/text_format.h>
 
 #include <algorithm>
+#include <boost/json/serialize.hpp>
 #include <fstream>
 #include <map>
 #include <utility>
@@ -15,6 +16,7 @@
 #include "client/trade/sell/listing_plan.h"
 #include "contracts/core/records.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/codec/strict_json.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/views/effective_status.h"
@@ -42,12 +44,17 @@ std::string percent_decoded(std::string text) {
     return text;
 }
 
+// As text, because a parser gives numbers another type than to_json does.
+json::object as_received(const json::object& sent) {
+    return parse_strict_json(json::serialize(sent)).value().as_object();
+}
+
 auto records_below(const World& world, const std::string& prefix) {
     return contracts::testing::scan_of(world.state())(prefix, "", 1'000);
 }
 
 json::object record_as_json(const World& world, const std::string& key) {
-    return to_json(*decode_record(key, world.state().get(key).value_or("")));
+    return as_received(to_json(*decode_record(key, world.state().get(key).value_or(""))));
 }
 
 steps::Question question_about(const World& world, const std::string& asset,
@@ -75,7 +82,7 @@ json::object steps_answer(steps::Question question, Parameters asked) {
     }
     json::object answer = node::way_json(question, steps::find_way(question));
     answer["stamp"].emplace_object()["time_ms"] = std::to_string(question.block.time.value);
-    return answer;
+    return as_received(answer);
 }
 
 json::object listing_answer(const World& world, const wire::ListingRecord& record) {
@@ -83,7 +90,8 @@ json::object listing_answer(const World& world, const wire::ListingRecord& recor
         Height{0}, world.time(), {}, {&world.state(), [](const ReadView*) {}}, {}};
     json::object shown = to_json(record);
     node::EffectiveStatus(world.chain(), node::Viewer{}).add(state, record, shown);
-    return {{"listing", shown}, {"about", node::listing_about(state, world.chain(), record)}};
+    return {{"listing", as_received(shown)},
+            {"about", node::listing_about(state, world.chain(), record)}};
 }
 
 json::object records_answer(const World& world, const std::string& wanted) {
@@ -283,8 +291,8 @@ Result<json::object> SaleWorld::get(const std::string& target) {
 
 Result<json::object> SaleWorld::post(const std::string& /*target*/, const json::object& body) {
     Submission trial;
-    SANQUAN_TRY(
-        from_json(member_objects(body, "operations").at(0), trial.operations.emplace_back()));
+    SANQUAN_TRY(from_json(member_objects(as_received(body), "operations").at(0),
+                          trial.operations.emplace_back()));
     return run_atomically(trial, /*is_trial=*/true).answer;
 }
 
