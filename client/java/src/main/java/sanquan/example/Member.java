@@ -14,6 +14,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import sanquan.api.NetworkApi;
 import sanquan.api.TransactionsApi;
 import sanquan.http.ApiClient;
 import sanquan.http.ApiException;
@@ -74,19 +75,26 @@ final class Member {
         }
     }
 
-    /** Makes a call, and moves on to the next node when one is unreachable or busy. */
+    /** Makes a call, and moves on to the next node when one is unreachable, is busy or has pruned the answer. */
     <T> T ask(Call<T> call) throws ApiException, InterruptedException {
         int first = preferred;
+        long neededHeight = 0;
         for (int attempt = 0; ; attempt++) {
             int index = (first + attempt) % nodes.size();
             try {
+                checkHeight(nodes.get(index), neededHeight);
                 T answer = call.on(nodes.get(index));
-                preferred = index;
+                if (neededHeight == 0) {
+                    preferred = index;
+                }
                 return answer;
             } catch (ApiException failure) {
                 boolean sealIsPending = failure.getCode() == 409 && failure.getResponseBody().contains("\"NOT_SEALED\"");
                 if (!(sealIsPending || RETRIED.contains(failure.getCode())) || attempt + 1 == ROUNDS * nodes.size()) {
                     throw failure;
+                }
+                if (String.valueOf(failure.getResponseBody()).contains("\"HISTORY_PRUNED\"")) {
+                    neededHeight = Math.max(neededHeight, loadHeight(nodes.get(index)));
                 }
                 Thread.sleep(250L << (attempt / nodes.size()));
             }
@@ -132,6 +140,18 @@ final class Member {
 
     static String fromNow(Duration duration) {
         return Long.toString(System.currentTimeMillis() + duration.toMillis());
+    }
+
+    /** An archive that is behind the node that sent us there would give a short journal, or deny a payment. */
+    private static void checkHeight(ApiClient node, long neededHeight) throws ApiException {
+        if (neededHeight > 0 && loadHeight(node) < neededHeight) {
+            throw new ApiException(503, "HISTORY_PRUNED: " + node.getBaseUri() + " has not reached block " + neededHeight
+                    + ", and other nodes have pruned the answer. Run `sanquan doctor`.");
+        }
+    }
+
+    private static long loadHeight(ApiClient node) throws ApiException {
+        return Long.parseLong(new NetworkApi(node).getStatus().getHeight());
     }
 
     private void signRead(HttpRequest.Builder builder) {
