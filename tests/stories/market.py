@@ -22,7 +22,7 @@ class Ware:
 
 
 def data_of(story):
-    return b"".join(b"%s,%d\n" % (story.name.encode(), row) for row in range(10_000))
+    return b"".join(b"%s,%d\n" % (story.name.encode(), row) for row in range(story.rows))
 
 
 def sell_all(trade, stories):

@@ -18,6 +18,7 @@ class Story:
     second_term: str = ""  # the licence's term in a second listing, which has the number 1
     is_sealed: bool = False
     sells_calls: bool = False
+    rows: int = 10_000
 
 
 @dataclass(frozen=True)

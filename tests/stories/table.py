@@ -17,7 +17,8 @@ STORIES = [
         Line(Fault.DIES), Buy("SELLER_UNREACHABLE", "DELIVERED"),
         Line(Fault.NONE), Buy("OK", "SETTLED", has_file=True, by_command=())]),
 
-    Story("line_cut", [Line(Fault.CUT), Buy("OK", "SETTLED", has_file=True, resumes=True)]),
+    # At a cut, a browser drops what the page has not read yet, so half of this file is more than its buffers hold.
+    Story("line_cut", [Line(Fault.CUT), Buy("OK", "SETTLED", has_file=True, resumes=True)], rows=1_000_000),
     Story("interrupted", [Line(Fault.DIES), Buy("SELLER_UNREACHABLE", "DELIVERED"), Line(Fault.NONE), PAID]),
     Story("seller_down", [Line(Fault.DOWN), Buy("SELLER_UNREACHABLE")]),
     Story("wrong_bytes", [Line(Fault.ALTERS), Buy("WRONG_CONTENT", "DELIVERED")]),
