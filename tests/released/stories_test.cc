@@ -63,6 +63,11 @@ class Story final : public ReadView {
         carried_.clear();
     }
 
+    void erase(std::istream& words) {
+        state_.erase(read_bytes(words));
+        carried_.clear();
+    }
+
     void apply(std::istream& words, Coverage& coverage) {
         Chain chain;
         Height height;
@@ -122,6 +127,8 @@ void replay(const std::string& path, RulesVersion rules, int recorded_blocks) {
             story.emplace();
         } else if (kind == "put") {
             story.value().put(words);
+        } else if (kind == "erase") {
+            story.value().erase(words);
         } else {
             INFO(title);
             story.value().apply(words, coverage);
@@ -145,6 +152,10 @@ TEST_CASE("Rules version 1 repeats every result of release 1e4ed69", "[released]
 
 TEST_CASE("Rules version 2 repeats every result of release dc14a9b", "[released]") {
     replay("dc14a9b.txt", 2, 14778);
+}
+
+TEST_CASE("Rules version 3 repeats every result of release 0985a185", "[released]") {
+    replay("0985a185.txt", 3, 20350);
 }
 
 }  // namespace
