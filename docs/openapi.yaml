@@ -33,7 +33,7 @@ info:
       answer of 400, 401 or 403. A request with a body from an address whose budget is empty is refused unread. A request
       head of more than 16 KiB is refused with 431. Any path may answer 503: when the node's storage fails, when it is
       stopping, and with HISTORY_PRUNED when it began later than the blocks that are asked for: ask another node.
-      A node that is more than 64 blocks behind answers NODE_BEHIND for a table that would end with its last block, unless `to` or `at` is a height.
+      A node that is catching up from more than 64 blocks behind answers NODE_BEHIND for a table that would end with its last block, unless `to` or `at` is a height.
       Everything else needs a TLS client certificate whose key the ledger has registered, or a signed challenge
       (security scheme `challenge`). When the certificate expires, the connection ends: any path then answers 401
       (CLIENT_CERTIFICATE_EXPIRED), and event streams are closed.

@@ -35,9 +35,9 @@ def installation(bin_dir):
 
 
 @contextlib.contextmanager
-def running_console(network):
+def running_console(network, *flags):
     """Yields the port."""
-    with subprocess.Popen([network.bin_dir / "sanquan", "console", "--json", "--port", "0", "--profile", network.root],
+    with subprocess.Popen([network.bin_dir / "sanquan", "console", "--json", "--port", "0", "--profile", network.root, *flags],
                           stdout=subprocess.PIPE) as process:
         try:
             yield urllib.parse.urlsplit(json.loads(process.stdout.readline())["url"]).port

@@ -11,6 +11,7 @@ import time
 from typing import Any
 
 from backup_cases import begin_epoch, expect_voucher, start_from_snapshot
+from console_cases import ask, running_console
 from fast_clock import HOUR, fast_clock
 from network import LONG, Network, Node, expect, on_ledger, wait_for
 from trade_fixture import BUYER, SELLER, Trade
@@ -130,8 +131,12 @@ def refuses_a_lagging_archive(trade: Trade, early_data: pathlib.Path, transactio
         detail = trade.refused("HISTORY_PRUNED", "regulator", *words)
         expect(f"{words} names the archive that lags: {detail}", f"{archive.name} has only reached block" in detail)
     trade.run("regulator", "get", "/v1/blocks/2")
-    wait_for("the archive knows that it lags", lambda: int(archive.status()["health"]["blocks_behind"]) > BLOCKS_KEPT)
-    trade.refused("NODE_BEHIND", BUYER, "--node", archive.name, "statement")
+    pages = network.directory / "pages"
+    pages.mkdir()
+    (pages / "index.html").write_text("<!doctype html>")
+    with running_console(network, "--files", pages) as port:
+        problem = json.load(ask(port, f"/v1/headers/{int(archive.status()['height']) + 1}", status=503))
+        expect(f"the console relays no false 404: {problem}", "has only reached block" in problem["detail"])
 
 
 def keeps_the_last_copy(network: Network, archive: Node) -> None:

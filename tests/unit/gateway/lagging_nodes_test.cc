@@ -7,6 +7,7 @@
 
 #include "node/gateway/views/period.h"
 #include "tests/support/catch.h"
+#include "tests/support/sample_genesis.h"
 #include "tests/unit/gateway/test_server.h"
 
 namespace sanquan::node {
@@ -98,20 +99,21 @@ TEST_CASE("a node that knows itself far behind gives no short table and denies n
           "[gateway][client][lag]") {
     Server server;
     const auto key = SigningKey::generate();
-    server.ledger.add_member("X-A", key);
+    server.ledger.begin_with(testing::decoded_sample());
+    server.ledger.add_member("X-A", key, wire::AUDITOR);
     auto client = server.client();
     client.authenticate_with(&key);
     REQUIRE(client.submit(sample_transaction(server.ledger.chain(), key), client::Stage::kFinal));
     const std::string unknown = "/v1/transactions/" + std::string(64, 'f');
     server.ledger.fall_behind(64);
-    CHECK(client.get("/v1/waiting"));
+    CHECK(client.get("/v1/reports/catalogue"));
     CHECK(client.get(unknown).error().code == Code::kNotFound);
     server.ledger.fall_behind(65);
-    const auto refused = client.get("/v1/waiting");
+    const auto refused = client.get("/v1/reports/catalogue");
     REQUIRE_FALSE(refused);
     CHECK(refused.error().code == Code::kNodeBehind);
     CHECK(client.get(unknown).error().code == Code::kNodeBehind);
-    CHECK(client.get("/v1/waiting?at=1"));
+    CHECK(client.get("/v1/reports/catalogue?at=1"));
     // Released programs rely on the node's own refusal.
     const auto period = period_of(server.ledger, Call());
     REQUIRE_FALSE(period);
