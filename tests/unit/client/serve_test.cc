@@ -25,7 +25,7 @@ TEST_CASE("The console takes files only from its own user's open connection", "[
             "   0: 0100007F:1CD4 0100007F:C000 01 00000000:00000000 00:00000000 00000000  0 0 7\n"
             "   1: 0100007F:C000 0100007F:1CD4 " +
             state + " 00000000:00000000 00:00000000 00000000 " + user + " 0 8\n");
-        return cli::is_held_by(table, {{0x7F000001, port}, {0x7F000001, 7380}}, 0);
+        return support::is_held_by(table, {{0x7F000001, port}, {0x7F000001, 7380}}, 0);
     };
     CHECK(is_own("01", "0", 0xC000));
     CHECK_FALSE(is_own("01", "1000", 0xC000));
@@ -34,7 +34,7 @@ TEST_CASE("The console takes files only from its own user's open connection", "[
     std::istringstream mapped(
         "   0: 0000000000000000FFFF00000100007F:C000 0000000000000000FFFF00000100007F:1CD4 01 "
         "00000000:00000000 00:00000000 00000000  0 0 8\n");
-    CHECK(cli::is_held_by(mapped, {{0x7F000001, 0xC000}, {0x7F000001, 7380}}, 0));
+    CHECK(support::is_held_by(mapped, {{0x7F000001, 0xC000}, {0x7F000001, 7380}}, 0));
 }
 
 TEST_CASE("the documented download request verifies, and only as it was signed", "[serve]") {
