@@ -5,6 +5,10 @@ Each office runs the commands that the product prints, with only its own key.
 
 from __future__ import annotations
 
+import os
+import pty
+import subprocess
+
 from network import expect
 from trade_fixture import Json, Trade
 
@@ -27,6 +31,17 @@ def command_in(text: str) -> list[str]:
     return text.split("sanquan ")[1].split(" --as ")[0].split()
 
 
+def refused_at_terminal(trade: Trade, alias: str, *words: str) -> str:
+    screen, terminal = pty.openpty()
+    done = subprocess.run([trade.program, *words, "--as", alias], cwd=trade.home(alias), stdin=terminal, stdout=terminal,
+                          stderr=terminal, timeout=60, check=False)
+    os.close(terminal)
+    with open(screen, "rb", buffering=0) as shown:
+        text = shown.read(4096).decode()
+    expect(f"a person is stopped: {text}", done.returncode != 0 and "MISSING_FIELD" in text)
+    return text
+
+
 def holds(trade: Trade, fen: int, why: str) -> None:
     balance = trade.balance(HOLDER)
     expect(f"{why}: the balance is {fen}, not {balance}", balance == fen)
@@ -36,7 +51,7 @@ def membership(trade: Trade) -> None:
     trade.run(HOLDER, "join", HOLDER)
     trade.run("informatisation-authority", "approve", trade.home(HOLDER) / f"{HOLDER}.application.json")
     request = ask(trade, "membership-request", office="data-exchange")
-    advice = trade.refused("MISSING_FIELD", "data-exchange", "statements", "answer", request)
+    advice = refused_at_terminal(trade, "data-exchange", "statements", "answer", request)
     trade.run("data-exchange", *command_in(advice))
     expect("the applicant is a member", "exchange-member" in str(trade.answer(HOLDER, "get", f"/v1/organisations/{trade.id_of(HOLDER)}")))
 
@@ -49,7 +64,7 @@ def deposits(trade: Trade) -> None:
     expect("a repeat is refused", "STATEMENT_CLOSED" in trade.run(BANK, *command_in(row["command"]), code=3).stdout)
     holds(trade, 70_000, "the suggested command credits once")
     # Released nodes suggest this command. The first deposit must not pass for the second.
-    advice = trade.refused("MISSING_FIELD", BANK, "attest", "account-decision", "--answers", second)
+    advice = refused_at_terminal(trade, BANK, "attest", "account-decision", "--answers", second)
     trade.run(BANK, *command_in(advice))
     trade.refused("BAD_REQUEST", BANK, "statements", "answer", declined, "--negative", "--carry-out")
     trade.run(BANK, "statements", "answer", declined, "--negative")
@@ -63,7 +78,7 @@ def deposits_by_hand(trade: Trade) -> None:
     trade.run(BANK, "statements", "answer", booked, "--carry-out", "--reference", "by-hand", code=3)
     trade.run(BANK, "attest", "account-decision", "--answers", booked)
     holds(trade, 150_000, "a released script books by hand and then decides")
-    trade.refused("MISSING_FIELD", BANK, "statements", "answer", other)
+    refused_at_terminal(trade, BANK, "statements", "answer", other)
     trade.run(BANK, "statements", "answer", other, "--carry-out", "--reference", "another")
     trade.run(BANK, "statements", "answer", earlier, "--already-done")
     holds(trade, 160_000, "only another booking number credits again")
@@ -74,7 +89,7 @@ def withdrawals(trade: Trade) -> None:
     pay_out = command_in(task(trade, BANK, request)["command"])
     draft = trade.subject(BANK, *pay_out)
     expect("a repeat names the draft", draft in trade.refused("REFERENCE_USED", BANK, *pay_out))
-    trade.refused("MISSING_FIELD", BANK, "statements", "answer", request)
+    trade.refused("REFERENCE_USED", BANK, "statements", "answer", request)
     holds(trade, 160_000, "nothing leaves before the holder signs")
     trade.run(HOLDER, *command_in(task(trade, HOLDER, draft)["command"]))
     holds(trade, 60_000, "the holder's signature pays out")
@@ -86,6 +101,12 @@ def withdrawals(trade: Trade) -> None:
     expect("so that request stays open", bool(task(trade, BANK, too_much)))
 
 
+def decided_first(trade: Trade) -> None:
+    warning = trade.run(BANK, "attest", "account-decision", "--answers", ask(trade, "deposit-notice", "5.00")).stderr
+    trade.run(BANK, *command_in(warning))
+    holds(trade, 60_500, "a released script decides and then books")
+
+
 def decide_account_requests(trade: Trade) -> None:
-    for step in (membership, deposits, deposits_by_hand, withdrawals):
+    for step in (membership, deposits, deposits_by_hand, withdrawals, decided_first):
         step(trade)

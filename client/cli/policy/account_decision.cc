@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/cli/queries/standing.h"
+#include "client/cli/shell/confirm.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -46,6 +47,10 @@ class AccountDecision {
         if (standing.is_member) {
             return send_operation(context_, decision_, sending_);
         }
+        if (!carries_out && !can_ask(context_)) {
+            return send_alone("grant-role --role EXCHANGE_MEMBER --organisation " +
+                              request_.signer());
+        }
         if (!carries_out) {
             return fail(
                 Code::kMissingField,
@@ -61,10 +66,22 @@ class AccountDecision {
     }
 
     Status close_if_booked() {
-        SANQUAN_TRY_ASSIGN(const auto similar, load_similar());
-        if (similar.by_hand > similar.claimed) {
+        const auto similar = load_similar();
+        if (similar && similar->by_hand > similar->claimed) {
             return send_operation(context_, decision_, sending_);
         }
+        // Closing the request would void a draft that holds its decision.
+        if (similar && !similar->own_draft.empty()) {
+            return check_not_booked();
+        }
+        if (!can_ask(context_)) {
+            return send_alone(
+                fmt::format("{} {} --money {}:{} --reference {}{}",
+                            is_deposit() ? "issue-money --to" : "redeem-money --from",
+                            request_.signer(), minor_units_, money_.currency(), request_.id(),
+                            is_deposit() ? "" : " --out payout.tx --also " + request_.signer()));
+        }
+        SANQUAN_TRY(similar);
         return fail(
             Code::kMissingField,
             context_.say("this would close the request without booking {0} for {1}. To do both, "
@@ -117,6 +134,20 @@ class AccountDecision {
                std::ranges::any_of(sending_.also, [&](const std::string& name) {
                    return profile_.organisation_id(name) == request_.signer();
                });
+    }
+
+    // A released script may decide first and act afterwards, so it is warned and not stopped.
+    Status send_alone(const std::string& deed) {
+        SANQUAN_TRY(send_operation(context_, decision_, sending_));
+        if (context_.exit == ExitCode::kOk) {
+            context_.warn(context_.say(
+                "warning: without --carry-out, the decision only closes the request. Unless your "
+                "script carries it out, run:\n  sanquan org {0} --as {1}",
+                "警告：未加 --carry-out 时，该决定仅办结申请。如脚本未另行办理，请执行：\n  "
+                "sanquan org {0} --as {1}",
+                deed, office_));
+        }
+        return {};
     }
 
     // Money leaves a balance only with its holder's signature. The decision waits in the same draft.

@@ -12,7 +12,7 @@ namespace sanquan::cli {
 bool approves_account_request(const wire::MakeStatement& terms);
 
 // With `carries_out`, sends the decision and what it approves as one. Otherwise sends the decision alone if the ledger shows
-// that the request was met, and fails with kMissingField if not. Released scripts book by hand before or after they
+// that the request was met. If not, a person gets kMissingField and a script a warning. Released scripts book by hand before or after they
 // decide, so booking without being told to would pay twice.
 Status send_account_decision(Context& context, const wire::Operation& decision, bool carries_out,
                              const SendOptions& sending);
