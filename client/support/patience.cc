@@ -13,7 +13,7 @@ bool Poll::again() const {
     if (elapsed >= patience_) {
         return false;
     }
-    time_->sleep(pause_after(elapsed));
+    time_->let_pass(pause_after(elapsed));
     return true;
 }
 

@@ -13,7 +13,7 @@ class MachineTime final : public TimeSource {
         return std::chrono::steady_clock::now();
     }
     [[nodiscard]] TimeMs wall() const override { return client::now_ms(); }
-    void sleep(std::chrono::steady_clock::duration pause) override {
+    void let_pass(std::chrono::steady_clock::duration pause) override {
         std::this_thread::sleep_for(pause);
     }
 };

@@ -14,7 +14,7 @@ class TimeSource {
     [[nodiscard]] virtual std::chrono::steady_clock::time_point steady() const = 0;
     // The time of day, which may be wrong and may jump.
     [[nodiscard]] virtual TimeMs wall() const = 0;
-    virtual void sleep(std::chrono::steady_clock::duration pause) = 0;
+    virtual void let_pass(std::chrono::steady_clock::duration pause) = 0;
 };
 
 TimeSource& machine_time();

@@ -69,7 +69,7 @@ class Attempts {
                 static_cast<double>(count) / static_cast<double>(plan_.bytes_per_second_max));
             due_ = std::max(due_, plan_.time->steady() - kFirstPause) +
                    std::chrono::duration_cast<Clock::duration>(share);
-            plan_.time->sleep(due_ - plan_.time->steady());
+            plan_.time->let_pass(due_ - plan_.time->steady());
             plan_.on_progress(trouble_);  // libcurl does not tick while bytes are waiting
         }
         unmarked_bytes_ += count;
@@ -87,7 +87,7 @@ class Attempts {
         }
         trouble_ = to_string(error);
         plan_.on_progress(trouble_);
-        plan_.time->sleep(pause_);
+        plan_.time->let_pass(pause_);
         pause_ = std::min(2 * pause_, kLongestPause);
         return {};
     }

@@ -86,7 +86,7 @@ class Caller::Call {
                 SANQUAN_TRY(leave_ended_meter());
             } else if (!is_retry_) {
                 wanted_.must_rise = true;
-                buyer_.time.sleep(kFirstCallPause * (round - 1));
+                buyer_.time.let_pass(kFirstCallPause * (round - 1));
             }
         }
     }
@@ -208,7 +208,7 @@ class Caller::Call {
             if (is_last || (!may_pass && !is_elsewhere)) {
                 return tl::unexpected(error);
             }
-            buyer_.time.sleep(pause);
+            buyer_.time.let_pass(pause);
         }
     }
 

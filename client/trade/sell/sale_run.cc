@@ -139,7 +139,7 @@ class SaleRun {
         Status contact;
         while (!std::ranges::all_of(sales_, needs_no_waiting)) {
             listener_.on_waiting(sales_, contact);
-            time_.sleep(poll.pause_after(poll.waited()));
+            time_.let_pass(poll.pause_after(poll.waited()));
             contact = look_and_sign();
             if (!contact && contact.error().code != Code::kUnreachable &&
                 contact.error().code != Code::kTimeout) {

@@ -161,7 +161,7 @@ TEST_CASE_METHOD(Calling, "call: the limit covers the licence and all meters") {
     CHECK(ledger.done.empty());
     chosen.limit->amount = Amount(103);
     get_answers(1);
-    ledger.clock.sleep(std::chrono::days(1));
+    ledger.clock.let_pass(std::chrono::days(1));
     get_answers(2);
     CHECK(ledger.meters.at("M-2").calls == 2);
     CHECK(call() == "CALL_LIMIT_REACHED");
@@ -178,7 +178,7 @@ TEST_CASE_METHOD(Calling, "call: a licence that was never paid does not count ag
     SECTION("refunded") {
         seller.records_delivery = false;
         CHECK(call() == "SELLER_ANSWER_INVALID");
-        ledger.clock.sleep(std::chrono::hours(2));
+        ledger.clock.let_pass(std::chrono::hours(2));
         CHECK(call() == "ORDER_REFUNDED");
         seller.records_delivery = true;
     }

@@ -114,7 +114,7 @@ TEST_CASE_METHOD(Buying, "purchase: nothing is ordered that cannot be finished")
 
 TEST_CASE_METHOD(Buying, "purchase: deadlines count from the user's answer") {
     user.agrees = [this] {
-        ledger.clock.sleep(std::chrono::hours(2));
+        ledger.clock.let_pass(std::chrono::hours(2));
         return true;
     };
     ledger.listing["acceptance_ms_max"] = "1000";
@@ -155,7 +155,7 @@ TEST_CASE_METHOD(Buying, "purchase: an order whose receipt was lost is found aga
         CHECK(buy() == "REFERENCE_USED");
     }
     SECTION("and refunded once it is overdue, even without a place for the file") {
-        ledger.clock.sleep(std::chrono::hours(2));
+        ledger.clock.let_pass(std::chrono::hours(2));
         options.out = folder.path / "missing/rain";
         CHECK(buy() == "ORDER_REFUNDED");
         CHECK(ledger.done == "cancel_order");
@@ -168,7 +168,7 @@ TEST_CASE_METHOD(Buying, "purchase: an order whose receipt was lost is found aga
         CHECK(ledger.done == "accept_delivery settle_order");
     }
     SECTION("and another refusal of the refund is reported") {
-        ledger.clock.sleep(std::chrono::hours(2));
+        ledger.clock.let_pass(std::chrono::hours(2));
         ledger.refusals["cancel_order"] = Code::kSubjectFrozen;
         CHECK(buy() == "SUBJECT_FROZEN");
     }
@@ -217,7 +217,7 @@ TEST_CASE_METHOD(Buying, "purchase: wrong bytes are kept as evidence, and never 
         CHECK(evidence == testing::content_of(seller.bytes).bytes());
     }
     SECTION("too late to complain") {
-        ledger.clock.sleep(std::chrono::days(8));
+        ledger.clock.let_pass(std::chrono::days(8));
         CHECK(buy() == "WRONG_CONTENT");
         CHECK(ledger.done.empty());
     }

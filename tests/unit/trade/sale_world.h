@@ -66,7 +66,7 @@ class SaleWorld : public Ledger, public SaleListener, public TimeSource {
 
     [[nodiscard]] std::chrono::steady_clock::time_point steady() const override { return now_; }
     [[nodiscard]] TimeMs wall() const override { return world.time(); }
-    void sleep(std::chrono::steady_clock::duration pause) override { now_ += pause; }
+    void let_pass(std::chrono::steady_clock::duration pause) override { now_ += pause; }
 
     contracts::testing::World world;
     TemporaryFolder folder;

@@ -29,7 +29,7 @@ struct SkippedTime final : TimeSource {
         return {1'800'000'000'000 +
                 static_cast<std::uint64_t>(passed / std::chrono::milliseconds(1))};
     }
-    void sleep(std::chrono::steady_clock::duration pause) override {
+    void let_pass(std::chrono::steady_clock::duration pause) override {
         passed += std::max(pause, {});
     }
 };

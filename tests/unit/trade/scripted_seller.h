@@ -135,7 +135,7 @@ class ScriptedSeller final : public SellerLink {
         const std::size_t piece = pause_per_byte.count() > 0 ? 1 : count;
         bytes_left -= count;
         for (std::size_t sent = 0; sent < count; sent += piece) {
-            ledger_.clock.sleep(pause_per_byte);
+            ledger_.clock.let_pass(pause_per_byte);
             SANQUAN_TRY(hooks.on_tick());
             SANQUAN_TRY(hooks.on_data(ByteView(bytes).substr(range.first + sent, piece)));
         }
