@@ -25,13 +25,16 @@ configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 # It changes with every commit, so it stands alone.
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc PROPERTIES UNITY_GROUP sell)
+
 # Every run declares 200 commands before it does anything, so this file is always optimised.
 sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CLI11)
 sanquan_library(
   cli
-  FOLDERS shell queries operations operations/table policy processes founding health console network import proofs bench desk watch mirror serve sell approve buy call
-  EXCEPT shell/subcommand.cc
-  SOURCES all_commands.cc ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
+  FOLDERS shell+policy+bench+mirror queries+operations+operations/table+desk founding+processes+health+proofs network+watch+import+console
+          sell+serve+approve+buy+call+.
+  EXCEPT main.cc shell/subcommand.cc
+  SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
   DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt
   PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads

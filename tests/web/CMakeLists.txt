@@ -1,7 +1,8 @@
 # sanquan_web_test(NAME PACKAGE COMMAND...): runs in client/PACKAGE against this build's programs and console.
+# A client, its driver and the node take turns, so a test keeps one core busy at most.
 function(sanquan_web_test name package)
   add_test(NAME web_${name} COMMAND ${ARGN} WORKING_DIRECTORY ${PROJECT_SOURCE_DIR}/client/${package})
-  set_tests_properties(web_${name} PROPERTIES LABELS "e2e;web" TIMEOUT 300 PROCESSORS 2 COST 1000 ENVIRONMENT
+  set_tests_properties(web_${name} PROPERTIES LABELS "e2e;web" TIMEOUT 600 COST 1000 ENVIRONMENT
     "PYTHONDONTWRITEBYTECODE=1;SANQUAN_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SANQUAN_CONSOLE_DIR=${SANQUAN_CONSOLE_DIR}"
     ENVIRONMENT_MODIFICATION SANQUAN_PROFILE=unset:)
 endfunction()
@@ -16,7 +17,5 @@ file(GLOB page_tests CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/client/console/test
 foreach(file ${page_tests})
   get_filename_component(name ${file} NAME_WE)
   sanquan_web_test(${name} console node --test ${file})
-  # A page, its driver and the node take turns, so a test keeps one core busy at most.
-  set_tests_properties(web_${name} PROPERTIES PROCESSORS 1 TIMEOUT 600)
 endforeach()
 sanquan_thorough_except(web_client web_reading web_verify web_desk)

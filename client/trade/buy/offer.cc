@@ -24,7 +24,7 @@ Status check_orderable(const Buyer& buyer, const Offer& offer) {
                : buyer.stop(offer.download, BuyObstacle::kNoDownload);
 }
 
-Status check_sealable(const Buyer& buyer, const Offer& offer) {
+Status check_sealed_offer(const Buyer& buyer, const Offer& offer) {
     if (offer.sealed == Code::kNotInSuite) {
         return buyer.stop(offer.sealed, BuyObstacle::kSealedNotInSuite);
     }
@@ -113,7 +113,7 @@ Result<wire::PlaceOrder> make_order(Buyer& buyer, const OrderOptions& options, c
     order.set_listing(offer.id);
     SANQUAN_TRY_ASSIGN(*order.mutable_purpose(), choose_purpose(buyer, options, offer));
     if (options.sealed) {
-        SANQUAN_TRY(check_sealable(buyer, offer));
+        SANQUAN_TRY(check_sealed_offer(buyer, offer));
         order.set_sealed_content(offer.content);
     }
     if (offer.terms.has_price()) {
