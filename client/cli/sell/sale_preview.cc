@@ -149,6 +149,11 @@ void add_present_listing(const Context& context, const trade::Sale& sale, Previe
                             ? per_call_words(context, sale.listed->calls())
                             : price_text(context, sale.listed->price())));
     }
+    if (sale.way.is_ready("unpause") && trade::will_replace_listing(context, sale)) {
+        lines.emplace_back(context.say("paused", "已暂停"),
+                           context.say("the new terms go on sale once they are approved",
+                                       "新条件经审核后即恢复出售"));
+    }
     if (!sale.way.unsellable.empty()) {
         lines.emplace_back(context.say("replaces", "替换挂牌"),
                            context.say("{0}, which nobody can buy", "{0}，该挂牌已无法购买",

@@ -45,6 +45,15 @@ std::string ended_listing_text(const Context& context, const std::string& as,
         context.say("listing {0} has ended; see `sanquan asset history {1} --as {2}`",
                     "挂牌 {0} 已终止；见 `sanquan asset history {1} --as {2}`", listing,
                     sale.file.asset, shell_word(as));
+    if (sale.choices.contains("listing")) {
+        text +=
+            sale.chosen.is_side_plan
+                ? context.say(
+                      "\n  --again cannot bring this plan back; see `sanquan market offer --help`",
+                      "\n  --again 无法恢复该挂牌；见 `sanquan market offer --help`")
+                : context.say("\n  To list it anew, give --again in place of --listing.",
+                              "\n  如需重新挂牌，请去掉 --listing，改用 --again。");
+    }
     if (!sale.chosen.other.empty()) {
         text += context.say("\n  To change another plan, name it: --listing {0}",
                             "\n  如需变更其他挂牌，请指明：--listing {0}", sale.chosen.other);

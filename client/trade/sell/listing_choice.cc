@@ -42,9 +42,11 @@ Result<SaleListing> load_usual_listing(Ledger& ledger, const Sale& sale, const S
         return nodes;
     }
     SANQUAN_TRY_ASSIGN(const auto own, load_own_listing(ledger, sale));
-    // A later listing may have replaced the sale's own by hand, but an earlier one is another plan.
-    const bool is_other_plan = own && (nodes.created_ms < own->created_ms ||
-                                       nodes.terms.reference().starts_with(side_stem(sale)));
+    // A later listing may have replaced the sale's own by hand, but an earlier one, or one with another term, is another plan.
+    const bool is_other_plan =
+        own && (nodes.created_ms < own->created_ms ||
+                nodes.terms.licence_term_ms() != own->terms.licence_term_ms() ||
+                nodes.terms.reference().starts_with(side_stem(sale)));
     return own && (is_live(*own) || (is_other_plan && sale.chosen.keeps_to_own)) ? *own : nodes;
 }
 
@@ -53,6 +55,19 @@ bool is_unsellable(const SaleListing& listing, const SaleListing& nodes, const S
     const bool shares_fault =
         !way.unsellable.empty() && listing.terms.grant() == nodes.terms.grant();
     return is_live(listing) && (shares_fault || listing.blocked_by == text(Code::kGrantRevoked));
+}
+
+boost::json::object unpause_step(const SaleListing& listing) {
+    boost::json::object step{
+        {"step", "unpause"},
+        {"state", "ready"},
+        {"role", "seller"},
+        {"title", {{"en", "Paused listing"}, {"zh", "恢复挂牌"}}},
+        {"sentence",
+         {{"en", "The seller resumes the paused listing."}, {"zh", "卖方恢复已暂停的挂牌。"}}},
+        {"command", "sanquan market change --listing " + listing.id + " --change UNPAUSE"}};
+    step["by"].emplace_array().emplace_back(listing.seller);
+    return step;
 }
 
 // The node's last steps are those of another listing, so the status of this one replaces them.
@@ -74,6 +89,9 @@ SaleWay way_to(const SaleListing& listing, bool must_make_way, boost::json::obje
             step.erase("operation");
         }
         steps.push_back(std::move(step));
+    }
+    if (stays && listing.status == "PAUSED") {
+        steps.push_back(unpause_step(listing));
     }
     answer["steps"] = std::move(steps);
     SaleWay way = read_sale_way(std::move(answer));
@@ -104,6 +122,10 @@ Result<std::optional<SaleListing>> load_named_listing(const Session& session, Le
                                                       Sale& sale) {
     if (!sale.choices.contains("listing")) {
         return std::optional<SaleListing>();
+    }
+    if (sale.choice("listing").empty()) {
+        return fail(Code::kBadRequest, session.say("--listing is empty; see `sanquan market list`",
+                                                   "--listing 为空；见 `sanquan market list`"));
     }
     SANQUAN_TRY_ASSIGN(auto successors, load_listing_ids(ledger, own_stem(sale) + kReplaces));
     SANQUAN_TRY_ASSIGN(auto of_side_plans, load_listing_ids(ledger, side_stem(sale) + kReplaces));

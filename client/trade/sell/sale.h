@@ -61,7 +61,7 @@ struct ListingChoice {
     std::string other;          // another one that is known to stay as it is
     bool is_side_plan = false;  // the user named it, and it is not the sale's own
     bool keeps_to_own =
-        false;  // an older plan does not stand in for the sale's own, once that has ended
+        false;  // another plan does not stand in for the sale's own, once that has ended
 };
 
 // Why the user's choices cannot take effect on the ledger as it is. Each kind has its own remedy.

@@ -92,9 +92,14 @@ TEST_CASE_METHOD(SaleWorld, "naming the sale's own listing is the same as naming
 
 TEST_CASE_METHOD(SaleWorld, "another plan does not stand in for a listing that has ended",
                  "[sell]") {
-    const std::string yearly = add_plan(put_on_sale());
+    const Sale sale = put_on_sale();
+    const std::string yearly = add_plan(sale);
     const SaleChoices change{{"price", "650.00:CNY"}};
-    delist(sell(change).way.listing);
+    const bool is_plan_older = GENERATE(true, false);
+    const std::string own = is_plan_older ? sell(change).way.listing : sale.way.listing;
+    delist(own);
+    check_refused({{"listing", own}}, Code::kSaleEnded, "--again in place of --listing");
+    check_refused({{"listing", ""}}, Code::kBadRequest, "--listing is empty");
     check_refused(change, Code::kSaleEnded, "--listing " + yearly);
     CHECK(sell().way.on_sale);
     request.party.again = true;
@@ -106,11 +111,23 @@ TEST_CASE_METHOD(SaleWorld, "a listing that replaced the sale's own by hand is c
                  "[sell]") {
     const Sale sale = put_on_sale();
     delist(sale.way.listing);
-    const std::string by_hand = add_plan(sale);
+    const std::string by_hand = add_plan(
+        sale, [](wire::CreateListing& plan) { plan.set_licence_term_ms(90 * kSaleDayMs); });
     CHECK(sell().signed_steps.empty());
     CHECK(sell({{"uses", "3"}}).signed_steps == SignedSteps{"withdraw", "offer"});
     CHECK_THAT(preview, Catch::Contains(by_hand) &&
-                            Catch::Contains("CNY 2,000.00 for 365 d, at most 3 uses"));
+                            Catch::Contains("CNY 2,000.00 for 90 d, at most 3 uses"));
+}
+
+TEST_CASE_METHOD(SaleWorld, "a pause is shown beside other plans, and before new terms end it",
+                 "[sell]") {
+    const Sale sale = put_on_sale();
+    add_plan(sale);
+    act("OW1",
+        "change_listing { change: PAUSE reason: 'a holiday' listing: '" + sale.way.listing + "' }");
+    CHECK(sell().way.is_ready("unpause"));
+    CHECK(sell({{"price", "650.00:CNY"}}).signed_steps == SignedSteps{"withdraw", "offer"});
+    CHECK_THAT(preview, Catch::Contains("go on sale once they are approved"));
 }
 
 TEST_CASE_METHOD(SaleWorld, "waiting lasts until the changed listing itself is open", "[sell]") {
