@@ -89,6 +89,7 @@ def withdrawals(trade: Trade) -> None:
     pay_out = command_in(task(trade, BANK, request)["command"])
     draft = trade.subject(BANK, *pay_out)
     expect("a repeat names the draft", draft in trade.refused("REFERENCE_USED", BANK, *pay_out))
+    trade.refused("REFERENCE_USED", BANK, *pay_out, "--reference", "second")
     trade.refused("REFERENCE_USED", BANK, "statements", "answer", request)
     holds(trade, 160_000, "nothing leaves before the holder signs")
     trade.run(HOLDER, *command_in(task(trade, HOLDER, draft)["command"]))
@@ -107,6 +108,13 @@ def decided_first(trade: Trade) -> None:
     holds(trade, 60_500, "a released script decides and then books")
 
 
+def notified_late(trade: Trade) -> None:
+    trade.run(BANK, "org", "issue-money", "--to", trade.id_of(HOLDER), "--money", "13.00:CNY", "--reference", "early")
+    suggested = command_in(task(trade, BANK, ask(trade, "deposit-notice", "13.00"))["command"])
+    trade.run(BANK, *command_in(trade.refused("MISSING_FIELD", BANK, *suggested)))
+    holds(trade, 61_800, "a notice that follows its credit is not credited again")
+
+
 def decide_account_requests(trade: Trade) -> None:
-    for step in (membership, deposits, deposits_by_hand, withdrawals, decided_first):
+    for step in (membership, deposits, deposits_by_hand, withdrawals, decided_first, notified_late):
         step(trade)

@@ -21,8 +21,10 @@ namespace sanquan::cli {
 namespace {
 
 constexpr std::uint64_t kPayoutDraftMs = 7 * 86'400'000ULL;
+// A member may send its notice days after the bank has credited the transfer.
+constexpr std::uint64_t kLateNoticeMs = 7 * 86'400'000ULL;
 
-// The bank's bookings of the same amount for the same holder since the request. None of them names a request.
+// The bank's bookings of the same amount for the same holder. None of them names a request.
 struct SimilarBookings {
     std::size_t by_hand = 0;  // made or drafted apart from any decision
     std::size_t claimed = 0;  // approvals that came apart from any booking
@@ -66,13 +68,13 @@ class AccountDecision {
     }
 
     Status close_if_booked() {
-        const auto similar = load_similar();
+        const auto similar = load_similar(request_.made_ms());
         if (similar && similar->by_hand > similar->claimed) {
             return send_operation(context_, decision_, sending_);
         }
         // Closing the request would void a draft that holds its decision.
         if (similar && !similar->own_draft.empty()) {
-            return check_not_booked();
+            return check_no_draft();
         }
         if (!can_ask(context_)) {
             return send_alone(
@@ -94,6 +96,7 @@ class AccountDecision {
 
     Status book() {
         std::string reference = decision_.make_statement().reference();
+        SANQUAN_TRY(check_no_draft());
         // The ledger takes a booking number once, so one from the bank's books needs no further guard.
         if (reference.empty()) {
             SANQUAN_TRY(check_not_booked());
@@ -141,9 +144,9 @@ class AccountDecision {
         SANQUAN_TRY(send_operation(context_, decision_, sending_));
         if (context_.exit == ExitCode::kOk) {
             context_.warn(context_.say(
-                "warning: without --carry-out, the decision only closes the request. Unless your "
-                "script carries it out, run:\n  sanquan org {0} --as {1}",
-                "警告：未加 --carry-out 时，该决定仅办结申请。如脚本未另行办理，请执行：\n  "
+                "warning: without --carry-out, the decision only closes the request. If it is not "
+                "carried out in another way, run:\n  sanquan org {0} --as {1}",
+                "警告：未加 --carry-out 时，该决定仅办结申请。如未另行办理，请执行：\n  "
                 "sanquan org {0} --as {1}",
                 deed, office_));
         }
@@ -171,8 +174,9 @@ class AccountDecision {
         return {};
     }
 
-    Status check_not_booked() {
-        SANQUAN_TRY_ASSIGN(const auto similar, load_similar());
+    Status check_no_draft() {
+        SimilarBookings similar;
+        SANQUAN_TRY(is_deposit() ? Status() : add_open_drafts(similar));
         if (!similar.own_draft.empty()) {
             return fail(
                 Code::kReferenceUsed,
@@ -181,23 +185,30 @@ class AccountDecision {
                              "该笔出金已在等待{0}签署；见 `sanquan draft show {1} --as {2}`",
                              holder(), similar.own_draft, office_));
         }
+        return {};
+    }
+
+    Status check_not_booked() {
+        const std::uint64_t lead_ms =
+            is_deposit() ? std::min(kLateNoticeMs, request_.made_ms()) : 0;
+        SANQUAN_TRY_ASSIGN(const auto similar, load_similar(request_.made_ms() - lead_ms));
         if (similar.by_hand == 0) {
             return {};
         }
         return fail(
             Code::kMissingField,
             context_.say(
-                "you have booked {0} for {1} since this request. If that was the same money, "
+                "you have recently booked {0} for {1}. If that was the same money, "
                 "run:\n  {2}\n"
                 "If this is another payment, give its booking number:\n  {3} --reference NUMBER",
-                "申请提出后，贵行已为{1}记账 {0}。如为同一笔款项，请执行：\n  {2}\n"
+                "贵行近期已为{1}记账 {0}。如为同一笔款项，请执行：\n  {2}\n"
                 "如为另一笔款项，请提供其银行流水号：\n  {3} --reference 流水号",
                 sum(), holder(), command("--already-done"), command("--carry-out")));
     }
 
-    Result<SimilarBookings> load_similar() {
-        SANQUAN_TRY_ASSIGN(auto approvals, load_approval_times());
-        auto bookings = load_booking_times();
+    Result<SimilarBookings> load_similar(std::uint64_t since_ms) {
+        SANQUAN_TRY_ASSIGN(auto approvals, load_approval_times(since_ms));
+        auto bookings = load_booking_times(since_ms);
         if (!bookings) {
             bookings.error().context += context_.say(
                 "\nEarlier bookings cannot be checked. Use --carry-out with --reference, or "
@@ -215,8 +226,8 @@ class AccountDecision {
         return similar;
     }
 
-    // When the bank has approved requests like this one, since this one was made.
-    Result<std::multiset<std::uint64_t>> load_approval_times() {
+    // When the bank has approved requests like this one.
+    Result<std::multiset<std::uint64_t>> load_approval_times(std::uint64_t since_ms) {
         std::set<std::string> alike;
         std::vector<wire::StatementRecord> approvals;
         PageWalk walk{
@@ -231,7 +242,7 @@ class AccountDecision {
                 is_same_sum(requested_money(one.terms()))) {
                 alike.insert(one.id());
             } else if (approves_account_request(one.terms()) && one.signer() == office_ &&
-                       one.made_ms() >= request_.made_ms()) {
+                       one.made_ms() >= since_ms) {
                 approvals.push_back(std::move(one));
             }
         }));
@@ -244,12 +255,11 @@ class AccountDecision {
         return times;
     }
 
-    Result<std::vector<std::uint64_t>> load_booking_times() {
+    Result<std::vector<std::uint64_t>> load_booking_times(std::uint64_t since_ms) {
         const std::string target = fmt::format(
             "/v1/journal?kind={}&party={}&from={}", is_deposit() ? "issue" : "redemption",
             client::percent_encode(request_.signer()),
-            client::percent_encode(
-                format_rfc3339(static_cast<std::int64_t>(request_.made_ms() / 1'000))));
+            client::percent_encode(format_rfc3339(static_cast<std::int64_t>(since_ms / 1'000))));
         std::vector<std::uint64_t> times;
         std::string cursor;
         do {
@@ -261,7 +271,7 @@ class AccountDecision {
             for (const auto& sheet : member_objects(page, "tables")) {
                 for (const auto& row : member_objects(sheet, "rows")) {
                     const std::uint64_t time_ms = member_number(row, "time");
-                    if (time_ms >= request_.made_ms() && member_text(row, "sender") == office_ &&
+                    if (time_ms >= since_ms && member_text(row, "sender") == office_ &&
                         member_text(row, "amount") == minor_units_ &&
                         member_text(row, "currency") == money_.currency()) {
                         times.push_back(time_ms);
