@@ -54,7 +54,8 @@ std::vector<RangePlan::Span> CatchUp::held() const {
 std::vector<Height> CatchUp::claims() const {
     std::vector<Height> heights;
     std::set<std::string> names;  // a node may connect with two keys
-    for (const PeerInfo& peer : active_ ? parts_.network.connected() : std::vector<PeerInfo>()) {
+    const bool may_lag = active_ || plan_.has_peer_out_of_reach(parts_.executor.head()->height());
+    for (const PeerInfo& peer : may_lag ? parts_.network.connected() : std::vector<PeerInfo>()) {
         const auto claim = plan_.claim(peer.key);
         if (claim && peer.validator && names.insert(peer.name).second) {
             heights.push_back(*claim);
@@ -85,7 +86,7 @@ void CatchUp::on_range(PeerNumber from, RangeMessage message) {
         return;
     }
     if (message.blocks.empty()) {
-        plan_.not_delivered(*request);
+        plan_.not_delivered(*request, message.finalized);
         ask_more();
         return;
     }

@@ -53,7 +53,7 @@ class CatchUp {
     // While a snapshot is fetched nothing is asked for: those blocks would be executed in vain.
     void hold(bool is_held);
 
-    // The heights that connected validators say they have; empty unless blocks are being fetched.
+    // The heights that connected validators say they have; empty unless blocks are being fetched, or cannot be.
     [[nodiscard]] std::vector<Height> claims() const;
     [[nodiscard]] bool is_held() const { return is_held_; }
     [[nodiscard]] bool active() const { return active_; }

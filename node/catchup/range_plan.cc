@@ -39,6 +39,11 @@ bool RangePlan::is_known(Height height) const {
     });
 }
 
+bool RangePlan::has_peer_out_of_reach(Height head) const {
+    return std::ranges::any_of(
+        peers_, [&](const auto& one) { return one.second.out_of_reach.value_or(head) > head; });
+}
+
 bool RangePlan::is_busy(const SpkiHash& key) const {
     return std::any_of(requests_.begin(), requests_.end(),
                        [&](const auto& request) { return request.key == key; });
@@ -180,6 +185,7 @@ void RangePlan::delivered(const Request& request, const Delivery& delivery, Cloc
     Peer& from = peer(request.key);
     // BOUND: a claim that is a lie costs one empty answer, of the peer that made it.
     from.claim = std::max(delivery.finalized, request.first);
+    from.out_of_reach.reset();
     const Height last{request.first.value + delivery.blocks - 1};
     const bool is_slow = now - request.asked > kSlowAnswer;
     const bool is_short = delivery.blocks < request.count && delivery.bytes < kRangeBytes &&
@@ -195,13 +201,15 @@ void RangePlan::delivered(const Request& request, const Delivery& delivery, Cloc
     }
 }
 
-void RangePlan::not_delivered(const Request& request) {
+void RangePlan::not_delivered(const Request& request, Height finalized) {
     // Heights that only others named are no fault of this one.
     const auto claim = known(request.key).claim;
     if (claim && *claim >= request.first) {
         blame(request.key);
     }
     peer(request.key).claim = Height{request.first.value - 1};
+    peer(request.key).out_of_reach =
+        finalized >= request.first ? std::optional(finalized) : std::nullopt;
 }
 
 void RangePlan::blame(const SpkiHash& key) {

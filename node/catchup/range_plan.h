@@ -6,6 +6,7 @@
 // and what it still sends is used, so that a slow link gets on too. Pure; used by catch_up.h on the consensus strand.
 #pragma once
 
+#include <algorithm>
 #include <chrono>
 #include <cstdint>
 #include <functional>
@@ -74,21 +75,25 @@ class RangePlan {
     void late(Clock::time_point now, const std::vector<PeerInfo>& peers);
     // The answer's blocks hold, or are to be proven later.
     void delivered(const Request& request, const Delivery& delivery, Clock::time_point now);
-    // It has no such blocks, or not what it sent.
-    void not_delivered(const Request& request);
+    // It has no such blocks, or not what it sent. `finalized` is the height that an empty answer named.
+    void not_delivered(const Request& request, Height finalized = {});
     // It broke a rule.
     void blame(const SpkiHash& key);
 
     [[nodiscard]] bool waiting() const { return !requests_.empty(); }
     [[nodiscard]] std::uint32_t faults(const SpkiHash& key) const { return known(key).faults; }
     [[nodiscard]] std::optional<Height> claim(const SpkiHash& key) const {
-        return known(key).claim;
+        return std::max(known(key).claim, known(key).out_of_reach);
     }
+    // Whether a peer is above `head`, but has pruned the blocks that lead there.
+    [[nodiscard]] bool has_peer_out_of_reach(Height head) const;
     void drop_requests() { requests_.clear(); }
 
   private:
     struct Peer {
         std::optional<Height> claim;  // the last height that it says it has
+        std::optional<Height>
+            out_of_reach;  // its height, if it lacked the blocks that it was last asked for
         std::uint32_t faults = 0;
         std::uint32_t count = kRangeBlocks;  // to ask for at a time
         std::uint64_t turn = 0;              // when it was asked last

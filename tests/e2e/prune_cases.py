@@ -131,6 +131,8 @@ def refuses_a_lagging_archive(trade: Trade, early_data: pathlib.Path, transactio
         detail = trade.refused("HISTORY_PRUNED", "regulator", *words)
         expect(f"{words} names the archive that lags: {detail}", f"{archive.name} has only reached block" in detail)
     trade.run("regulator", "get", "/v1/blocks/2")
+    wait_for("the archive knows that it lags", lambda: int(archive.status()["health"]["blocks_behind"]) > BLOCKS_KEPT)
+    trade.refused("NODE_BEHIND", BUYER, "--node", archive.name, "statement")
     pages = network.directory / "pages"
     pages.mkdir()
     (pages / "index.html").write_text("<!doctype html>")
