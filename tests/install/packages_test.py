@@ -115,7 +115,7 @@ def fetched(_build, work):
     commit = run("git", "-C", SOURCE, "rev-parse", "HEAD").strip()
     absent = [f"-DCMAKE_DISABLE_FIND_PACKAGE_{name}=ON" for name in ("spdlog", "CLI11", "CURL", "prometheus-cpp", "Catch2")]
     run("cmake", "-S", HERE / "outside", "-B", work, "-G", "Ninja", f"-DREPOSITORY={SOURCE}", f"-DCOMMIT={commit}", *absent)
-    steps = run("ninja", "-C", work, "-n")
+    steps = run("ninja", "-C", work, "-t", "commands")
     assert "libsanquan_client.a" in steps and not re.search(r"sanquan-build/(node|tests|contracts|client/cli)|console", steps), steps
     assert not re.search("LEVELDB|JEMALLOC|LIBPQ", (work / "CMakeCache.txt").read_text())
 
