@@ -1,5 +1,7 @@
 #include "client/seller/served_apis.h"
 
+#include <fmt/core.h>
+
 #include <algorithm>
 #include <array>
 #include <cctype>

@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "client/support/language.h"
+#include "ledger/base/result.h"
 #include "ledger/codec/calls.pb.h"
 
 namespace sanquan::trade {
