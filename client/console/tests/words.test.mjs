@@ -65,6 +65,11 @@ async function open(address) {
   await settled();
 }
 
+async function closeDialogue() {
+  await page.keyboard.press('Escape');
+  await page.getByRole('dialog').waitFor({ state: 'detached' });
+}
+
 async function proofread(reader, visit) {
   const [address, click] = visit.split(' > ');
   const name = `${reader}-${address.replace(/\W+/g, '-').replace(/-$/, '')}`;
@@ -76,7 +81,7 @@ async function proofread(reader, visit) {
   await page.setViewportSize(PHONE);
   found.push(...(await barriers(page)), ...(await sidewaysScrolling(page)));
   await stage.shot(page, `${name}.phone`);
-  if (click) await page.keyboard.press('Escape');
+  if (click) await closeDialogue();
   await speak('中文').then(settled);
   found.push(...(await sidewaysScrolling(page)));
   await page.setViewportSize(DESKTOP);
@@ -123,7 +128,7 @@ test('the Tab key stays in a dialogue, and a phone’s header is one line', asyn
     await page.keyboard.press(key);
     assert(await page.evaluate(() => Boolean(document.activeElement.closest('[role=dialog]'))));
   }
-  await page.keyboard.press('Escape');
+  await closeDialogue();
   await page.setViewportSize(PHONE);
   assert((await page.getByRole('banner').boundingBox()).height < 70);
   await button('Menu').click();

@@ -15,6 +15,8 @@ const signing = new Signing(request);
 const { transaction, meaning, progress, partial, refusal, signer, missing } = signing;
 const { busy, failure, attempt } = useAttempt();
 const sent = ref(false);
+// Whoever closed the dialogue after sending would not learn the outcome. A mere check can be abandoned.
+const mustWait = computed(() => busy.value && sent.value);
 const showsFields = ref(false); // The fields of a large batch would ask the node for hundreds of names.
 const refused = computed(() => refusal.value?.receipt ?? partial.value);
 const hasSignature = computed(() => signer.value || transaction.value?.signatures.length);
@@ -77,7 +79,7 @@ attempt(() => signing.build());
     width="640px"
     top="6vh"
     :close-on-click-modal="false"
-    :before-close="() => busy || request.finish()"
+    :before-close="() => mustWait || request.finish()"
   >
     <div class="stack" data-test="signing">
       <template v-if="transaction && meaning">
@@ -137,7 +139,7 @@ attempt(() => signing.build());
       </NoticeBar>
       <div class="row actions">
         <span class="muted" role="status">{{ busy ? activity : '' }}</span>
-        <button class="button" :disabled="busy" @click="request.finish()">
+        <button class="button" :disabled="mustWait" @click="request.finish()">
           {{ refusal || sent ? t('关闭', 'Close') : t('取消', 'Cancel') }}
         </button>
         <button v-if="missing.length" class="button primary" :disabled="busy" @click="attempt(() => signing.save())">
