@@ -30,11 +30,13 @@ Result<Record> record_in(const VerifiedFact& fact) {
     return decode<Record>(fact.value, limits::kStateValueBytesMax);
 }
 
-Status read_licence(VerifiedTrade& trade) {
+Status read_settled_order(VerifiedTrade& trade) {
     SANQUAN_TRY_ASSIGN(const auto order, record_in<wire::OrderRecord>(trade.basis));
     if (order.status() != wire::SETTLED) {
         return not_a_trade("the order is not settled");
     }
+    trade.type = order.usage_grant().empty() ? TradeType::kSale : TradeType::kLicence;
+    trade.is_deposit = order.has_price() && order.paid().empty();
     trade.id = order.id();
     trade.time.value = order.settled_ms();
     trade.asset = order.asset();
@@ -88,7 +90,7 @@ Result<VerifiedTrade> read_trade(VerifiedFact basis, const wire::TradeVoucher& v
     VerifiedTrade trade;
     trade.basis = std::move(basis);
     if (trade.basis.key.starts_with(keys::order("")) && voucher.claims().empty()) {
-        SANQUAN_TRY(read_licence(trade));
+        SANQUAN_TRY(read_settled_order(trade));
         return trade;
     }
     if (!trade.basis.key.starts_with(kTradesPrefix) || voucher.claims().empty() ||

@@ -1,7 +1,7 @@
 // Trade vouchers: one file that shows one trade, with the names of its parties, its title and its price.
 //
-// It bundles ordinary vouchers and adds no word of its own. A licence is shown by its order's record. A sale or a paid
-// use is shown by leaves under trades/<height>, which tell nothing of the block's other trades. Pure.
+// It bundles ordinary vouchers and adds no word of its own. A licence or a sale with delivery is shown by its order's record.
+// An immediate sale or a paid use is shown by leaves under trades/<height>, which tell nothing of the block's other trades. Pure.
 #pragma once
 
 #include <functional>
@@ -50,6 +50,8 @@ struct VerifiedTrade {
     std::optional<TradeTerms> terms;     // a mere payee is not shown them
     std::vector<TradePayment> payments;  // those that its holder may see, perhaps not all
     VerifiedFact basis;  // the trade's record; the others rest on the same assumptions
+    // The price stayed in escrow, so the voucher does not show that the seller received it.
+    bool is_deposit = false;
 };
 
 bool is_trade_voucher(ByteView file);

@@ -1,6 +1,6 @@
 # Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
 # Their cost starts them first, so that light tests run beside them and not before them.
-foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business missing_protections guarantees policy alerts
+foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business open_trades_upgrade missing_protections guarantees policy alerts
              usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
              disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one trade_doubts trade_oddities import_trades import_catalogue import_inventory journal books desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
@@ -32,7 +32,7 @@ foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_em
              vote_key_in_token tls_key_in_token
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
-             sell sell_variations sell_many sm_trade sm_features whole_calls call_limits calls_stopped lying_seller killed_calls
+             open_trades_upgrade sell sell_variations sell_many sm_trade sm_features whole_calls call_limits calls_stopped lying_seller killed_calls
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              wrong_tables late_address slow_clock early_transaction http_standards second_address renewal node_down service_down)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1 COST 0)

@@ -11,7 +11,7 @@ import sys
 from clock_cases import correct_under_load, run_with_slow_clock
 from epoch_cases import decide, operate
 from network import Failure, Network, expect, heights_of, on_ledger, wait_for
-from released_trade import mixed_trade
+from released_trade import mixed_trade, trade_across_upgrade
 from upgrade_cases import (
     expect_behind,
     fetch_voucher,
@@ -209,7 +209,7 @@ def main():
     cases = [rolling_upgrade, missed_upgrade] if rules < newest_rules(new) else []
     # A node cannot go back to the first release, which does not read today's data directory.
     cases += [rolling_programs] if rules > 1 else []
-    cases += [mixed_trade] if rules > 2 else []  # earlier releases have neither `buy` nor `serve`
+    cases += [mixed_trade, trade_across_upgrade] if rules > 2 else []  # earlier releases have neither `buy` nor `serve`
     failed = False
     for case in (*cases, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
         print(f"{case.__name__}: {case.__doc__}", flush=True)

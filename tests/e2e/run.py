@@ -68,11 +68,12 @@ import start_check_cases
 import statement_cases
 import suite_cases
 import trade_doubt_cases
+import trade_upgrade
 import upgrade_cases
 from network import Failure
 
 CASES = [*process_cases.CASES, *refusal_cases.CASES, *outcome_cases.CASES, *fault_cases.CASES, *hostile_cases.CASES, *api_cases.CASES, *mirror_cases.CASES,
-         *first_week_cases.CASES, *follower_cases.CASES, *start_check_cases.CASES,
+         *first_week_cases.CASES, *follower_cases.CASES, *start_check_cases.CASES, trade_upgrade.open_trades_upgrade,
          *notation_cases.CASES, *journal_cases.CASES, *books_cases.CASES, *alert_cases.CASES, *approve_cases.CASES, *report_cases.CASES, *desk_cases.CASES,
          *import_cases.CASES, *sheet_cases.CASES, *trade_doubt_cases.CASES, *catalogue_import_cases.CASES, *inventory_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
          *plan_cases.CASES, *device_founding_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *serve_call_cases.CASES, *s3_cases.CASES,

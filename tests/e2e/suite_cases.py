@@ -34,7 +34,7 @@ def write_sm_plan(bin_dir: str, folder: pathlib.Path) -> pathlib.Path:
     text = subprocess.check_output([program, "network", "plan", "--validators", "1"], text=True)
     text = text.replace('suite = "standard"', 'suite = "sm"').replace('kind = "production"', 'kind = "demo"')
     for line, remedy in (('rules = 3\nhash = "sha256"', "hashes with SM3"), ("rules = 2", "needs version 3")):
-        file.write_text(text.replace("rules = 3", line))
+        file.write_text(re.sub(r"(?m)^rules = \d+", line, text))
         done = subprocess.run([program, "network", "plan", "--check", file], capture_output=True, text=True, check=False)
         expect(f"{line} is refused: {done.stderr}", done.returncode != 0 and remedy in done.stdout + done.stderr)
     file.write_text(text)

@@ -25,8 +25,10 @@ Word = str | pathlib.Path
 class Trade:
     """Commands run in the folder of the organisation that they name, with `--as` added."""
 
-    def __init__(self, bin_dir: Word, validators: int = 1, strict: bool = True, suite: str = "", plan: Word = "") -> None:
-        flags = (*(("--strict", "--policy", "yunnan") if strict else ()), *(("--suite", suite) if suite else ()))
+    def __init__(self, bin_dir: Word, validators: int = 1, strict: bool = True, suite: str = "", plan: Word = "", *,
+                 rules: int = 0) -> None:
+        flags = (*(("--strict", "--policy", "yunnan") if strict else ()), *(("--suite", suite) if suite else ()),
+                 *(("--rules", str(rules)) if rules else ()))
         self.network = Network(pathlib.Path(bin_dir).resolve(), validators, "demo", flags=("--plan", str(plan)) if plan else flags)
         self.program = self.network.bin_dir / "sanquan"
         self.services: list[Service] = []
