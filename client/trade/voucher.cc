@@ -37,8 +37,9 @@ Result<ProvenTrade> fetch_trade_voucher(client::LedgerClient& ledger, const Chai
     SANQUAN_TRY_ASSIGN(ProvenTrade proven,
                        fetch_sealed_trade(ledger, chain, "id=" + client::percent_encode(id)));
     // An order's record does not say which row or transaction settled it.
-    const bool is_comparable = id.starts_with("O-") || (id.find('.') != std::string::npos &&
-                                                        proven.trade.type != TradeType::kLicence);
+    const bool is_comparable =
+        id.starts_with("O-") ||
+        (id.find('.') != std::string::npos && !proven.trade.basis.key.starts_with("order/"));
     if (is_comparable && proven.trade.id != id) {
         return fail(Code::kProofInvalid,
                     "the node's voucher does not match the request: it shows " + proven.trade.id);

@@ -85,6 +85,11 @@ std::string trade_details(const Context& context, const VerifiedTrade& trade) {
             context.say("  paid   {0} to {1}\n", "  付款  {0}，收款方 {1}\n",
                         proven_money(trade, payment.amount), proven_party(context, payment.payee));
     }
+    if (trade.is_deposit) {
+        text += context.say(
+            "  paid   into a deposit, from which the seller is paid as it serves calls\n",
+            "  付款  已转为预存款，随调用逐步付给卖方\n");
+    }
     return text;
 }
 
@@ -113,6 +118,9 @@ boost::json::object trade_json(const Context& context, const VerifiedTrade& trad
                                                {"money", money(payment.amount)}});
     }
     object["payments"] = std::move(payments);
+    if (trade.is_deposit) {
+        object["deposit"] = true;
+    }
     object["sentence"] = trade_sentence(context, trade);
     return object;
 }
