@@ -9,6 +9,12 @@ namespace sanquan::keys {
 inline Bytes stop_case(ByteView subject, ByteView topic, ByteView signer = {}) {
     return join({"stop-case", subject, topic, signer.empty() ? "-" : signer});
 }
+// One party's latest appeal in a case. An empty party gives the prefix of all of them.
+inline Bytes stop_appeal(ByteView case_key, ByteView party) {
+    return join({"stop-appeal", case_key.substr(case_key.find('/') + 1), party});
+}
+inline Bytes revocation(ByteView subject) { return join({"revocation", subject}); }
+inline Bytes paid_clock(ByteView asset) { return join({"clock", asset}); }
 inline Bytes stop_watch(ByteView subject) { return join({"stop-watch", subject}); }
 // The same key as stop_watch(organisation(id)), made in one step, because every sale reads it.
 inline Bytes organisation_stop_watch(ByteView id) {
