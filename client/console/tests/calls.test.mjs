@@ -55,6 +55,7 @@ async function proofread({ page, settled }, name, language) {
 async function read(clerk, hash, name, ...texts) {
   const { page } = clerk;
   await page.evaluate(() => (location.hash = '#/verify'));
+  await page.locator('[type=file][multiple]').waitFor({ state: 'attached' });
   await page.evaluate((to) => (location.hash = to), hash);
   for (const text of texts) await clerk.sees(text);
   await proofread(clerk, name, 'en');

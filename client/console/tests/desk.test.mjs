@@ -32,8 +32,8 @@ test('a trade goes from the order to the voucher and the statement', async () =>
   await buyer.sees('¥150.00');
 
   const seller = await openDesk(stage, sellerId);
-  assert.deepEqual(await tabsOf(seller), ['Waiting', 'Orders', 'Offers', 'My data', 'Licences', 'Statement']);
   await seller.sees('the buyer can cancel it');
+  assert.deepEqual(await tabsOf(seller), ['Waiting', 'Orders', 'Offers', 'My data', 'Licences', 'Statement']);
   await stage.shot(seller.page, 'desk-waiting');
   await seller.act('Deliver', { 'The file': file });
 

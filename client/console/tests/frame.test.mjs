@@ -105,7 +105,7 @@ test('the frame', async (t) => {
     await page.keyboard.press('Enter');
     await page.getByText('The passphrase is wrong').waitFor();
     await stage.shot(page, 'sign-in');
-    await page.keyboard.press('Escape');
+    await stage.dismiss(page);
     await stage.signIn(page, MEMBER);
     assert.deepEqual(
       await page.evaluate(() => [Object.keys({ ...localStorage, ...sessionStorage }), document.cookie]),

@@ -141,7 +141,7 @@ async function bareDecisionIsRefused(form, button) {
   const desk = new URL(office.page.url()).hash;
   await visit(office, `#/policy/account-decision?answers=${(await requestOn(form)).id}`);
   await assert.rejects(office.submit({ Result: { option: 'positive' } }), /without moving its money/);
-  await office.page.keyboard.press('Escape');
+  await stage.dismiss(office.page);
   await visit(office, `#/policy/${form}`);
   await office.main.getByRole('button', { name: button, exact: true }).waitFor();
   await visit(office, desk);
@@ -158,6 +158,7 @@ async function deposits() {
   await office.fill({ 'Account holder': { party: BUYER } });
   await office.sees('it could be booked twice');
   await office.click('Close this dialog');
+  await office.form.waitFor({ state: 'detached' });
   await office.act('Credit', { Booking: 'in-1' });
   await ferry.page.locator('[data-test=balance]', { hasText: '¥2,000.50' }).waitFor();
   assert.equal(await balance(), 200_050);

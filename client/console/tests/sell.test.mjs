@@ -94,7 +94,7 @@ test('terms that lead nowhere do not keep an asset off the market', async () => 
   async function returnWith(amount, days) {
     const plan = JSON.stringify({ price: { currency: 'CNY', amount }, termMs: days * 86_400_000 });
     await visit(seller.page, '#/desk');
-    await seller.sees('Waiting');
+    await seller.main.locator('.desk-tabs').waitFor();
     await seller.page.evaluate((entry) => globalThis.localStorage.setItem(...entry), [key, plan]);
     await visit(seller.page, `#/sell/${asset}`);
   }

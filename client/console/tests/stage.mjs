@@ -110,6 +110,12 @@ class Stage {
     return sentence;
   }
 
+  /** Closes the only dialogue. Until it has gone, its texts and inputs would be mistaken for the page's. */
+  async dismiss(page) {
+    await page.keyboard.press('Escape');
+    await page.getByRole('dialog').waitFor({ state: 'detached' });
+  }
+
   /** Clicks the button, and returns the path of the file that it downloads. */
   async save(page, button) {
     const [download] = await Promise.all([

@@ -85,8 +85,7 @@ test('a supervisor clicks from the totals down to a trade and its voucher', asyn
   await dialogue.getByText(`¥50.00 · ${owner}`).waitFor();
   const { trade } = await cli(['verify', await saved(dialogue.getByRole('button', { name: 'Download voucher' }))]);
   assert.deepEqual([trade.kind, trade.seller.id], ['licence', maker]);
-  await page.keyboard.press('Escape');
-  await dialogue.waitFor({ state: 'detached' });
+  await stage.dismiss(page);
 });
 
 test('refusals and the period lead to their rows', async () => {

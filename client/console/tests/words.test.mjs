@@ -65,23 +65,21 @@ async function open(address) {
   await settled();
 }
 
-async function closeDialogue() {
-  await page.keyboard.press('Escape');
-  await page.getByRole('dialog').waitFor({ state: 'detached' });
-}
-
 async function proofread(reader, visit) {
   const [address, click] = visit.split(' > ');
   const name = `${reader}-${address.replace(/\W+/g, '-').replace(/-$/, '')}`;
   await open(address);
-  if (click) await button(click).click().then(settled);
+  if (click) {
+    await button(click).click();
+    await page.locator('[data-test=sign]:enabled').waitFor();
+  }
   const found = await wrongWords(page, 'en');
   if (await button('Try again').count()) found.push(`an error: ${await page.getByRole('alert').first().innerText()}`);
   await stage.shot(page, `${name}.en`);
   await page.setViewportSize(PHONE);
   found.push(...(await barriers(page)), ...(await sidewaysScrolling(page)));
   await stage.shot(page, `${name}.phone`);
-  if (click) await closeDialogue();
+  if (click) await stage.dismiss(page);
   await speak('中文').then(settled);
   found.push(...(await sidewaysScrolling(page)));
   await page.setViewportSize(DESKTOP);
@@ -128,7 +126,7 @@ test('the Tab key stays in a dialogue, and a phone’s header is one line', asyn
     await page.keyboard.press(key);
     assert(await page.evaluate(() => Boolean(document.activeElement.closest('[role=dialog]'))));
   }
-  await closeDialogue();
+  await stage.dismiss(page);
   await page.setViewportSize(PHONE);
   assert((await page.getByRole('banner').boundingBox()).height < 70);
   await button('Menu').click();

@@ -13,10 +13,12 @@ export interface Load<T> {
 export function useLoad<T>(read: () => Promise<T>, { live = false } = {}): Load<T> {
   const load = shallowReactive<Load<T>>({ data: undefined, error: undefined, loading: true, reload: () => run(true) });
   let newest = 0;
+  let missedBlock = false;
 
   async function run(sameQuestion: boolean) {
     const turn = ++newest;
     load.loading = true;
+    missedBlock = false;
     let outcome;
     try {
       outcome = { data: await read(), error: undefined };
@@ -24,7 +26,10 @@ export function useLoad<T>(read: () => Promise<T>, { live = false } = {}): Load<
       // A failed refresh keeps the page, but an old answer must not stand under a new question.
       outcome = sameQuestion ? { error } : { error, data: undefined };
     }
-    if (turn === newest) Object.assign(load, outcome, { loading: false });
+    if (turn !== newest) return;
+    Object.assign(load, outcome, { loading: false });
+    // The answer may be older than that block, and an idle ledger makes no other for a long time.
+    if (missedBlock) void run(true);
   }
 
   watchEffect(() => void run(false));
@@ -32,7 +37,7 @@ export function useLoad<T>(read: () => Promise<T>, { live = false } = {}): Load<
   if (live)
     watch(
       () => status.value?.height,
-      () => load.loading || load.reload(),
+      () => (load.loading ? (missedBlock = true) : load.reload()),
     );
   return load;
 }
