@@ -1,0 +1,58 @@
+// One escrow: money reaches a seller only for what the buyer could inspect. Pure.
+//
+//  1. The price of every order waits in escrow, whether it buys a licence, calls or an asset.
+//  2. A file can be inspected at its delivery. Its price is paid out when the buyer accepts, or has let its time to complain pass.
+//  3. Calls can be inspected only one by one, so their price stays in escrow as a deposit. Claims draw it down: a package by
+//     its calls, and a flat rate or an entry fee by time.
+//  4. The buyer can complain about the rest of a deposit until the licence's term ends. Calls pause meanwhile.
+//  5. Without a complaint the rest then goes to the seller and the other payees, unless no call was ever claimed.
+//
+// disputes.h says who decides a complaint, and price_hold.h how an objection holds a price.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/calls.pb.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+// Whether the order's settlement leaves its price in escrow.
+bool becomes_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order);
+
+// Keeps the order's price in escrow at its settlement.
+void open_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order);
+
+// Pays for `calls` newly claimed calls of the meter, if its order has a deposit, and adds the receipt's facts.
+void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRecord& meter,
+                  std::uint64_t calls, std::vector<Fact>& facts);
+
+// When the licence of a settled order ends, with the time that it has gained. kUntilDecided during a stop without an end.
+TimeMs deposit_term_end(const ReadView& view, const Context& context,
+                        const wire::OrderRecord& order);
+
+// What SettleDeposit will do with the rest, unless somebody acts first.
+struct DepositFate {
+    std::uint32_t refund_basis_points = 0;
+    TimeMs after;  // kUntilDecided when the deposit waits for a decision
+};
+
+// The order has an open or disputed deposit, here and below.
+DepositFate deposit_fate(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order);
+
+// Until when the seller can claim the calls that it answered before the complaint.
+TimeMs disputed_claims_end(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order);
+
+// Pauses the calls for a complaint.
+void dispute_deposit(Overlay& overlay, const wire::OrderRecord& order);
+
+// Returns that part of the rest to the buyer; all of it ends the licence. What remains runs on after a complaint, and is paid
+// out after the term.
+Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                       std::uint32_t refund_basis_points);
+
+}  // namespace sanquan::contracts
