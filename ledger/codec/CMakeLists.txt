@@ -9,6 +9,7 @@ sanquan_protobuf(
   calls.proto
   delivery.proto
   sealed.proto
+  escrow.proto
   operations_policy.proto
   state_policy.proto
   state_asset.proto
