@@ -33,7 +33,7 @@ struct AccessQuestion {
     bool is_sealed = false;     // asks about an order's sealed copy instead of its file
 };
 
-enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample, kMeter };
+enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample, kMeter, kOwner };
 
 struct AccessTerms {
     AccessBasis basis = AccessBasis::kOpen;

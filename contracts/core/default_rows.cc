@@ -1,8 +1,12 @@
 // Only this file includes the default rows, so changing one rebuilds nothing else.
 #include <google/protobuf/text_format.h>
 
+#include <algorithm>
 #include <array>
+#include <initializer_list>
 #include <span>
+#include <utility>
+#include <vector>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/ethics_purposes.h"
@@ -52,6 +56,8 @@ constexpr auto kRowsOf3 = std::to_array<DefaultRow>({
 #include "contracts/rows/thresholds_3.def"
 });
 
+const std::initializer_list<DefaultRow> kRowsOf4 = {};
+
 #undef SANQUAN_ENTRY
 #undef SANQUAN_FORM
 #undef SANQUAN_REQUIREMENT
@@ -88,8 +94,10 @@ RowsByTable tables_of(std::span<const DefaultRow> entries) {
     return tables;
 }
 
-const RowsByTable& changes_of_3() {
-    static const RowsByTable kChanges = tables_of(kRowsOf3);
+// What each version after the first with rows adds or replaces.
+std::span<const RowsByTable> later_changes() {
+    static const std::array kChanges = {tables_of(kRowsOf3), tables_of(kRowsOf4)};
+    static_assert(std::tuple_size_v<decltype(kChanges)> == kNewestRules - kFirstRowRules);
     return kChanges;
 }
 
@@ -105,18 +113,19 @@ RowsByTable with_changes(RowsByTable tables, const RowsByTable& changes) {
 }  // namespace
 
 const RowsByTable& default_rows(RulesVersion rules) {
-    static const RowsByTable kTablesOf2 = [] {
+    static const std::vector<RowsByTable> kVersions = [] {
         RowsByTable tables = tables_of(kRowsOf2);
         for (const EthicsPurpose& purpose : kEthicsPurposes) {
             add_default({kPurposeTable, purpose.code, purpose.en, purpose.zh}, tables);
         }
-        return tables;
+        std::vector<RowsByTable> versions;
+        versions.push_back(std::move(tables));
+        for (const RowsByTable& changes : later_changes()) {
+            versions.push_back(with_changes(versions.back(), changes));
+        }
+        return versions;
     }();
-    if (rules <= kFirstRowRules) {
-        return kTablesOf2;
-    }
-    static const RowsByTable kTablesOf3 = with_changes(kTablesOf2, changes_of_3());
-    return kTablesOf3;
+    return kVersions[std::clamp(rules, kFirstRowRules, kNewestRules) - kFirstRowRules];
 }
 
 const RowsByKey& default_rows(RulesVersion rules, std::string_view table) {
@@ -127,8 +136,10 @@ const RowsByKey& default_rows(RulesVersion rules, std::string_view table) {
 }
 
 bool default_changes(std::string_view table, std::string_view key) {
-    const auto found = changes_of_3().find(table);
-    return found != changes_of_3().end() && found->second.contains(key);
+    return std::ranges::any_of(later_changes(), [&](const RowsByTable& changes) {
+        const auto found = changes.find(table);
+        return found != changes.end() && found->second.contains(key);
+    });
 }
 
 }  // namespace sanquan::contracts

@@ -33,11 +33,17 @@ void carry_tuning_over(const wire::Form& replacement, wire::Form& enacted) {
     enacted = std::move(form);
 }
 
+// Whether a version up to `rules` has put another default in the place of this form of the first rows.
+bool is_replaced(const std::string& form, RulesVersion rules) {
+    return encode(default_rows(rules, kFormTable).at(form)) !=
+           encode(default_rows(kFirstRowRules, kFormTable).at(form));
+}
+
 wire::RuleRowVersion as_enacted(wire::RuleRowVersion version, const ReadView& view, Height height) {
     const wire::RuleRow& row = version.row();
     if (row.table() == kFormTable && default_changes(kFormTable, row.key()) &&
         default_rows(kFirstRowRules, kFormTable).contains(row.key()) &&
-        rules_at(view, height) > kFirstRowRules) {
+        is_replaced(row.key(), rules_at(view, height))) {
         carry_tuning_over(find_default(view, height, kFormTable, row.key())->form(),
                           *version.mutable_row()->mutable_form());
     }

@@ -8,5 +8,7 @@ namespace sanquan::keys {
 inline Bytes delivery_key(ByteView key_id) { return join({"delivery-key", to_hex(key_id)}); }
 inline Bytes delivery_keys(ByteView organisation) { return join({"delivery-keys", organisation}); }
 inline Bytes service(ByteView organisation) { return join({"service", organisation}); }
+// The latest seller of the asset that ran a delivery service.
+inline Bytes former_owner(ByteView asset) { return join({"former-owner", asset}); }
 
 }  // namespace sanquan::keys
