@@ -1,0 +1,35 @@
+// An order for a whole asset has the escrow, the delivery and the complaint of any order. It has no listing, and its
+// settlement passes the ownership instead of a licence. The door for ownership reserves the asset meanwhile. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+inline bool sells_ownership(const wire::OrderRecord& order) { return order.listing().empty(); }
+
+// Twins share this key, so an order reserves them all.
+Bytes reserve_key(const wire::AssetRecord& asset);
+
+// The open order for the asset or for a twin of it, or null.
+Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::AssetRecord& asset);
+
+// Whether the buyer can get what it signed for: kSaleChanged and the codes of ownership_tradable.
+// The delivery and the settlement both ask.
+Verdict may_pass_ownership(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order);
+
+// Makes the buyer the owner, and returns the facts for the receipt. It moves no money.
+std::vector<Fact> pass_ownership(Overlay& overlay, const Context& context,
+                                 const wire::OrderRecord& order);
+
+// Whether the sender is a party to a delivered sale that should long have been settled. It may then cancel the order,
+// provided that the door for ownership finds that the asset cannot pass.
+bool is_overdue_sale(const ReadView& view, const Context& context, const wire::OrderRecord& order);
+
+}  // namespace sanquan::contracts
