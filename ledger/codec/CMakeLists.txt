@@ -11,6 +11,7 @@ sanquan_protobuf(
   sealed.proto
   escrow.proto
   operations_policy.proto
+  split.proto
   state_policy.proto
   state_asset.proto
   state_market.proto
