@@ -1,6 +1,7 @@
 // AppealObjection 申诉: brings the decision on an objection before another authority, once and
 // within the appeal period; until that has decided, certificate and trade are blocked again.
 #include "contracts/assets/dataset_names.h"
+#include "contracts/assets/office_limits.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -13,7 +14,7 @@ namespace sanquan::contracts {
 
 namespace {
 
-// Whom the decision went against: the owners when it was upheld, else the objector.
+// Whom the decision went against: the owners and those who hold rights when it was upheld, else the objector.
 Verdict may_appeal(const ReadView& view, const Context& context,
                    const wire::AppealObjection& operation, const wire::AssetRecord& asset,
                    bool upheld) {
@@ -23,7 +24,9 @@ Verdict may_appeal(const ReadView& view, const Context& context,
         return kPass;
     }
     const bool may =
-        upheld ? share_of(asset, context.sender) > 0 : operation.objector() == context.sender;
+        upheld ? share_of(asset, context.sender) > 0 ||
+                     loses_right_with(view, context, operation.asset(), operation.product())
+               : operation.objector() == context.sender;
     return may ? kPass
                : refuse(Code::kMayNotAppeal,
                         {fact("sender", context.sender), fact("upheld", upheld ? "yes" : "no")},
@@ -62,10 +65,13 @@ Verdict AppealObjectionContract::check(const Preflighted<Operation>& stage, cons
     if (objection->state() == wire::OBJECTION_OPEN) {
         return refuse(Code::kObjectionOpen, facts);
     }
-    if (objection->has_appeal()) {
+    const wire::AssetRecord asset = load_asset(view, operation.asset());
+    const bool is_owners_turn = share_of(asset, context.sender) > 0 &&
+                                asset.appeal_ends_ms() != 0 &&
+                                leaves_owners_appeal(view, context, asset, *objection);
+    if (objection->has_appeal() && !is_owners_turn) {
         return refuse(Code::kAppealRepeated, facts);
     }
-    const wire::AssetRecord asset = load_asset(view, operation.asset());
     const bool upheld = objection->state() == wire::OBJECTION_UPHELD;
     SANQUAN_TRY_PASS(may_appeal(view, context, operation, asset, upheld));
     if (context.time.value >= objection->appeal_ends_ms()) {
@@ -86,6 +92,7 @@ Outcome AppealObjectionContract::apply(const Checked<Operation>& stage, Overlay&
     const Bytes key = keys::objection(operation.asset(), operation.objector());
     auto objection = load_existing<wire::ObjectionRecord>(overlay, key);
     wire::ObjectionAppeal& appeal = *objection.mutable_appeal();
+    appeal.Clear();
     appeal.set_against(objection.state());
     appeal.set_appealed_by(stage.context.sender);
     appeal.set_reason(operation.reason());

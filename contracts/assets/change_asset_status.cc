@@ -49,7 +49,7 @@ Verdict may_change(const Context& context, const ReadView& view, std::string_vie
     }
     // Cancelling ends all usage rights, and what was sold is not taken back by those who sold it.
     if (is_sold(view, context, code)) {
-        const auto needed = when_unsold(view, code);
+        const auto needed = when_unsold(view, context, code);
         verdict.refusal().would_pass.insert(verdict.refusal().would_pass.end(), needed.begin(),
                                             needed.end());
         return verdict;

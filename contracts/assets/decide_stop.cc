@@ -5,6 +5,7 @@
 #include "contracts/assets/named_stops.h"
 #include "contracts/assets/office_limits.h"
 #include "contracts/assets/record_verdicts.h"
+#include "contracts/assets/revocation_stops.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -42,14 +43,16 @@ bool judges_answer(const ReadView& view, const Context& context, const Stop& sto
 }
 
 // Once an appeal is overdue, the appellant may end an ethics or sector review, and one member of the leading group a
-// finding. Silence never lifts a verdict on secrecy or security.
+// finding or a revocation. Silence never lifts a verdict on secrecy or security.
 bool ends_overdue_appeal(const ReadView& view, const Context& context, const Stop& stop) {
     const wire::StopCaseRecord stop_case = load_stop_case(view, stop.case_key);
     const wire::StopAppeal* appeal = open_appeal(view, context, stop, stop_case);
-    if (appeal == nullptr || context.time.value < appeal->decide_by_ms()) {
+    if (appeal == nullptr || context.time.value < appeal->decide_by_ms() ||
+        (context.has(Change::kOwnAppeals) && is_upheld_now(context, stop, stop_case))) {
         return false;
     }
-    if (stop.kind == StopKind::kFinding) {
+    if (stop.kind == StopKind::kFinding ||
+        (stop.kind == StopKind::kRevocation && !is_affected(view, context, stop))) {
         return holds_role(view, context, context.sender, wire::LEADING_GROUP) &&
                is_impartial_office(view, context, stop.statement, context.sender);
     }
@@ -124,6 +127,9 @@ void lift_stop(Overlay& overlay, const Context& context, const Stop& stop,
         case StopKind::kWithdrawal:
             end_statement(overlay, context, stop.statement, reason);
             break;
+        case StopKind::kRevocation:
+            reverse_revocation(overlay, context, stop);
+            break;
         case StopKind::kPendingAnswer:
             set_pending_answer(overlay, context.time, stop.statement, context.time.value);
             break;
@@ -159,6 +165,9 @@ Verdict DecideStopContract::check(const Preflighted<Operation>& stage, const Rea
                       {deciders_fact(!is_statement_stop(*stop) ||
                                      is_made_by_office(view, context, stop->statement))});
     }
+    if (stop->kind == StopKind::kRevocation && !operation.uphold()) {
+        return check_reversal(view, context, *stop);
+    }
     const TimeMs latest{longest_upholding(view, context)};
     return operation.until_ms() <= latest.value
                ? kPass
@@ -186,6 +195,8 @@ Outcome DecideStopContract::apply(const Checked<Operation>& stage, Overlay& over
         }
         if (stop.kind == StopKind::kPendingAnswer) {
             set_pending_answer(overlay, context.time, stop.statement, until, /*rejected=*/true);
+        } else if (stop.kind == StopKind::kRevocation) {
+            uphold_revocation(overlay, stop);
         }
     } else {
         lift_stop(overlay, context, stop, operation.reason());

@@ -5,6 +5,7 @@
 #include <set>
 #include <utility>
 
+#include "contracts/assets/revocation_stops.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
@@ -168,6 +169,9 @@ std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& conte
                    : find_inherited_stop(view, context, rest.substr(0, slash),
                                          rest.substr(slash + 1));
     }
+    if (kind == "revocation" && context.has(Change::kOwnAppeals)) {
+        return find_revocation_stop(view, context, rest);
+    }
     if (kind == "asset" || kind == "organisation" || kind == "listing") {
         const auto freeze = active_freeze(view, context, name);
         return freeze ? std::optional(stop_with_term(StopKind::kFreeze, name, *freeze))
@@ -181,12 +185,21 @@ std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& conte
                                 : find_verdict(view, context, name, code);
 }
 
+// An appeal also covers a verdict that is signed again soon after it. A new freeze has a term of its own.
+bool appeal_covers(const ReadView& view, const Context& context, const wire::StopAppeal& appeal,
+                   const Stop& stop) {
+    const bool has_term = stop.kind == StopKind::kFreeze || stop.kind == StopKind::kSuspension ||
+                          stop.kind == StopKind::kRevocation;
+    const std::uint64_t reach = has_term ? 0 : parameter(view, context, Parameter::kStopPauseMs);
+    return stop.since_ms <= appeal.time_ms() + reach;
+}
+
 }  // namespace
 
 std::string_view name_of(StopKind kind) {
     constexpr auto kNames = std::to_array<std::string_view>(
         {"FREEZE", "SUSPENSION", "NEGATIVE_REVIEW", "CORE_GRADING", "PROHIBITION",
-         "ADVERSE_FINDING", "CLOSURE_AWAITED", "CONSENT_WITHDRAWN"});
+         "ADVERSE_FINDING", "CLOSURE_AWAITED", "CONSENT_WITHDRAWN", "REVOCATION"});
     return kNames[static_cast<std::size_t>(kind)];
 }
 
@@ -201,7 +214,7 @@ std::optional<Stop> find_stop(const ReadView& view, const Context& context, std:
 
 std::vector<Stop> office_stops_on(const ReadView& view, const Context& context,
                                   const std::string& subject) {
-    std::vector<std::string> names{subject};
+    std::vector<std::string> names{subject, keys::revocation(subject)};
     if (kind_of_key(subject) == "asset" && exists(view, subject)) {
         const std::string code = subject.substr(subject.find('/') + 1);
         const wire::AssetRecord asset =
@@ -244,6 +257,9 @@ std::vector<Stop> stops_on(const ReadView& view, const Context& context,
         for (const std::string& id : stops_inherited_by(view, context, code)) {
             names.insert(keys::join({"statement", id, code}));
         }
+        for (const std::string& id : revoked_source_grants(view, code)) {
+            names.insert(keys::revocation(keys::join({keys::grant(id), code})));
+        }
     }
     std::vector<Stop> found = office_stops_on(view, context, subject);
     for (const std::string& name : names) {
@@ -269,16 +285,46 @@ Bytes grading_case_key(std::string_view code) {
 
 const wire::StopAppeal* open_appeal(const ReadView& view, const Context& context, const Stop& stop,
                                     const wire::StopCaseRecord& stop_case) {
-    if (!stop_case.has_appeal()) {
-        return nullptr;
+    return stop_case.has_appeal() && appeal_covers(view, context, stop_case.appeal(), stop)
+               ? &stop_case.appeal()
+               : nullptr;
+}
+
+bool is_upheld_now(const Context& context, const Stop& stop,
+                   const wire::StopCaseRecord& stop_case) {
+    return stop.since_ms <= stop_case.upheld_ms() &&
+           context.time.value < stop_case.upheld_until_ms();
+}
+
+Verdict require_own_appeal_left(const ReadView& view, const Context& context, const Stop& stop,
+                                const std::string& party) {
+    const wire::StopCaseRecord stop_case = load_stop_case(view, stop.case_key);
+    const bool is_shared = !context.has(Change::kOwnAppeals);
+    const auto own = peek<wire::StopAppeal>(view, keys::stop_appeal(stop.case_key, party));
+    const Fact named = fact("stop", stop.name);
+    const wire::StopAppeal* first = open_appeal(view, context, stop, stop_case);
+    if (first != nullptr &&
+        (is_shared || first->by() == party || (own && own->time_ms() >= first->time_ms()))) {
+        return refuse(Code::kStopAppealed, {named},
+                      {fact("decide_by", TimeMs{first->decide_by_ms()})});
     }
-    // An appeal also covers a verdict that is signed again soon after it. A new freeze has a term of its own.
-    const bool has_term = stop.kind == StopKind::kFreeze || stop.kind == StopKind::kSuspension;
-    const std::uint64_t reach = has_term ? 0 : parameter(view, context, Parameter::kStopPauseMs);
-    return stop.since_ms <= stop_case.appeal().time_ms() + reach ? &stop_case.appeal() : nullptr;
+    // A decision that comes a whole term after the party's appeal answers somebody else's.
+    const bool was_heard =
+        own && appeal_covers(view, context, *own, stop) &&
+        own->time_ms() <= stop_case.upheld_ms() &&
+        stop_case.upheld_ms() <
+            own->time_ms() + parameter(view, context, Parameter::kStopUpheldMsMax);
+    if (is_upheld_now(context, stop, stop_case) && (is_shared || was_heard)) {
+        return refuse(Code::kStopAppealed, {named, fact("upheld", "yes")},
+                      {fact("not_before", TimeMs{stop_case.upheld_until_ms()})});
+    }
+    return kPass;
 }
 
 bool is_affected(const ReadView& view, const Context& context, const Stop& stop) {
+    if (stop.kind == StopKind::kRevocation) {
+        return is_party_to_revocation(view, stop, context.sender);
+    }
     Actors affected;
     const std::string_view kind = kind_of_key(stop.target);
     if (kind == "sector" || kind == "network") {

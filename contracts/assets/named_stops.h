@@ -23,6 +23,7 @@ enum class StopKind : std::uint8_t {
     kFinding,
     kPendingAnswer,
     kWithdrawal,
+    kRevocation,
 };
 
 // "FREEZE" for kFreeze.
@@ -41,7 +42,7 @@ struct Stop {
     wire::ReviewMark review = {};
     // For a stop of another kind, only its subject is set, so that actors can be asked about it.
     wire::StatementRecord statement = {};
-    std::string heir = {};  // the asset that inherits it, if the name was statement/<id>/<heir>
+    std::string heir = {};  // the asset that inherits it, if the name ends with one
 };
 
 // The stop of that name, if it is in force.
@@ -64,6 +65,13 @@ Bytes grading_case_key(std::string_view code);
 // The undecided appeal against this stop, or nullptr.
 const wire::StopAppeal* open_appeal(const ReadView& view, const Context& context, const Stop& stop,
                                     const wire::StopCaseRecord& stop_case);
+
+// Whether a decision has upheld the stop, and still holds.
+bool is_upheld_now(const Context& context, const Stop& stop, const wire::StopCaseRecord& stop_case);
+
+// Passes unless the party's appeal is open or was rejected: kStopAppealed. Before rules version 4, all parties share one.
+Verdict require_own_appeal_left(const ReadView& view, const Context& context, const Stop& stop,
+                                const std::string& party);
 
 // Whether the sender is the organisation that is stopped, or has a right in what is stopped or in its heir.
 bool is_affected(const ReadView& view, const Context& context, const Stop& stop);

@@ -62,7 +62,7 @@ Verdict ObjectToAssetContract::check(const Preflighted<Operation>& stage, const 
         return refuse(
             Code::kNoticeEnded,
             {fact("notice_ended", TimeMs{asset.notice_ends_ms()}), fact("now", context.time)},
-            is_seller ? when_unsold(view, code) : std::vector<Fact>());
+            is_seller ? when_unsold(view, context, code) : std::vector<Fact>());
     }
     if (is_certified(standing(asset)) && share_of(asset, context.sender) > 0) {
         SANQUAN_TRY_PASS(require_blocking_share(view, context, asset));

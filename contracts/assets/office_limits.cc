@@ -1,8 +1,10 @@
 #include "contracts/assets/office_limits.h"
 
+#include <algorithm>
 #include <optional>
 #include <utility>
 
+#include "contracts/assets/named_stops.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/periods.h"
@@ -10,6 +12,7 @@
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/sources.h"
 #include "ledger/model/suite.h"
 
 namespace sanquan::contracts {
@@ -130,6 +133,27 @@ bool replaces_silent_office(const ReadView& view, const Context& context,
                             const wire::AssetRecord& asset, TimeMs due) {
     return context.has(Change::kAssetOfficesHaveStandIns) && share_of(asset, context.sender) == 0 &&
            stands_in(view, context, "registration", due);
+}
+
+bool loses_right_with(const ReadView& view, const Context& context, const std::string& code,
+                      const std::string& product) {
+    if (!context.has(Change::kOwnAppeals) ||
+        (!product.empty() && std::ranges::count(sources_of_asset(view, product), code,
+                                                &wire::AggregationInput::asset) == 0)) {
+        return false;
+    }
+    Stop end{.target = keys::asset(product.empty() ? code : product)};
+    end.statement.mutable_terms()->set_subject(end.target);
+    return is_affected(view, context, end);
+}
+
+bool leaves_owners_appeal(const ReadView& view, const Context& context,
+                          const wire::AssetRecord& asset, const wire::ObjectionRecord& objection) {
+    const std::string& appellant = objection.appeal().appealed_by();
+    return context.has(Change::kOwnAppeals) && objection.state() == wire::OBJECTION_UPHELD &&
+           objection.appeal().against() == wire::OBJECTION_UPHELD &&
+           share_of(asset, appellant) == 0 &&
+           !holds_role(view, context, appellant, wire::LEADING_GROUP);
 }
 
 }  // namespace sanquan::contracts

@@ -37,4 +37,12 @@ TimeMs record_ruling(Overlay& overlay, const Context& context,
 bool replaces_silent_office(const ReadView& view, const Context& context,
                             const wire::AssetRecord& asset, TimeMs due);
 
+// Whether the sender loses a right with the asset: its own, or one in `product`, which may be empty.
+bool loses_right_with(const ReadView& view, const Context& context, const std::string& code,
+                      const std::string& product);
+
+// Whether such a party appealed against the asset's end and lost. That does not use up the owners' appeal.
+bool leaves_owners_appeal(const ReadView& view, const Context& context,
+                          const wire::AssetRecord& asset, const wire::ObjectionRecord& objection);
+
 }  // namespace sanquan::contracts

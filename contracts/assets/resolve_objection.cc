@@ -126,14 +126,19 @@ Outcome ResolveObjectionContract::apply(const Checked<Operation>& stage, Overlay
         appeal.set_resolution(operation.reason());
         appeal.set_resolved_ms(context.time.value);
     } else {
-        appeal_ends = add_periods(overlay, context.chain.profile, context.time,
-                                  parameter(overlay, context, Parameter::kAssetAppealPeriods));
         objection.set_resolved_by(context.sender);
         objection.set_resolution(operation.reason());
         objection.set_resolved_ms(context.time.value);
-        objection.set_appeal_ends_ms(appeal_ends.value);
     }
     objection.set_state(operation.upheld() ? wire::OBJECTION_UPHELD : wire::OBJECTION_DISMISSED);
+    const bool is_final =
+        objection.has_appeal() &&
+        !leaves_owners_appeal(overlay, context, load_asset(overlay, operation.asset()), objection);
+    if (!is_final) {
+        appeal_ends = add_periods(overlay, context.chain.profile, context.time,
+                                  parameter(overlay, context, Parameter::kAssetAppealPeriods));
+        objection.set_appeal_ends_ms(appeal_ends.value);
+    }
     store(overlay, key, objection);
     if (context.has(Change::kDismissedObjectorsStopNoUse)) {
         count_decision(overlay, operation.asset(), objection);
@@ -145,8 +150,7 @@ Outcome ResolveObjectionContract::apply(const Checked<Operation>& stage, Overlay
     Outcome outcome{operation.asset(),
                     {fact("status", name_of(asset.status())),
                      fact("upheld", operation.upheld() ? "yes" : "no")}};
-    outcome.facts.push_back(objection.has_appeal() ? fact("final", "yes")
-                                                   : fact("appeal_before", appeal_ends));
+    outcome.facts.push_back(is_final ? fact("final", "yes") : fact("appeal_before", appeal_ends));
     return outcome;
 }
 

@@ -6,7 +6,7 @@
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/bought.h"
-#include "contracts/rights/consideration.h"
+#include "contracts/rights/paid.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_right.pb.h"
 #include "ledger/model/right_keys.h"
@@ -20,7 +20,7 @@ bool was_public_when_paid(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order) {
     const auto was_public = peek<wire::WasPublicRecord>(view, keys::was_public(order.asset()));
     return was_public && order.placed_ms() <= was_public->until_ms() &&
-           is_paid_for(view, context, order);
+           is_paid(view, context, order);
 }
 
 }  // namespace
@@ -75,8 +75,7 @@ Verdict RecordApplicationContract::check(const Preflighted<Operation>& stage,
     }
     // The order named no purpose, so nobody has asked for the reviews of this one yet.
     if (order.purpose().empty() && !operation.purpose().empty()) {
-        const bool is_bought =
-            context.has(Change::kRightsUsable) && is_paid_for(view, context, order);
+        const bool is_bought = context.has(Change::kRightsUsable) && is_paid(view, context, order);
         SANQUAN_TRY_PASS(is_bought
                              ? usable_by_buyer(view, context, order.asset(), operation.purpose())
                              : tradable(view, context, order.asset(), {operation.purpose()}));

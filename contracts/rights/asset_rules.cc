@@ -10,10 +10,10 @@
 #include "contracts/core/rules.h"
 #include "contracts/odrl/odrl_constraint.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/standing.h"
-#include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/model/asset_code.h"
 
@@ -238,14 +238,14 @@ Verdict authority_of_sector(const ReadView& view, const Context& context,
 
 bool is_sold(const ReadView& view, const Context& context, std::string_view code) {
     const auto grants = peek<wire::GrantIndexRecord>(view, keys::grants(code));
-    return grants &&
-           (grants->open_deliveries() > 0 || context.time.value < sold_until(view, code, *grants));
+    return grants && (grants->open_deliveries() > 0 ||
+                      context.time.value < sold_until(view, context, code, *grants));
 }
 
-std::vector<Fact> when_unsold(const ReadView& view, std::string_view code) {
+std::vector<Fact> when_unsold(const ReadView& view, const Context& context, std::string_view code) {
     const auto grants = load_existing<wire::GrantIndexRecord>(view, keys::grants(code));
     return {fact("open_deliveries", std::uint64_t{0}),
-            fact("not_before", TimeMs{sold_until(view, code, grants)})};
+            fact("not_before", TimeMs{sold_until(view, context, code, grants)})};
 }
 
 Verdict impartial_authority(const ReadView& view, const Context& context, std::string_view code,

@@ -21,7 +21,7 @@ std::uint32_t share_of(const wire::AssetRecord& asset, std::string_view organisa
 // Whether somebody has bought a licence for the asset that runs, or is being delivered one: its owners do not take it back.
 bool is_sold(const ReadView& view, const Context& context, std::string_view code);
 // What would pass for the owners of an asset that is sold.
-std::vector<Fact> when_unsold(const ReadView& view, std::string_view code);
+std::vector<Fact> when_unsold(const ReadView& view, const Context& context, std::string_view code);
 
 // Passes an asset with a certificate in force that is neither suspended, objected to nor frozen.
 // kNoSuchAsset, kAssetNotCertified, kAssetSuspended, kAssetObjected, kAssetEnded,

@@ -4,24 +4,15 @@
 #include "contracts/odrl/odrl_usable.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/consideration.h"
 #include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/paid.h"
 
 namespace sanquan::contracts {
-
-bool is_bought_licence(const ReadView& view, const Context& context, std::string_view id,
-                       const wire::GrantRecord& grant) {
-    if (grant.order().empty()) {
-        return grant.right() == wire::USAGE && exists(view, keys::in_kind(id));
-    }
-    return is_paid_for(view, context,
-                       *peek_existing<wire::OrderRecord>(view, keys::order(grant.order())));
-}
 
 bool pays_agreed_fee(const ReadView& view, const Context& context, const GrantLink& licence,
                      const wire::Money& each) {
     if (!context.has(Change::kRightsUsable) ||
-        !is_bought_licence(view, context, licence.id, licence.record)) {
+        !is_paid(view, context, licence.id, licence.record)) {
         return false;
     }
     const auto fee = least_payment(licence.record.constraints());

@@ -1,4 +1,4 @@
-// Licences that were paid for in advance: with money, data, a share of revenue, or shares. Pure.
+// What is still asked of the holder of a paid licence (paid.h) when it uses the licence. Pure.
 #pragma once
 
 #include <string>
@@ -8,9 +8,6 @@
 #include "contracts/rights/grant_chain.h"
 
 namespace sanquan::contracts {
-
-bool is_bought_licence(const ReadView& view, const Context& context, std::string_view id,
-                       const wire::GrantRecord& grant);
 
 // Whether `each`, the price for one payee, is the fee per use that was judged when the licence was bought.
 bool pays_agreed_fee(const ReadView& view, const Context& context, const GrantLink& licence,

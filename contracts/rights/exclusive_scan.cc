@@ -4,8 +4,8 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/grant_chain.h"
-#include "contracts/rights/stops.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::contracts {
@@ -55,7 +55,7 @@ class Scan {
         if (!same_scope(proposed_, other) || !overlap(term_, running_term(view_, context_, id))) {
             return kPass;
         }
-        const TimeMs ends{paid_until(view_, context_, other)};
+        const TimeMs ends{paid_until(view_, context_, id, other)};
         return refuse(Code::kExclusiveClash,
                       {fact("grant", id), fact("exclusive", other.exclusive() ? "yes" : "no"),
                        fact("ends", ends)},
@@ -96,10 +96,13 @@ Verdict check_exclusive_clash(const wire::GrantRight& terms, TimeMs begins, cons
     const bool operation = terms.right() == wire::OPERATION_MANAGEMENT;
     // The index knows only the recorded ends, which a paid licence outlasts after a stop.
     const bool may_outlast = !operation && context.has(Change::kPaidTimeStandsStill) &&
-                             sold_until(view, terms.asset(), *index) > begins.value;
+                             sold_until(view, context, terms.asset(), *index) > begins.value;
     const std::uint64_t over_by = may_outlast ? 0 : begins.value;
     if ((operation ? index->operation_until_ms() : index->usage_until_ms()) <= over_by) {
-        return kPass;
+        // The asset's records do not show the time that one holder has gained alone.
+        const bool was_sold =
+            !operation && context.has(Change::kOneClock) && index->sold_until_ms() != 0;
+        return was_sold ? scan.over(index->grants()) : kPass;
     }
     SANQUAN_TRY_PASS(scan.over(index->grants()));
     // Each page names the next older one with a grant that could be in the way.

@@ -58,7 +58,7 @@ struct EffectiveTerm {
     std::uint64_t until = 0;
 };
 EffectiveTerm effective_term(const ReadView& view, std::string_view grant);
-// As above, with the time that a paid licence has gained (stops.h).
+// As above, with the time that a paid licence has gained (clock.h), and without a revocation that keeps its place.
 EffectiveTerm running_term(const ReadView& view, const Context& context, std::string_view grant);
 
 inline bool overlap(const EffectiveTerm& a, const EffectiveTerm& b) {

@@ -8,12 +8,13 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/consideration.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/paid.h"
+#include "contracts/rights/revocations.h"
 #include "contracts/rights/rights_table.h"
 #include "contracts/rights/standing.h"
-#include "contracts/rights/stops.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/wire_form.h"
@@ -38,7 +39,7 @@ Verdict own_term(const ReadView& view, const Context& context, std::string_view 
     if (context.time.value < grant.valid_until_ms()) {
         return kPass;
     }
-    if (const TimeMs end{paid_until(view, context, grant)}; context.time >= end) {
+    if (const TimeMs end{paid_until(view, context, id, grant)}; context.time >= end) {
         return refuse(Code::kGrantExpired, {fact("grant", id), fact("now", context.time)},
                       {fact("before", end)});
     }
@@ -62,8 +63,8 @@ bool outlasts_operator(const ReadView& view, const Context& context,
                        const wire::GrantRecord& licence) {
     return parameter(view, context, Parameter::kUsageEndsWithOperation) == 0 ||
            (context.has(Change::kPaidLicenceOutlastsSeller) && !licence.order().empty() &&
-            is_paid_for(view, context,
-                        *peek_existing<wire::OrderRecord>(view, keys::order(licence.order()))));
+            is_paid(view, context,
+                    *peek_existing<wire::OrderRecord>(view, keys::order(licence.order()))));
 }
 
 bool allows(const wire::GrantRecord& grant, wire::Action action) {
@@ -194,7 +195,8 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
 
 namespace {
 
-EffectiveTerm term_within_parents(const ReadView& view, wire::GrantRecord record) {
+template <typename Load>
+EffectiveTerm term_within_parents(wire::GrantRecord record, const Load& load) {
     const wire::Right right = record.right();
     EffectiveTerm term{std::max(record.valid_from_ms(), record.granted_ms()),
                        record.valid_until_ms()};
@@ -207,7 +209,7 @@ EffectiveTerm term_within_parents(const ReadView& view, wire::GrantRecord record
         if (record.parent().empty()) {
             break;
         }
-        record = load_term(view, record.parent());
+        record = load(record.parent());
     }
     return term;
 }
@@ -215,13 +217,21 @@ EffectiveTerm term_within_parents(const ReadView& view, wire::GrantRecord record
 }  // namespace
 
 EffectiveTerm effective_term(const ReadView& view, std::string_view grant) {
-    return term_within_parents(view, load_term(view, grant));
+    return term_within_parents(load_term(view, grant),
+                               [&](std::string_view id) { return load_term(view, id); });
 }
 
 EffectiveTerm running_term(const ReadView& view, const Context& context, std::string_view grant) {
-    auto record = load_term(view, grant);
-    record.set_valid_until_ms(paid_until(view, context, record));
-    return term_within_parents(view, std::move(record));
+    const auto load_running = [&](std::string_view id) {
+        wire::GrantRecord link = load_term(view, id);
+        if (keeps_its_place(view, context, id, link)) {
+            link.clear_revoked_ms();
+        }
+        return link;
+    };
+    auto record = load_running(grant);
+    record.set_valid_until_ms(paid_until(view, context, grant, record));
+    return term_within_parents(std::move(record), load_running);
 }
 
 bool same_scope(const wire::GrantRecord& a, const wire::GrantRecord& b) {

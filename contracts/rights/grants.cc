@@ -10,11 +10,11 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/channels.h"
-#include "contracts/rights/consideration.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/exclusive_scan.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/offers.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/pledges.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/revenue_terms.h"
@@ -368,8 +368,8 @@ void add_to_index(const GrantRequest& request, const std::string& id, const Cont
     }
     // What was given away binds no owner.
     if (!request.order.empty() &&
-        is_paid_for(overlay, context,
-                    *peek_existing<wire::OrderRecord>(overlay, keys::order(request.order)))) {
+        is_paid(overlay, context,
+                *peek_existing<wire::OrderRecord>(overlay, keys::order(request.order)))) {
         index.set_sold_until_ms(std::max(index.sold_until_ms(), terms.valid_until_ms()));
     }
     if (terms.exclusive()) {
@@ -386,6 +386,19 @@ std::string franchise_of(const GrantRequest& request, const Context& context,
     }
     const auto franchise = exclusive_franchise(view, context, sector_of(request.terms.asset()));
     return franchise ? franchise->id : std::string();
+}
+
+// Without the constraints, which decide nothing about a grant's place among the others.
+wire::GrantRight place_of(const wire::GrantRecord& grant) {
+    wire::GrantRight terms;
+    terms.set_asset(grant.asset());
+    terms.set_holder(grant.holder());
+    terms.set_right(grant.right());
+    *terms.mutable_actions() = grant.actions();
+    terms.set_exclusive(grant.exclusive());
+    terms.set_valid_until_ms(grant.valid_until_ms());
+    terms.set_parent(grant.parent());
+    return terms;
 }
 
 }  // namespace
@@ -467,6 +480,35 @@ std::string write_grant(const GrantRequest& request, const Context& context, Ove
     add_to_holder(terms, id, context, overlay);
     add_to_index(request, id, context, overlay);
     return id;
+}
+
+Verdict check_place_still_free(const std::string& id, const Context& context,
+                               const ReadView& view) {
+    const wire::GrantRecord grant = load_term(view, id);
+    // A new exclusive grant drops those that are over from the list, so the list no longer shows every clash.
+    const auto index = peek_existing<wire::GrantIndexRecord>(view, keys::grants(grant.asset()));
+    for (const std::string& other : index->exclusive()) {
+        if (other != id && load_term(view, other).granted_ms() >= grant.revoked_ms()) {
+            return refuse(Code::kExclusiveClash, {fact("grant", other), fact("exclusive", "yes")},
+                          {fact("operation", "grant_right")});
+        }
+    }
+    SANQUAN_TRY_PASS(check_deliveries(place_of(grant), view));
+    const TimeMs since{std::max(grant.revoked_ms(), grant.valid_from_ms())};
+    return check_exclusive_clash(place_of(grant), since, context, view);
+}
+
+void restore_grant(const std::string& id, const Context& context, Overlay& overlay) {
+    auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
+    note_grant(overlay, context, place_of(grant));
+    grant.clear_revoked_ms();
+    grant.clear_revoked_by();
+    store(overlay, keys::grant(id), grant);
+    const auto held =
+        or_blank(peek<wire::HolderRecord>(overlay, keys::right(grant.asset(), grant.holder())));
+    if (std::ranges::count(held->grants(), id) == 0) {
+        add_to_holder(place_of(grant), id, context, overlay);
+    }
 }
 
 }  // namespace sanquan::contracts

@@ -35,4 +35,10 @@ Verdict require_new_grant(const Context& context, const ReadView& view, std::uin
 // Writes what check_grant passed, now or when an order was delivered, and returns the grant's id.
 std::string write_grant(const GrantRequest& request, const Context& context, Overlay& overlay);
 
+// Passes unless a right that was given since the grant's revocation excludes it, or is excluded by it: kExclusiveClash.
+Verdict check_place_still_free(const std::string& id, const Context& context, const ReadView& view);
+
+// Undoes the grant's revocation.
+void restore_grant(const std::string& id, const Context& context, Overlay& overlay);
+
 }  // namespace sanquan::contracts

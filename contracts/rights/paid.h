@@ -4,7 +4,7 @@
 // revenue, or shares. Paying for a single call or use buys only that one.
 //
 //   A paid licence outlasts its seller's right and later franchises, and gains the time for which it is stopped (clock.h).
-//   Only its holder can give it up. An authority can revoke it, subject to appeal (revocations.h).
+//   It ends early only with its holder's signature, or by an authority and subject to appeal (revocations.h).
 //   The owners can revoke every other right.
 //   An order that is not paid binds the seller only while the listing is on offer.
 #pragma once

@@ -1,7 +1,7 @@
 // RevokeRight 撤销: one record changes; every grant that rests on it is dead from then on
 // (grant_live walks the chain). Whoever owns the asset now may revoke, and who passed a right on that
-// it holds; who sold the asset may no more. A licence that an order paid for is revoked with its
-// holder's signature, or for cause by an authority.
+// it holds; who sold the asset may no more. A paid licence (paid.h) is revoked with its
+// holder's signature, or for cause by an authority, subject to appeal (revocations.h).
 #include <algorithm>
 #include <array>
 
@@ -12,6 +12,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/majority.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/pledges.h"
 #include "ledger/model/asset_code.h"
 
@@ -20,12 +21,12 @@ namespace sanquan::contracts {
 namespace {
 
 bool may_revoke(const ReadView& view, const Context& context, const wire::GrantRecord& grant,
-                bool is_paid, bool is_owner) {
+                bool is_protected, bool is_owner) {
     const std::string& sender = context.sender;
     const bool passed_it_on = !grant.parent().empty() && sender == grant.grantor();
     if (is_owner || passed_it_on) {
         // What was sold and paid for is not taken back by those who sold it.
-        if (is_paid || context.signers.contains(grant.holder())) {
+        if (is_protected || context.signers.contains(grant.holder())) {
             return context.signers.contains(grant.holder());
         }
         // Nor is anything by who has lost the right since, but for cause.
@@ -64,6 +65,9 @@ void unlist_revoked_of_co_owner(const wire::GrantRecord& grant, Overlay& overlay
 }  // namespace
 
 Verdict RevokeRightContract::preflight(const Operation& operation, const Context& /*context*/) {
+    if (!operation.evidence().empty()) {
+        SANQUAN_TRY_PASS(check_digest("evidence", operation.evidence()));
+    }
     return check_reason(operation.reason());
 }
 
@@ -74,15 +78,16 @@ Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const Re
     const Context& context = stage.context;
     const bool is_owner =
         owner_may(view, context, context.sender, grant.asset(), wire::VETO).passed();
-    const bool is_paid = !grant.order().empty() || exists(view, keys::in_kind(id));
-    if (!may_revoke(view, context, grant, is_paid, is_owner)) {
+    const bool is_protected = is_paid(view, context, id, grant) ||
+                              (!context.has(Change::kOnePaid) && !grant.order().empty());
+    if (!may_revoke(view, context, grant, is_protected, is_owner)) {
         return refuse(Code::kNotRevoker,
                       {fact("sender", stage.context.sender), fact("order", grant.order())},
-                      {!is_paid ? fact("sender", "an owner of the asset")
-                                : fact("signature_of", "the grant's holder")});
+                      {!is_protected ? fact("sender", "an owner of the asset")
+                                     : fact("signature_of", "the grant's holder")});
     }
     if (is_owner && !context.signers.contains(grant.holder()) &&
-        !may_revoke(view, context, grant, is_paid, /*is_owner=*/false)) {
+        !may_revoke(view, context, grant, is_protected, /*is_owner=*/false)) {
         SANQUAN_TRY_PASS(require_blocking_share(view, context, load_asset(view, grant.asset())));
     }
     if (grant.revoked_ms() != 0 && (!context.has(Change::kSaleShowsBurdens) ||

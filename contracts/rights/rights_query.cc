@@ -6,8 +6,8 @@
 
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/grant_chain.h"
-#include "contracts/rights/stops.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
 
@@ -36,7 +36,7 @@ HeldGrant describe(const ReadView& view, const Context& context, const std::stri
             held.rests_on.push_back(std::move(link.id));
         }
     }
-    held.until_ms = paid_until(view, context, held.record);
+    held.until_ms = paid_until(view, context, id, held.record);
     held.state = code_of(grant_live(view, context, id));
     return held;
 }

@@ -9,8 +9,8 @@
 #include "contracts/core/operation_rows.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/consideration.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/standing.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/transaction.pb.h"
@@ -130,7 +130,7 @@ std::uint64_t paid_until(const ReadView& view, const Context& context,
         return end;
     }
     const auto order = load_existing<wire::OrderRecord>(view, keys::order(grant.order()));
-    if (!is_paid_for(view, context, order)) {
+    if (!is_paid(view, context, order)) {
         return end;
     }
     // Overlapping stops count once.

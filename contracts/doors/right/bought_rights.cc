@@ -8,8 +8,8 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/bought.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/sources.h"
 #include "ledger/codec/state_right.pb.h"
 #include "ledger/model/agreement_keys.h"
@@ -60,8 +60,7 @@ Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& 
     const wire::GrantRecord& before = *written.before;
     const Context& context = passage.context;
     const ReadView& view = passage.overlay;
-    if (context.signers.contains(before.holder()) ||
-        !is_bought_licence(view, context, written.id, before)) {
+    if (context.signers.contains(before.holder()) || !is_paid(view, context, written.id, before)) {
         return kPass;
     }
     const bool is_narrowed = !written.after || loses_scope(before, *written.after) ||
@@ -92,7 +91,7 @@ Verdict guard_channel(Passage& passage, const Written<wire::ChannelRecord>& chan
         const wire::GrantRecord licence = load_term(view, id);
         const TimeMs ends{running_term(view, context, id).until};
         if (ends > context.time && !context.signers.contains(licence.holder()) &&
-            is_bought_licence(view, context, id, licence)) {
+            is_paid(view, context, id, licence)) {
             return refuse(Code::kExclusiveSold, {fact("asset", channel.id), fact("grant", id)},
                           {fact("not_before", ends), fact("signature_of", "the grant's holder")});
         }

@@ -10,9 +10,9 @@
 #include "contracts/odrl/odrl_usable.h"
 #include "contracts/policy/requirements.h"
 #include "contracts/rights/channels.h"
-#include "contracts/rights/consideration.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/grants.h"
+#include "contracts/rights/paid.h"
 
 namespace sanquan::contracts::right_door {
 namespace {

@@ -12,6 +12,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/bought.h"
 #include "contracts/rights/channels.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/payout.h"
 #include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/use_chain.h"
@@ -147,7 +148,7 @@ Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
     const auto chain = grant_chain(passage.overlay, stated.grant());
     const wire::GrantRecord& grant = chain.front().record;
     const Use use{stated, chain, grant,
-                  is_bought_licence(passage.overlay, passage.context, stated.grant(), grant)};
+                  is_paid(passage.overlay, passage.context, stated.grant(), grant)};
     SANQUAN_TRY_PASS(stated.has_paid() ? check_use_as_sale(passage, use, stated.paid())
                                        : check_calls_as_delivery(passage, use, *meter.after));
     SANQUAN_TRY_PASS(check_recipient_channel(passage, use));
@@ -167,8 +168,7 @@ Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
     }
     const auto chain = grant_chain(passage.overlay, usage.id);
     const wire::GrantRecord& grant = chain.front().record;
-    const Use use{stated, chain, grant,
-                  is_bought_licence(passage.overlay, passage.context, usage.id, grant)};
+    const Use use{stated, chain, grant, is_paid(passage.overlay, passage.context, usage.id, grant)};
     SANQUAN_TRY_PASS(check_delegates_price(passage.overlay, use));
     if (paid) {
         SANQUAN_TRY_PASS(check_use_as_sale(passage, use, *paid));

@@ -10,6 +10,8 @@ namespace sanquan::contracts::stop_door {
 
 // What begins or ends a stop: statement_guard.cc and verdict_guard.cc.
 Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& written);
+// Keeps an office from repeating alone what was set aside: kStopRepeated.
+Verdict check_verdict_pause(const Passage& passage, ByteView case_key);
 Verdict guard_review(Passage& passage, const Written<wire::ReviewRecord>& written);
 Verdict guard_grading(Passage& passage, const Written<wire::AssetRecord>& written);
 

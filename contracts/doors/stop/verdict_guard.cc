@@ -5,7 +5,6 @@
 #include "contracts/policy/stop_cases.h"
 
 namespace sanquan::contracts::stop_door {
-namespace {
 
 Verdict check_verdict_pause(const Passage& passage, ByteView case_key) {
     const TimeMs open{load_stop_case(passage.overlay, case_key).pause_until_ms()};
@@ -15,8 +14,6 @@ Verdict check_verdict_pause(const Passage& passage, ByteView case_key) {
     return refuse(Code::kStopRepeated, {fact("sender", passage.context.sender)},
                   {fact("not_before", open), deciders_fact(/*is_by_office=*/true)});
 }
-
-}  // namespace
 
 Verdict guard_review(Passage& passage, const Written<wire::ReviewRecord>& written) {
     return written.after && !written.after->passed()
