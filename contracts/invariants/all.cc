@@ -19,7 +19,7 @@ constexpr auto kWatchers = std::to_array<Watcher>({
     {&make_objections_counted, {"asset", "objection"}},
     {&make_grant_within_parent, {"grant"}},  // before the next, which walks up the parents
     {&make_exclusive_grants, {"grant"}},
-    {&make_escrow_of_orders, {"order", "escrow"}},
+    {&make_escrow_of_orders, {"order", "escrow", "deposit"}},
     {&make_escrow_of_meters, {"meter", "meter-of", "escrow"}},
     {&make_one_settlement, {"order", "grant"}},
     {&make_statements_listed, {"statement"}},

@@ -1,11 +1,14 @@
 // Invariant escrow_of_orders: per currency, the escrows are the prices of the open orders.
 //
 // Looks at each order and escrow, and asks more than equal sums: an open order with a price has an
-// escrow of that price, any other order has none. What was not touched keeps its sum.
+// escrow of that price, a deposit has one of its rest, and any other order has none.
+// What was not touched keeps its sum.
 #include <set>
+#include <vector>
 
 #include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
+#include "contracts/money/deposit_records.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -23,12 +26,47 @@ bool same_money(const wire::Money& a, const wire::Money& b) {
     return a.currency() == b.currency() && a.amount() == b.amount();
 }
 
+// Whether the amounts, which may be malformed, sum to `total`.
+bool amounts_sum_to(const std::vector<ByteView>& amounts, ByteView total) {
+    Result<Amount> left = Amount::decode(total);
+    for (const ByteView bytes : amounts) {
+        const Result<Amount> amount = Amount::decode(bytes);
+        if (!left || !amount) {
+            return false;
+        }
+        left = left->minus(*amount);
+    }
+    return left && left->is_zero();
+}
+
+bool is_deposit_sound(const wire::DepositRecord& deposit, const wire::OrderRecord& order,
+                      const wire::Money& rest) {
+    std::vector<ByteView> parts;
+    parts.reserve(static_cast<std::size_t>(deposit.paid_size()));
+    for (const wire::SettlementPart& part : deposit.paid()) {
+        parts.emplace_back(part.amount());
+    }
+    return same_money(deposit.price(), order.price()) &&
+           is_running(deposit.status()) == !rest.amount().empty() &&
+           amounts_sum_to(parts, deposit.drawn().amount()) &&
+           amounts_sum_to({deposit.drawn().amount(), deposit.refunded().amount(), rest.amount()},
+                          order.price().amount());
+}
+
 std::optional<std::string> flaw_of(const ReadView& view, const std::string& id) {
     if (id.starts_with(keys::kMeterPrefix)) {
         return std::nullopt;  // escrow_of_meters looks at it
     }
     const auto order = peek<wire::OrderRecord>(view, keys::order(id));
     const auto escrow = peek<wire::EscrowRecord>(view, keys::escrow(id));
+    const bool is_unpaid = order && order->status() == wire::SETTLED && order->paid().empty();
+    if (const auto deposit = is_unpaid ? find_deposit(view, id) : nullptr) {
+        if (is_deposit_sound(*deposit, *order, or_blank(escrow)->money())) {
+            return std::nullopt;
+        }
+        return "the payments, refunds and escrow of the deposit of order " + id +
+               " are not its price";
+    }
     const bool is_held = order && is_open(*order) && order->has_price();
     if (is_held != (escrow != nullptr) ||
         (is_held && !same_money(order->price(), escrow->money()))) {
@@ -42,7 +80,7 @@ class EscrowOfOrders final : public Invariant {
     [[nodiscard]] std::string_view name() const override { return "escrow_of_orders"; }
 
     void visit(ByteView key, const SharedValue& /*before*/, const SharedValue& /*after*/) override {
-        if (is_record(key, "order") || is_record(key, "escrow")) {
+        if (is_record(key, "order") || is_record(key, "escrow") || is_record(key, "deposit")) {
             touched_.emplace(key.substr(key.find('/') + 1));
         }
     }

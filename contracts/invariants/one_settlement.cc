@@ -5,6 +5,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
+#include "contracts/money/deposit_records.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
@@ -43,7 +44,8 @@ std::optional<std::string> flaw_of_settled(const ReadView& view, const std::stri
     if (!grant || grant->order() != id) {
         return "order " + id + " was settled without a grant of its own";
     }
-    if (!is_paid_whole(order)) {
+    // escrow_of_orders adds up the payments of a deposit.
+    if (!is_paid_whole(order) && !(order.paid().empty() && find_deposit(view, id))) {
         return "the payments of order " + id + " are not its price";
     }
     return std::nullopt;

@@ -10,19 +10,11 @@
 #include "contracts/market/stranded_orders.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/paid.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
-namespace {
-
-Verdict require_after(TimeMs moment, TimeMs time) {
-    return time > moment ? kPass
-                         : refuse(Code::kOrderTooEarly, {fact("block_time", time)},
-                                  {fact("block_time after", moment)});
-}
-
-}  // namespace
 
 Verdict CancelOrderContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_optional_name("reason", operation.reason(), limits::kNameBytesMax);
@@ -40,7 +32,7 @@ Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const Re
             require_arbiter(view, context, order).refused()) {
             SANQUAN_TRY_PASS(require_buyer(order, context));
         }
-        return require_after(*moment, context.time);
+        return require_after(context, *moment);
     }
     SANQUAN_TRY_PASS(require_order_status(order, wire::FUNDED));
     if (context.sender == order.seller()) {
@@ -51,7 +43,10 @@ Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const Re
         return kPass;
     }
     SANQUAN_TRY_PASS(require_buyer(order, context));
-    return require_after(TimeMs{order.delivery_deadline_ms()}, context.time);
+    if (context.has(Change::kOnePaid) && !is_paid(view, context, order)) {
+        return kPass;
+    }
+    return require_after(context, TimeMs{order.delivery_deadline_ms()});
 }
 
 Outcome CancelOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

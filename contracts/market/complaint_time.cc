@@ -1,6 +1,8 @@
 #include "contracts/market/complaint_time.h"
 
 #include "contracts/core/records.h"
+#include "contracts/market/escrow.h"
+#include "contracts/money/deposit_records.h"
 #include "ledger/codec/state_payment.pb.h"
 #include "ledger/model/payment_keys.h"
 
@@ -8,6 +10,9 @@ namespace sanquan::contracts {
 
 TimeMs complaint_deadline(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order) {
+    if (order.status() == wire::SETTLED && is_running(deposit_status(view, order.id()))) {
+        return deposit_term_end(view, context, order);
+    }
     const auto longer =
         context.has(Change::kPeriodsKept)
             ? peek<wire::ComplaintTimeRecord>(view, keys::complaint_time(order.id()))

@@ -14,11 +14,13 @@
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/arbiters.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/stops.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -46,15 +48,6 @@ TimeMs hearing_ends(const ReadView& view, const Context& context, const wire::Or
                                 : decision_deadline(view, context, order);
 }
 
-Verdict require_undecided(const ReadView& view, const Context& context,
-                          const wire::OrderRecord& order, const wire::DisputeRecord& dispute) {
-    const auto status = dispute_status(view, order, dispute, context.chain.profile, context.time);
-    if (status == DisputeStatus::kDecided || status == DisputeStatus::kFinal) {
-        return refuse(Code::kDisputeStatus, {fact("status", name_of(status))});
-    }
-    return require_before("deadline", hearing_ends(view, context, order, dispute), context.time);
-}
-
 bool is_side(const Hearing& hearing) {
     const std::string& sender = hearing.context.sender;
     return sender == hearing.order.buyer() || sender == hearing.order.seller();
@@ -63,12 +56,7 @@ bool is_side(const Hearing& hearing) {
 // A refund comes out of every part of the price, so the owners are heard too.
 Verdict require_standing(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order) {
-    const auto listing = find_listing(view, order.listing()).record;
-    const auto& split = listing.terms().split();
-    const bool was_owner = std::any_of(split.begin(), split.end(), [&](const auto& share) {
-        return share.part() == wire::OWNER && share.organisation() == context.sender;
-    });
-    return was_owner || is_party(view, order, context.sender)
+    return has_stake_in(view, order, context.sender)
                ? kPass
                : refuse(Code::kStatementSigner, {fact("sender", context.sender)},
                         {fact("signers", "buyer, seller, owner")});
@@ -113,17 +101,13 @@ Verdict hear_appeal(const Hearing& hearing, wire::DisputeRecord& dispute) {
             {fact("sender", context.sender), fact("refund_basis_points", std::uint64_t{0})},
             {fact("signers", "buyer, seller")});
     }
-    dispute.set_appeal_lapses_ms(hearing.after(Parameter::kComplaintPeriods).value);
+    // The parties chose the exchange, but no stand-in. Otherwise one office and the others' silence would decide for good.
+    const bool must_be_heard = context.has(Change::kBothSidesHeard) &&
+                               (dispute.panel().convened_by() != dispute.exchange() ||
+                                is_referred(hearing.view, hearing.order));
+    dispute.set_appeal_lapses_ms(must_be_heard ? kUntilDecided
+                                               : hearing.after(Parameter::kComplaintPeriods).value);
     return enter_plea(hearing, *dispute.mutable_appeal());
-}
-
-bool has_seat(const wire::Panel& panel, const std::string& organisation) {
-    return std::any_of(panel.seats().begin(), panel.seats().end(),
-                       [&](const auto& seat) { return seat.organisation() == organisation; });
-}
-
-wire::Panel& mutable_sitting_panel(wire::DisputeRecord& dispute) {
-    return dispute.has_appeal() ? *dispute.mutable_appeal_panel() : *dispute.mutable_panel();
 }
 
 Verdict convene_panel(const Hearing& hearing, wire::DisputeRecord& dispute) {
@@ -143,6 +127,7 @@ Verdict convene_panel(const Hearing& hearing, wire::DisputeRecord& dispute) {
             (dispute.has_appeal() && has_seat(dispute.panel(), member))) {
             return refuse(Code::kPanelInvalid, {fact("organisation", member)});
         }
+        SANQUAN_TRY_PASS(require_independent_seat(view, context, dispute, member));
         panel.add_seats()->set_organisation(member);
     }
     panel.set_convened_by(context.sender);
@@ -221,7 +206,7 @@ Verdict enter_in_dispute(const wire::MakeStatement& terms, const Outcome& outcom
         (step->take == hear_evidence || step->take == hear_appeal)) {
         SANQUAN_TRY_PASS(require_standing(overlay, context, order));
     }
-    SANQUAN_TRY_PASS(require_order_status(order, wire::COMPLAINED));
+    SANQUAN_TRY_PASS(require_disputed(overlay, order));
     wire::DisputeRecord dispute = dispute_of(overlay, order);
     SANQUAN_TRY_PASS(step->take({overlay, context, order, outcome.subject, terms}, dispute));
     store(overlay, keys::dispute(order.id()), dispute);
@@ -230,6 +215,12 @@ Verdict enter_in_dispute(const wire::MakeStatement& terms, const Outcome& outcom
 
 }  // namespace
 
+Verdict require_undecided(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order, const wire::DisputeRecord& dispute) {
+    SANQUAN_TRY_PASS(require_no_ruling(view, context, order, dispute));
+    return require_before("deadline", hearing_ends(view, context, order, dispute), context.time);
+}
+
 Verdict may_convene(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                     const wire::DisputeRecord& dispute) {
     const std::string& sender = context.sender;
@@ -237,9 +228,7 @@ Verdict may_convene(const ReadView& view, const Context& context, const wire::Or
     const bool is_convener =
         sender == order.exchange()
             ? !dispute.has_panel() && holds_role(view, context, sender, wire::EXCHANGE)
-            : require_any_role(view, context,
-                               {wire::INFORMATISATION_AUTHORITY, wire::LEADING_GROUP})
-                  .passed();
+            : is_stand_in(view, context, sender);
     if (!is_convener || is_party(view, order, sender)) {
         return refuse(Code::kStatementSigner, {fact("sender", sender)},
                       {fact("signers", "informatisation-authority, leading-group"),
@@ -250,6 +239,7 @@ Verdict may_convene(const ReadView& view, const Context& context, const wire::Or
                       {fact("operation", "resolve_complaint")});
     }
     SANQUAN_TRY_PASS(require_undecided(view, context, order, dispute));
+    SANQUAN_TRY_PASS(require_second_office(context, dispute));
     const TimeMs due{sitting_panel(dispute).opinions_due_ms()};
     return context.time >= due ? kPass
                                : refuse(Code::kDisputeStatus, {fact("block_time", context.time)},

@@ -17,4 +17,8 @@ Verdict take_dispute_step(const wire::Operation& operation, const Outcome& outco
 Verdict may_convene(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                     const wire::DisputeRecord& dispute);
 
+// The present instance has not ruled, and still may: kDisputeStatus, kOrderDeadline.
+Verdict require_undecided(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order, const wire::DisputeRecord& dispute);
+
 }  // namespace sanquan::contracts

@@ -5,9 +5,16 @@
 #include <utility>
 #include <vector>
 
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/money/deposit_records.h"
+#include "contracts/policy/thresholds.h"
+#include "contracts/rights/stops.h"
+#include "ledger/model/escrow_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -39,7 +46,57 @@ std::optional<Ruling> ruling_of_panel(const ReadView& view, const wire::Panel& p
                                  : add_periods(view, profile, ruled, panel.appeal_periods())};
 }
 
+bool is_small_sum(const ReadView& view, const Context& context, const wire::Money& sum) {
+    policy::Comparison at_most;
+    at_most.relation = odrl::Operator::kLteq;
+    at_most.converted = policy::Converted::kLeft;
+    const std::uint64_t fen = parameter(view, context, Parameter::kSmallComplaintFen);
+    return policy::compare_converted(view, context.height, at_most,
+                                     amount_of(sum).to_string() + " " + sum.currency(),
+                                     std::to_string(fen) + " CNY") == Truth::kTrue;
+}
+
 }  // namespace
+
+TimeMs Ruling::final_after() const {
+    return final_from.value == kUntilDecided ? final_from : TimeMs{final_from.value - 1};
+}
+
+bool is_disputed(const ReadView& view, const wire::OrderRecord& order) {
+    return order.status() == wire::COMPLAINED ||
+           (order.status() == wire::SETTLED &&
+            deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED);
+}
+
+Verdict require_disputed(const ReadView& view, const wire::OrderRecord& order) {
+    return is_disputed(view, order) ? kPass : require_order_status(order, wire::COMPLAINED);
+}
+
+TimeMs complained_at(const ReadView& view, const wire::OrderRecord& order) {
+    return TimeMs{dispute_of(view, order).complaint().time_ms()};
+}
+
+wire::HearingRecord hearing_record(const ReadView& view, const wire::OrderRecord& order) {
+    auto hearing =
+        load<wire::HearingRecord>(view, keys::hearing(order.id())).value_or(wire::HearingRecord());
+    hearing.set_buyer(order.buyer());
+    hearing.set_seller(order.seller());
+    hearing.set_exchange(order.exchange());
+    return hearing;
+}
+
+bool is_referred(const ReadView& view, const wire::OrderRecord& order) {
+    const auto hearing = peek<wire::HearingRecord>(view, keys::hearing(order.id()));
+    return hearing && (hearing->has_buyer_referral() || hearing->has_seller_referral());
+}
+
+wire::Plea make_plea(const Context& context, const std::string& reason) {
+    wire::Plea plea;
+    plea.set_organisation(context.sender);
+    plea.set_reason(reason);
+    plea.set_time_ms(context.time.value);
+    return plea;
+}
 
 std::string_view name_of(DisputeStatus status) {
     constexpr auto kNames = std::to_array<std::string_view>(
@@ -77,7 +134,7 @@ std::optional<Ruling> standing_ruling(const ReadView& view, const wire::DisputeR
 
 std::optional<Ruling> pending_ruling(const ReadView& view, const Context& context,
                                      const wire::OrderRecord& order) {
-    if (!context.has(Change::kDisputePanels) || order.status() != wire::COMPLAINED) {
+    if (!context.has(Change::kDisputePanels) || !is_disputed(view, order)) {
         return std::nullopt;
     }
     return standing_ruling(view, dispute_of(view, order), context.chain.profile, context.time);
@@ -85,7 +142,7 @@ std::optional<Ruling> pending_ruling(const ReadView& view, const Context& contex
 
 DisputeStatus dispute_status(const ReadView& view, const wire::OrderRecord& order,
                              const wire::DisputeRecord& dispute, ChainProfile profile, TimeMs now) {
-    if (order.status() != wire::COMPLAINED) {
+    if (!is_disputed(view, order)) {
         return DisputeStatus::kClosed;
     }
     const auto ruling = standing_ruling(view, dispute, profile, now);
@@ -102,11 +159,39 @@ const wire::Panel& sitting_panel(const wire::DisputeRecord& dispute) {
     return dispute.has_appeal() ? dispute.appeal_panel() : dispute.panel();
 }
 
+bool has_seat(const wire::Panel& panel, const std::string& organisation) {
+    return std::any_of(panel.seats().begin(), panel.seats().end(),
+                       [&](const auto& seat) { return seat.organisation() == organisation; });
+}
+
+wire::Panel& mutable_sitting_panel(wire::DisputeRecord& dispute) {
+    return dispute.has_appeal() ? *dispute.mutable_appeal_panel() : *dispute.mutable_panel();
+}
+
+Verdict require_no_ruling(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order, const wire::DisputeRecord& dispute) {
+    const auto status = dispute_status(view, order, dispute, context.chain.profile, context.time);
+    return status == DisputeStatus::kDecided || status == DisputeStatus::kFinal
+               ? refuse(Code::kDisputeStatus, {fact("status", name_of(status))})
+               : kPass;
+}
+
+bool are_panels_required(const ReadView& view, const Context& context) {
+    return parameter(view, context, Parameter::kPanelRequired) != 0 ||
+           parameter(view, context, Parameter::kPolicyYunnan) != 0;
+}
+
 bool needs_panel(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    return context.has(Change::kDisputePanels) && order.has_price() &&
-           (parameter(view, context, Parameter::kPanelRequired) != 0 ||
-            parameter(view, context, Parameter::kPolicyYunnan) != 0 ||
-            dispute_of(view, order).has_panel());
+    if (!context.has(Change::kDisputePanels) || !order.has_price()) {
+        return false;
+    }
+    const wire::DisputeRecord dispute = dispute_of(view, order);
+    if (dispute.panel().seats_size() > 1 || dispute.appeal_panel().seats_size() > 1) {
+        return true;
+    }
+    const bool is_small =
+        context.has(Change::kBothSidesHeard) && is_small_sum(view, context, dispute.price());
+    return !is_small && (dispute.has_panel() || are_panels_required(view, context));
 }
 
 }  // namespace sanquan::contracts

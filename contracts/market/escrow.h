@@ -6,8 +6,9 @@
 //     its calls, and a flat rate or an entry fee by time.
 //  4. The buyer can complain about the rest of a deposit until the licence's term ends. Calls pause meanwhile.
 //  5. Without a complaint the rest then goes to the seller and the other payees, unless no call was ever claimed.
+//     It also goes back if the licence is revoked, or an office ends the asset, before the term is over.
 //
-// disputes.h says who decides a complaint, and price_hold.h how an objection holds a price.
+// arbiters.h says who decides a complaint, and price_hold.h how an objection holds a price.
 #pragma once
 
 #include <cstdint>

@@ -7,13 +7,16 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/money/balances.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/stops.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
@@ -91,6 +94,21 @@ bool is_party(const ReadView& view, const wire::OrderRecord& order,
            owners_with_sources(view, order.asset()).contains(organisation);
 }
 
+bool has_stake_in(const ReadView& view, const wire::OrderRecord& order,
+                  const std::string& organisation) {
+    const auto listing = listing_of(view, order);
+    const auto& split = listing->terms().split();
+    const bool was_owner = std::any_of(split.begin(), split.end(), [&](const auto& share) {
+        return share.part() == wire::OWNER && share.organisation() == organisation;
+    });
+    return was_owner || is_party(view, order, organisation);
+}
+
+bool is_stand_in(const ReadView& view, const Context& context, const std::string& organisation) {
+    return holds_role(view, context, organisation, wire::INFORMATISATION_AUTHORITY) ||
+           holds_role(view, context, organisation, wire::LEADING_GROUP);
+}
+
 Verdict require_arbiter(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order) {
     const std::string& sender = context.sender;
@@ -101,9 +119,20 @@ Verdict require_arbiter(const ReadView& view, const Context& context,
     const bool is_absent = !holds_role(view, context, order.exchange(), wire::EXCHANGE) ||
                            context.time.value > order.acceptance_deadline_ms() ||
                            is_party(view, order, order.exchange());
-    const bool may_stand_in = holds_role(view, context, sender, wire::INFORMATISATION_AUTHORITY) ||
-                              holds_role(view, context, sender, wire::LEADING_GROUP);
-    return is_absent && may_stand_in ? kPass : require_exchange(view, context, order);
+    const bool is_asked = context.has(Change::kBothSidesHeard) &&
+                          (is_referred(view, order) || dispute_of(view, order).has_appeal());
+    return (is_absent || is_asked) && is_stand_in(view, context, sender)
+               ? kPass
+               : require_exchange(view, context, order);
+}
+
+Verdict require_after(const Context& context, TimeMs moment) {
+    if (moment.value == kUntilDecided) {
+        return refuse(Code::kDecisionAwaited);
+    }
+    return context.time > moment ? kPass
+                                 : refuse(Code::kOrderTooEarly, {fact("block_time", context.time)},
+                                          {fact("block_time after", moment)});
 }
 
 Verdict require_before(std::string_view name, TimeMs deadline, TimeMs time) {
@@ -230,6 +259,7 @@ Verdict may_deliver(const ReadView& view, const Context& context, const wire::Or
         return refuse(Code::kListingStatus,
                       {fact("listing.status", wire::ListingStatus_Name(listing->status()))});
     }
+    SANQUAN_TRY_PASS(require_binding(view, context, order));
     const auto licence = promised_licence(view, order);
     SANQUAN_TRY_PASS(check_grant({licence, order.seller(), 0, order.id()}, context, view));
     if (listing->terms().split_size() != 0) {

@@ -35,13 +35,23 @@ Verdict require_exchange(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
 // As above, or the sender stands in for an exchange that lost its role, became an owner of the data or
 // stayed silent past the acceptance deadline: the informatisation authority or a member of the leading
-// group. Nobody judges what it buys, sells or owns itself. kNotTheExchange.
+// group. So it does once a side has referred or appealed. Nobody judges what it buys, sells or owns itself. kNotTheExchange.
 Verdict require_arbiter(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order);
 
 // Whether `organisation` buys, sells or owns the data of the order.
 bool is_party(const ReadView& view, const wire::OrderRecord& order,
               const std::string& organisation);
+
+// As is_party, or the listing's split pays it as an owner.
+bool has_stake_in(const ReadView& view, const wire::OrderRecord& order,
+                  const std::string& organisation);
+
+// Whether it is the informatisation authority or a member of the leading group.
+bool is_stand_in(const ReadView& view, const Context& context, const std::string& organisation);
+
+// kOrderTooEarly until the moment has passed, or kDecisionAwaited if it is kUntilDecided.
+Verdict require_after(const Context& context, TimeMs moment);
 
 // kOrderDeadline when `time` lies after the deadline.
 Verdict require_before(std::string_view name, TimeMs deadline, TimeMs time);

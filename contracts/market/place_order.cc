@@ -14,9 +14,9 @@
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/consideration.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/offers.h"
+#include "contracts/rights/paid.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/agreement_keys.h"
@@ -145,6 +145,9 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     }
     if (!operation.sealed_content().empty()) {
         SANQUAN_TRY_PASS(check_sealed_offer(view, context, listing, operation.sealed_content()));
+    } else if (context.has(Change::kBothSidesHeard) && is_sealed_only(view, listing.id())) {
+        return refuse(Code::kSealingRequired, {fact("listing", listing.id())},
+                      {fact("field", "sealed_content")});
     }
     return require_new(view, keys::order(id));
 }
@@ -182,8 +185,10 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
     if (!operation.sealed_content().empty()) {
         seal_order(overlay, order, operation.sealed_content());
     }
-    note_offer(overlay, stage.context, order.asset(), order.seller(),
-               TimeMs{order.delivery_deadline_ms()});
+    if (!stage.context.has(Change::kOnePaid) || is_paid(overlay, stage.context, order)) {
+        note_offer(overlay, stage.context, order.asset(), order.seller(),
+                   TimeMs{order.delivery_deadline_ms()});
+    }
     use_reference(overlay, stage.context, "order", operation.client_reference(), order.id());
     return {order.id(), {{"status", "FUNDED"}, {"escrow", price_text(order.price())}}};
 }

@@ -8,10 +8,12 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/core/running_periods.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/stops.h"
 #include "ledger/codec/state_payment.pb.h"
 #include "ledger/model/payment_keys.h"
 
@@ -81,7 +83,7 @@ class HoldSearch {
             ++known;
             is_buyer_listed = is_buyer_listed || open.objector() == order_.buyer();
             if (open.upheld() || !is_buyers_side(open.objector())) {
-                add({code, term_end(TimeMs{open.since_ms()}), open.upheld()});
+                add({code, term_end(TimeMs{open.since_ms()}, open.upheld()), open.upheld()});
             }
         }
         const auto own = peek<wire::ObjectionRecord>(view_, keys::objection(code, order_.buyer()));
@@ -92,13 +94,16 @@ class HoldSearch {
         if (known < asset.open_objections()) {
             const auto record = peek<wire::StopsRecord>(view_, keys::stops(keys::asset(code)));
             const bool has_stop = record && !record->stops().empty();
-            add({code, term_end(TimeMs{has_stop ? record->stops().rbegin()->from_ms() : 0}),
+            add({code, term_end(TimeMs{has_stop ? record->stops().rbegin()->from_ms() : 0}, false),
                  false});
         }
     }
 
     // A stand-in may decide after the review period, so the term outlasts that period however late the objection comes.
-    [[nodiscard]] TimeMs term_end(TimeMs since) const {
+    [[nodiscard]] TimeMs term_end(TimeMs since, bool is_upheld) const {
+        if (!is_upheld && context_.has(Change::kBothSidesHeard)) {
+            return TimeMs{kUntilDecided};
+        }
         const TimeMs overdue = period_end(view_, context_, Parameter::kReviewPeriods, since);
         return std::max(period_end(view_, context_, Parameter::kHoldPeriods, overdue, since),
                         decision_deadline(view_, context_, order_));
@@ -144,7 +149,7 @@ std::optional<PriceHold> price_hold(const ReadView& view, const Context& context
                            *peek_existing<wire::AssetRecord>(view, keys::asset(source.asset())));
         }
     }
-    return search.found();
+    return search.found() && !is_key_out(view, context, order.id()) ? search.found() : std::nullopt;
 }
 
 }  // namespace sanquan::contracts

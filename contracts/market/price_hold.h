@@ -12,7 +12,7 @@ namespace sanquan::contracts {
 
 struct PriceHold {
     std::string asset;  // the order's asset or a source of it
-    TimeMs until;
+    TimeMs until;       // from rules version 4 on, kUntilDecided for an open objection
     // If so, the buyer can take the price back after `until`, unless an appeal succeeds. Otherwise the seller is paid then.
     bool is_upheld = false;
 };

@@ -15,6 +15,8 @@
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/sources.h"
+#include "ledger/codec/escrow.pb.h"
+#include "ledger/model/escrow_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -110,9 +112,11 @@ Verdict check_sealed_offer(const ReadView& view, const Context& context,
         return refuse(Code::kNotInSuite, {fact("field", "sealed_content")});
     }
     const Bytes subject = keys::listing(listing.id());
-    if (!is_among_signers(live_statements(view, context.time, {kSealedOfferForm, subject}),
-                          listing.seller()) ||
-        find_call_offer(view, listing.id())) {
+    const bool is_offered =
+        is_sealed_only(view, listing.id()) ||
+        is_among_signers(live_statements(view, context.time, {kSealedOfferForm, subject}),
+                         listing.seller());
+    if (!is_offered || find_call_offer(view, listing.id())) {
         return refuse(Code::kSealedNotOffered, {fact("listing", listing.id())},
                       {fact("form", kSealedOfferForm)});
     }
@@ -138,6 +142,32 @@ Code decide_sealed_offer(const ReadView& view, const BlockContext& block,
     const Verdict verdict = check_sealed_offer(view, question_context(block), listing,
                                                asset ? asset->content() : Bytes());
     return verdict.refused() ? verdict.refusal().code : Code::kOk;
+}
+
+bool is_sealed_only(const ReadView& view, const std::string& listing) {
+    return exists(view, keys::sealing(listing));
+}
+
+Verdict check_sealed_only(const wire::CreateListing& listing, const Context& context) {
+    if (!listing.sealed_only()) {
+        return kPass;
+    }
+    if (context.chain.suite == Suite::kSm) {
+        return refuse(Code::kNotInSuite, {fact("field", "sealed_only")});
+    }
+    return listing.mode() == wire::TRADE_MODE && !listing.has_calls()
+               ? kPass
+               : refuse(Code::kSealedNotAllowed, {fact("field", "sealed_only")},
+                        {fact("mode", "TRADE_MODE"), fact("calls", "none")});
+}
+
+void store_sealed_only(Overlay& overlay, wire::ListingRecord& listing) {
+    if (listing.terms().sealed_only()) {
+        wire::SealingRecord record;
+        record.set_sealed_only(true);
+        store(overlay, keys::sealing(listing.id()), record);
+        listing.mutable_terms()->clear_sealed_only();
+    }
 }
 
 }  // namespace sanquan::contracts

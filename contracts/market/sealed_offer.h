@@ -23,4 +23,13 @@ Verdict check_sealed_offer(const ReadView& view, const Context& context,
 Code decide_sealed_offer(const ReadView& view, const BlockContext& block,
                          const wire::ListingRecord& listing);
 
+// Whether the seller requires every order to be sealed.
+bool is_sealed_only(const ReadView& view, const std::string& listing);
+
+// Refuses that requirement on a listing whose orders could never be sealed: kNotInSuite, kSealedNotAllowed.
+Verdict check_sealed_only(const wire::CreateListing& listing, const Context& context);
+
+// Moves the requirement out of the listing's terms, which older programs decode strictly, into a record of its own.
+void store_sealed_only(Overlay& overlay, wire::ListingRecord& listing);
+
 }  // namespace sanquan::contracts

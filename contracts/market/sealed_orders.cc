@@ -50,4 +50,9 @@ Verdict check_copy(ByteView root, std::uint64_t length) {
                                                {fact("at_most", kSealedLengthMax)});
 }
 
+bool is_key_out(const ReadView& view, const Context& context, const std::string& order) {
+    const auto seal = context.has(Change::kOneEscrow) ? find_seal(view, order) : nullptr;
+    return seal && !seal->key().empty();
+}
+
 }  // namespace sanquan::contracts

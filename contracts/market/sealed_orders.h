@@ -30,4 +30,8 @@ std::string_view step_of(const wire::SealedOrderRecord& seal);
 // The shape of a copy's root and length: kBadLength, kTooLong.
 Verdict check_copy(ByteView root, std::uint64_t length);
 
+// Whether the seller has released the key. Nobody can take it back, so no ruling on the asset holds or returns the price.
+// Always false before rules version 4.
+bool is_key_out(const ReadView& view, const Context& context, const std::string& order);
+
 }  // namespace sanquan::contracts

@@ -3,13 +3,14 @@
 // Open once the buyer has accepted, or when it stayed silent past the acceptance deadline, or when nobody decided its complaint
 // about a sealed order. Sender: a party, an owner, the exchange, or who stands in for it, so that nobody's silence locks the
 // money or binds the owners. Only a stop of the use holds it up.
-// The parts sum to the price exactly (contracts/money/portions.h).
+// The parts sum to the price exactly (contracts/money/portions.h). The price of calls stays in escrow (escrow.h).
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
+#include "contracts/market/escrow.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/sealed_orders.h"
@@ -17,6 +18,7 @@
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/stops.h"
@@ -26,7 +28,6 @@ namespace sanquan::contracts {
 namespace {
 
 Verdict check_ripe(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    const TimeMs time = context.time;
     // A free delivery has no money to wait for, and binds the owners while it is open.
     const bool is_gift = context.has(Change::kAcceptanceBounded) && !order.has_price() &&
                          (order.status() == wire::DELIVERED || order.status() == wire::COMPLAINED);
@@ -39,14 +40,13 @@ Verdict check_ripe(const ReadView& view, const Context& context, const wire::Ord
     }
     const TimeMs deadline = is_undecided ? decision_deadline(view, context, order)
                                          : complaint_deadline(view, context, order);
-    if (time <= deadline) {
-        return refuse(Code::kOrderTooEarly, {fact("block_time", time)},
-                      {fact("block_time after", deadline)});
-    }
-    return kPass;
+    return require_after(context, deadline);
 }
 
 Verdict check_ruling_final(const Ruling& ruling, TimeMs time) {
+    if (ruling.final_from.value == kUntilDecided) {
+        return refuse(Code::kDecisionAwaited);
+    }
     if (time < ruling.final_from) {
         return refuse(Code::kOrderTooEarly, {fact("block_time", time)},
                       {fact("not_before", ruling.final_from)});
@@ -74,6 +74,11 @@ std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderR
         facts.push_back(fact("refund", order.price().currency() + " " + returned.to_string()));
         order.mutable_price()->set_amount(kept.encode());
         total = kept;
+    }
+    if (becomes_deposit(overlay, context, order)) {
+        open_deposit(overlay, context, order);
+        facts.push_back(fact("deposit", price_text(order.price())));
+        return facts;
     }
     const auto parts =
         divide_price(total, split_portions(context, listing.terms(), order.seller()));
@@ -112,7 +117,9 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
     if (!is_settler && require_arbiter(view, context, order).refused()) {
         return require_exchange(view, context, order);
     }
-    const auto ruling = pending_ruling(view, context, order);
+    // SettleDeposit carries out a ruling on an order that is already settled.
+    const auto ruling =
+        order.status() == wire::COMPLAINED ? pending_ruling(view, context, order) : std::nullopt;
     SANQUAN_TRY_PASS(ruling ? check_ruling_final(*ruling, context.time)
                             : check_ripe(view, context, order));
     SANQUAN_TRY_PASS(require_usable(view, context, order));
@@ -124,6 +131,7 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
 Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
     const auto listing = listing_of(overlay, order);
+    const auto ruling = pending_ruling(overlay, stage.context, order);
     std::vector<Fact> facts = pay_out(overlay, stage.context, order, *listing);
     const auto terms = settlement_terms(overlay, order, stage.context.time);
     order.set_usage_grant(
@@ -132,6 +140,10 @@ Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& ove
     order.set_status(wire::SETTLED);
     order.set_settled_ms(stage.context.time.value);
     store(overlay, keys::order(order.id()), order);
+    if (stage.context.has(Change::kOneClock) && ruling && ruling->refund_basis_points != 0) {
+        note_upheld_complaint(overlay, stage.context, order.usage_grant(),
+                              complained_at(overlay, order));
+    }
     note_settlement(overlay, stage.context, order.usage_grant());
     reach_stage(overlay, order.asset(), wire::TRADED);
     facts.insert(facts.begin(),

@@ -33,7 +33,8 @@ std::optional<TimeMs> refundable_without_hold(const ReadView& view, const Contex
             return TimeMs{0};
         }
         // A seller that has delivered is paid if an appeal restores the asset.
-        if (!judges_asset(view, context, order.buyer(), order.asset())) {
+        if (!judges_asset(view, context, order.buyer(), order.asset()) &&
+            !is_key_out(view, context, order.id())) {
             return TimeMs{asset.appeal_ends_ms()};
         }
     }
@@ -42,14 +43,14 @@ std::optional<TimeMs> refundable_without_hold(const ReadView& view, const Contex
     }
     if (const auto ruling = pending_ruling(view, context, order)) {
         return ruling->refund_basis_points == kBasisPointsWhole
-                   ? std::optional(TimeMs{ruling->final_from.value - 1})
+                   ? std::optional(ruling->final_after())
                    : std::nullopt;
     }
     // Wrong bytes could have been proven, so a complaint alone must not give the buyer both data and money.
     if (find_seal(view, order.id())) {
         return std::nullopt;
     }
-    // The seller chose the exchange, so it bears the risk of the exchange's silence.
+    // The seller chose the exchange, so it must refer the complaint if the exchange stays silent.
     return decision_deadline(view, context, order);
 }
 
@@ -63,6 +64,14 @@ bool judges_asset(const ReadView& view, const Context& context, const std::strin
 
 TimeMs decision_deadline(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order) {
+    const wire::HearingRecord hearing = hearing_record(view, order);
+    if (find_seal(view, order.id()) ? hearing.has_buyer_referral()
+                                    : hearing.has_seller_referral()) {
+        return TimeMs{kUntilDecided};
+    }
+    if (order.status() == wire::SETTLED && is_disputed(view, order)) {
+        return period_end(view, context, Parameter::kComplaintPeriods, complained_at(view, order));
+    }
     return period_end(view, context, Parameter::kComplaintPeriods,
                       complaint_deadline(view, context, order), TimeMs{order.placed_ms()});
 }
@@ -76,6 +85,9 @@ Verdict require_usable(const ReadView& view, const Context& context,
     }
     Verdict verdict = certified(view, context, order.asset());
     if (verdict.refused() && verdict.refusal().code == Code::kAssetEnded) {
+        if (is_key_out(view, context, order.id())) {
+            return kPass;
+        }
         verdict.refusal().would_pass.push_back(fact("operation", "cancel_order"));
     }
     // An objection has no end of its own. The seller is paid at last, and the licence waits for the decision.

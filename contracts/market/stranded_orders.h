@@ -15,7 +15,8 @@ namespace sanquan::contracts {
 bool judges_asset(const ReadView& view, const Context& context, const std::string& organisation,
                   const std::string& code);
 
-// The last moment for the first decision on a complaint.
+// The last moment for the first decision on a complaint. kUntilDecided once the side that would lose by it has referred
+// the complaint.
 TimeMs decision_deadline(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
 

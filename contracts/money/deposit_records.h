@@ -15,6 +15,11 @@ Shared<wire::DepositRecord> find_deposit(const ReadView& view, std::string_view 
 // DEPOSIT_STATUS_UNSPECIFIED for an order without a deposit.
 wire::DepositStatus deposit_status(const ReadView& view, std::string_view order);
 
+// Whether a part of the deposit is still in escrow.
+inline bool is_running(wire::DepositStatus status) {
+    return status == wire::DEPOSIT_OPEN || status == wire::DEPOSIT_DISPUTED;
+}
+
 // What is still in escrow.
 Amount rest_of_deposit(const wire::DepositRecord& deposit);
 

@@ -38,6 +38,7 @@ struct RecordType {
 
 constexpr RecordType kTypes[] = {
 #define SANQUAN_TABLE(Name, word, Record, since) {word, &make<wire::Record>, since},
+#include "ledger/codec/escrow.pb.h"
 #include "ledger/model/tables.def"
 #undef SANQUAN_TABLE
 };

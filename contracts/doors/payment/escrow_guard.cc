@@ -7,6 +7,7 @@
 #include "contracts/core/rules.h"
 #include "contracts/doors/payment/guards.h"
 #include "contracts/market/price_hold.h"
+#include "contracts/rights/stops.h"
 #include "ledger/codec/state_payment.pb.h"
 #include "ledger/model/agreement_keys.h"
 #include "ledger/model/payment_keys.h"
@@ -37,6 +38,10 @@ Verdict require_no_hold(const Passage& passage, const wire::OrderRecord& order) 
     const auto hold = price_hold(passage.before(), passage.context, order);
     if (!hold) {
         return kPass;
+    }
+    if (hold->until.value == kUntilDecided) {
+        return refuse(hold->is_upheld ? Code::kDecisionAwaited : Code::kAssetObjected,
+                      {fact("asset", hold->asset)});
     }
     if (hold->is_upheld) {
         return refuse(Code::kPriceHeld, {fact("asset", hold->asset), fact("upheld", "yes")},

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "contracts/doors/passage.h"
+#include "ledger/codec/escrow.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -22,5 +23,11 @@ void date_former_periods(Passage& passage);
 
 // Refuses a change of balances that the same operation could make again: kPaymentRepeatable.
 Verdict require_paid_once(Passage& passage);
+
+// A refund from a deposit waits for claims only while a meter is open.
+void count_open_meter(Passage& passage, const Written<wire::MeterRecord>& meter);
+
+// An agreement lists what each payee has received, so that it can return that much.
+Verdict enter_draw_in_agreement(Passage& passage, const Written<wire::DepositRecord>& deposit);
 
 }  // namespace sanquan::contracts::payment

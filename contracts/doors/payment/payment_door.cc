@@ -24,12 +24,19 @@ Verdict pass_payment_door(Passage& passage) {
     SANQUAN_TRY_PASS(passage.each<tables::Parameter>(payment::note_parameter));
     bool has_meter_moved = false;
     SANQUAN_TRY_PASS(passage.each<tables::Meter>(
-        [&](Passage&, const Written<wire::MeterRecord>& meter) -> Verdict {
+        [&](Passage& same, const Written<wire::MeterRecord>& meter) -> Verdict {
+            payment::count_open_meter(same, meter);
             has_meter_moved = meter.before && (meter.before->claimed() < meter.after->claimed() ||
                                                meter.before->status() != meter.after->status());
             return kPass;
         }));
-    // An order takes each of its steps once. A meter pays for each call once, and closes once.
+    SANQUAN_TRY_PASS(passage.each<tables::Deposit>(
+        [&](Passage& same, const Written<wire::DepositRecord>& deposit) -> Verdict {
+            has_order_moved = has_order_moved || (deposit.before && deposit.before->status() !=
+                                                                        deposit.after->status());
+            return payment::enter_draw_in_agreement(same, deposit);
+        }));
+    // An order and its deposit take each of their steps once. A meter pays for each call once, and closes once.
     return has_order_moved || has_meter_moved ? kPass : payment::require_paid_once(passage);
 }
 

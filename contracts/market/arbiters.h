@@ -1,0 +1,40 @@
+// Who decides a complaint: nobody alone and for good against a party's will, and never silence. Pure.
+//
+//  1. The order's exchange is the arbiter. Either side can refer the complaint to the stand-ins, which are the informatisation
+//     authority and the members of the leading group.
+//  2. A deadline decides only against a side that has not referred the complaint.
+//  3. Where the network requires panels, an arbiter decides only a small complaint alone. Elsewhere it decides any.
+//  4. That decision waits for an appeal where panels are required, and wherever a side has referred the complaint.
+//  5. Another office hears the appeal. It seats a panel, or decides alone if a small complaint was decided alone.
+#pragma once
+
+#include <string>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+// Whether the sender may refer the complaint now: kNotTheBuyer, kOrderStatus, kDisputeStatus.
+Verdict may_refer(const ReadView& view, const Context& context, const wire::OrderRecord& order);
+
+// Whether the sender may decide the complaint without a panel and without the losing side's signature: kNotTheExchange,
+// kOrderStatus, kPanelRequired, kDisputeStatus, kOrderDeadline, kSameOffice.
+Verdict may_decide_alone(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order);
+
+// Whether such a decision of the sender is recorded as a ruling, instead of being carried out at once.
+bool decision_awaits_appeal(const ReadView& view, const Context& context,
+                            const wire::OrderRecord& order);
+
+// The sender may hear the appeal, if there is one: kSameOffice.
+Verdict require_second_office(const Context& context, const wire::DisputeRecord& dispute);
+
+// `member` may sit on the panel that hears the appeal, if there is one: kSameOffice, kSeatNotIndependent.
+Verdict require_independent_seat(const ReadView& view, const Context& context,
+                                 const wire::DisputeRecord& dispute, const std::string& member);
+
+// Ends the complaint without a refund. A delivery counts as accepted, and a deposit runs on.
+Outcome dismiss_complaint(Overlay& overlay, const Context& context, wire::OrderRecord order);
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,259 @@
+#include "contracts/market/escrow.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <string>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/market/disputes.h"
+#include "contracts/market/fair_split.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/stranded_orders.h"
+#include "contracts/money/balances.h"
+#include "contracts/money/deposit_records.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/rights/asset_life_cycle.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/clock.h"
+#include "contracts/rights/stops.h"
+#include "ledger/model/escrow_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+Shared<wire::GrantRecord> licence_of_deposit(const ReadView& view, const wire::OrderRecord& order) {
+    return peek_existing<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
+}
+
+// Rounded down, and at most the whole amount.
+Amount fraction_of(Amount amount, std::uint64_t part, std::uint64_t whole) {
+    if (part >= whole) {
+        return amount;
+    }
+    const Amount each = amount.divided_by(whole);
+    const Amount remainder = *amount.minus(*each.times(whole));
+    return *each.times(part)->plus(remainder.times(part).value_or(Amount()).divided_by(whole));
+}
+
+// Writes the record, closes it when nothing is left, and keeps the escrow in step.
+void store_deposit(Overlay& overlay, const std::string& order, wire::DepositRecord& deposit,
+                   TimeMs now) {
+    if (const Amount rest = rest_of_deposit(deposit); rest.is_zero()) {
+        if (is_running(deposit.status())) {
+            deposit.set_status(wire::DEPOSIT_PAID_OUT);
+        }
+        deposit.set_closed_ms(now.value);
+        deposit.clear_open_meters();
+        overlay.erase(keys::escrow(order));
+    } else {
+        wire::EscrowRecord escrow;
+        *escrow.mutable_money() = make_money(deposit.price().currency(), rest);
+        store(overlay, keys::escrow(order), escrow);
+    }
+    store(overlay, keys::deposit(order), deposit);
+}
+
+// Each payee gets what it lacks of its part of all that was drawn, so that many small claims pay what one large one would.
+void pay_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                      wire::DepositRecord& deposit, Amount amount, std::vector<Fact>& facts) {
+    if (amount.is_zero()) {
+        return;
+    }
+    const std::string& currency = order.price().currency();
+    const Amount total = *amount_of(deposit.drawn()).plus(amount);
+    deposit.mutable_drawn()->set_amount(total.encode());
+    facts.push_back(fact("drawn", price_text(make_money(currency, amount))));
+    const auto dues = divide_price(
+        total, split_portions(context, listing_of(overlay, order)->terms(), order.seller()));
+    // The seller chose the size of the claim, so it waits when there is not enough for all.
+    for (const bool is_seller : {false, true}) {
+        for (int i = 0; i < deposit.paid_size(); ++i) {
+            wire::SettlementPart& paid = *deposit.mutable_paid(i);
+            const Amount before = *Amount::decode(paid.amount());
+            const Amount part = std::min(
+                amount, dues[static_cast<std::size_t>(i)].minus(before).value_or(Amount()));
+            if ((paid.organisation() == order.seller()) == is_seller && !part.is_zero()) {
+                credit(overlay, paid.organisation(), currency, part);
+                paid.set_amount(before.plus(part)->encode());
+                amount = *amount.minus(part);
+                facts.push_back(fact(wire::SplitPart_Name(paid.part()) + " " + paid.organisation(),
+                                     price_text(make_money(currency, part))));
+            }
+        }
+    }
+}
+
+// The price of the time that remains stays in escrow. A stop moves the term's end, so stopped time earns nothing.
+Amount earned_by_time(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                      const wire::DepositRecord& deposit, const wire::MeterRecord& meter) {
+    const auto licence = licence_of_deposit(view, order);
+    const std::uint64_t ends = deposit_term_end(view, context, order).value;
+    std::uint64_t served = std::min({context.time.value, meter.until_ms(), ends});
+    if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        served = std::min(served, complained_at(view, order).value);
+    }
+    if (licence->revoked_ms() != 0) {
+        served = std::min(served, licence->revoked_ms());
+    }
+    const Amount kept = fraction_of(amount_of(deposit.price()), ends - served,
+                                    licence->valid_until_ms() - licence->valid_from_ms());
+    return rest_of_deposit(deposit).minus(kept).value_or(Amount());
+}
+
+// Money goes back only when the seller has had its time to claim the calls that it answered before they `ended`.
+TimeMs after_last_claims(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order, TimeMs ended) {
+    const std::uint64_t wait = find_deposit(view, order.id())->open_meters() == 0
+                                   ? 0
+                                   : parameter(view, context, Parameter::kMeterClaimMs);
+    return TimeMs{ended.value + std::min(wait, kUntilDecided - ended.value)};
+}
+
+// When a revocation, or an office's ruling on the asset, took the licence away. kUntilDecided if none did.
+TimeMs licence_lost_at(const ReadView& view, const Context& context,
+                       const wire::OrderRecord& order) {
+    const auto licence = licence_of_deposit(view, order);
+    if (licence->revoked_ms() != 0) {
+        return TimeMs{licence->revoked_ms()};
+    }
+    const auto asset = peek_asset(view, order.asset());
+    const bool is_ruled = has_ended(asset->status()) && asset->appeal_ends_ms() != 0 &&
+                          !judges_asset(view, context, order.buyer(), order.asset());
+    return TimeMs{is_ruled ? asset->appeal_ends_ms() : kUntilDecided};
+}
+
+DepositFate fate_of_complaint(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order) {
+    const auto ruling = pending_ruling(view, context, order);
+    DepositFate fate =
+        ruling ? DepositFate{ruling->refund_basis_points, ruling->final_after()}
+               : DepositFate{kBasisPointsWhole, decision_deadline(view, context, order)};
+    if (fate.refund_basis_points != 0) {
+        fate.after = std::max(fate.after, disputed_claims_end(view, context, order));
+    }
+    return fate;
+}
+
+// The buyer asked for its money, so the record names it as the one who gave the licence up.
+void end_refunded_licence(Overlay& overlay, const Context& context,
+                          const wire::OrderRecord& order) {
+    wire::GrantRecord licence = *licence_of_deposit(overlay, order);
+    if (licence.revoked_ms() == 0 && context.time < deposit_term_end(overlay, context, order)) {
+        licence.set_revoked_ms(context.time.value);
+        licence.set_revoked_by(order.buyer());
+        store(overlay, keys::grant(order.usage_grant()), licence);
+    }
+}
+
+}  // namespace
+
+bool becomes_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    return context.has(Change::kOneEscrow) && order.has_price() &&
+           find_call_offer(view, order.listing()) != nullptr;
+}
+
+void open_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order) {
+    const auto listing = listing_of(overlay, order);
+    wire::DepositRecord deposit;
+    deposit.set_buyer(order.buyer());
+    deposit.set_seller(order.seller());
+    deposit.set_exchange(order.exchange());
+    deposit.set_status(wire::DEPOSIT_OPEN);
+    *deposit.mutable_price() = order.price();
+    deposit.mutable_drawn()->set_currency(order.price().currency());
+    deposit.mutable_refunded()->set_currency(order.price().currency());
+    deposit.set_calls(most_uses(listing->terms().constraints()).value_or(0));
+    for (const wire::SplitShare& share : listing->terms().split()) {
+        wire::SettlementPart& paid = *deposit.add_paid();
+        paid.set_part(share.part());
+        paid.set_organisation(share.organisation());
+    }
+    store_deposit(overlay, order.id(), deposit, context.time);
+}
+
+void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRecord& meter,
+                  std::uint64_t calls, std::vector<Fact>& facts) {
+    if (!is_running(deposit_status(overlay, meter.order()))) {
+        return;
+    }
+    wire::DepositRecord deposit = *find_deposit(overlay, meter.order());
+    const auto order = peek_order(overlay, meter.order()).record;
+    // A claim is one trade in one currency. An entry fee in another currency waits for the end of the term.
+    if (!meter.has_deposit() || meter.deposit().currency() == deposit.price().currency()) {
+        const Amount earned =
+            deposit.calls() == 0
+                ? earned_by_time(overlay, context, *order, deposit, meter)
+                : fraction_of(rest_of_deposit(deposit), calls, deposit.calls() - deposit.claimed());
+        pay_from_deposit(overlay, context, *order, deposit, earned, facts);
+    }
+    deposit.set_claimed(deposit.claimed() + std::min(calls, UINT64_MAX - deposit.claimed()));
+    store_deposit(overlay, meter.order(), deposit, context.time);
+}
+
+TimeMs deposit_term_end(const ReadView& view, const Context& context,
+                        const wire::OrderRecord& order) {
+    return TimeMs{paid_until(view, context, order.usage_grant(), *licence_of_deposit(view, order))};
+}
+
+DepositFate deposit_fate(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    const TimeMs ends = deposit_term_end(view, context, order);
+    if (const TimeMs lost = licence_lost_at(view, context, order); lost < ends) {
+        return {kBasisPointsWhole, after_last_claims(view, context, order, lost)};
+    }
+    const auto deposit = find_deposit(view, order.id());
+    if (deposit->status() == wire::DEPOSIT_DISPUTED) {
+        return fate_of_complaint(view, context, order);
+    }
+    return deposit->claimed() == 0
+               ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
+               : DepositFate{0, ends};
+}
+
+TimeMs disputed_claims_end(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order) {
+    return after_last_claims(view, context, order, complained_at(view, order));
+}
+
+void dispute_deposit(Overlay& overlay, const wire::OrderRecord& order) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    deposit.set_status(wire::DEPOSIT_DISPUTED);
+    store(overlay, keys::deposit(order.id()), deposit);
+}
+
+Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                       std::uint32_t refund_basis_points) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    const std::string& currency = order.price().currency();
+    const Amount rest = rest_of_deposit(deposit);
+    const Amount kept = rest.share_rounded_up(kBasisPointsWhole - refund_basis_points);
+    Outcome outcome{order.id(), {fact("asset", order.asset())}};
+    if (const Amount returned = *rest.minus(kept); !returned.is_zero()) {
+        credit(overlay, order.buyer(), currency, returned);
+        deposit.mutable_refunded()->set_amount(
+            amount_of(deposit.refunded()).plus(returned)->encode());
+        outcome.facts.push_back(fact("refund", price_text(make_money(currency, returned))));
+    }
+    if (kept.is_zero()) {
+        end_refunded_licence(overlay, context, order);
+        deposit.set_status(wire::DEPOSIT_RETURNED);
+    } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        if (refund_basis_points != 0) {
+            note_upheld_complaint(overlay, context, order.usage_grant(),
+                                  complained_at(overlay, order));
+        }
+        deposit.set_status(wire::DEPOSIT_OPEN);
+    } else {
+        pay_from_deposit(overlay, context, order, deposit, kept, outcome.facts);
+    }
+    store_deposit(overlay, order.id(), deposit, context.time);
+    outcome.facts.insert(outcome.facts.begin(),
+                         fact("status", wire::DepositStatus_Name(deposit.status())));
+    return outcome;
+}
+
+}  // namespace sanquan::contracts

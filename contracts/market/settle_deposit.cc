@@ -1,0 +1,34 @@
+// SettleDeposit 结算预付款: carries out what escrow.h says about the rest of a deposit. The sender chooses nothing but the moment.
+#include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
+#include "contracts/market/escrow.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/money/deposit_records.h"
+
+namespace sanquan::contracts {
+
+Verdict SettleDepositContract::preflight(const Operation& /*operation*/,
+                                         const Context& /*context*/) {
+    return kPass;
+}
+
+Verdict SettleDepositContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
+    const Context& context = stage.context;
+    const auto [order, verdict] = find_order(view, stage.operation.order());
+    SANQUAN_TRY_PASS(verdict);
+    if (!has_stake_in(view, order, context.sender)) {
+        SANQUAN_TRY_PASS(require_arbiter(view, context, order));
+    }
+    if (!is_running(deposit_status(view, order.id()))) {
+        return refuse(Code::kNoDeposit, {fact("order", order.id())});
+    }
+    return require_after(context, deposit_fate(view, context, order).after);
+}
+
+Outcome SettleDepositContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
+    const auto order = peek_order(overlay, stage.operation.order()).record;
+    return settle_deposit(overlay, stage.context, *order,
+                          deposit_fate(overlay, stage.context, *order).refund_basis_points);
+}
+
+}  // namespace sanquan::contracts
