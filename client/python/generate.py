@@ -55,6 +55,10 @@ def definition(kind: str, name: str, body: str) -> str:
 def modules() -> dict[str, str]:
     parsed = {stem: DEFINITION.findall((ROOT / f"ledger/codec/{stem}.proto").read_text("utf-8")) for stem in TYPED}
     homes = {name: stem for stem in TYPED for _, name, _ in parsed[stem]}
+    # A record may share a file with operations, and yet be built of the state's messages, which have no types here.
+    known = homes | SCALARS
+    parsed = {stem: [one for one in definitions if all(proto_type in known for _, proto_type, _ in FIELD.findall(one[2]))]
+              for stem, definitions in parsed.items()}
     files = {"__init__.py": f'"""The types of all operations. {NOTICE}"""\n\n'
                             + "".join(f"from .{stem} import *  # noqa: F403\n" for stem in TYPED)}
     for stem, definitions in parsed.items():

@@ -21,6 +21,7 @@ from .trade.api import Answer, AsyncApi
 from .trade.assets import Sale, Step
 from .trade.call_offer import CallOffer, Route
 from .trade.cases import Case
+from .trade.escrow import Complaint, Deposit
 from .trade.fetching import Fetched
 from .trade.listings import Listing, Share
 from .trade.meters import Meter
@@ -32,9 +33,9 @@ from .transaction import Outcome, Transaction
 from .units import from_now, money
 
 __all__ = [
-    "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Event", "Fact",
-    "Fetched", "Grant", "Listing", "Meter", "Money", "Node", "Order", "Outcome", "OutcomeUnknown", "Party", "Payment", "PrivateKey",
-    "Profile", "PublicKey", "Purchase", "Refused", "Report", "Route", "Sale", "SanquanError", "Share", "Signer", "Step", "Table", "Trade",
-    "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify", "verify_trade",
-    "verify_trust", "wire",
+    "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Complaint",
+    "Deposit", "Event", "Fact", "Fetched", "Grant", "Listing", "Meter", "Money", "Node", "Order", "Outcome", "OutcomeUnknown", "Party",
+    "Payment", "PrivateKey", "Profile", "PublicKey", "Purchase", "Refused", "Report", "Route", "Sale", "SanquanError", "Share", "Signer",
+    "Step", "Table", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify",
+    "verify_trade", "verify_trust", "wire",
 ]

@@ -16,6 +16,7 @@ from .trade.fetching import Fetched, Fetcher
 from .trade.listings import AsyncListings
 from .trade.meters import AsyncMeters
 from .trade.orders import AsyncOrders
+from .trade.ownership import AsyncOwnership
 from .trade.purchase import Buyer, Purchase
 from .trade.rights import AsyncRights
 from .trade.selling import Description, Seller, SourceClass, Terms
@@ -43,6 +44,11 @@ class AsyncClient(LedgerClient):
     def orders(self) -> AsyncOrders:
         """Each step of an order."""
         return AsyncOrders(self._session)
+
+    @property
+    def ownership(self) -> AsyncOwnership:
+        """The sale of a whole asset with its file."""
+        return AsyncOwnership(self._session)
 
     @property
     def assets(self) -> AsyncAssets:
@@ -77,17 +83,18 @@ class AsyncClient(LedgerClient):
         After any error or crash, repeat the call: it continues, and never pays twice. To buy an asset again, pass a new `reference`.
         Accepting ends your right to complain. `inspect=True` stops before that, and so do wrong bytes, which raise `WrongContent`.
         A sealed order that needs its encrypted copy raises ORDER_SEALED, with the `sanquan buy` command that continues it.
+        `max_price` also covers a fee for the first download. In place of a listing, pass an order to continue it.
         `progress` runs on the client's event loop, so it must not wait for this client.
         """
         async with Destination(to, self.chain, overwrite=overwrite, max_size=max_size) as destination:
-            buyer = Buyer(self._session, destination, progress)
+            buyer = Buyer(self._session, destination, progress, inspect=inspect)
             purchase = await buyer.receive(await buyer.order(id_of(listing), reference, purpose, max_price, deliver_within))
             return purchase if inspect else await buyer.close(purchase)
 
     async def fetch(self, what: HasId | str, *, to: str | Path, max_price: Price | None = None, purpose: str | None = None,
                     seller: str | None = None, overwrite: bool = False, max_size: int | None = None,
                     progress: Progress | None = None) -> Fetched:
-        """Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open or licensed to you.
+        """Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open, licensed or sold to you.
 
         A counted or paid licence spends one use, of at most `max_price`. Repeating an interrupted call spends none.
         `seller` names the service of an open asset, which is its largest owner's by default.

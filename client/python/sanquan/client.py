@@ -18,6 +18,7 @@ from .trade.cases import AsyncCases
 from .trade.listings import AsyncListings
 from .trade.meters import AsyncMeters
 from .trade.orders import AsyncOrders
+from .trade.ownership import AsyncOwnership
 from .trade.rights import AsyncRights
 from .transaction import Outcome, Stage, Transaction
 
@@ -39,9 +40,19 @@ class Orders(Blocking[AsyncOrders]):
     deliver = blocking(AsyncOrders.deliver)
     accept = blocking(AsyncOrders.accept)
     complain = blocking(AsyncOrders.complain)
+    withdraw_complaint = blocking(AsyncOrders.withdraw_complaint)
+    refer_complaint = blocking(AsyncOrders.refer_complaint)
+    appeal = blocking(AsyncOrders.appeal)
     cancel = blocking(AsyncOrders.cancel)
     settle = blocking(AsyncOrders.settle)
+    deposits = blocking(AsyncOrders.deposits)
+    settle_deposit = blocking(AsyncOrders.settle_deposit)
     voucher = blocking(AsyncOrders.voucher)
+
+
+class Ownership(Blocking[AsyncOwnership]):
+    offer = blocking(AsyncOwnership.offer)
+    order = blocking(AsyncOwnership.order)
 
 
 class Assets(Blocking[AsyncAssets]):
@@ -51,6 +62,7 @@ class Assets(Blocking[AsyncAssets]):
 class Rights(Blocking[AsyncRights]):
     grant = blocking(AsyncRights.grant)
     revoke = blocking(AsyncRights.revoke)
+    appeal = blocking(AsyncRights.appeal)
     list = blocking(AsyncRights.list)
 
 
@@ -128,6 +140,11 @@ class Client(Blocking[AsyncClient]):
     def orders(self) -> Orders:
         """Each step of an order."""
         return Orders(self._client.orders, self._thread)
+
+    @property
+    def ownership(self) -> Ownership:
+        """The sale of a whole asset with its file."""
+        return Ownership(self._client.ownership, self._thread)
 
     @property
     def assets(self) -> Assets:

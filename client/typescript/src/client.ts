@@ -17,6 +17,7 @@ import type { Identity, LedgerClient } from "./trade/ledger_client.js";
 import { Listings } from "./trade/listings.js";
 import { Meters } from "./trade/meters.js";
 import { Orders } from "./trade/orders.js";
+import { Ownership } from "./trade/ownership.js";
 import { Rights } from "./trade/rights.js";
 import { PATIENCE_MS, Session } from "./trade/session.js";
 import { type BuildOptions, type Operation, Transaction, VALIDITY_MS } from "./transaction.js";
@@ -106,6 +107,10 @@ export class Client implements LedgerClient {
   }
 
   /** The calls and the deposits of APIs. */
+  get ownership(): Ownership {
+    return new Ownership(new Session(this));
+  }
+
   get meters(): Meters {
     return new Meters(new Session(this));
   }

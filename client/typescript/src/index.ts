@@ -29,11 +29,13 @@ export { type Trusted, type VerifiedVoucher, verifyVoucher } from "./proof/vouch
 export type { RawSale, Sale, Step } from "./trade/assets.js";
 export type { CallOffer } from "./trade/call_offer.js";
 export { type Approval, assetAsSeen, type Case } from "./trade/cases.js";
+export type { Complaint, Deposit, RawDeposit } from "./trade/escrow.js";
 export type { Listing, ListingOptions, Share } from "./trade/listings.js";
 export type { Meter, RawMeter } from "./trade/meters.js";
 export { Money, type Price } from "./trade/money.js";
 export type { Order, OrderOptions, OrderStatus } from "./trade/orders.js";
-export { orderOperation, settlingOperations, useOperation } from "./trade/purchase_operations.js";
+export type { OwnershipOffer } from "./trade/ownership.js";
+export { firstFee, firstUseReference, orderOperation, settlingOperations, useOperation } from "./trade/purchase_operations.js";
 export type { Grant, GrantOptions } from "./trade/rights.js";
 export { grantOperation, nextSaleStep, offerOperation, stageOperation } from "./trade/sale_operations.js";
 export {

@@ -34,6 +34,7 @@ class Trade:
 
     `id` is the order's, or that of the journal's row. Amounts are minor units of `currency`, which has `exponent` decimal
     places and is empty for a free licence. A mere payee is shown its own payment, but no seller, buyer or price.
+    With `deposit`, the price stayed in escrow, so the voucher does not show that the seller received it.
     """
 
     kind: TradeKind
@@ -49,6 +50,7 @@ class Trade:
     grant: str
     payments: tuple[Payment, ...]
     basis: Fact = field(repr=False)
+    deposit: bool = False
 
 
 @dataclass(frozen=True)
@@ -92,7 +94,8 @@ def verify_trade(data: bytes, trusted: str | Anchor) -> Trade:
     return Trade(trade.kind, trade.id, trade.time_ms, trade.asset,
                  records[f"dataset/{trade.asset}"].get("dataset", {}).get("title", {}), seller, buyer, trade.currency,
                  records.get(f"currency/{trade.currency}", {}).get("exponent", 0), trade.terms.get("price"),
-                 trade.terms.get("grant", ""), tuple(Payment(party(payee), amount) for payee, amount in trade.payments), basis)
+                 trade.terms.get("grant", ""), tuple(Payment(party(payee), amount) for payee, amount in trade.payments), basis,
+                 deposit=not voucher.claims and bool(trade.currency) and not trade.payments)
 
 
 def _record(fact: Fact, prefix: str) -> Json:
@@ -106,7 +109,8 @@ def _read_order(basis: Fact) -> _Unnamed:
     require(order["status"] == "SETTLED", "PROOF_INVALID", "the order is not settled")
     price = order.get("price", {"currency": "", "amount": 0})
     terms = {"seller": order["seller"], "buyer": order["buyer"], "price": int(price["amount"]), "grant": order["usage_grant"]}
-    return _Unnamed("licence", order["id"], int(order["settled_ms"]), order["asset"], price["currency"], terms,
+    kind: TradeKind = "licence" if order["usage_grant"] else "sale"
+    return _Unnamed(kind, order["id"], int(order["settled_ms"]), order["asset"], price["currency"], terms,
                     [(part["organisation"], int(part["amount"])) for part in order["paid"]])
 
 

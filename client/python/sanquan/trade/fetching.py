@@ -9,7 +9,7 @@ from ..amounts import Price
 from ..codec import Json
 from ..errors import Refused, require
 from .destination import Destination
-from .listings import AsyncListings
+from .listings import AsyncListings, fee_of
 from .orders import AsyncOrders, check_price, own_purchase
 from .rights import AsyncRights
 from .service import Download, Progress, Source
@@ -20,7 +20,7 @@ _USE_NEEDED = "ACCESS_USE_NEEDED"
 _LACKS_LICENCE = ("ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED")
 _ADVICE = dict.fromkeys(_LACKS_LICENCE, "; listings.search finds a licence") | {
     "ORDER_SEALED": "; only `sanquan buy` continues a sealed order",
-    "OWNER_HAS_NO_DOWNLOAD": "; ownership gives no download, so ask the former owner or a co-owner for the file"}
+    "OWNER_HAS_NO_DOWNLOAD": "; no former owner serves you the file, so ask one, or a co-owner, for it"}
 
 
 @dataclass(frozen=True)
@@ -39,9 +39,11 @@ class Fetcher:
 
     async def fetch(self, what: str, seller: str | None, purpose: str | None, max_price: Price | None) -> Fetched:
         access = await self._find(what)
+        require(access["code"] != _USE_NEEDED or access["grant"], _USE_NEEDED, f"the first download of {what} has a fee; `buy` pays it")
         advice = _ADVICE.get(access["code"], "")
         require(access["code"] in ("OK", _USE_NEEDED), access["code"], f"{what} cannot be downloaded{advice}")
-        source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, access["use"])
+        source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, access["use"],
+                        is_owner=access.get("basis") == "OWNER")
         is_funded = False
         if access["order"] and not source.grant:
             order = await AsyncOrders(self._session).get(access["order"])
@@ -106,9 +108,9 @@ class Fetcher:
         if not purpose and licence.get("order"):
             purpose = (await AsyncOrders(self._session).get(licence["order"])).purpose
         use: wire.RecordUse = {"grant": grant, "action": "USE", "count": 1, "purpose": purpose or ""}
+        if fee := fee_of(licence.get("constraints", [])):
+            use["paid"] = fee
         for limit in licence.get("constraints", []):
-            if limit["left_operand"] == "payAmount" and "paid" not in use:
-                use["paid"] = {"currency": limit["unit"], "amount": int(limit["right_operand"][0]) + (limit["operator"] == "gt")}
             if (limit["left_operand"], limit["operator"]) == ("purpose", "eq") and not use["purpose"]:
                 use["purpose"] = limit["right_operand"][0]
         return use

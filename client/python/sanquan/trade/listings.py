@@ -37,6 +37,8 @@ class Listing:
     download: str  # OK, or the code that says why `buy` would get no file
     raw: Json = field(repr=False, compare=False)
     calls: CallOffer | None = field(default=None, repr=False)  # the routes and their price, if `client.api` calls it
+    sealed_only: bool = field(default=False, repr=False)  # only `sanquan buy` can order it
+    fee_per_use: Money | None = field(default=None, repr=False)
 
 
 @dataclass(frozen=True)
@@ -46,6 +48,14 @@ class Share:
     part: wire.SplitPart
     organisation: str
     basis_points: int
+
+
+def fee_of(constraints: Sequence[Json]) -> wire.Money | None:
+    """The least that one use costs under these constraints."""
+    for limit in constraints:
+        if limit["left_operand"] == "payAmount":
+            return {"currency": limit["unit"], "amount": int(limit["right_operand"][0]) + (limit["operator"] == "gt")}
+    return None
 
 
 def _download_of(about: Json) -> str:
@@ -69,10 +79,11 @@ class AsyncListings:
     async def create(self, asset: str, *, grant: HasId | str, price: Price, term: Duration, exchange: str,
                      split: Sequence[Share] | None = None, until: datetime | Duration = "365d", actions: Sequence[wire.Action] = ("USE",),
                      purposes: Sequence[str] = (), constraints: Sequence[wire.Constraint] = (), exclusive: bool = False,
-                     reference: str | None = None) -> Listing:
+                     reference: str | None = None, sealed_only: bool = False) -> Listing:
         """Offers licences under your operating right. The exchange must approve the listing; `sell` does all the steps before it.
 
         By default, you get the whole price as the owner. A repeated `reference` returns the first listing.
+        `sealed_only` requires sealed delivery, to which each owner must consent with the statement `sealed-consent`.
         """
         name, parts = self._client.profile.organisation_id, get_args(wire.SplitPart)
         shares = sorted(split or [Share("OWNER", self._session.organisation, 10_000)],
@@ -80,7 +91,7 @@ class AsyncListings:
         try:
             outcome = await self._client.send({"create_listing": {
                 "reference": reference or f"listing-{secrets.token_hex(12)}", "asset": asset, "grant": id_of(grant), "mode": "TRADE_MODE",
-                "price": (await self._session.currencies.read(price)).to_wire(), "exchange": name(exchange),
+                "price": (await self._session.currencies.read(price)).to_wire(), "exchange": name(exchange), "sealed_only": sealed_only,
                 "split": [{"part": one.part, "organisation": name(one.organisation), "basis_points": one.basis_points} for one in shares],
                 "actions": sorted_actions(actions), "constraints": list(constraints), "purposes": list(purposes), "exclusive": exclusive,
                 "licence_term_ms": duration_ms(term), "valid_until_ms": end_ms(until, await self._session.now_ms())}})
@@ -118,5 +129,6 @@ class AsyncListings:
             status=raw.get("effective_status") or raw["status"], price=await self._session.currencies.read_optional(terms.get("price")),
             term=duration_of(terms["licence_term_ms"]), until=time_of(terms["valid_until_ms"]), actions=tuple(terms["actions"]),
             purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about.get("media_type", ""),
-            content=about.get("content", ""), download=_download_of(about), raw=raw,
+            content=about.get("content", ""), download=_download_of(about), raw=raw, sealed_only=about.get("sealed_required", False),
+            fee_per_use=await self._session.currencies.read_optional(fee_of(terms["constraints"])),
             calls=await read_call_offer(raw["calls"], self._session.currencies) if raw.get("calls") else None)

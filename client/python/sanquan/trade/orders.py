@@ -1,6 +1,7 @@
 """`client.orders`: each step of an order. `client.buy` takes all of the buyer's steps in one call."""
 
 import asyncio
+import builtins
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
@@ -10,6 +11,7 @@ from ..amounts import Money, Price
 from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from ..proof.trade import verify_trade
+from .escrow import Complaint, Deposit, read_complaint, read_deposit
 from .listings import AsyncListings, Listing
 from .session import Session, collect, segment
 from .values import Duration, HasId, duration_ms, id_of, optional_time_of, time_of
@@ -20,10 +22,11 @@ _ACCEPTANCE_MS = duration_ms("7d")
 
 @dataclass(frozen=True)
 class Order:
-    """A purchase of a licence. The price waits in escrow until the order is settled or refunded.
+    """A purchase of a licence, or without a `listing` of the asset itself. The price waits in escrow until it is settled or refunded.
 
     `grant` is the licence, from the settlement on. `paid` has what each payee got, as far as you may see it.
-    `content` is the fingerprint that was ordered; `orders.list` leaves it and `complaint_deadline` out.
+    `content` is the fingerprint that was ordered. The price of calls stays in escrow after the settlement, as a `deposit`.
+    `remedies` names what you can do now. `orders.list` leaves these three, `complaint` and `complaint_deadline` out.
     """
 
     id: str
@@ -44,6 +47,9 @@ class Order:
     delivered: str | None = field(repr=False)
     paid: dict[str, Money] = field(repr=False, compare=False)
     raw: Json = field(repr=False, compare=False)
+    deposit: Deposit | None = field(default=None, repr=False)
+    complaint: Complaint | None = field(default=None, repr=False)  # while it is open
+    remedies: tuple[str, ...] = field(default=(), repr=False)
 
 
 async def own_purchase(session: Session, listing: str) -> Json:
@@ -85,6 +91,8 @@ class AsyncOrders:
         if order is None:
             offer = listing if isinstance(listing, Listing) else await AsyncListings(self._session).get(listing)
             await check_price(self._session, offer.price, max_price)
+            require(not offer.sealed_only, "SEALING_REQUIRED",
+                    f"the seller delivers only sealed, and this package cannot open a copy; run `sanquan buy {offer.id} -o FILE`")
             order = await self._place(offer, used, purpose or only_purpose(offer.purposes), duration_ms(deliver_within))
         require(order.listing == id_of(listing) or not reference, "REFERENCE_USED",
                 f"{reference!r} belongs to order {order.id} of another listing")
@@ -113,17 +121,40 @@ class AsyncOrders:
         return await self._step(order, {"accept_delivery": {"order": id_of(order), "received": content}})
 
     async def complain(self, order: HasId | str, *, reason: str, evidence: str | None = None) -> Order:
-        """Disputes a delivery, so that the price stays in escrow. `evidence` is a fingerprint, by default that of the reason."""
+        """Disputes a delivery or the rest of a deposit, which stays in escrow. `evidence` is a fingerprint, by default the reason's."""
         return await self._step(order, {"complain": {"order": id_of(order), "reason": reason,
                                                      "evidence": evidence or self._client.chain.content_digest(reason.encode())}})
+
+    async def withdraw_complaint(self, order: HasId | str) -> Order:
+        """Takes your complaint back. A delivery then counts as accepted, and a deposit runs on."""
+        return await self._step(order, {"withdraw_complaint": {"order": id_of(order)}})
+
+    async def refer_complaint(self, order: HasId | str, *, reason: str) -> Order:
+        """Takes an undecided complaint or appeal to the stand-ins. No deadline decides against you afterwards."""
+        return await self._step(order, {"refer_complaint": {"order": id_of(order), "reason": reason}})
+
+    async def appeal(self, order: HasId | str, *, reason: str, evidence: str | None = None) -> Order:
+        """Appeals against the ruling on a complaint. The second ruling is final, and can be worse for you."""
+        return await self._step(order, {"make_statement": {
+            "form": "dispute-appeal", "subject": f"order/{id_of(order)}", "values": [{"name": "reason", "value": reason}],
+            "evidence": evidence or self._client.chain.content_digest(reason.encode())}})
 
     async def cancel(self, order: HasId | str, *, reason: str = "") -> Order:
         """Refunds an undelivered order. The seller may do so at any time, and the buyer after the delivery deadline."""
         return await self._step(order, {"cancel_order": {"order": id_of(order), "reason": reason}})
 
     async def settle(self, order: HasId | str) -> Order:
-        """Pays the escrow out and gives the buyer its licence."""
+        """Pays the escrow out and gives the buyer its licence, or the asset. The price of calls becomes a deposit instead."""
         return await self._step(order, {"settle_order": {"order": id_of(order)}})
+
+    async def deposits(self, *, ripe: bool = False, asset: str | None = None, limit: int | None = None) -> builtins.list[Deposit]:
+        """The open and disputed deposits that you may see, or only the `ripe` ones."""
+        deposits = self._client.items("/v1/deposits", "deposits", ripe="true" if ripe else None, asset=asset)
+        return await collect(deposits, lambda raw: read_deposit(raw, self._session.currencies), limit)
+
+    async def settle_deposit(self, order: HasId | str) -> Order:
+        """Carries out the result of a complaint about a deposit, or pays its rest out after the term. The rules say who gets what."""
+        return await self._step(order, {"settle_deposit": {"order": id_of(order)}})
 
     async def voucher(self, order: HasId | str) -> bytes:
         """The verified voucher of a settled order. Anybody can check it with `verify_trade`."""
@@ -156,10 +187,10 @@ class AsyncOrders:
         return await self._read(answer)
 
     async def _read(self, answer: Json) -> Order:
-        record = answer["order"]
+        record, deposit = answer["order"], answer.get("deposit")
         price = await self._session.currencies.read_optional(record.get("price"))
         paid: dict[str, int] = {}
-        for part in record["paid"]:
+        for part in (deposit or record)["paid"]:
             paid[part["organisation"]] = paid.get(part["organisation"], 0) + int(part["amount"])
         return Order(
             id=record["id"], status=record["status"], listing=record["listing"], asset=record["asset"], buyer=record["buyer"],
@@ -168,4 +199,6 @@ class AsyncOrders:
             acceptance_deadline=time_of(record["acceptance_deadline_ms"]), settled=optional_time_of(record["settled_ms"]),
             complaint_deadline=optional_time_of(answer.get("complaint_deadline_ms")),
             content=answer.get("ordered_content") or None, delivered=record["delivered"] or None,
-            paid={payee: Money(price.currency, minor, price.places) for payee, minor in paid.items()} if price else {}, raw=answer)
+            paid={payee: Money(price.currency, minor, price.places) for payee, minor in paid.items()} if price else {}, raw=answer,
+            deposit=await read_deposit(deposit, self._session.currencies) if deposit else None, complaint=read_complaint(answer),
+            remedies=tuple(remedy["kind"] for remedy in answer.get("remedies", [])))

@@ -25,7 +25,7 @@ _CLOCK_ROUNDS = 3
 
 @dataclass(frozen=True)
 class Source:
-    """A file, and what entitles us to it. The open channel needs neither an order nor a grant."""
+    """A file, and what entitles us to it. The open channel and a new owner need neither an order nor a grant."""
 
     seller: str
     asset: str
@@ -33,6 +33,7 @@ class Source:
     order: str | None = None
     grant: str | None = None
     use: str | None = None
+    is_owner: bool = False
 
 
 async def find_service(session: Session, seller: str) -> Node:
@@ -118,7 +119,7 @@ class SellerRequests:
         query = {"order": source.order, "grant": source.grant, "use": source.use, "calls": calls}
         target = target_of(f"/v1/files/{segment(source.asset)}", query)
         headers = {"Range": span} if span else {}
-        if (source.order or source.grant) and (signer := await self._session.signer()):
+        if (source.order or source.grant or source.is_owner) and (signer := await self._session.signer()):
             now, nonce = from_now() + self._clock_offset_ms, secrets.token_hex(16)
             text = f"GET\n{source.seller}\n{target}\n{span}\n{now}\n{nonce}"
             signature = signer.sign(self._session.client.chain.message("download", text.encode())).hex()

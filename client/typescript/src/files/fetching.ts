@@ -31,6 +31,7 @@ export interface Fetched {
 
 type Access = {
   code: string;
+  basis?: string;
   seller: string;
   asset: string;
   fingerprint: string;
@@ -47,7 +48,7 @@ const OWNER = "OWNER_HAS_NO_DOWNLOAD";
 const LACKS_LICENCE = ["ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED"];
 
 function adviceFor(code: string): string {
-  if (code === OWNER) return "; ownership gives no download, so ask the former owner or a co-owner for the file";
+  if (code === OWNER) return "; no former owner serves you the file, so ask one, or a co-owner, for it";
   if (code === "ORDER_SEALED") return "; only `sanquan buy` continues a sealed order";
   return LACKS_LICENCE.includes(code) ? "; listings.search finds a licence" : "";
 }
@@ -62,6 +63,7 @@ export class Fetcher {
   async fetch(what: string): Promise<Fetched> {
     const { code, seller, asset, fingerprint, grant, use, ...access } = await this.find(what);
     check(code === "OK" || code === USE_NEEDED, code, `${what} cannot be downloaded${adviceFor(code)}`);
+    check(code !== USE_NEEDED || grant, code, `the first download of ${what} has a fee; \`buy\` pays it`);
     const order = access.order && !grant ? await new Orders(this.session).get(access.order) : undefined;
     // The seller may have recorded another fingerprint than the one that was ordered.
     const content = order?.content ?? fingerprint;
@@ -72,6 +74,7 @@ export class Fetcher {
       order: order?.id,
       grant: grant || undefined,
       use,
+      isOwner: access.basis === "OWNER",
     };
     if ((await this.destination.holds(content)) && order?.status !== "FUNDED") {
       this.destination.note = {};

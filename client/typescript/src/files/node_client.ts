@@ -22,13 +22,14 @@ export class NodeClient extends Client {
   /**
    * Orders a licence, downloads the file, checks it, accepts, settles, and saves the voucher as TO.voucher.
    * After any error or crash, repeat the call: it continues, and never pays twice. Wrong bytes throw `WrongContent`.
+   * `maxPrice` also covers a fee for the first download. In place of a listing, pass an order to continue it.
    */
   buy(listing: Id, options: BuyOptions): Promise<Purchase> {
     return Destination.use(this.chain, options, (destination) => buy(new Session(this), destination, listing, options));
   }
 
   /**
-   * Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open or licensed to you.
+   * Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open, licensed or sold to you.
    * A counted or paid licence spends one use. Repeating an interrupted call spends none.
    */
   fetch(what: Id, options: FetchOptions): Promise<Fetched> {

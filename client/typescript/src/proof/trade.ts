@@ -29,6 +29,8 @@ export interface Trade {
   exponent?: number;
   grant?: string;
   payments: { payee: TradeParty; money: decoded.Money }[];
+  /** The price stayed in escrow, so the voucher does not show that the seller received it. */
+  deposit?: boolean;
 }
 
 /** `fact` is the record that holds the trade. The names rest on the same assumptions. */
@@ -57,14 +59,15 @@ function readOrder(basis: VerifiedVoucher): Trade {
   const order = recordIn(basis, "order/") as decoded.OrderRecord;
   check(order.status === "SETTLED", INVALID, "the order is not settled");
   return {
-    kind: "licence",
+    kind: order.usage_grant ? "licence" : "sale",
     id: order.id,
     time_ms: order.settled_ms,
     asset: order.asset,
     seller: { id: order.seller },
     buyer: { id: order.buyer },
     ...(order.price?.currency && { price: order.price }),
-    grant: order.usage_grant,
+    ...(order.usage_grant && { grant: order.usage_grant }),
+    ...(order.price && order.paid.length === 0 && { deposit: true }),
     payments: order.paid.map(({ organisation, amount }) => ({
       payee: { id: organisation },
       money: { currency: order.price?.currency ?? "", amount },

@@ -6,6 +6,7 @@ import type { Action, Constraint, ListingChange, SplitPart } from "../generated/
 import type { Outcome } from "../http/answers.js";
 import { type CallOffer, readCallOffer } from "./call_offer.js";
 import type { Money, Price } from "./money.js";
+import { feeOf } from "./purchase_operations.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
 
@@ -17,6 +18,7 @@ type About = {
   content?: string;
   download?: string;
   has_service?: boolean;
+  sealed_required?: boolean;
 };
 type RawListing = decoded.ListingRecord & {
   terms: decoded.CreateListing;
@@ -49,6 +51,9 @@ export interface Listing {
   download: string;
   /** The routes and their price, if `client.api` calls it. */
   calls?: CallOffer;
+  /** Only `sanquan buy` can order it. */
+  sealedOnly: boolean;
+  feePerUse?: Money;
   raw: RawListing;
 }
 
@@ -68,6 +73,8 @@ export interface ListingOptions {
   purposes?: string[];
   constraints?: Constraint[];
   exclusive?: boolean;
+  /** Requires sealed delivery, to which each owner must consent with the statement `sealed-consent`. */
+  sealedOnly?: boolean;
   /** A repeated one returns the first listing. */
   reference?: string;
 }
@@ -105,6 +112,7 @@ export class Listings {
       constraints: options.constraints,
       purposes: options.purposes,
       exclusive: options.exclusive,
+      sealed_only: options.sealedOnly,
       licence_term_ms: String(durationMs(options.term)),
       valid_until_ms: endMs(options.until ?? "365d", await this.session.client.ledgerTime()),
     };
@@ -163,6 +171,8 @@ export class Listings {
       content: about.content ?? "",
       download: download === "OK" && !about.has_service ? "NO_SERVICE" : download,
       calls: raw.calls && (await readCallOffer(this.session, raw.calls)),
+      sealedOnly: about.sealed_required ?? false,
+      feePerUse: await this.session.optionalMoney(feeOf(terms.constraints)),
       raw,
     };
   }

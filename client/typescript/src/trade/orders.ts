@@ -1,27 +1,28 @@
 // `client.orders`: each step of an order. In Node.js, `client.buy` takes all of the buyer's steps in one call.
-import { utf8 } from "../bytes.js";
-import { contentHash, hexDigest } from "../crypto/digest.js";
 import { check } from "../error.js";
 import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
 import { verifyTrade } from "../proof/trade.js";
 import type { Operation } from "../transaction.js";
+import { type Complaint, type Deposit, type RawComplaint, type RawDeposit, readComplaint, readDeposit } from "./escrow.js";
 import { type Listing, Listings } from "./listings.js";
 import { Money, type Price } from "./money.js";
 import { orderOperation } from "./purchase_operations.js";
-import { firstUse, readAll, type Session, subjectOf } from "./session.js";
+import { firstUse, type Plea, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, type Id, idOf, optionalTimeOf, segment, timeOf } from "./values.js";
 
 export type OrderStatus = Exclude<decoded.OrderStatus, "ORDER_STATUS_UNSPECIFIED">;
-type RawOrder = {
+type RawOrder = RawComplaint & {
   order: decoded.OrderRecord;
   ordered_content?: string;
   complaint_deadline_ms?: string;
   sealed?: decoded.SealedOrderRecord;
+  deposit?: RawDeposit;
+  remedies?: { kind: string }[];
   stamp?: { time_ms: string };
 };
 
-/** A purchase of a licence. The price waits in escrow until the order is settled or refunded. */
+/** A purchase of a licence, or without a `listing` of the asset itself. The price waits in escrow until it is settled or refunded. */
 export interface Order {
   id: string;
   status: OrderStatus;
@@ -43,6 +44,12 @@ export interface Order {
   delivered?: string;
   /** What each payee got, as far as you may see it. */
   paid: Record<string, Money>;
+  /** The price of calls, from the settlement on. `orders.list` leaves it, `complaint` and `remedies` out. */
+  deposit?: Deposit;
+  /** While it is open. */
+  complaint?: Complaint;
+  /** What you can do now, such as "refer-complaint". */
+  remedies: string[];
   raw: RawOrder;
 }
 
@@ -129,15 +136,26 @@ export class Orders {
     return this.step(order, { accept_delivery: { order: idOf(order), received: content } });
   }
 
-  /** Disputes a delivery, so that the price stays in escrow. `evidence` is a fingerprint, by default that of the reason. */
-  complain(order: Id, { reason, evidence }: { reason: string; evidence?: string }): Promise<Order> {
-    return this.step(order, {
-      complain: {
-        order: idOf(order),
-        reason,
-        evidence: evidence ?? hexDigest(contentHash(this.session.client.chain), utf8(reason)),
-      },
-    });
+  /** Disputes a delivery or the rest of a deposit, which then stays in escrow. */
+  complain(order: Id, plea: Plea): Promise<Order> {
+    return this.step(order, { complain: { order: idOf(order), ...this.session.withEvidence(plea) } });
+  }
+
+  /** Takes your complaint back. A delivery then counts as accepted, and a deposit runs on. */
+  withdrawComplaint(order: Id): Promise<Order> {
+    return this.step(order, { withdraw_complaint: { order: idOf(order) } });
+  }
+
+  /** Takes an undecided complaint or appeal to the stand-ins. No deadline decides against you afterwards. */
+  referComplaint(order: Id, { reason }: { reason: string }): Promise<Order> {
+    return this.step(order, { refer_complaint: { order: idOf(order), reason } });
+  }
+
+  /** Appeals against the ruling on a complaint. The second ruling is final, and can be worse for you. */
+  appeal(order: Id, plea: Plea): Promise<Order> {
+    const { reason, evidence } = this.session.withEvidence(plea);
+    const [subject, values] = [`order/${idOf(order)}`, [{ name: "reason", value: reason }]];
+    return this.step(order, { make_statement: { form: "dispute-appeal", subject, values, evidence } });
   }
 
   /** Refunds an undelivered order. The seller may do so at any time, and the buyer after the delivery deadline. */
@@ -145,9 +163,20 @@ export class Orders {
     return this.step(order, { cancel_order: { order: idOf(order), reason } });
   }
 
-  /** Pays the escrow out and gives the buyer its licence. */
+  /** Pays the escrow out and gives the buyer its licence, or the asset. The price of calls becomes a deposit instead. */
   settle(order: Id): Promise<Order> {
     return this.step(order, { settle_order: { order: idOf(order) } });
+  }
+
+  /** The open and disputed deposits that you may see, or only the `ripe` ones. */
+  async deposits({ ripe, asset, limit }: { ripe?: boolean; asset?: string; limit?: number } = {}): Promise<Deposit[]> {
+    const found = await this.session.list<RawDeposit>("/v1/deposits", "deposits", { ripe: ripe || undefined, asset }, limit);
+    return readAll(found, (raw) => readDeposit(this.session, raw));
+  }
+
+  /** Carries out the result of a complaint about a deposit, or pays its rest out after the term. The rules say who gets what. */
+  settleDeposit(order: Id): Promise<Order> {
+    return this.step(order, { settle_deposit: { order: idOf(order) } });
   }
 
   /** The verified voucher of a settled order. Anybody can check it with `verifyTrade`. */
@@ -160,6 +189,7 @@ export class Orders {
 
   private async place(listing: Listing, reference: string, options: OrderOptions): Promise<Order> {
     await checkPrice(this.session, listing.price, options.maxPrice);
+    check(!listing.sealedOnly, "SEALING_REQUIRED", `the seller delivers only sealed, and this package cannot open a copy; run \`sanquan buy ${listing.id} -o FILE\``);
     const operation = orderOperation(listing.raw, {
       reference,
       purpose: options.purpose || onlyPurpose(listing.purposes),
@@ -180,10 +210,10 @@ export class Orders {
   }
 
   private async read(raw: RawOrder): Promise<Order> {
-    const { order } = raw;
+    const { order, deposit, remedies = [] } = raw;
     const price = await this.session.optionalMoney(order.price);
     const paid: Record<string, Money> = {};
-    for (const { organisation, amount } of order.paid) {
+    for (const { organisation, amount } of (deposit ?? order).paid) {
       const minor = (paid[organisation]?.minor ?? 0n) + BigInt(amount);
       if (price) paid[organisation] = new Money(price.currency, minor, price.places);
     }
@@ -205,6 +235,9 @@ export class Orders {
       content: raw.ordered_content || undefined,
       delivered: order.delivered || undefined,
       paid,
+      deposit: deposit && (await readDeposit(this.session, deposit)),
+      complaint: readComplaint(raw),
+      remedies: remedies.map(({ kind }) => kind),
       raw,
     };
   }

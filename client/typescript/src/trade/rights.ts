@@ -3,10 +3,10 @@ import { check } from "../error.js";
 import type { GrantRecord } from "../generated/decoded.js";
 import type { Action, Constraint, Right } from "../generated/wire.js";
 import type { Price } from "./money.js";
-import { type Session, subjectOf } from "./session.js";
+import { type Plea, type Session, subjectOf } from "./session.js";
 import { type Duration, endMs, type Id, idOf, sortedActions, timeOf } from "./values.js";
 
-type RawGrant = { id: string; grant: GrantRecord; state: string; effective_until_ms?: string };
+type RawGrant = { id: string; grant: GrantRecord; state: string; effective_until_ms?: string; added_ms?: string; revocation?: string };
 
 /** A right in an asset. */
 export interface Grant {
@@ -20,6 +20,10 @@ export interface Grant {
   state: string;
   start: Date;
   until: Date;
+  /** The time that stops have added to a paid licence. `until` includes it. */
+  addedMs: number;
+  /** The stop to appeal, if an office revoked the grant. */
+  revocation?: string;
   raw: RawGrant;
 }
 
@@ -36,6 +40,9 @@ export interface GrantOptions {
   parent?: Id;
   ownersBasisPoints?: number;
   priceMin?: Price;
+  /** The least that an operator may ask for `perCalls` calls, which is one by default. */
+  callPriceMin?: Price;
+  perCalls?: number;
 }
 
 export const OPERATING_ACTIONS: Action[] = ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"];
@@ -43,7 +50,8 @@ export const OPERATING_ACTIONS: Action[] = ["AGGREGATE", "PROCESS", "LIST", "PRI
 function read(raw: RawGrant): Grant {
   const { asset, grantor, holder, right, actions, valid_from_ms, valid_until_ms } = raw.grant;
   const [start, until] = [timeOf(valid_from_ms), timeOf(raw.effective_until_ms ?? valid_until_ms)];
-  return { id: raw.id, asset, grantor, holder, right, actions, state: raw.state, start, until, raw };
+  const [{ id, state, revocation }, addedMs] = [raw, Number(raw.added_ms ?? 0)];
+  return { id, asset, grantor, holder, right, actions, state, start, until, addedMs, revocation, raw };
 }
 
 export class Rights {
@@ -65,6 +73,8 @@ export class Rights {
         parent: options.parent && idOf(options.parent),
         owners_basis_points: options.ownersBasisPoints,
         price_min: (await this.session.optionalMoney(options.priceMin))?.toJSON(),
+        call_price_min: (await this.session.optionalMoney(options.callPriceMin))?.toJSON(),
+        per_calls: options.perCalls,
       },
     });
     await this.session.getAfter(outcome, "/v1/rights", { asset, holder });
@@ -73,9 +83,14 @@ export class Rights {
     return grant;
   }
 
-  /** Ends a grant that you made, or one in an asset that you own. */
-  async revoke(grant: Id, { reason }: { reason: string }): Promise<void> {
-    await this.session.send({ revoke_right: { grant: idOf(grant), reason } });
+  /** Ends a grant that you made, or one in an asset that you own. An authority cites the fingerprint of its `evidence`. */
+  async revoke(grant: Id, { reason, evidence }: { reason: string; evidence?: string }): Promise<void> {
+    await this.session.send({ revoke_right: { grant: idOf(grant), reason, evidence } });
+  }
+
+  /** Appeals against a stop that affects you, such as a grant's `revocation` or the freeze "asset/CODE". */
+  async appeal(stop: string, plea: Plea): Promise<void> {
+    await this.session.send({ appeal_stop: { subject: stop, ...this.session.withEvidence(plea) } });
   }
 
   /** The grants in an asset that you may see, newest first. */

@@ -6,8 +6,8 @@ import { backOff, type Query, targetOf } from "../http/nodes.js";
 import { PATIENCE_MS } from "./session.js";
 import { segment } from "./values.js";
 
-/** A file, and what entitles us to it. The open channel needs neither an order nor a grant. */
-export type Source = { seller: string; asset: string; content: string; order?: string; grant?: string; use?: string };
+/** A file, and what entitles us to it. The open channel and a new owner need neither an order nor a grant. */
+export type Source = { seller: string; asset: string; content: string; order?: string; grant?: string; use?: string; isOwner?: boolean };
 
 export interface SellerRequest {
   /** The path and the query, exactly as they are signed. */
@@ -158,11 +158,11 @@ export class SellerRequests {
   }
 
   private async fileRequest(range: string, more?: Query): Promise<SellerRequest> {
-    const [{ chain, signer }, { seller, asset, order, grant, use }] = [this.link, this.source];
+    const [{ chain, signer }, { seller, asset, order, grant, use, isOwner }] = [this.link, this.source];
     const target = targetOf({ path: `/v1/files/${segment(asset)}`, query: { order, grant, use, ...more } });
     const [request, timeMs] = [this.request(target), Date.now() + this.clockOffsetMs];
     if (range) request.headers.Range = range;
-    if (signer && (order || grant))
+    if (signer && (order || grant || isOwner))
       request.headers.Authorization = await downloadAuthorization(chain, signer, { seller, target, range, timeMs });
     return request;
   }

@@ -1,5 +1,6 @@
 // What the typed calls share: a client, the ledger's currencies, and reads that outlast a restarting or lagging node.
-import type { Chain } from "../crypto/digest.js";
+import { utf8 } from "../bytes.js";
+import { type Chain, contentHash, hexDigest } from "../crypto/digest.js";
 import { check, SanquanError } from "../error.js";
 import type { CurrencyRecord, ReferenceRecord, SectorRecord } from "../generated/decoded.js";
 import type { Text } from "../generated/wire.js";
@@ -13,6 +14,9 @@ type Stamped = { stamp: Schemas["Stamp"] };
 type Entry<T> = { key: string; record: T };
 export type Fact = { name: string; value: string; money?: WireMoney };
 type Result = { code: string; en?: string; zh?: string; facts?: Fact[]; would_pass?: Fact[] };
+
+/** `evidence` is a fingerprint, by default that of the reason. */
+export type Plea = { reason: string; evidence?: string };
 
 export const PATIENCE_MS = 30_000;
 const knownPlaces = new WeakMap<Chain, Map<string, number>>();
@@ -36,6 +40,14 @@ export class Session {
   /** The text in the client's language, or otherwise in the other one. */
   text(text?: Text): string {
     return text?.[this.client.language] || text?.en || text?.zh || "";
+  }
+
+  async rules(): Promise<number> {
+    return Number((await this.client.status()).rules ?? 1);
+  }
+
+  withEvidence({ reason, evidence }: Plea): Required<Plea> {
+    return { reason, evidence: evidence ?? hexDigest(contentHash(this.client.chain), utf8(reason)) };
   }
 
   send(...operations: Operation[]): Promise<Outcome> {

@@ -1,0 +1,53 @@
+"""What an order says about money that still waits: its deposit, and an open complaint."""
+
+from dataclasses import dataclass
+from datetime import datetime
+from typing import Literal
+
+from ..amounts import Currencies, Money
+from ..codec import Json
+from .values import optional_time_of
+
+
+@dataclass(frozen=True)
+class Deposit:
+    """The price of a licence for calls. The seller's claims draw it down, and the buyer can complain about the `rest` until `term_ends`.
+
+    `ripe` means that `orders.settle_deposit` would pass now.
+    """
+
+    order: str
+    status: Literal["OPEN", "DISPUTED", "PAID_OUT", "RETURNED"]
+    drawn: Money
+    refunded: Money
+    rest: Money
+    term_ends: datetime | None
+    ripe: bool
+
+
+@dataclass(frozen=True)
+class Complaint:
+    """`on_silence` is what happens at the `deadline` if nobody acts. A ruling refunds `refund_basis_points`, of which 10,000 are all."""
+
+    stage: Literal["OPENED", "PANEL", "DECIDED", "APPEALED", "FINAL"]
+    referred: bool
+    deadline: datetime | None
+    on_silence: Literal["BUYER_REFUNDED", "SELLER_PAID", "RULING_STANDS", "DECISION_AWAITED"] | None
+    refund_basis_points: int | None
+
+
+async def read_deposit(raw: Json, currencies: Currencies) -> Deposit:
+    price = await currencies.read(raw["price"])
+    drawn, refunded, rest = (Money(price.currency, int(raw.get(name, {}).get("amount") or 0), price.places)
+                             for name in ("drawn", "refunded", "rest"))
+    return Deposit(order=raw["order"], status=raw["status"].removeprefix("DEPOSIT_"), drawn=drawn, refunded=refunded, rest=rest,
+                   term_ends=optional_time_of(raw.get("term_ends_ms")), ripe=raw.get("ripe", False))
+
+
+def read_complaint(answer: Json) -> Complaint | None:
+    hearing, ruling = answer.get("hearing"), answer.get("ruling", {})
+    if hearing is None:
+        return None
+    return Complaint(stage=answer.get("dispute_status", "OPENED"), referred=hearing.get("referred", False),
+                     deadline=optional_time_of(ruling.get("appeal_ends_ms") if ruling else hearing.get("decision_deadline_ms")),
+                     on_silence=hearing.get("on_silence"), refund_basis_points=ruling.get("refund_basis_points"))

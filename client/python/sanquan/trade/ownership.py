@@ -1,0 +1,54 @@
+"""`client.ownership`: the sale of a whole asset with its file. The owner offers it as a draft, and the buyer's signature orders it."""
+
+import secrets
+from datetime import datetime
+
+from .. import wire
+from ..amounts import Price
+from ..codec import encode
+from ..errors import SanquanError, require
+from .orders import AsyncOrders, Order, check_price
+from .session import Session, segment
+from .values import Duration, end_ms
+
+
+class AsyncOwnership:
+    def __init__(self, session: Session) -> None:
+        self._session, self._client = session, session.client
+
+    async def offer(self, asset: str, *, buyer: str, price: Price, exchange: str, sealed: bool = False,
+                    until: datetime | Duration = "7d") -> str:
+        """Offers your asset to one buyer, and returns the draft's id. Co-owners sign that draft too. `exchange` hears a complaint."""
+        name, seller, path = self._client.profile.organisation_id, self._session.organisation, f"/v1/assets/{segment(asset)}"
+        owners = {one["organisation"] for one in (await self._client.get(path))["asset"]["owners"]}
+        seen, reference = await self._client.get(f"{path}/sale"), f"sale-{secrets.token_hex(12)}"
+        sale: wire.OrderOwnership = {
+            "asset": asset, "seller": seller, "buyer": name(buyer), "price": (await self._session.currencies.read(price)).to_wire(),
+            "client_reference": reference, "content": seen["content"], "grants": seen["grants"], "exchange": name(exchange),
+            "sealed": sealed}
+        outcome = await self._client.send({"submit_draft": {
+            "reference": reference, "signers": sorted({*owners, name(buyer)} - {seller}), "operations": [{"order_ownership": sale}],
+            "expires_ms": end_ms(until, await self._session.now_ms())}})
+        return outcome.subject
+
+    async def order(self, offer: str, *, asset: str, max_price: Price, sealed: bool = False) -> Order:
+        """Signs an offer of `asset`, which moves its price into escrow. `client.buy` continues the order. A repeat pays nothing.
+
+        Earlier licences outlast the sale, and /v1/assets/CODE/sale lists them. Only `sealed=True` agrees to a sealed delivery.
+        """
+        record, buyer = (await self._client.get(f"/v1/drafts/{segment(offer)}"))["draft"], self._session.organisation
+        draft = record["draft"]
+        # SECURITY: the seller wrote the draft, and our signature covers every operation in it.
+        sale = draft["operations"][0].get("order_ownership", {}) if len(draft["operations"]) == 1 else {}
+        require((sale.get("asset"), sale.get("buyer")) == (asset, buyer), "DRAFT_CONTENT",
+                f"{offer} is not just a sale of {asset} to you with its delivery")
+        require(sealed or not sale["sealed"], "SEALING_REQUIRED", "the delivery is sealed; pass sealed=True, and then use `sanquan buy`")
+        await check_price(self._session, await self._session.currencies.read(sale["price"]), max_price)
+        if buyer not in record["signed"]:
+            owners = sorted(set(draft["signers"]) - {buyer, *record["signed"]})
+            require(not owners, "BAD_REQUEST", f"{', '.join(owners)} must sign {offer} first")
+            content = self._client.chain.content_digest(encode("SubmitDraft", draft))
+            await self._client.send({"sign_draft": {"draft": offer, "content": content}})
+        if order := await AsyncOrders(self._session).by_reference(sale["client_reference"]):
+            return order
+        raise SanquanError("ORDER_UNKNOWN", f"you have signed {offer}, but it has made no order yet")

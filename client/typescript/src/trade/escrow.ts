@@ -1,0 +1,71 @@
+// What an order says about money that still waits: its deposit, and an open complaint.
+import type * as decoded from "../generated/decoded.js";
+import { Money } from "./money.js";
+import type { Session } from "./session.js";
+import { optionalTimeOf } from "./values.js";
+
+/** A time that waits for a decision is absent. */
+export type RawDeposit = decoded.DepositRecord & {
+  order: string;
+  price: decoded.Money;
+  rest: decoded.Money;
+  term_ends_ms?: string;
+  settle_after_ms?: string;
+  /** Of the rest, unless somebody acts. */
+  refund_basis_points?: number;
+  ripe?: boolean;
+};
+
+export type RawComplaint = {
+  dispute_status?: Complaint["stage"];
+  ruling?: { refund_basis_points: number; appeal_ends_ms?: string };
+  hearing?: { referred?: boolean; decision_deadline_ms?: string; on_silence?: Complaint["onSilence"] };
+};
+
+/** The price of a licence for calls. The seller's claims draw it down. */
+export interface Deposit {
+  order: string;
+  status: "OPEN" | "DISPUTED" | "PAID_OUT" | "RETURNED";
+  drawn: Money;
+  refunded: Money;
+  /** The buyer can complain about it until `termEnds`. */
+  rest: Money;
+  termEnds?: Date;
+  /** Whether `orders.settleDeposit` would pass now. */
+  ripe: boolean;
+}
+
+export interface Complaint {
+  stage: "OPENED" | "PANEL" | "DECIDED" | "APPEALED" | "FINAL";
+  referred: boolean;
+  deadline?: Date;
+  /** What happens at the deadline if nobody acts. */
+  onSilence?: "BUYER_REFUNDED" | "SELLER_PAID" | "RULING_STANDS" | "DECISION_AWAITED";
+  /** What a ruling refunds. 10,000 basis points are the whole. */
+  refundBasisPoints?: number;
+}
+
+export async function readDeposit(session: Session, raw: RawDeposit): Promise<Deposit> {
+  const { currency, places } = await session.money(raw.price);
+  const part = (sum?: decoded.Money) => new Money(currency, BigInt(sum?.amount || 0), places);
+  return {
+    order: raw.order,
+    status: raw.status.replace("DEPOSIT_", "") as Deposit["status"],
+    drawn: part(raw.drawn),
+    refunded: part(raw.refunded),
+    rest: part(raw.rest),
+    termEnds: optionalTimeOf(raw.term_ends_ms),
+    ripe: raw.ripe ?? false,
+  };
+}
+
+export function readComplaint({ hearing, ruling, dispute_status = "OPENED" }: RawComplaint): Complaint | undefined {
+  if (!hearing) return undefined;
+  return {
+    stage: dispute_status,
+    referred: hearing.referred ?? false,
+    deadline: optionalTimeOf(ruling ? ruling.appeal_ends_ms : hearing.decision_deadline_ms),
+    onSilence: hearing.on_silence,
+    refundBasisPoints: ruling?.refund_basis_points,
+  };
+}
