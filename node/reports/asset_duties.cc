@@ -5,6 +5,7 @@
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/standing.h"
 #include "contracts/rights/stops.h"
@@ -199,7 +200,7 @@ void add_grant(Agenda& agenda, const std::string& id, const wire::GrantRecord& g
         return;
     }
     const contracts::Context& now = agenda.source.context;
-    const Item item{keys::grant(id), id, grant.asset(), paid_until(agenda.state, now, grant)};
+    const Item item{keys::grant(id), id, grant.asset(), paid_until(agenda.state, now, id, grant)};
     if (!agenda.ends_soon(item.deadline_ms) ||
         chain_in_force(agenda.state, now, contracts::term_chain(agenda.state, id)).refused()) {
         return;
