@@ -4,6 +4,7 @@
 #include "contracts/core/records.h"
 #include "contracts/money/balances.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_payment.pb.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/payment_keys.h"
@@ -32,23 +33,30 @@ std::vector<TradeCredit> credits_in(const Overlay& overlay) {
     return credits;
 }
 
-// Nothing when the claimed calls complete no further minor unit.
-std::optional<wire::RecordUse> use_paid_by(const wire::ClaimMeter& claim, const Overlay& overlay,
-                                           Overlay::Position start) {
-    const Bytes key = keys::meter(claim.meter());
-    const auto meter = peek_existing<wire::MeterRecord>(overlay, key);
-    const Amount before = amount_of(overlay.value_at(start, key)->as<wire::MeterRecord>()->paid());
-    if (amount_of(meter->paid()) == before) {
+// A claim pays out of the meter and out of its order's deposit. Nothing when its calls complete no further minor unit.
+std::optional<wire::RecordUse> use_paid_by(const wire::ClaimMeter& claim, const Overlay& overlay) {
+    Amount paid;
+    for (const TradeCredit& part : credits_in(overlay)) {
+        paid = *paid.plus(part.amount);
+    }
+    if (paid.is_zero()) {
         return std::nullopt;
     }
+    const auto meter = peek_existing<wire::MeterRecord>(overlay, keys::meter(claim.meter()));
     wire::RecordUse use;
     use.set_grant(meter->grant());
-    *use.mutable_paid() =
-        make_money(meter->paid().currency(), *amount_of(meter->paid()).minus(before));
+    *use.mutable_paid() = make_money(claim_currency(overlay, *meter), paid);
     return use;
 }
 
 }  // namespace
+
+std::string claim_currency(const ReadView& view, const wire::MeterRecord& meter) {
+    return meter.has_deposit() ? meter.deposit().currency()
+                               : peek_existing<wire::OrderRecord>(view, keys::order(meter.order()))
+                                     ->price()
+                                     .currency();
+}
 
 void TradeLog::begin_transaction(std::uint32_t index, ByteView nonce) {
     transaction_ = index;
@@ -58,9 +66,8 @@ void TradeLog::begin_transaction(std::uint32_t index, ByteView nonce) {
 void TradeLog::note(const wire::Operation& operation, const Context& context,
                     const Overlay& overlay, Overlay::Position start) {
     const bool is_sale = operation.has_trade_ownership();
-    const auto claimed = operation.has_claim_meter()
-                             ? use_paid_by(operation.claim_meter(), overlay, start)
-                             : std::nullopt;
+    const auto claimed =
+        operation.has_claim_meter() ? use_paid_by(operation.claim_meter(), overlay) : std::nullopt;
     const wire::RecordUse& use = claimed ? *claimed : operation.record_use();
     if (&overlay != &overlay_ || (!is_sale && !use.has_paid())) {
         return;

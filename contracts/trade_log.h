@@ -5,13 +5,18 @@
 #pragma once
 
 #include <cstddef>
+#include <string>
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "ledger/codec/calls.pb.h"
 #include "ledger/codec/proof.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts {
+
+// The currency of the meter's calls, or of the package that bought them. Empty for free calls.
+std::string claim_currency(const ReadView& view, const wire::MeterRecord& meter);
 
 class TradeLog {
   public:

@@ -6,6 +6,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/market/meters.h"
+#include "contracts/money/deposit_records.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/figures.h"
@@ -31,6 +32,10 @@ Status locate_money(const Source& source, std::map<std::string, Supply>& supplie
         }
     };
     SANQUAN_TRY(source.each<wire::OrganisationRecord>("organisation/", add_balances));
+    SANQUAN_TRY(
+        source.each<wire::DepositRecord>("deposit/", [&](const std::string&, const auto& deposit) {
+            supplies[deposit.price().currency()].escrow.add(contracts::rest_of_deposit(deposit));
+        }));
     SANQUAN_TRY(
         source.each<wire::MeterRecord>("meter/", [&](const std::string&, const auto& meter) {
             if (meter.has_deposit() && meter.status() == wire::METER_OPEN) {

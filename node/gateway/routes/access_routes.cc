@@ -76,6 +76,9 @@ std::string_view basis_name(contracts::AccessBasis basis) {
     if (basis == contracts::AccessBasis::kSample) {
         return "SAMPLE";
     }
+    if (basis == contracts::AccessBasis::kOwner) {
+        return "OWNER";
+    }
     if (basis == contracts::AccessBasis::kMeter) {
         return "METER";
     }

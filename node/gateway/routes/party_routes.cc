@@ -4,6 +4,7 @@
 #include <set>
 
 #include "contracts/core/records.h"
+#include "contracts/rights/revocations.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
@@ -14,7 +15,9 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/organisation_id.h"
+#include "ledger/model/split_keys.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/stop_keys.h"
 #include "ledger/state/read_cache.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
@@ -129,6 +132,13 @@ json::object grant_json(const contracts::HeldGrant& grant) {
         grant.until_ms != contracts::kUntilDecided) {
         object["effective_until_ms"] = std::to_string(grant.until_ms);
     }
+    if (grant.until_ms > grant.record.valid_until_ms()) {
+        if (grant.until_ms == contracts::kUntilDecided) {
+            object["waits"] = true;
+        } else {
+            object["added_ms"] = std::to_string(grant.until_ms - grant.record.valid_until_ms());
+        }
+    }
     json::array parents;
     for (const auto& parent : grant.rests_on) {
         parents.push_back(json::string(parent));
@@ -196,6 +206,14 @@ json::object shown_grant(const RightsQuestion& question, const NotingView& view,
     add_revenue_terms(question.now, grant.id, question.viewer, shown);
     if (shown.contains("owners_basis_points")) {
         view.note(keys::revenue(grant.id));
+    }
+    if (shown.contains("call_price_min")) {
+        view.note(keys::promise(grant.id));
+    }
+    const Bytes key = keys::grant(grant.id);
+    if (grant.state == Code::kGrantRevoked &&
+        contracts::open_revocation(*question.now.view, question.now.time, key)) {
+        shown["revocation"] = keys::revocation(key);
     }
     return shown;
 }

@@ -2,7 +2,9 @@
 
 #include "contracts/core/records.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/model/split_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/views/record_access.h"
 
@@ -18,6 +20,11 @@ void add_revenue_terms(const StateSnapshot& now, const std::string& grant,
     shown["owners_basis_points"] = terms->owners_basis_points();
     if (terms->has_price_min()) {
         shown["price_min"] = to_json(terms->price_min());
+    }
+    const auto promise = contracts::peek<wire::PromiseRecord>(*now.view, keys::promise(grant));
+    if (promise && promise->has_call_price_min()) {
+        shown["call_price_min"] = to_json(promise->call_price_min());
+        shown["per_calls"] = promise->per_calls();
     }
 }
 

@@ -4,6 +4,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
+#include "contracts/rights/paid.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
@@ -21,12 +22,10 @@ bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& li
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
                                   const wire::ListingRecord& listing) {
     const ReadView& view = *state.view;
-    const Code download =
-        contracts::find_call_offer(view, listing.id())
-            ? Code::kAccessCallsOnly
-            : contracts::decide_listed_file(
-                  view, contracts::block_on(view, chain, state.height.next(), state.time),
-                  listing.terms());
+    const auto block = contracts::block_on(view, chain, state.height.next(), state.time);
+    const bool sells_calls = static_cast<bool>(contracts::find_call_offer(view, listing.id()));
+    const Code download = sells_calls ? Code::kAccessCallsOnly
+                                      : contracts::decide_listed_file(view, block, listing.terms());
     const CatalogueEntry entry = load_entry(view, listing.terms().asset());
     const auto seller =
         contracts::load<wire::OrganisationRecord>(view, keys::organisation(listing.seller()))
@@ -38,9 +37,11 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
             {"content", to_hex(entry.asset.content())},
             {"public", is_public_listing(state, listing)},
             {"download", text(download)},
-            {"sealed", text(contracts::decide_sealed_offer(
-                           view, contracts::block_on(view, chain, state.height.next(), state.time),
-                           listing))},
+            {"sealed", text(contracts::decide_sealed_offer(view, block, listing))},
+            {"sealed_required", contracts::is_sealed_only(view, listing.id())},
+            {"deposit", sells_calls && listing.terms().has_price() &&
+                            !contracts::needs_agreement(listing.terms()) &&
+                            block.has(contracts::Change::kOneEscrow)},
             {"has_service", view.get(keys::service(listing.seller())).has_value()}};
 }
 

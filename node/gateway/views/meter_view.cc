@@ -2,12 +2,14 @@
 
 #include <boost/json/array.hpp>
 
+#include "contracts/market/meter_split.h"
 #include "contracts/money/meter_records.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::node {
 
-boost::json::object meter_json(const ReadView& view, const wire::MeterRecord& meter, TimeMs time) {
+boost::json::object meter_json(const ReadView& view, const wire::MeterRecord& stored, TimeMs time) {
+    const wire::MeterRecord meter = contracts::with_owners_change(view, stored);
     boost::json::object shown = to_json(meter);
     shown["rounding"] = boost::json::array();
     if (meter.status() == wire::METER_CLOSED) {

@@ -10,6 +10,7 @@
 namespace sanquan::node {
 
 // The record with its listing's offer and its status at `time`. The list `rounding` stays empty, because it names the owners.
-boost::json::object meter_json(const ReadView& view, const wire::MeterRecord& meter, TimeMs time);
+// Its times are those that hold after any change of owners.
+boost::json::object meter_json(const ReadView& view, const wire::MeterRecord& stored, TimeMs time);
 
 }  // namespace sanquan::node

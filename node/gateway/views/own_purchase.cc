@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "contracts/core/records.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/market/sealed_orders.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/state_market.pb.h"
@@ -40,7 +41,7 @@ class Holdings {
 
     void add_order(const std::string& reference, const std::string& id) {
         auto order = contracts::load<wire::OrderRecord>(view_, keys::order(id));
-        if (order && order->asset() == asset_) {
+        if (order && order->asset() == asset_ && !contracts::sells_ownership(*order)) {
             const bool is_settled = order->status() == wire::SETTLED;
             const bool is_open = !is_settled && order->status() != wire::REFUNDED;
             const bool is_licensed = is_settled && is_running(order->usage_grant());

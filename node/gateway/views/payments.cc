@@ -2,6 +2,7 @@
 
 #include <boost/json/object.hpp>
 
+#include "contracts/money/deposit_records.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
@@ -64,7 +65,11 @@ Result<std::optional<json::object>> payment(const LedgerService& ledger, const H
             shown["price"] = to_json(order->price());
             shown["usage_grant"] = order->usage_grant();
             json::array paid;
-            for (const auto& part : order->paid()) {
+            const auto deposit = contracts::find_deposit(*ledger.state().view, order->id());
+            if (deposit) {
+                shown["deposit_status"] = wire::DepositStatus_Name(deposit->status());
+            }
+            for (const auto& part : deposit ? deposit->paid() : order->paid()) {
                 paid.push_back(to_json(part));
             }
             shown["paid"] = std::move(paid);

@@ -22,7 +22,7 @@ constexpr std::string_view kPublic[] = {
     "node",         "node-key",     "nodes",          "epoch",      "epochs",        "role",
     "organisation", "key",          "supply",         "franchise",  "franchise-end", "pilot",
     "tender",       "unconfirmed",  "former-periods", "acceptance", "stakes",        "rule",
-    "rule-index",   "delivery-key", "delivery-keys",  "service"};
+    "rule-index",   "delivery-key", "delivery-keys",  "service",    "sealing"};
 
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.
@@ -79,14 +79,36 @@ bool concerns(const StateSnapshot& state, const Bytes& key, const std::string& s
     return sees_any_asset(state, subjects_of(*state.view, *record, {subject}), viewer);
 }
 
+// The record whose parties also read the one at `key`, which does not name them all. Empty if there is none.
+Bytes main_record_of(const Bytes& key, const KeyShape& shape) {
+    if (shape.id.empty()) {
+        return {};
+    }
+    if (shape.type == "revocation") {
+        return key.substr(key.find('/') + 1);
+    }
+    if (shape.type == "hearing") {
+        return keys::dispute(shape.id);
+    }
+    if (shape.type == "listing-split") {
+        return keys::listing(shape.id);
+    }
+    if (shape.type == "revenue-promise") {
+        return keys::revenue(shape.id);
+    }
+    return shape.type == "order-sale" || shape.type == "deposit" ? keys::order(shape.id) : Bytes();
+}
+
 }  // namespace
 
 bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& viewer) {
     if (viewer.sees_everything) {
         return true;
     }
+    const bool is_about_appeal =
+        shape.type == "stop-case" || shape.type == "stop-appeal" || shape.type == "revocation";
     if (shape.type == "proposal" ||
-        (shape.type == "stop-case" && has_role(state, viewer.organisation, wire::LEADING_GROUP))) {
+        (is_about_appeal && has_role(state, viewer.organisation, wire::LEADING_GROUP))) {
         return has_role(state, viewer.organisation, wire::LEADING_GROUP);
     }
     if (shape.type == "collected") {
@@ -132,7 +154,9 @@ Status may_read(const StateSnapshot& state, const Bytes& key, const MaybeViewer&
     if (!viewer) {
         return fail(Code::kAuthenticationRequired, "key=" + key);
     }
-    if (concerns(state, key, shape.id, *viewer)) {
+    const Bytes main_key = main_record_of(key, shape);
+    if (concerns(state, key, shape.id, *viewer) ||
+        (!main_key.empty() && concerns(state, main_key, shape.id, *viewer))) {
         return {};
     }
     return fail(Code::kForbidden, "you are not a party to this record");

@@ -42,7 +42,6 @@ Result<std::vector<journal::Row>> ReferencedJournal::find_settlements(
     SANQUAN_TRY_ASSIGN(const auto orders, find_orders(filter));
     std::vector<journal::Row> settlements;
     journal::Filter in_block = filter;
-    in_block.kinds = {journal::Kind::kSettlement};
     in_block.reference.clear();
     for (const std::string& order : orders) {
         SANQUAN_TRY_ASSIGN(const auto paid, index_.find(order, "", 1, HistoryList::kPayments));
@@ -52,10 +51,11 @@ Result<std::vector<journal::Row>> ReferencedJournal::find_settlements(
         in_block.from = std::max(filter.from, paid.places[0].height);
         in_block.to = std::min(filter.to, paid.places[0].height);
         SANQUAN_TRY(visible_.walk(in_block, [&](const journal::Row& row) {
-            if (row.subject == order && row.reference != filter.reference) {
+            const bool is_found = row.settles_order() && row.subject == order;
+            if (is_found && row.reference != filter.reference) {
                 settlements.push_back(row);
             }
-            return row.subject != order;
+            return !is_found;
         }));
     }
     return settlements;

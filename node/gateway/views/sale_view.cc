@@ -110,6 +110,9 @@ boost::json::object sale_json(const ReadView& view, const contracts::BlockContex
     body["grants_ending"] = std::to_string(ending);
     body["revised"] = contracts::last_unseen_change(view, context, code, asset, nobody).value != 0;
     body["binding"] = block.has(contracts::Change::kSaleAsSigned);
+    body["carries_data"] = false;
+    body["delivery_possible"] =
+        block.has(contracts::Change::kOneEscrow) && !asset.content().empty();
     body["former_owner_may_object"] = former_owner_may_object(view, code);
     body["shares_content"] = !contracts::copies_of(view, code).empty();
     add_remaining_rights(sold, context, code, body);

@@ -140,6 +140,7 @@ json::object steps_subject_json(const steps::Question& question) {
 json::object way_json(const steps::Question& question, const steps::Way& way) {
     json::object shown = steps_subject_json(question);
     shown["seller"] = way.seller;
+    shown["rules"] = question.block.rules;
     shown["on_sale"] = way.on_sale;
     shown["steps"] = steps_json(question, way.steps);
     shown["exchanges"] = json::array(way.exchanges.begin(), way.exchanges.end());

@@ -80,8 +80,13 @@ Result<Bytes> TradeProver::prove_match(journal::Filter filter,
                         id_of(found[1].place) +
                         "; name one by the id that `sanquan trades --wide` shows");
     }
-    if (row.kind == Kind::kSettlement) {
+    if (row.settles_order()) {
         return prove_order(row.subject);
+    }
+    if (row.subject.starts_with("O-")) {
+        return fail(Code::kUnsupported,
+                    "a deposit's record shows who got its rest; run: sanquan prove state deposit/" +
+                        row.subject);
     }
     const Bytes key = keys::trades(row.place.height);
     if (!has_leaves(row) || !contracts::exists(*now_.view, key)) {

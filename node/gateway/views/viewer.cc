@@ -94,7 +94,7 @@ bool knows_delivery_keys(std::string_view path) {
     const auto is_list_or_item = [path](std::string_view list) {
         return path == list || path.substr(0, path.rfind('/')) == list;
     };
-    return path == "/v1/access" || is_list_or_item("/v1/market/orders") ||
+    return path == "/v1/access" || path == "/v1/deposits" || is_list_or_item("/v1/market/orders") ||
            is_list_or_item("/v1/meters");
 }
 

@@ -35,10 +35,17 @@ void hide_deal(journal::Row& row) {
     hide_origin(row);
 }
 
+// Whether the row pays out an order's price or the rest of its deposit. Every payee can read those records.
+bool pays_for_order(const journal::Row& row) {
+    return row.settles_order() ||
+           (row.kind == journal::Kind::kPaidUse && row.subject.starts_with("O-"));
+}
+
 // The shares of such a price follow from the terms of other parties' grants. An order's record shows its own split.
 bool has_private_split(const journal::Row& row) {
     return (row.kind == journal::Kind::kSale || row.kind == journal::Kind::kShares ||
             row.kind == journal::Kind::kPaidUse) &&
+           !pays_for_order(row) &&
            std::ranges::any_of(row.movements, [&](const journal::Movement& one) {
                return !one.is_debit && one.party != row.seller;
            });
@@ -91,7 +98,8 @@ bool VisibleJournal::sees(const journal::Row& row) const {
     using journal::Kind;
     const std::string& reader = viewer_.organisation;
     // The record of a use does not name the grantor.
-    const bool is_use = row.kind == Kind::kUse || row.kind == Kind::kPaidUse;
+    const bool is_use =
+        row.kind == Kind::kUse || (row.kind == Kind::kPaidUse && !pays_for_order(row));
     if (viewer_.sees_everything || row.sender == reader ||
         (row.names(reader) && !(is_use && row.seller == reader))) {
         return true;
@@ -102,10 +110,9 @@ bool VisibleJournal::sees(const journal::Row& row) const {
     if (row.kind == Kind::kRefusal) {  // its asset may not exist
         return oversees(row.asset) && load_asset(now_, row.asset).has_value();
     }
-    return (row.kind == Kind::kSettlement && row.movement_of(reader) != nullptr) ||
-           oversees(row.asset) || std::ranges::any_of(row.sources, [&](const std::string& source) {
-               return oversees(source);
-           });
+    return (pays_for_order(row) && row.movement_of(reader) != nullptr) || oversees(row.asset) ||
+           std::ranges::any_of(row.sources,
+                               [&](const std::string& source) { return oversees(source); });
 }
 
 Status VisibleJournal::walk(const journal::Filter& filter, const journal::Visitor& visit) const {

@@ -10,16 +10,15 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
-#include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/registry.h"
 #include "ledger/codec/state_asset.pb.h"
-#include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/transaction.h"
 #include "ledger/state/read_cache.h"
 #include "node/reports/journal/describe.h"
+#include "node/reports/journal/running_totals.h"
 #include "node/reports/journal/traced_state.h"
 
 namespace sanquan::journal {
@@ -51,23 +50,6 @@ std::vector<Movement> movements_of(const std::vector<contracts::BalanceChange>& 
         movements.push_back({change.party, change.amount, change.is_debit});
     }
     return movements;
-}
-
-// A claim names only totals, so its own calls and price are what the meter gained.
-void count_claimed_calls(const wire::MeterRecord& before, const ReadView& state, Row& row) {
-    const auto after = contracts::load_existing<wire::MeterRecord>(state, keys::meter(before.id()));
-    row.detail = std::to_string(after.claimed() - before.claimed()) + " calls";
-    const Amount paid =
-        *contracts::amount_of(after.paid()).minus(contracts::amount_of(before.paid()));
-    if (paid.is_zero()) {
-        row.kind = Kind::kUse;
-    } else {
-        row.amount = paid;
-    }
-    // A statement lists the calls of a package under the currency that bought it.
-    row.currency = after.has_deposit()
-                       ? after.deposit().currency()
-                       : contracts::find_order(state, after.order()).record.price().currency();
 }
 
 class BlockRows {
@@ -103,10 +85,10 @@ class BlockRows {
                 }
             } else if (const auto* traced = find_traced(operation, row.place)) {
                 row.subject = transaction.receipt.results(i).subject();
-                const auto claimed = meter_claimed_by(operation);
+                const RunningTotals totals(operation, state_);
                 state_.pass(*traced);
                 row.movements = movements_of(traced->balances);
-                describe_done(operation, claimed, row);
+                describe_done(operation, totals, row);
             } else if (replays_) {
                 SANQUAN_TRY(replay_draft(operation, context, row.place, drafted));
                 SANQUAN_TRY(replay_legs(operation, context, row.place, drafted));
@@ -157,16 +139,8 @@ class BlockRows {
                    : nullptr;
     }
 
-    [[nodiscard]] std::optional<wire::MeterRecord> meter_claimed_by(
-        const wire::Operation& operation) const {
-        return operation.has_claim_meter()
-                   ? contracts::load<wire::MeterRecord>(
-                         state_, keys::meter(operation.claim_meter().meter()))
-                   : std::nullopt;
-    }
-
     Status replay(const wire::Operation& operation, const contracts::Context& context, Row& row) {
-        const auto claimed = meter_claimed_by(operation);
+        const RunningTotals totals(operation, state_);
         Overlay& overlay = state_.overlay();
         overlay.begin();
         const auto execution = contracts::execute(operation, context, overlay);
@@ -180,20 +154,18 @@ class BlockRows {
                                                   " does not replay; run sanquan-node verify-data");
         }
         row.subject = outcome->subject;
-        describe_done(operation, claimed, row);
+        describe_done(operation, totals, row);
         return {};
     }
 
-    // `claimed` is the meter before the operation. The row has its subject and movements.
-    void describe_done(const wire::Operation& operation,
-                       const std::optional<wire::MeterRecord>& claimed, Row& row) const {
+    // The row has its subject and movements.
+    void describe_done(const wire::Operation& operation, const RunningTotals& totals,
+                       Row& row) const {
         describe(operation, state_, row);
-        if (claimed) {
-            count_claimed_calls(*claimed, state_, row);
-        }
+        totals.count(state_, row);
         // A use costs its price once for each seller in the chain of grants.
         if (const Movement* paid = row.movement_of(row.sender);
-            row.kind == Kind::kPaidUse && paid != nullptr) {
+            row.kind == Kind::kPaidUse && paid != nullptr && paid->is_debit) {
             row.amount = std::max(row.amount.value_or(Amount()), paid->amount);
         }
     }

@@ -11,6 +11,7 @@
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
 #include "contracts/market/meters.h"
+#include "contracts/market/ownership_orders.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
@@ -141,6 +142,15 @@ void read_order(const wire::OrderRecord& order, Row& row) {
     row.buyer = order.buyer();
     set_money(row, order.price());
     add_party(row, order.exchange());
+    if (row.kind == Kind::kSettlement && contracts::sells_ownership(order)) {
+        row.kind = Kind::kSale;
+    } else if (row.kind == Kind::kSettlement && order.has_price() && order.paid().empty()) {
+        // A deposit counts as turnover when it is paid out, and its rest may still go back.
+        row.amount.reset();
+        row.detail = "DEPOSIT";
+    } else if (row.kind == Kind::kRefund && order.status() == wire::COMPLAINED) {
+        row.kind = Kind::kComplaint;  // the decision waits for an appeal
+    }
 }
 
 void read_record(const Message& terms, const ReadView& state, Row& row) {
@@ -212,7 +222,7 @@ void read_opening_or_closing(const wire::Operation& operation, const ReadView& s
     }
 }
 
-// A claim is a use of the licence, and has its meter as the reference. count_claimed_calls() adds the figures.
+// A claim is a use of the licence, and has its meter as the reference. RunningTotals adds the figures.
 void read_claim(const ReadView& state, Row& row) {
     const wire::MeterRecord meter = read_meter(state, row);
     row.subject = meter.grant();

@@ -75,6 +75,10 @@ struct Row {
     [[nodiscard]] bool is_trade() const {
         return kind == Kind::kSale || kind == Kind::kSettlement || kind == Kind::kPaidUse;
     }
+    // A kSettlement, or the kSale of an asset with its delivery.
+    [[nodiscard]] bool settles_order() const {
+        return kind == Kind::kSettlement || (kind == Kind::kSale && operation == "settle_order");
+    }
     // Whether `party` is the sender, the seller, the buyer or one of the others.
     [[nodiscard]] bool names(std::string_view party) const;
     [[nodiscard]] const Movement* movement_of(std::string_view party) const;

@@ -6,7 +6,7 @@
 namespace sanquan::journal {
 
 bool has_leaves(const Row& row) {
-    return row.kind == Kind::kSale ||
+    return (row.kind == Kind::kSale && !row.settles_order()) ||
            (row.kind == Kind::kPaidUse &&
             (row.operation == "record_use" || row.operation == "claim_meter"));
 }

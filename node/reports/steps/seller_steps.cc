@@ -13,6 +13,7 @@
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/named_officer.h"
 #include "contracts/rights/pledges.h"
+#include "contracts/rights/split.h"
 #include "contracts/tenders/franchises.h"
 #include "ledger/codec/delivery.pb.h"
 #include "ledger/model/asset_code.h"
@@ -256,12 +257,18 @@ class SellerSteps {
         const auto dues = dues_of(state, rehearsal_.now(), asset_, stakes, way_.seller);
         if (const auto payable = contracts::require_payable(dues); payable.refused()) {
             rehearsal_.halt({.state = State::kBlocked, .refusal = payable.refusal()});
+        } else if (rehearsal_.now().has(contracts::Change::kOneSplit)) {
+            const wire::Split split =
+                contracts::split_of(state, rehearsal_.now(), {code_, grant_, way_.seller});
+            for (const wire::SplitShare& share : split.shares()) {
+                way_.dues[share.organisation()] += share.basis_points();
+            }
         } else if (!dues.empty()) {
             for (const auto& portion : portions_of(state, rehearsal_.now(), dues, way_.seller)) {
                 way_.dues[portion.payee] = portion.basis_points;
             }
-            way_.dues.erase(way_.seller);
         }
+        way_.dues.erase(way_.seller);
         for (const auto& stake : stakes) {
             if (stake.terms &&
                 contracts::amount_of(stake.terms->price_min()) > contracts::amount_of(least)) {
