@@ -59,6 +59,7 @@ Verdict pass_doors(Passage passage) {
     SANQUAN_TRY_PASS(pass_office_door(passage));
     SANQUAN_TRY_PASS(pass_substance_door(passage));
     SANQUAN_TRY_PASS(pass_content_door(passage));
+    SANQUAN_TRY_PASS(pass_gate_door(passage));
     SANQUAN_TRY_PASS(pass_ownership_door(passage));
     SANQUAN_TRY_PASS(pass_stop_door(passage));
     SANQUAN_TRY_PASS(pass_right_door(passage));

@@ -58,7 +58,8 @@ enum class Reason : std::uint8_t {
     kFranchise,      // somebody else has the sector to itself
     kSellersRight,
     kLeastPrice,          // of the owners or of a source's owners
-    kStatement,           // against the asset or the seller, such as an unanswered incident
+    kAssetStatement,      // such as an unanswered incident
+    kSellerStatement,     // such as an overdue finding
     kNoTitle,             // the content belongs to another asset's owners, or they may still appeal
     kConsent,             // withdrawn from the content or from a source
     kInheritedStatement,  // against a source, a twin or the original
@@ -68,12 +69,12 @@ enum class Reason : std::uint8_t {
 struct Giving {
     Way way;
     const std::string& asset;
-    const std::string& seller;      // empty when all owners sell the asset
-    std::string_view party = {};    // empty for anybody
-    std::string_view grant = {};    // the seller's right; empty when the owners give
-    std::string_view listing = {};  // if this giving is sold through one
-    ByteView content = {};          // empty for the asset's present content
-    const wire::Money* price = nullptr;
+    const std::string& seller;           // empty when all owners sell the asset
+    std::string_view party = {};         // empty for anybody
+    std::string_view grant = {};         // the seller's right; empty when the owners give
+    std::string_view listing = {};       // if this giving is sold through one
+    ByteView content = {};               // empty for the asset's present content
+    const wire::Money* price = nullptr;  // of the order, or of a use under a direct licence
     std::vector<std::string> purposes = {};
     bool is_exclusive = false;
     std::size_t source_grants_max = kSourceGrantsMax;  // bounds the reads of a light operation

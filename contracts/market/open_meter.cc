@@ -1,6 +1,6 @@
 // OpenMeter 开立计量账户: the buyer of calls puts a deposit into escrow and names the key that signs its running totals.
 //
-// The calls are judged here, as one use of the licence. A claim only pays for them. /v1/access tries this operation out
+// The calls are judged here and at the gate, as one use. A claim only pays for them. /v1/access tries this operation out
 // again, so whatever would refuse a new meter also stops the calls of an open one.
 #include <utility>
 
@@ -9,6 +9,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/before_4_gate.h"
 #include "contracts/market/meters.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/meter_records.h"
@@ -62,16 +63,6 @@ Verdict check_deposit(const wire::OpenMeter& operation, const wire::CallOffer& o
                         {fact("deposit", price_text(wanted))});
 }
 
-// Each call at a price is a new sale, which an authority's step against the listing forbids.
-Verdict require_listing_not_barred(const ReadView& view, const Context& context,
-                                   const std::string& id) {
-    if (find_listing(view, id).record.status() == wire::LISTING_REVOKED) {
-        return refuse(Code::kListingStatus,
-                      {fact("listing.status", wire::ListingStatus_Name(wire::LISTING_REVOKED))});
-    }
-    return require_not_frozen(view, context, keys::listing(id));
-}
-
 }  // namespace
 
 Verdict OpenMeterContract::preflight(const Operation& operation, const Context& context) {
@@ -115,7 +106,9 @@ Verdict OpenMeterContract::check(const Preflighted<Operation>& stage, const Read
     const wire::MeterRecord meter = new_meter(operation, order, context, view);
     SANQUAN_TRY_PASS(check_metered_use(use_of(view, meter), context, view));
     if (offer->has_price()) {
-        SANQUAN_TRY_PASS(require_listing_not_barred(view, context, order.listing()));
+        if (!context.has(Change::kOneGate)) {
+            SANQUAN_TRY_PASS(may_sell_calls_before_4(view, context, order.listing()));
+        }
         SANQUAN_TRY_PASS(require_funds(view, context.sender, operation.deposit()));
     }
     return require_new(view, keys::meter(meter.id()));

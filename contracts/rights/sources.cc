@@ -2,14 +2,33 @@
 
 #include <algorithm>
 #include <set>
+#include <utility>
 
 #include "contracts/core/explain.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/pledges.h"
+#include "ledger/codec/state_party.pb.h"
 
 namespace sanquan::contracts {
+namespace {
+
+// The franchise by which a source's grant is judged. A later one spares the product, but the end of its own does not.
+std::string franchise_of_source(const ReadView& view, const Context& context,
+                                const std::vector<GrantLink>& chain) {
+    if (!context.has(Change::kOneGate)) {
+        return chain.front().record.franchise();
+    }
+    const std::string& own = chain.back().record.franchise();
+    const bool runs =
+        !own.empty() &&
+        context.time.value <
+            peek_existing<wire::FranchiseRecord>(view, keys::franchise(own))->valid_until_ms();
+    return runs ? own : std::string();
+}
+
+}  // namespace
 
 std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& view,
                                                               const Inputs& inputs) {
@@ -28,6 +47,20 @@ std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& vi
         }
     }
     return sources;
+}
+
+std::vector<wire::AggregationInput> sources_of_product(const ReadView& view,
+                                                       std::string_view code) {
+    auto sources = sources_of(
+        view, peek_existing<wire::DerivationRecord>(view, keys::derivation(code))->inputs());
+    SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
+    return std::move(*sources);
+}
+
+Verdict refuse_source(const wire::AggregationInput& source, Code because) {
+    return refuse(Code::kParentGrantEnded,
+                  {fact("input", source.asset()), fact("grant", source.grant()),
+                   fact("because", text(because))});
 }
 
 std::map<std::string, std::uint64_t> owners_with_sources(const ReadView& view,
@@ -74,16 +107,15 @@ Verdict sources_granted(const ReadView& view, const Context& context,
             return refuse(Code::kBadInputs, {fact("sources", sources.size())},
                           {fact("grants_of_sources_at_most", grants_max)});
         }
-        Verdict dead = context.has(Change::kProductsOutlastFranchise)
-                           ? chain_in_force(view, context, chain, chain.front().record.franchise())
-                           : chain_in_force(view, context, chain);
+        Verdict dead =
+            context.has(Change::kProductsOutlastFranchise)
+                ? chain_in_force(view, context, chain, franchise_of_source(view, context, chain))
+                : chain_in_force(view, context, chain);
         if (dead.passed()) {
             dead = certified(view, context, source.asset());
         }
         if (dead.refused()) {
-            return refuse(Code::kParentGrantEnded,
-                          {fact("input", source.asset()), fact("grant", source.grant()),
-                           fact("because", text(dead.refusal().code))});
+            return refuse_source(source, dead.refusal().code);
         }
     }
     return kPass;

@@ -28,6 +28,12 @@ inline constexpr std::size_t kSourceGrantsMax = kSourcesMax * (limits::kDelegati
 std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& view,
                                                               const Inputs& inputs);
 
+// The same for a derived asset, whose sources are never too many.
+std::vector<wire::AggregationInput> sources_of_product(const ReadView& view, std::string_view code);
+
+// kParentGrantEnded, with the refusal of the source or of its grant as a fact.
+Verdict refuse_source(const wire::AggregationInput& source, Code because);
+
 // Everybody who owns the asset or anything that it was made from, with the basis points of all of it
 // together: all of them share in the revenue (row 15).
 std::map<std::string, std::uint64_t> owners_with_sources(const ReadView& view,

@@ -1,8 +1,9 @@
-// A grant, a listing, an order or a delivery gives content away, so the asset must still have its title to it.
+// A grant, a listing, an order or a delivery gives content away, so it must respect the rights and duties of its other names.
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
 #include "contracts/policy/trade_stops.h"
+#include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/earlier_content.h"
@@ -11,36 +12,31 @@
 namespace sanquan::contracts::content_door {
 namespace {
 
-struct Giving {
+struct GivenRight {
     const std::string& code;
     wire::Right right = wire::USAGE;
     bool exclusive = false;
     bool leaves_owners = true;
 };
 
-Verdict check_giving(Passage& passage, const Giving& giving, const wire::AssetRecord& asset) {
+Verdict check_giving(Passage& passage, const GivenRight& giving, const wire::AssetRecord& asset) {
     const ReadView& view = passage.overlay;
     const Context& context = passage.context;
     const std::string& code = giving.code;
-    if (asset.derived() && giving.leaves_owners) {
-        SANQUAN_TRY_PASS(require_sources_not_withdrawn(view, context, code, asset));
+    if (!context.has(Change::kOneGate)) {
+        SANQUAN_TRY_PASS(check_giving_before_4(passage, code, asset, giving.leaves_owners));
     }
     const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
     if (!ties) {
         return kPass;
-    }
-    if (twin_rests(view, code, asset)) {
-        return refuse_copy(code, lead_of(view, code), asset.content());
-    }
-    if (giving.leaves_owners) {
-        SANQUAN_TRY_PASS(require_not_withdrawn(view, context, code, asset.content()));
     }
     SANQUAN_TRY_PASS(require_no_clash(view, context, code, giving.right, giving.exclusive));
     return ties->released() ? kPass : note_licensed(passage, code);
 }
 
 // Duties that a twin takes on later stop new offers and orders, but no delivery that was paid for.
-Verdict check_new_giving(Passage& passage, const Giving& giving, const wire::AssetRecord& asset) {
+Verdict check_new_giving(Passage& passage, const GivenRight& giving,
+                         const wire::AssetRecord& asset) {
     SANQUAN_TRY_PASS(check_giving(passage, giving, asset));
     const auto ties =
         peek<wire::ContentTiesRecord>(passage.overlay, keys::content_ties(giving.code));
@@ -132,7 +128,8 @@ Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>
     }
     if (asset->derived() || exists(view, keys::content_ties(order.asset()))) {
         const auto listing = peek<wire::ListingRecord>(view, keys::listing(order.listing()));
-        const Giving giving{order.asset(), wire::USAGE, listing && listing->terms().exclusive()};
+        const GivenRight giving{order.asset(), wire::USAGE,
+                                listing && listing->terms().exclusive()};
         SANQUAN_TRY_PASS(written.before ? check_giving(passage, giving, *asset)
                                         : check_new_giving(passage, giving, *asset));
     }

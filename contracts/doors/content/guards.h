@@ -55,6 +55,10 @@ Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& grant);
 Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& listing);
 Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>& order);
 
+// before_4.cc: the title and the consent, which the gate now asks for.
+Verdict check_giving_before_4(const Passage& passage, const std::string& code,
+                              const wire::AssetRecord& asset, bool leaves_owners);
+
 // permits.cc: consent to a copy, and the decision on one.
 // Frees a buyer who signed before the asset's content got another name.
 void note_burden(Overlay& overlay, const Context& context, const std::string& code);
@@ -67,9 +71,5 @@ Verdict guard_withdrawal(Passage& passage, const Written<wire::StatementRecord>&
 std::uint64_t settle_withdrawals(Passage& passage, const std::string& code);
 Verdict guard_deletion(Passage& passage, const wire::StatementRecord& certificate);
 Verdict guard_derivation(Passage& passage, const Written<wire::DerivationRecord>& derivation);
-Verdict require_not_withdrawn(const ReadView& view, const Context& context, const std::string& code,
-                              ByteView digest);
-Verdict require_sources_not_withdrawn(const ReadView& view, const Context& context,
-                                      const std::string& code, const wire::AssetRecord& product);
 
 }  // namespace sanquan::contracts::content_door

@@ -6,6 +6,8 @@
 #include "contracts/core/records.h"
 #include "contracts/core/versions.h"
 #include "contracts/doors/content/guards.h"
+#include "contracts/policy/trade_stops.h"
+#include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "ledger/codec/state_party.pb.h"
 
@@ -58,9 +60,18 @@ Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::Asse
         return refuse_copy(code, claim.earlier, asset.content());
     }
     // An earlier step of the same operation may have tied it.
-    return claim.title == wire::COPY_TWIN && load_ties(passage.overlay, code).first_twin().empty()
-               ? join_twins(passage, code, claim.earlier)
-               : kPass;
+    if (claim.title != wire::COPY_TWIN || !load_ties(passage.overlay, code).first_twin().empty()) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(join_twins(passage, code, claim.earlier));
+    if (!passage.context.has(Change::kOneGate) || passage.operation.has_grant_right()) {
+        return kPass;
+    }
+    // The market has asked the gate before this tie was known. A direct grant passes it afterwards.
+    SANQUAN_TRY_PASS(
+        require_not_withdrawn(passage.overlay, passage.context, code, asset.content()));
+    return require_no_trade_stop(
+        inherited_trade_stops(passage.overlay, passage.context, code, asset));
 }
 
 Verdict guard_old_sale(Passage& passage, const Written<wire::AssetRecord>& asset) {

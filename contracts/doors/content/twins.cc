@@ -5,6 +5,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
+#include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/content_keys.h"
@@ -123,9 +124,10 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
     }
     Overlay& overlay = passage.overlay;
     const wire::AssetRecord& sold = *asset.after;
-    if (sold.derived()) {
-        SANQUAN_TRY_PASS(
-            require_sources_not_withdrawn(overlay, passage.context, std::string(asset.id), sold));
+    const bool has_passed_gate = passage.context.has(Change::kOneGate);
+    if (sold.derived() && !has_passed_gate) {
+        SANQUAN_TRY_PASS(require_sources_not_withdrawn(
+            overlay, passage.context, std::string(asset.id), sold, sold.content()));
     }
     SANQUAN_TRY_PASS(guard_old_sale(passage, asset));
     const auto ties = peek<wire::ContentTiesRecord>(overlay, keys::content_ties(asset.id));
@@ -139,7 +141,9 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
                    ? refuse_copy(code, lead_of(overlay, code), sold.content())
                    : kPass;
     }
-    SANQUAN_TRY_PASS(require_not_withdrawn(overlay, passage.context, code, sold.content()));
+    if (!has_passed_gate) {
+        SANQUAN_TRY_PASS(require_not_withdrawn(overlay, passage.context, code, sold.content()));
+    }
     if (ties->released()) {
         return kPass;
     }

@@ -35,15 +35,6 @@ void count_withdrawal(Passage& passage, const std::string& code, const std::stri
     store_twins(passage.overlay, twins);
 }
 
-Verdict refuse_withdrawn(const ReadView& view, const std::string& code,
-                         const std::string& statement) {
-    const std::string from = find_statement(view, statement)->asset();
-    return refuse(Code::kContentWithdrawn, {fact("asset", code), fact("withdrawn_from", from)},
-                  {fact("first", "process_asset"),
-                   fact("command", "sanquan stops appeal statement/" + statement +
-                                       (from == code ? "" : "/" + code))});
-}
-
 }  // namespace
 
 // Only personal data needs consent. A withdrawal ends only when an office overrules it.
@@ -115,29 +106,11 @@ Verdict guard_derivation(Passage& passage, const Written<wire::DerivationRecord>
         SANQUAN_TRY_PASS(
             require_not_withdrawn(view, passage.context, input.asset(), source.content()));
         if (source.derived()) {
-            SANQUAN_TRY_PASS(
-                require_sources_not_withdrawn(view, passage.context, input.asset(), source));
+            SANQUAN_TRY_PASS(require_sources_not_withdrawn(view, passage.context, input.asset(),
+                                                           source, source.content()));
         }
     }
     return kPass;
-}
-
-// A withdrawal stops trade only under the policy, as it does on the asset itself.
-Verdict require_not_withdrawn(const ReadView& view, const Context& context, const std::string& code,
-                              ByteView digest) {
-    const std::string withdrawn = withdrawal_of(view, context, code, digest);
-    return withdrawn.empty() || !policy_applies(view, context.height)
-               ? kPass
-               : refuse_withdrawn(view, code, withdrawn);
-}
-
-Verdict require_sources_not_withdrawn(const ReadView& view, const Context& context,
-                                      const std::string& code, const wire::AssetRecord& product) {
-    if (!policy_applies(view, context.height)) {
-        return kPass;
-    }
-    const std::string withdrawn = withdrawal_of_source(view, code, product);
-    return withdrawn.empty() ? kPass : refuse_withdrawn(view, code, withdrawn);
 }
 
 }  // namespace sanquan::contracts::content_door

@@ -1,5 +1,4 @@
-// Trade or use is stopped: a stop gets a term and is not repeated at will, an answer waits for an office, and whatever
-// stops an order stops every other way to trade the asset.
+// Trade or use is stopped: a stop gets a term and is not repeated at will, and an answer waits for an office.
 #include "contracts/core/explain.h"
 #include "contracts/doors/doors.h"
 #include "contracts/doors/stop/guards.h"
@@ -10,9 +9,7 @@ Verdict pass_stop_door(Passage& passage) {
     SANQUAN_TRY_PASS(passage.each<tables::Statement>(stop_door::guard_statement));
     SANQUAN_TRY_PASS(passage.each<tables::Review>(stop_door::guard_review));
     SANQUAN_TRY_PASS(passage.each<tables::Asset>(stop_door::guard_asset));
-    SANQUAN_TRY_PASS(passage.each<tables::Grant>(stop_door::guard_grant));
-    SANQUAN_TRY_PASS(passage.each<tables::Listing>(stop_door::guard_listing));
-    return passage.each<tables::Order>(stop_door::guard_stopped_order);
+    return passage.context.has(Change::kOneGate) ? kPass : stop_door::check_trade_before_4(passage);
 }
 
 }  // namespace sanquan::contracts

@@ -1,0 +1,70 @@
+#include "contracts/gate/licensee.h"
+
+#include <algorithm>
+
+#include "contracts/core/records.h"
+#include "contracts/gate/gate.h"
+#include "contracts/rights/bought.h"
+#include "contracts/rights/paid.h"
+#include "contracts/rights/standing.h"
+#include "contracts/rights/use_chain.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+Way way_of_taking(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
+                  const Taking& taking) {
+    const bool was_paid = std::ranges::any_of(
+        chain, [&](const GrantLink& link) { return is_paid(view, context, link.id, link.record); });
+    if (taking.kind == Taking::Kind::kCall) {
+        const Way unpaid = taking.price ? Way::kPricedCall : Way::kFreeCall;
+        return was_paid ? Way::kPaidCall : unpaid;
+    }
+    if (taking.kind == Taking::Kind::kDownloadOfPaidUse) {
+        return Way::kPaidDownload;
+    }
+    if (taking.price) {
+        return pays_agreed_fee(view, context, chain.front(), *taking.price) ? Way::kPaidDownload
+                                                                            : Way::kPricedUse;
+    }
+    if (taking.kind == Taking::Kind::kDownload) {
+        return was_paid ? Way::kPaidDownload : Way::kFreeDownload;
+    }
+    return was_paid ? Way::kPaidUse : Way::kFreeUse;
+}
+
+}  // namespace
+
+Verdict may_take(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
+                 const Taking& taking) {
+    const wire::GrantRecord& licence = chain.front().record;
+    const std::string seller = seller_of_use(view, licence);
+    Giving giving{.way = way_of_taking(view, context, chain, taking),
+                  .asset = licence.asset(),
+                  .seller = seller,
+                  .party = licence.holder(),
+                  .grant = licence.parent(),
+                  .purposes = {taking.purpose}};
+    const auto order = licence.order().empty()
+                           ? nullptr
+                           : peek_existing<wire::OrderRecord>(view, keys::order(licence.order()));
+    const bool is_call = taking.kind == Taking::Kind::kCall;
+    if (order && taking.price && (is_call || giving.way == Way::kPricedUse)) {
+        giving.listing = order->listing();
+    }
+    if (order && !is_call) {
+        giving.content = order->delivered();  // a call is answered from the present content
+    }
+    if (taking.price) {
+        giving.price = order ? &order->price() : &*taking.price;
+    }
+    // Stops of the same content under other names spare only data that was delivered and paid for.
+    const LicenseeView of_licensee(
+        view, context,
+        giving.way == Way::kPaidUse ? licence : wire::GrantRecord::default_instance());
+    return may_give(of_licensee, context, giving);
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,30 @@
+// What the holder of a licence takes, as a question to the gate. Its way depends on whether the licence was paid for. Pure.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "contracts/rights/grant_chain.h"
+
+namespace sanquan::contracts {
+
+struct Taking {
+    enum class Kind : std::uint8_t {
+        kUse,
+        kCall,
+        kDownload,
+        kDownloadOfPaidUse,  // its fee has bought this one
+    };
+    Kind kind = Kind::kUse;
+    std::optional<wire::Money> price = {};  // of one use or call, for one payee
+    std::string purpose = {};
+};
+
+// `chain` begins with the licence. The codes are those of may_give().
+Verdict may_take(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
+                 const Taking& taking);
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,18 @@
+// What listings, orders and meters asked before there was one gate. Ledgers replay with the order of these questions. Pure.
+#pragma once
+
+#include <string>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+Verdict may_list_before_4(const ReadView& view, const Context& context,
+                          const wire::CreateListing& terms);
+Verdict may_order_before_4(const ReadView& view, const Context& context,
+                           const wire::ListingRecord& listing, const std::string& purpose);
+Verdict may_sell_calls_before_4(const ReadView& view, const Context& context,
+                                const std::string& listing);
+
+}  // namespace sanquan::contracts
