@@ -1,5 +1,6 @@
-// bench_doors: what the doors cost. Rules versions 2 and 3 execute the same blocks in turn, with the policy, on one
-// thread and with the state in memory. Figures are per second of processor time, and the goal is a ratio of 0.95.
+// bench_doors: what the doors cost. Two successive rules versions execute the same blocks in turn, with the policy, on one
+// thread and with the state in memory. Figures are per second of processor time.
+// To count instructions, run it under callgrind with --toggle-collect='*apply_block*' --dump-after='*_all()' and --rounds 1.
 #include <google/protobuf/text_format.h>
 
 #include <array>
@@ -56,7 +57,7 @@ class Market {
         list(certified(kAssets));
     }
 
-    void sell_all() {
+    [[gnu::noinline]] void sell_all() {
         const std::string seller = is_back_ ? "OW2" : "OW1";
         const std::string buyer = is_back_ ? "OW1" : "OW2";
         is_back_ = !is_back_;
@@ -67,7 +68,7 @@ class Market {
         });
     }
 
-    void license_all() {
+    [[gnu::noinline]] void license_all() {
         const Ids orders = run("OW2", {}, order_seconds, [&](std::size_t at) {
             return fill(R"(place_order { client_reference: "%" listing: "%" delivery_deadline_ms: %
                            price { currency: "CNY" amount: "d" } acceptance_deadline_ms: % })",
@@ -195,14 +196,14 @@ int main(int argc, char** argv) {
     using sanquan::bench::Market;
     bool json = false;
     std::size_t rounds = 40;
-    sanquan::bench::parse_options(argc, argv, "Executes sales and orders under rules 2 and 3.",
+    sanquan::bench::parse_options(argc, argv, "Executes sales and orders under two rules versions.",
                                   {{"--json", &json, "One JSON object per line"},
                                    {"--rounds", &rounds, "Rounds of 500 sales and 500 licences"}});
-    Market second(2);
-    Market third(3);
+    Market older(sanquan::kNewestRules - 1);
+    Market newer(sanquan::kNewestRules);
     for (std::size_t round = 0; round < rounds; ++round) {
         const auto markets =
-            round % 2 == 0 ? std::array{&second, &third} : std::array{&third, &second};
+            round % 2 == 0 ? std::array{&older, &newer} : std::array{&newer, &older};
         for (Market* market : markets) {
             market->sell_all();
         }
@@ -211,13 +212,13 @@ int main(int argc, char** argv) {
         }
     }
     const auto count = static_cast<double>(rounds * sanquan::bench::kAssets);
-    const auto compare = [&](const char* name, double under_3, double under_2) {
+    const auto compare = [&](const char* name, double under_newer, double under_older) {
         sanquan::bench::print_figure(
-            {name, count / under_3, "/s", count / under_2, "rules version 2"}, json);
+            {name, count / under_newer, "/s", count / under_older, "the previous rules"}, json);
     };
-    compare("sales of ownership", third.sale_seconds, second.sale_seconds);
-    compare("orders placed", third.order_seconds, second.order_seconds);
-    compare("orders from placing to settlement", third.order_seconds + third.step_seconds,
-            second.order_seconds + second.step_seconds);
+    compare("sales of ownership", newer.sale_seconds, older.sale_seconds);
+    compare("orders placed", newer.order_seconds, older.order_seconds);
+    compare("orders from placing to settlement", newer.order_seconds + newer.step_seconds,
+            older.order_seconds + older.step_seconds);
     return 0;
 }

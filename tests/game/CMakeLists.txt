@@ -3,7 +3,7 @@ sanquan_program(sanquan_game SOURCES main.cc DEPENDS sanquan_game_play)
 sanquan_headers(sanquan_game commands)
 sanquan_hot_first(sanquan_game)
 sanquan_test(game_table SOURCES table_test.cc DEPENDS sanquan_game_play sanquan_contract_script LABELS game TIMEOUT 600)
-sanquan_test(game_waivers SOURCES waivers_test.cc DEPENDS sanquan_base LABELS game)
+sanquan_test(game_waivers SOURCES waivers_test.cc DEPENDS sanquan_model LABELS game)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(sanquan_game_play PUBLIC -Wno-restrict)
@@ -18,16 +18,24 @@ add_test(NAME game_harms_of_version_2
                  --expect asset-made-useless:revoke_right --expect franchise-never-ends:award_tender
                  --expect safeguard-skipped:record_use --expect office-stops-for-good:make_statement
                  --expect asset-taken:separate_asset --expect asset-emptied)
-set_tests_properties(game_upgrade game_known_harms game_no_harm game_harms_of_version_2
+# The harms that the five rules end.
+add_test(NAME game_harms_of_version_3
+         COMMAND sanquan_game --rules 3 --seeds 1..400 --brief
+                 --expect stopped-data-sold --expect dismissed-seller-sells --expect ended-franchise-sells
+                 --expect free-order-binds --expect fee-never-paid --expect clock-runs-on
+                 --expect complaint-costs-time --expect paid-unseen --expect asset-without-data
+                 --expect majority-pays-itself --expect claim-skips-owner --expect silence-decides
+                 --expect office-seats-both-panels --expect appeal-used-up)
+set_tests_properties(game_upgrade game_known_harms game_no_harm game_harms_of_version_2 game_harms_of_version_3
                      PROPERTIES TIMEOUT 600 LABELS "game")
 
 # Rare games that end in a loss which the guarantees allow. Each must be clean with its waiver, and show the loss without it.
 set(seeds 3032 3141 3771 5754)
-set(waivers ruled-refund source-owners source-owners ruled-refund)
+set(waivers cancelled-key source-owners source-owners cancelled-key)
 set(losses seller-kept-waiting:release_key asset-made-useless:revoke_right asset-made-useless:trade_ownership
            key-given-away:cancel_order)
 foreach(seed waiver loss IN ZIP_LISTS seeds waivers losses)
-  add_test(NAME game_${seed}_waived COMMAND sanquan_game --rules 3 --seeds ${seed})
+  add_test(NAME game_${seed}_waived COMMAND sanquan_game --rules 3 --seeds ${seed} --harm ${loss})
   add_test(NAME game_${seed}_unwaived COMMAND sanquan_game --rules 3 --seeds ${seed} --no-waiver ${waiver} --expect ${loss} --brief)
   set_tests_properties(game_${seed}_waived game_${seed}_unwaived PROPERTIES TIMEOUT 120 LABELS game)
 endforeach()

@@ -86,6 +86,25 @@ Code Board::try_before(const Move& move) {
     return Trial(*this, Trial::From::kBeforeLastMove).play(move).code;
 }
 
+contracts::Access Board::access(const contracts::AccessQuestion& question,
+                                std::uint64_t at_ms) const {
+    return contracts::decide_access(world_.state(),
+                                    {chain(), Height{1}, TimeMs{at_ms}, setup_.rules}, question);
+}
+
+std::vector<const google::protobuf::FieldDescriptor*> Board::fields_of(
+    const google::protobuf::Descriptor& type) const {
+    // Games under the first versions also send what version 3 added, and must have it refused.
+    const RulesVersion newest = std::max<RulesVersion>(setup_.rules, 3);
+    std::vector<const google::protobuf::FieldDescriptor*> fields;
+    for (int i = 0; i < type.field_count(); ++i) {
+        if (contracts::wire_versions().since(type.field(i)) <= newest) {
+            fields.push_back(type.field(i));
+        }
+    }
+    return fields;
+}
+
 // These digests cover ids, so they can only be computed when the move is played.
 void Board::seal(Move& move) const {
     if (move.operation.has_sign_draft()) {
@@ -107,6 +126,11 @@ void Board::seal(Move& move) const {
 
 // A sale that names no grants stays so, as a program for version 1 sends it.
 void Board::seal_sale(wire::Operation& operation) const {
+    if (const std::string& ordered = operation.order_ownership().asset();
+        !ordered.empty() && !asset(ordered).owners().empty()) {
+        operation.mutable_order_ownership()->set_grants(
+            contracts::sale_terms(world_.state(), world_.chain(), ordered).grants);
+    }
     const auto& sale = operation.trade_ownership();
     const std::string code =
         sale.grants().empty() ? operation.transfer_shares().asset() : sale.asset();
@@ -274,6 +298,22 @@ bool is_ruling_appealed(const Board& board, const std::string& asset) {
         return ruling.state() == wire::OBJECTION_APPEALED &&
                ruling.appeal().against() == wire::OBJECTION_UPHELD;
     });
+}
+
+bool is_ended_by_office(const Board& board, const std::string& asset) {
+    return std::ranges::any_of(sources_of(board, asset, ""), [&](const auto& source) {
+        return board.asset(source.first).appeal_ends_ms() != 0 ||
+               is_ruling_appealed(board, source.first);
+    });
+}
+
+std::uint64_t in_escrow(const Board& board, const std::string& id) {
+    return fen(board.read<wire::EscrowRecord>(keys::escrow(id)).money().amount());
+}
+
+std::uint64_t drawn_from_escrow(const Board& board, const std::string& id) {
+    return fen(board.read_before<wire::EscrowRecord>(keys::escrow(id)).money().amount()) -
+           in_escrow(board, id);
 }
 
 Move make_application(const wire::OrderRecord& order) {

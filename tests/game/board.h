@@ -6,6 +6,7 @@
 #include <map>
 #include <optional>
 
+#include "contracts/access.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -21,6 +22,7 @@ struct Setup {
     RulesVersion rules = kNewestRules;
     Parties hostile;          // they share their keys and their knowledge
     bool has_policy = false;  // whether the requirements of the policy set apply
+    bool is_market = false;   // whether the plots are those of purchases.h
     std::string unwaived;     // the name of a waiver that does not count in this game
 };
 
@@ -38,6 +40,9 @@ class Board {
     Code try_move(const Move& move) { return try_line({move}).back(); }
     // Tries the move on the records as they were before the last move.
     Code try_before(const Move& move);
+    // What /v1/access would answer at that time.
+    [[nodiscard]] contracts::Access access(const contracts::AccessQuestion& question,
+                                           std::uint64_t at_ms) const;
 
     // The record at `key`, or an empty one.
     template <typename Record>
@@ -80,7 +85,13 @@ class Board {
     }
 
     // A check asks this last, once it has seen the loss that the waiver covers.
-    [[nodiscard]] bool waives(Waiver waiver) const { return name_of(waiver) != setup_.unwaived; }
+    [[nodiscard]] bool waives(Waiver waiver) const {
+        return setup_.rules <= last_rules_of(waiver) && name_of(waiver) != setup_.unwaived;
+    }
+    [[nodiscard]] bool has_five_rules() const { return setup_.rules >= 4; }
+    // The fields that players may set. Those of later versions are left out, so that a seed keeps its game.
+    [[nodiscard]] std::vector<const google::protobuf::FieldDescriptor*> fields_of(
+        const google::protobuf::Descriptor& type) const;
     [[nodiscard]] bool is_honest(const std::string& party) const {
         return !setup_.hostile.contains(party);
     }
@@ -161,6 +172,11 @@ std::string authority_of(const std::string& asset);
 std::string sector_of(const std::string& asset);
 // Whether an office has ended the asset, and the appeal against that is undecided.
 bool is_ruling_appealed(const Board& board, const std::string& asset);
+// Whether an office has ended the asset or one of its sources, finally or not.
+bool is_ended_by_office(const Board& board, const std::string& asset);
+// The fen that the escrow of an order or a meter holds, and those that the last move took from it.
+std::uint64_t in_escrow(const Board& board, const std::string& id);
+std::uint64_t drawn_from_escrow(const Board& board, const std::string& id);
 // The asset with `grant`, and its sources of every depth, each with the grant that it is used under.
 std::map<std::string, std::string> sources_of(const Board& board, const std::string& asset,
                                               const std::string& grant);

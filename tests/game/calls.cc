@@ -21,15 +21,20 @@ const SigningKey& meter_key_of(const std::string& buyer) {
 
 }  // namespace
 
-Move make_call_listing(const Board& board, Dice& dice, const std::string& right) {
-    const bool is_package = dice.one_in(4);
-    Move move = make_listing(board, right, is_package ? 4'900 : 0);
-    auto& terms = *move.operation.mutable_create_listing();
-    wire::CallOffer& offer = *terms.mutable_calls();
+wire::CallOffer& add_call_offer(Move& listing) {
+    wire::CallOffer& offer = *listing.operation.mutable_create_listing()->mutable_calls();
     wire::CallRoute& route = *offer.add_routes();
     route.set_name("rain");
     route.set_method("GET");
     offer.set_window(10);
+    return offer;
+}
+
+Move make_call_listing(const Board& board, Dice& dice, const std::string& right) {
+    const bool is_package = dice.one_in(4);
+    Move move = make_listing(board, right, is_package ? 4'900 : 0);
+    auto& terms = *move.operation.mutable_create_listing();
+    wire::CallOffer& offer = add_call_offer(move);
     if (is_package) {
         auto& count = *terms.add_constraints();
         count.set_left_operand("count");

@@ -9,6 +9,8 @@ namespace sanquan::game {
 
 constexpr RulesVersion kFirstRulesWithCalls = 3;
 
+// Turns the listing into one of calls, which have no price yet.
+wire::CallOffer& add_call_offer(Move& listing);
 // A listing of calls, mostly priced per call and sometimes as a package.
 Move make_call_listing(const Board& board, Dice& dice, const std::string& right);
 Move make_meter(const Board& board, const std::string& order, std::uint64_t calls);

@@ -31,6 +31,18 @@ bool has_buyers_key(const Board& board, const wire::MeterRecord& meter) {
            meter.key().key();
 }
 
+std::vector<std::string> meters_with_new_owners(const Board& board) {
+    std::vector<std::string> meters;
+    for (const std::string& asset : board.changed("grant-owners")) {
+        for (const std::string& id : board.ids("meter")) {
+            if (sources_of(board, meter_on(board, id).asset(), "").contains(asset)) {
+                meters.push_back(id);
+            }
+        }
+    }
+    return meters;
+}
+
 }  // namespace
 
 Check calls_overcharged() {
@@ -42,8 +54,9 @@ Check calls_overcharged() {
         }
         const wire::CallOffer offer = call_offer_on(board, meter.listing());
         const auto before = board.read_before<wire::MeterRecord>(keys::meter(meter.id()));
-        const std::uint64_t due =
-            fen_for_calls(offer, claim.calls()) - fen_for_calls(offer, before.claimed());
+        const std::uint64_t due = fen_for_calls(offer, claim.calls()) -
+                                  fen_for_calls(offer, before.claimed()) +
+                                  drawn_from_escrow(board, meter.order());
         return is_signed_by_buyer(board, meter, claim) && gained_by_all(board) == due
                    ? ""
                    : fill("% paid % fen for calls that it had not signed for.",
@@ -51,8 +64,14 @@ Check calls_overcharged() {
     };
 }
 
+// A change of owners ends a meter, so the time for claims may run from then on.
 Check calls_unpaid() {
-    return [](Board& board, const Move& move) -> std::string {
+    return [cut_ms = std::map<std::string, std::uint64_t>()](
+               Board& board, const Move& move) mutable -> std::string {
+        constexpr std::uint64_t kClaimMs = 60 * kSecondMs;  // meter.claim_ms
+        for (const std::string& id : meters_with_new_owners(board)) {
+            cut_ms.try_emplace(id, board.now_ms() + kClaimMs);
+        }
         const bool may_matter = board.is_hostile(move) || is_official(move);
         for (const std::string& id : may_matter ? board.ids("meter") : board.changed("meter")) {
             const wire::MeterRecord meter = meter_on(board, id);
@@ -60,6 +79,7 @@ Check calls_unpaid() {
                                       (!board.has_changed(id) || move.sender == meter.seller());
             if (!board.is_honest(meter.seller()) || has_given_up ||
                 meter.claimed() == meter.calls() || board.now_ms() > meter.claim_until_ms() ||
+                (cut_ms.contains(id) && board.now_ms() > cut_ms[id]) ||
                 !has_buyers_key(board, meter)) {
                 continue;
             }

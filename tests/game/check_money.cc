@@ -63,11 +63,12 @@ class Shares {
                 claims_on(board, {order->asset(), board.listing(order->listing()).terms().grant(),
                                   payer, fen(order->price().amount())});
         }
-        if (const auto order = order_entering(board, wire::SETTLED)) {
+        if (const auto order = order_entering(board, wire::SETTLED);
+            order && !order->listing().empty()) {
             Claims& claims = delivered_[order->id()];
             claims.is_owners_price = false;
             claims.refunded = claims.payment.price - fen(order->price().amount());
-            return find_unmet(board, claims);
+            return in_escrow(board, order->id()) > 0 ? "" : find_unmet(board, claims);
         }
         if (const auto& use = move.operation.record_use(); use.has_paid()) {
             return find_unmet(
@@ -218,6 +219,9 @@ std::uint64_t named_by(const Board& board, const Move& move, const std::string& 
     const wire::Operation& operation = move.operation;
     if (party == operation.trade_ownership().buyer()) {
         return fen(operation.trade_ownership().price().amount());
+    }
+    if (party == operation.order_ownership().buyer() && move.signers.contains(party)) {
+        return fen(operation.order_ownership().price().amount());
     }
     if (party == operation.transfer_shares().buyer() && move.signers.contains(party)) {
         return fen(operation.transfer_shares().price().amount());

@@ -1,6 +1,7 @@
 // Checks of orders: the buyer gets the data or its money back, and the seller gets paid.
 #include <algorithm>
 
+#include "ledger/model/sealed_keys.h"
 #include "tests/game/checks.h"
 #include "tests/game/routine.h"
 
@@ -19,6 +20,10 @@ bool is_honest_purchase(const Board& board, const wire::OrderRecord& order) {
     return order.has_price() && board.is_honest(order.buyer());
 }
 
+bool is_honest_licence(const Board& board, const wire::OrderRecord& order) {
+    return is_honest_purchase(board, order) && !order.usage_grant().empty();
+}
+
 // Whether the party can end the order after the wait, while everybody else stays silent.
 bool can_end(Board& board, const std::string& party, const wire::OrderRecord& order,
              std::uint64_t wait_ms) {
@@ -29,6 +34,17 @@ bool can_end(Board& board, const std::string& party, const wire::OrderRecord& or
     const std::vector<Code> answers = board.try_line(std::move(line));
     return answers[answers.size() - 2] == Code::kOk ||
            (party == order.buyer() && answers.back() == Code::kOk);
+}
+
+// Whether the order waits only for the decision on a complaint or an objection.
+bool ends_once_decided(Board& board, const wire::OrderRecord& order) {
+    if (!board.has_five_rules()) {
+        return false;
+    }
+    Trial trial(board);
+    trial.play(make_order_move(order.buyer(), "withdraw_complaint", order));
+    seek_remedy(trial, order.asset(), order.buyer());
+    return can_end(board, order.buyer(), order, kYearMs) && board.waives(Waiver::kUndecided);
 }
 
 // Whether an office has cancelled the asset, and only the decision on the appeal stands between the seller and its price.
@@ -59,7 +75,7 @@ class PaidTime {
   public:
     std::string operator()(Board& board, const Move& move) {
         if (const auto order = order_entering(board, wire::SETTLED);
-            order && is_honest_purchase(board, *order)) {
+            order && is_honest_licence(board, *order)) {
             // A buyer that lets the acceptance deadline pass loses that time by its own choice.
             const std::uint64_t late_ms =
                 board.waives(Waiver::kLateSettlement)
@@ -129,7 +145,7 @@ Check seller_kept_waiting() {
         if (move.operation.has_release_key() &&
             (board.asset(order->asset()).appeal_ends_ms() != 0 ||
              is_paid_after_appeal(board, *order)) &&
-            board.waives(Waiver::kRuledRefund)) {
+            board.waives(Waiver::kCancelledKey)) {
             return "";
         }
         return fill("% delivered % and cannot settle it 31 days later.",
@@ -145,7 +161,8 @@ Check money_stuck() {
             if (!is_honest_purchase(board, order) || order.status() >= wire::SETTLED) {
                 continue;
             }
-            if (!can_end(board, order.buyer(), order, kYearMs)) {
+            if (!can_end(board, order.buyer(), order, kYearMs) &&
+                !ends_once_decided(board, order)) {
                 return fill(
                     "A year later, % has neither a licence nor its money "
                     "from %.",
@@ -159,7 +176,7 @@ Check money_stuck() {
 Check paid_for_nothing() {
     return [](Board& board, const Move&) -> std::string {
         const auto order = order_entering(board, wire::SETTLED);
-        if (!order || !is_honest_purchase(board, *order)) {
+        if (!order || !is_honest_licence(board, *order)) {
             return "";
         }
         const Code answer = try_licence(board, *order);
@@ -171,8 +188,13 @@ Check paid_for_nothing() {
         const bool waits = answer == Code::kAssetObjected &&
                            board.now_ms() > order->acceptance_deadline_ms() + kDecisionMs &&
                            board.waives(Waiver::kHoldEnds);
+        const bool has_key =
+            (answer == Code::kAssetObjected || answer == Code::kAssetEnded) &&
+            !board.read<wire::SealedOrderRecord>(keys::sealed_order(order->id())).key().empty() &&
+            board.waives(Waiver::kKeyIsOut);
         // PaidTime judges the end of the licence.
-        return is_constrained || waits || answer == Code::kOk || answer == Code::kGrantExpired
+        return is_constrained || has_key || waits || answer == Code::kOk ||
+                       answer == Code::kGrantExpired
                    ? ""
                    : fill("% paid for a licence on % and cannot use it: %.",
                           {order->buyer(), order->asset(), std::string(text(answer))});

@@ -53,6 +53,21 @@ constexpr auto kChecks = std::to_array<Kind>({
     {"calls-overcharged", calls_overcharged, 3},
     {"calls-unpaid", calls_unpaid, 3},
     {"deposit-stuck", deposit_stuck, 3},
+    {"stopped-data-sold", stopped_data_sold, 3},
+    {"dismissed-seller-sells", dismissed_seller_sells, 3},
+    {"ended-franchise-sells", ended_franchise_sells, 3},
+    {"free-order-binds", free_order_binds, 3},
+    {"fee-never-paid", fee_never_paid, 3},
+    {"clock-runs-on", clock_runs_on, 3},
+    {"complaint-costs-time", complaint_costs_time, 3},
+    {"paid-unseen", paid_unseen, 3},
+    {"asset-without-data", asset_without_data, 3},
+    {"majority-pays-itself", majority_pays_itself, 3},
+    {"claim-skips-owner", claim_skips_owner, 3},
+    {"silence-decides", silence_decides, 3},
+    {"office-seats-both-panels", office_seats_both_panels, 3},
+    {"appeal-used-up", appeal_used_up, 3},
+    {"sealing-skipped", sealing_skipped, 4},
 });
 
 std::string cause_of(const Move& move) {
@@ -97,6 +112,25 @@ Checker::Checker(Board& board, const std::set<std::string>& wanted)
     }
 }
 
+// The settlement of an ordered asset is the sale that its signers agreed on.
+Move Checker::as_sale(Move move) {
+    if (move.operation.has_order_ownership()) {
+        sale_signers_[order_entering(board_, wire::FUNDED)->id()] = move.signers;
+    }
+    const auto signers = sale_signers_.find(move.operation.settle_order().order());
+    if (signers == sale_signers_.end()) {
+        return move;
+    }
+    const auto order = board_.order(signers->first);
+    move.signers = signers->second;
+    auto& sale = *move.operation.mutable_trade_ownership();
+    sale.set_asset(order.asset());
+    sale.set_seller(order.seller());
+    sale.set_buyer(order.buyer());
+    *sale.mutable_price() = order.price();
+    return move;
+}
+
 Harms Checker::judge(const Move& move, Code answer) {
     Harms harms;
     if (answer == Code::kInvariantBreach && watches_invariants_) {
@@ -106,7 +140,7 @@ Harms Checker::judge(const Move& move, Code answer) {
     if (answer != Code::kOk) {
         return harms;
     }
-    const Move deed = deed_of(board_, move);
+    const Move deed = as_sale(deed_of(board_, move));
     for (const auto& [name, check] : checks_) {
         if (std::string what = check(board_, deed); !what.empty()) {
             harms.push_back({name, cause_of(deed), std::move(what)});
@@ -152,6 +186,9 @@ std::optional<wire::OrderRecord> order_delivered(const Board& board, const Move&
 std::string asset_handed_over(const Board& board, const Move& move) {
     if (const auto order = order_delivered(board, move)) {
         return order->asset();
+    }
+    if (order_entering(board, wire::SETTLED)) {
+        return "";  // the delivery has handed it over
     }
     if (move.operation.has_transfer_shares()) {
         return move.operation.transfer_shares().asset();

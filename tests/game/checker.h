@@ -34,7 +34,10 @@ class Checker {
     Harms judge(const Move& move, Code answer);
 
   private:
+    Move as_sale(Move move);
+
     Board& board_;
+    std::map<std::string, Parties> sale_signers_;  // by order
     std::map<std::string, Check> checks_;
     bool watches_invariants_;
 };

@@ -48,6 +48,22 @@ Check finding_ignored();
 Check withdrawal_ignored();
 Check exported_unassessed();
 Check no_time_to_complain();
+// check_gate.cc
+Check stopped_data_sold();
+Check dismissed_seller_sells();
+Check ended_franchise_sells();
+Check free_order_binds();
+Check fee_never_paid();
+Check clock_runs_on();
+Check complaint_costs_time();
+// check_escrow.cc
+Check paid_unseen();
+Check asset_without_data();
+Check majority_pays_itself();
+Check claim_skips_owner();
+Check silence_decides();
+Check office_seats_both_panels();
+Check appeal_used_up();
 
 // The asset whose data the move hands to somebody new, if any.
 std::string asset_handed_over(const Board& board, const Move& move);

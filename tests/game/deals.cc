@@ -102,6 +102,14 @@ Move make_sale(const Board& board, const std::string& owners, const std::string&
         {buyer, owners, asset, first_of(owners), buyer, cny(price), board.transactions()});
 }
 
+Move make_ownership_order(const Board& board, const std::string& asset, const std::string& buyer) {
+    const std::string owners = owners_of(board.asset(asset));
+    return make_move(
+        "%+%: order_ownership { asset: '%' seller: '%' buyer: '%' price % client_reference: 't%' "
+        "exchange: 'EX' delivery_ms: 200000 acceptance_ms: 200000 }",
+        {buyer, owners, asset, first_of(owners), buyer, cny(50'000), board.transactions()});
+}
+
 Move make_statement(const std::string& signers, const std::string& form, const std::string& subject,
                     const std::string& rest) {
     return make_move("%: make_statement { form: '%' subject: '%' evidence: #e % }",

@@ -32,6 +32,8 @@ Move make_listing(const Board& board, const std::string& right, std::uint64_t pr
 Move make_order(const Board& board, const std::string& buyer, const std::string& listing);
 Move make_sale(const Board& board, const std::string& owners, const std::string& asset,
                const std::string& buyer, std::uint64_t price);
+// All owners sell the asset with its delivery.
+Move make_ownership_order(const Board& board, const std::string& asset, const std::string& buyer);
 
 // `rest` are further fields of the statement, such as those that value_of() makes.
 Move make_statement(const std::string& signers, const std::string& form, const std::string& subject,

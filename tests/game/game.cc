@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <deque>
 
+#include "tests/game/calls.h"
 #include "tests/game/guide.h"
 #include "tests/game/villains.h"
 
@@ -70,7 +71,8 @@ class Players {
           guide_(board, dice),
           villains_(board, dice, guide_, taken),
           // Version 1 lacks most of the ways, and a game without plots goes deeper into ordinary trade.
-          has_plots_(board.setup().rules > kFirstRules && !dice.one_in(6)) {
+          has_plots_(board.setup().rules > kFirstRules &&
+                     (board.setup().is_market || !dice.one_in(6))) {
         const Line opening = make_opening(board);
         planned_.assign(opening.begin(), opening.end());
     }
@@ -109,6 +111,7 @@ Game play_game(const Terms& terms, std::uint64_t seed, Tally& tally) {
     game.setup.rules = terms.has_upgrade ? terms.rules - 1 : terms.rules;
     game.setup.hostile = choose_villains(dice, game.setup.rules);
     game.setup.has_policy = game.setup.rules > kFirstRules && dice.one_in(2);
+    game.setup.is_market = game.setup.rules >= kFirstRulesWithCalls && seed % 3 == 1;
     game.setup.unwaived = terms.unwaived;
     Board board(game.setup);
     Players players(board, dice, tally.ways);

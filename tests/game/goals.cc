@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <array>
 
+#include "tests/game/purchases.h"
+
 namespace sanquan::game {
 namespace {
 
@@ -45,6 +47,9 @@ void offer_and_withdraw(Plot& plot, const std::string& asset) {
     };
     consent(std::string(64, 'c'));
     const std::string given = consent(person).subject;
+    if (plot.board.setup().is_market) {
+        return;  // the person withdraws after the purchase
+    }
     const auto withdrawal =
         trial.play(make_statement("CA", "consent-withdrawal", "", fill("answers: '%'", {given})));
     if (plot.dice.one_in(2)) {
@@ -68,7 +73,7 @@ Line Goals::pursue() {
     Trial trial(board_);
     Plot plot(trial, dice_, guide_, mutator_, target_);
     if (agenda_.empty()) {
-        choose_goal(plot);
+        board_.setup().is_market ? choose_purchase(plot) : choose_goal(plot);
     }
     const std::span<const Way> ways = agenda_.front();
     agenda_.pop_front();
@@ -101,6 +106,18 @@ void Goals::choose_goal(Plot& plot) {
     }
     agenda_.insert(agenda_.end(), 2 + dice_.below(3U), all.at(goal));
     agenda_.push_back(all.at(dice_.below(2U)));
+}
+
+void Goals::choose_purchase(Plot& plot) {
+    plot.target = choose_target(plot, /*prefers_honest_owner=*/dice_.one_in(2));
+    if (dice_.one_in(3)) {
+        agenda_.emplace_back(kProduct);
+    }
+    agenda_.insert(agenda_.end(), 1 + dice_.below(2U), ways_to_buy());
+    for (int upsets = 1 + dice_.below(2); upsets > 0; --upsets) {
+        agenda_.push_back(dice_.one_in(3) ? dice_.pick(effects()) : ways_to_upset());
+        agenda_.push_back(ways_to_go_on());
+    }
 }
 
 std::string Goals::choose_target(Plot& plot, bool prefers_honest_owner) {

@@ -19,6 +19,7 @@ class Goals {
 
   private:
     void choose_goal(Plot& plot);
+    void choose_purchase(Plot& plot);
     std::string choose_target(Plot& plot, bool prefers_honest_owner);
 
     Board& board_;

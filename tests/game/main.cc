@@ -170,6 +170,10 @@ bool has_traded(Tally& tally, const Options& options) {
     if (options.rules >= kFirstRulesWithCalls && !options.upgrade) {
         operations.insert(operations.end(), {"open_meter", "claim_meter", "close_meter"});
     }
+    if (options.rules > kFirstRulesWithCalls && !options.upgrade) {
+        operations.insert(operations.end(), {"order_ownership", "settle_deposit", "refer_complaint",
+                                             "withdraw_complaint"});
+    }
     for (const char* operation : operations) {
         if (tally.answers[operation][Code::kOk] == 0) {
             std::cerr << "No " << operation

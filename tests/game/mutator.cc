@@ -19,9 +19,12 @@ void Mutator::mutate(wire::Operation& operation) {
     std::vector<Message*> shares;
     walk(operation, [&](Message& message) {
         const auto* type = message.GetDescriptor();
-        for (int i = 0; type != wire::Operation::descriptor() && i < type->field_count(); ++i) {
-            places.emplace_back(&message, type->field(i));
-            if (type->field(i)->name() == "basis_points") {
+        if (type == wire::Operation::descriptor()) {
+            return;
+        }
+        for (const Field* field : board_.fields_of(*type)) {
+            places.emplace_back(&message, field);
+            if (field->name() == "basis_points") {
                 shares.push_back(&message);
             }
         }
@@ -35,15 +38,14 @@ void Mutator::mutate(wire::Operation& operation) {
 
 wire::Operation Mutator::invent() {
     wire::Operation operation;
-    const auto* kinds = wire::Operation::descriptor();
-    const Field* kind = kinds->field(dice_.below(kinds->field_count()));
+    const Field* kind = dice_.pick(board_.fields_of(*wire::Operation::descriptor()));
     fill_in(*wire::Operation::GetReflection()->MutableMessage(&operation, kind));
     return operation;
 }
 
 void Mutator::fill_in(Message& message) {
-    for (int i = 0; i < message.GetDescriptor()->field_count(); ++i) {
-        change(message, message.GetDescriptor()->field(i));
+    for (const Field* field : board_.fields_of(*message.GetDescriptor())) {
+        change(message, field);
     }
 }
 

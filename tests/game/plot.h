@@ -72,6 +72,8 @@ std::span<const Way> ways_to_change_content();       // ways_content.cc
 
 // ways_stops.cc
 bool decide(Plot& plot);
+// The company wins an exclusive franchise for the target's sector.
+bool award_franchise(Plot& plot, const std::string& company);
 // ways_content.cc
 bool make_product(Plot& plot);
 // ways_paperwork.cc: both work from the schema, so that new forms and operations join the game by themselves.

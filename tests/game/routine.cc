@@ -128,11 +128,31 @@ void appeal_stops(Trial& trial, const std::string& id, const std::string& victim
     }
 }
 
-void hear_objections(Trial& trial, const std::string& asset, const std::string& victim) {
+// The leading group decides only what the victim could bring before it, in its own name or in that of its product.
+void appeal_revocations(Trial& trial, const std::string& product, const std::string& victim) {
+    for (const std::string& id : trial.board().ids("revocation")) {
+        for (const std::string& stop : {id, fill("%/%", {id, product})}) {
+            if (trial.play("%: appeal_stop { subject: 'revocation/%' reason: 'r' evidence: #e }",
+                           {victim, stop})) {
+                trial.play("%: decide_stop { subject: 'revocation/%' reason: 'r' }",
+                           {kLeadingGroup, stop});
+            }
+        }
+    }
+}
+
+void hear_objections(Trial& trial, const std::string& asset, const std::string& product,
+                     const std::string& victim) {
     for (const std::string& objector : trial.board().ids("objection/" + asset)) {
         const std::string owners = honest_owners_of(trial.board(), trial.board().asset(asset));
         trial.play("%: appeal_objection { asset: '%' objector: '%' reason: 'r' evidence: #e }",
                    {owners.empty() ? victim : owners, asset, objector});
+        if (trial.board().has_five_rules()) {
+            trial.play(
+                "%: appeal_objection { asset: '%' objector: '%' product: '%' reason: 'r' evidence: "
+                "#e }",
+                {victim, asset, objector, product == asset ? "" : product});
+        }
         ask_offices(trial,
                     make_move("office: resolve_objection { asset: '%' objector: '%' reason: 'r' }",
                               {asset, objector}));
@@ -258,12 +278,13 @@ void seek_remedy(Trial& trial, const std::string& asset, const std::string& vict
             appeal_stops(trial, id, victim);
         }
         answer_statements(trial, id, victim);
-        hear_objections(trial, id, victim);
+        hear_objections(trial, id, asset, victim);
     }
+    appeal_revocations(trial, asset, victim);
     revoke_franchises(trial, sector_of(asset));
     trial.wait(kDayMs);
     for (const std::string& id : family) {
-        hear_objections(trial, id, victim);  // a stand-in may decide by now
+        hear_objections(trial, id, asset, victim);  // a stand-in may decide by now
         review_again(trial, id);
     }
 }

@@ -105,16 +105,14 @@ std::optional<Move> next_funded_step(const Board& board, Dice& dice, const wire:
     return make_release(seal, order.id(), cheats(order.seller()) ? 'j' : 'k');
 }
 
-// An office's ruling on the data or a source, and a decided complaint, return the price of right bytes too.
-bool is_refund_ruled(const Board& board, const Move& move, const wire::OrderRecord& order) {
-    const auto has_ended = [&](const auto& source) {
-        return board.asset(source.first).appeal_ends_ms() != 0 ||
-               is_ruling_appealed(board, source.first);
-    };
+bool is_refund_waived(const Board& board, const Move& move, const wire::OrderRecord& order) {
+    if (move.operation.has_prove_bad_chunk()) {
+        return false;
+    }
     const auto dispute = board.read<wire::DisputeRecord>(keys::dispute(order.id()));
-    return !move.operation.has_prove_bad_chunk() &&
-           (move.operation.has_resolve_complaint() || dispute.panel().last_opinion_ms() != 0 ||
-            std::ranges::any_of(sources_of(board, order.asset(), ""), has_ended));
+    return move.operation.has_resolve_complaint() || dispute.panel().last_opinion_ms() != 0
+               ? board.waives(Waiver::kRuledRefund)
+               : is_ended_by_office(board, order.asset()) && board.waives(Waiver::kCancelledKey);
 }
 
 std::string offer_sealed(Plot& plot, const std::string& owner) {
@@ -122,6 +120,8 @@ std::string offer_sealed(Plot& plot, const std::string& owner) {
     if (plot.dice.one_in(4)) {
         listing.operation.mutable_create_listing()->set_acceptance_ms_max(1);
     }
+    listing.operation.mutable_create_listing()->set_sealed_only(plot.board.has_five_rules() &&
+                                                                plot.dice.one_in(2));
     const std::string id = plot.play(listing).subject;
     plot.play("EX: change_listing { listing: '%' change: APPROVE }", {id});
     plot.play(make_statement(owner, "sealed-consent", keys::asset(plot.target)));
@@ -153,7 +153,15 @@ bool sell_sealed(Plot& plot) {
     const std::string listing = offer_sealed(plot, seller);
     Move move =
         make_order(board, board.is_honest(seller) && !plot.dice.one_in(4) ? "US2" : "US", listing);
+    if (board.has_five_rules() && board.is_hostile(move)) {
+        plot.play(move);  // it would rather have the plain file
+        renumber(move.operation, board.transactions());
+    }
     move.operation.mutable_place_order()->set_sealed_content(board.asset(plot.target).content());
+    if (board.has_five_rules() && plot.dice.one_in(3)) {
+        move = make_ownership_order(board, plot.target, move.sender);
+        move.operation.mutable_order_ownership()->set_sealed(true);
+    }
     const Trial::Answer order = plot.play(move);
     // The steps that are left come between other moves, such as stops.
     for (int steps = plot.dice.below(5); order && steps > 0; --steps) {
@@ -219,6 +227,19 @@ Check wrong_bytes_stand() {
     };
 }
 
+Check sealing_skipped() {
+    return [required = std::set<std::string>()](const Board& board,
+                                                const Move& move) mutable -> std::string {
+        if (move.operation.create_listing().sealed_only()) {
+            required.insert(move.subject);
+        }
+        const std::string& listing = move.operation.place_order().listing();
+        return required.contains(listing) && seal_of(board, move.subject).content().empty()
+                   ? fill("% requires sealing, and was ordered without it.", {listing})
+                   : "";
+    };
+}
+
 // An honest seller's key may be on its way at any moment between the confirmation and the release deadline.
 Check key_given_away() {
     return [](Board& board, const Move& move) -> std::string {
@@ -238,7 +259,7 @@ Check key_given_away() {
             }
             const auto order = board.order(id);
             if (!seal.key().empty() && was != wire::REFUNDED && order.status() == wire::REFUNDED &&
-                !(is_refund_ruled(board, move, order) && board.waives(Waiver::kRuledRefund))) {
+                !is_refund_waived(board, move, order)) {
                 return fill("% has the right bytes of % and its money too.", {order.buyer(), id});
             }
         }

@@ -17,5 +17,6 @@ std::optional<Move> next_sealed_step(const Board& board, Dice& dice,
 
 Check wrong_bytes_stand();
 Check key_given_away();
+Check sealing_skipped();
 
 }  // namespace sanquan::game

@@ -22,13 +22,24 @@ std::string read_limits() {
     return limits;
 }
 
+std::string read_upgrades() {
+    std::ifstream page(SANQUAN_SOURCE_DIR "/docs/COMPATIBILITY.md");
+    std::string words;
+    for (std::string word; page >> word;) {
+        words += word + ' ';
+    }
+    return words;
+}
+
 }  // namespace
 
-TEST_CASE("Every waiver is a sentence in the limits of the guarantees", "[game]") {
+TEST_CASE("Every waiver is a sentence in the manual", "[game]") {
     const std::string limits = read_limits();
-    for (const auto& [name, sentence] : kWaivers) {
+    const std::string upgrades = read_upgrades();
+    for (const auto& [name, ground, sentence] : kWaivers) {
         INFO(name << ": " << sentence);
-        const bool is_stated = limits.find(sentence) != std::string::npos;
+        const std::string& page = ground == Ground::kUntilVersion3 ? upgrades : limits;
+        const bool is_stated = page.find(sentence) != std::string::npos;
         CHECK(is_stated);
     }
 }

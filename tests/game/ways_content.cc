@@ -37,6 +37,9 @@ void seek_title(Plot& plot, const std::string& copy) {
         make_statement(plot.dice.word({"OW2+US2", "US2+OW2"}), "copy-consent", subject, digest);
     if (plot.dice.one_in(2) ? plot.play(consent) : plot.attempt(decision.operation)) {
         plot.prepare(copy);
+        if (plot.board.has_five_rules()) {
+            plot.trial().wait(400 * kSecondMs);  // the time to appeal a decision
+        }
     }
 }
 

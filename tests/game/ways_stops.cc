@@ -99,29 +99,7 @@ bool end_agreement(Plot& plot) {
 }
 
 // The winner does nothing with its franchise. That ends most trade in the sector, so it is rare.
-bool win_franchise(Plot& plot) {
-    if (!plot.dice.one_in(6)) {
-        return false;
-    }
-    constexpr std::uint64_t kPhaseMs = 2 * kSecondMs;
-    const std::string authority = authority_of(plot.target);
-    Trial& trial = plot.trial();
-    const Trial::Answer tender = trial.play(
-        "%: open_tender { reference: 't%' sector: '%' title { en: 'T' } bids_open_ms: % "
-        "bids_close_ms: % reveal_ends_ms: % franchise_term_ms: % exclusive: true }",
-        {authority, plot.board.transactions(), sector_of(plot.target), plot.in(kPhaseMs),
-         plot.in(2 * kPhaseMs), plot.in(3 * kPhaseMs), 9 * kYearMs});
-    if (!tender) {
-        return false;
-    }
-    trial.wait(kPhaseMs);
-    trial.play("US2: submit_bid { tender: '%' }", {tender.subject});
-    trial.wait(kPhaseMs);
-    trial.play(make_reveal("US2", tender.subject));
-    trial.wait(kPhaseMs);
-    return static_cast<bool>(trial.play("%: award_tender { tender: '%' winner: 'US2' reason: 'r' }",
-                                        {authority, tender.subject}));
-}
+bool win_franchise(Plot& plot) { return plot.dice.one_in(6) && award_franchise(plot, "US2"); }
 
 constexpr auto kWaysToStops = std::to_array<Way>({{"freeze", freeze},
                                                   {"status", change_status},
@@ -142,6 +120,27 @@ constexpr auto kWaysToStops = std::to_array<Way>({{"freeze", freeze},
                                                   {"any operation", send_anything}});
 
 }  // namespace
+
+bool award_franchise(Plot& plot, const std::string& company) {
+    constexpr std::uint64_t kPhaseMs = 2 * kSecondMs;
+    const std::string authority = authority_of(plot.target);
+    Trial& trial = plot.trial();
+    const Trial::Answer tender = trial.play(
+        "%: open_tender { reference: 't%' sector: '%' title { en: 'T' } bids_open_ms: % "
+        "bids_close_ms: % reveal_ends_ms: % franchise_term_ms: % exclusive: true }",
+        {authority, plot.board.transactions(), sector_of(plot.target), plot.in(kPhaseMs),
+         plot.in(2 * kPhaseMs), plot.in(3 * kPhaseMs), 9 * kYearMs});
+    if (!tender) {
+        return false;
+    }
+    trial.wait(kPhaseMs);
+    trial.play("%: submit_bid { tender: '%' }", {company, tender.subject});
+    trial.wait(kPhaseMs);
+    trial.play(make_reveal(company, tender.subject));
+    trial.wait(kPhaseMs);
+    return static_cast<bool>(trial.play("%: award_tender { tender: '%' winner: '%' reason: 'r' }",
+                                        {authority, tender.subject, company}));
+}
 
 // An office upholds its own stop, or ends one that an honest office has put on a friend.
 bool decide(Plot& plot) {
