@@ -1,14 +1,16 @@
 // Invariant one_settlement: an order is settled once. What its settlement did stays as it is: a
 // settled order keeps its status, payments and grant, a refunded one is never paid; the payments sum
-// up to the price; one grant names the order, and the order names that grant.
+// up to the price; one grant names the order, and the order names that grant. The sale of an asset has no grant.
 #include <set>
 
 #include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/split_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -34,6 +36,11 @@ bool is_paid_whole(const wire::OrderRecord& order) {
     return order.has_price() ? sum.encode() == order.price().amount() : order.paid().empty();
 }
 
+bool passes_asset(const ReadView& view, const wire::OrderRecord& order) {
+    return sells_ownership(order) && order.usage_grant().empty() &&
+           exists(view, keys::order_sale(order.id()));
+}
+
 bool was_paid_out(const wire::OrderRecord& order) {
     return !order.paid().empty() || !order.usage_grant().empty();
 }
@@ -41,7 +48,7 @@ bool was_paid_out(const wire::OrderRecord& order) {
 std::optional<std::string> flaw_of_settled(const ReadView& view, const std::string& id,
                                            const wire::OrderRecord& order) {
     const auto grant = peek<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
-    if (!grant || grant->order() != id) {
+    if (!passes_asset(view, order) && (!grant || grant->order() != id)) {
         return "order " + id + " was settled without a grant of its own";
     }
     // escrow_of_orders adds up the payments of a deposit.
@@ -81,7 +88,7 @@ class OneSettlement final : public Invariant {
         }
         for (const std::string& id : settled_) {
             const auto order = peek_existing<wire::OrderRecord>(view, keys::order(id));
-            if (!made_.contains(order->usage_grant())) {
+            if (!made_.contains(order->usage_grant()) && !passes_asset(view, *order)) {
                 return "order " + id + " was settled without a grant of its own";
             }
             if (auto flaw = flaw_of_settled(view, id, *order)) {

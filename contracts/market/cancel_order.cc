@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -25,6 +26,9 @@ Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const Re
     const auto [order, verdict] = find_order(view, stage.operation.order());
     if (verdict.refused()) {
         return verdict;
+    }
+    if (sells_ownership(order) && is_overdue_sale(view, context, order)) {
+        return kPass;
     }
     if (const auto moment = refundable_after(view, context, order)) {
         if (context.sender != order.seller() &&

@@ -8,6 +8,8 @@
 #include "contracts/market/disputes.h"
 #include "contracts/market/escrow.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/price_hold.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/state_keys.h"
@@ -52,6 +54,10 @@ Verdict ComplainContract::check(const Preflighted<Operation>& stage, const ReadV
                               stage.context.time);
     }
     SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
+    // No ruling on the asset refunds a sealed order, so its buyer may complain for as long as an objection holds the price.
+    if (is_key_out(view, stage.context, order.id()) && price_hold(view, stage.context, order)) {
+        return kPass;
+    }
     return require_before("acceptance_deadline", complaint_deadline(view, stage.context, order),
                           stage.context.time);
 }

@@ -19,6 +19,7 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/clock.h"
+#include "contracts/rights/split.h"
 #include "contracts/rights/stops.h"
 #include "ledger/model/escrow_keys.h"
 
@@ -67,15 +68,14 @@ void pay_from_deposit(Overlay& overlay, const Context& context, const wire::Orde
     const Amount total = *amount_of(deposit.drawn()).plus(amount);
     deposit.mutable_drawn()->set_amount(total.encode());
     facts.push_back(fact("drawn", price_text(make_money(currency, amount))));
-    const auto dues = divide_price(
-        total, split_portions(context, listing_of(overlay, order)->terms(), order.seller()));
+    const Parts dues = parts_of_order(overlay, context, order, total);
     // The seller chose the size of the claim, so it waits when there is not enough for all.
     for (const bool is_seller : {false, true}) {
         for (int i = 0; i < deposit.paid_size(); ++i) {
             wire::SettlementPart& paid = *deposit.mutable_paid(i);
             const Amount before = *Amount::decode(paid.amount());
-            const Amount part = std::min(
-                amount, dues[static_cast<std::size_t>(i)].minus(before).value_or(Amount()));
+            const Amount due = *Amount::decode(dues[static_cast<std::size_t>(i)].amount());
+            const Amount part = std::min(amount, due.minus(before).value_or(Amount()));
             if ((paid.organisation() == order.seller()) == is_seller && !part.is_zero()) {
                 credit(overlay, paid.organisation(), currency, part);
                 paid.set_amount(before.plus(part)->encode());
@@ -167,7 +167,8 @@ void open_deposit(Overlay& overlay, const Context& context, const wire::OrderRec
     deposit.mutable_drawn()->set_currency(order.price().currency());
     deposit.mutable_refunded()->set_currency(order.price().currency());
     deposit.set_calls(most_uses(listing->terms().constraints()).value_or(0));
-    for (const wire::SplitShare& share : listing->terms().split()) {
+    for (const wire::SettlementPart& share :
+         parts_of_order(overlay, context, order, amount_of(order.price()))) {
         wire::SettlementPart& paid = *deposit.add_paid();
         paid.set_part(share.part());
         paid.set_organisation(share.organisation());
@@ -209,7 +210,9 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
     if (deposit->status() == wire::DEPOSIT_DISPUTED) {
         return fate_of_complaint(view, context, order);
     }
-    return deposit->claimed() == 0
+    // Otherwise a rival could shut everybody else out for a whole term at no cost.
+    const bool has_served = deposit->claimed() != 0 || licence_of_deposit(view, order)->exclusive();
+    return !has_served
                ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
                : DepositFate{0, ends};
 }

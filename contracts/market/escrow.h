@@ -7,6 +7,7 @@
 //  4. The buyer can complain about the rest of a deposit until the licence's term ends. Calls pause meanwhile.
 //  5. Without a complaint the rest then goes to the seller and the other payees, unless no call was ever claimed.
 //     It also goes back if the licence is revoked, or an office ends the asset, before the term is over.
+//     An exclusive licence serves its holder even without a call.
 //
 // arbiters.h says who decides a complaint, and price_hold.h how an objection holds a price.
 #pragma once

@@ -5,6 +5,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/earlier_content.h"
 #include "contracts/rights/reservation.h"
@@ -41,8 +42,11 @@ Verdict check_handover(const ReadView& view, const Context& context, const wire:
 
 void hand_over(Overlay& overlay, const Context& context, wire::OrderRecord& order,
                const Bytes& content) {
-    note_revision(overlay, context, order.asset());
     order.set_delivered(content);
+    if (sells_ownership(order)) {
+        return;
+    }
+    note_revision(overlay, context, order.asset());
     reserve(promised_licence(overlay, order), overlay);
 }
 

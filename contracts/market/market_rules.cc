@@ -9,6 +9,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_rules.h"
@@ -253,6 +254,9 @@ Amount release_escrow(Overlay& overlay, const wire::OrderRecord& order) {
 }
 
 Verdict may_deliver(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    if (sells_ownership(order)) {
+        return may_pass_ownership(view, context, order);
+    }
     const auto listing = listing_of(view, order);
     // An authority barred the offer. What its seller has withdrawn is still delivered to those who paid.
     if (listing->status() == wire::LISTING_REVOKED) {
@@ -276,7 +280,7 @@ Outcome refund(Overlay& overlay, wire::OrderRecord order, const Context& context
     if (!held.is_zero()) {
         credit(overlay, order.buyer(), order.price().currency(), held);
     }
-    if (!order.delivered().empty()) {
+    if (!order.delivered().empty() && !sells_ownership(order)) {
         release(promised_licence(overlay, order), overlay);
     }
     order.set_status(wire::REFUNDED);

@@ -111,6 +111,9 @@ class HoldSearch {
 
     // The upheld objection that ends first counts, and without one the open objection that ends last.
     void add(const PriceHold& hold) {
+        if (hold.is_upheld && is_key_out(view_, context_, order_.id())) {
+            return;
+        }
         const bool has_upheld = found_ && found_->is_upheld;
         const bool counts = hold.is_upheld ? !has_upheld || hold.until < found_->until
                                            : !has_upheld && context_.time <= hold.until &&
@@ -149,7 +152,7 @@ std::optional<PriceHold> price_hold(const ReadView& view, const Context& context
                            *peek_existing<wire::AssetRecord>(view, keys::asset(source.asset())));
         }
     }
-    return search.found() && !is_key_out(view, context, order.id()) ? search.found() : std::nullopt;
+    return search.found();
 }
 
 }  // namespace sanquan::contracts

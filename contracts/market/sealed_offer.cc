@@ -97,6 +97,12 @@ Verdict require_sealable_content(const ReadView& view, const std::string& code,
                : kPass;
 }
 
+// A bad chunk is proven with the inner states of SHA-256, which cannot lead to an SM3 fingerprint.
+Verdict require_sealing_suite(const Context& context, std::string_view field) {
+    return context.chain.suite == Suite::kSm ? refuse(Code::kNotInSuite, {fact("field", field)})
+                                             : kPass;
+}
+
 }  // namespace
 
 bool is_general_without_persons(const ReadView& view, const Context& context,
@@ -107,10 +113,7 @@ bool is_general_without_persons(const ReadView& view, const Context& context,
 
 Verdict check_sealed_offer(const ReadView& view, const Context& context,
                            const wire::ListingRecord& listing, const Bytes& content) {
-    // A bad chunk is proven with the inner states of SHA-256, which cannot lead to an SM3 fingerprint.
-    if (context.chain.suite == Suite::kSm) {
-        return refuse(Code::kNotInSuite, {fact("field", "sealed_content")});
-    }
+    SANQUAN_TRY_PASS(require_sealing_suite(context, "sealed_content"));
     const Bytes subject = keys::listing(listing.id());
     const bool is_offered =
         is_sealed_only(view, listing.id()) ||
@@ -124,7 +127,13 @@ Verdict check_sealed_offer(const ReadView& view, const Context& context,
     if (listing.terms().mode() != wire::TRADE_MODE || !listing.terms().has_price()) {
         return refuse(Code::kSealedNotAllowed, {fact("price", "none")});
     }
-    const std::vector<std::string> codes = asset_and_sources(view, listing.terms().asset());
+    return check_sealable(view, context, listing.terms().asset(), content);
+}
+
+Verdict check_sealable(const ReadView& view, const Context& context, const std::string& asset,
+                       const Bytes& content) {
+    SANQUAN_TRY_PASS(require_sealing_suite(context, "sealed_content"));
+    const std::vector<std::string> codes = asset_and_sources(view, asset);
     if (codes.size() - 1 > kSealedSourcesMax) {
         return refuse(Code::kSealedNotAllowed, {fact("sources", codes.size() - 1)},
                       {fact("at_most", kSealedSourcesMax)});
@@ -152,9 +161,7 @@ Verdict check_sealed_only(const wire::CreateListing& listing, const Context& con
     if (!listing.sealed_only()) {
         return kPass;
     }
-    if (context.chain.suite == Suite::kSm) {
-        return refuse(Code::kNotInSuite, {fact("field", "sealed_only")});
-    }
+    SANQUAN_TRY_PASS(require_sealing_suite(context, "sealed_only"));
     return listing.mode() == wire::TRADE_MODE && !listing.has_calls()
                ? kPass
                : refuse(Code::kSealedNotAllowed, {fact("field", "sealed_only")},

@@ -19,6 +19,10 @@ bool is_general_without_persons(const ReadView& view, const Context& context,
 Verdict check_sealed_offer(const ReadView& view, const Context& context,
                            const wire::ListingRecord& listing, const Bytes& content);
 
+// The part of that answer that concerns the data, for a sale without a listing.
+Verdict check_sealable(const ReadView& view, const Context& context, const std::string& asset,
+                       const Bytes& content);
+
 // The code of that answer for the asset's present content.
 Code decide_sealed_offer(const ReadView& view, const BlockContext& block,
                          const wire::ListingRecord& listing);

@@ -1,4 +1,4 @@
-// SettleOrder 清结算: pays the escrow out by the listing's split and gives the buyer its usage right.
+// SettleOrder 清结算: pays the escrow out by the listing's split and gives the buyer its usage right, or the asset.
 //
 // Open once the buyer has accepted, or when it stayed silent past the acceptance deadline, or when nobody decided its complaint
 // about a sealed order. Sender: a party, an owner, the exchange, or who stands in for it, so that nobody's silence locks the
@@ -13,6 +13,7 @@
 #include "contracts/market/escrow.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/market/sealed_orders.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/money/balances.h"
@@ -59,8 +60,7 @@ Verdict check_ruling_final(const Ruling& ruling, TimeMs time) {
 }
 
 // Pays every part and notes it in the order; the facts for the receipt.
-std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderRecord& order,
-                          const wire::ListingRecord& listing) {
+std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderRecord& order) {
     std::vector<Fact> facts;
     Amount total = release_escrow(overlay, order);
     if (total.is_zero()) {
@@ -80,20 +80,41 @@ std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderR
         facts.push_back(fact("deposit", price_text(order.price())));
         return facts;
     }
-    const auto parts =
-        divide_price(total, split_portions(context, listing.terms(), order.seller()));
-    for (int i = 0; i < listing.terms().split_size(); ++i) {
-        const auto& share = listing.terms().split(i);
-        const Amount part = parts[static_cast<std::size_t>(i)];
-        credit(overlay, share.organisation(), order.price().currency(), part);
-        auto* paid = order.add_paid();
-        paid->set_part(share.part());
-        paid->set_organisation(share.organisation());
-        paid->set_amount(part.encode());
-        facts.push_back(fact(wire::SplitPart_Name(share.part()) + " " + share.organisation(),
-                             order.price().currency() + " " + part.to_string()));
+    for (wire::SettlementPart& part : parts_of_order(overlay, context, order, total)) {
+        const Amount amount = *Amount::decode(part.amount());
+        credit(overlay, part.organisation(), order.price().currency(), amount);
+        facts.push_back(fact(wire::SplitPart_Name(part.part()) + " " + part.organisation(),
+                             order.price().currency() + " " + amount.to_string()));
+        *order.add_paid() = std::move(part);
     }
     return facts;
+}
+
+void mark_settled(Overlay& overlay, const Context& context, wire::OrderRecord& order) {
+    order.set_status(wire::SETTLED);
+    order.set_settled_ms(context.time.value);
+    store(overlay, keys::order(order.id()), order);
+}
+
+std::vector<Fact> settle_with_licence(Overlay& overlay, const Context& context,
+                                      wire::OrderRecord& order) {
+    const auto ruling = pending_ruling(overlay, context, order);
+    const auto terms = settlement_terms(overlay, order, context.time);
+    order.set_usage_grant(write_grant({terms, order.seller(), 0, order.id()}, context, overlay));
+    fulfil(terms, overlay);
+    mark_settled(overlay, context, order);
+    if (context.has(Change::kOneClock) && ruling && ruling->refund_basis_points != 0) {
+        note_upheld_complaint(overlay, context, order.usage_grant(), complained_at(overlay, order));
+    }
+    note_settlement(overlay, context, order.usage_grant());
+    reach_stage(overlay, order.asset(), wire::TRADED);
+    return {fact("usage_grant", order.usage_grant())};
+}
+
+std::vector<Fact> settle_with_ownership(Overlay& overlay, const Context& context,
+                                        wire::OrderRecord& order) {
+    mark_settled(overlay, context, order);
+    return pass_ownership(overlay, context, order);
 }
 
 }  // namespace
@@ -125,30 +146,19 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
     SANQUAN_TRY_PASS(require_usable(view, context, order));
     // The delivery was judged when it was made: nobody who could have its money back by what came later may decide it.
     SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(order.asset())));
-    return require_new_grant(context, view);
+    return sells_ownership(order) ? may_pass_ownership(view, context, order)
+                                  : require_new_grant(context, view);
 }
 
 Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
-    const auto listing = listing_of(overlay, order);
-    const auto ruling = pending_ruling(overlay, stage.context, order);
-    std::vector<Fact> facts = pay_out(overlay, stage.context, order, *listing);
-    const auto terms = settlement_terms(overlay, order, stage.context.time);
-    order.set_usage_grant(
-        write_grant({terms, order.seller(), 0, order.id()}, stage.context, overlay));
-    fulfil(terms, overlay);
-    order.set_status(wire::SETTLED);
-    order.set_settled_ms(stage.context.time.value);
-    store(overlay, keys::order(order.id()), order);
-    if (stage.context.has(Change::kOneClock) && ruling && ruling->refund_basis_points != 0) {
-        note_upheld_complaint(overlay, stage.context, order.usage_grant(),
-                              complained_at(overlay, order));
-    }
-    note_settlement(overlay, stage.context, order.usage_grant());
-    reach_stage(overlay, order.asset(), wire::TRADED);
-    facts.insert(facts.begin(),
-                 {fact("status", "SETTLED"), fact("usage_grant", order.usage_grant()),
-                  fact("price", price_text(order.price()))});
+    const std::vector<Fact> payments = pay_out(overlay, stage.context, order);
+    std::vector<Fact> facts = sells_ownership(order)
+                                  ? settle_with_ownership(overlay, stage.context, order)
+                                  : settle_with_licence(overlay, stage.context, order);
+    facts.insert(facts.begin(), fact("status", "SETTLED"));
+    facts.push_back(fact("price", price_text(order.price())));
+    facts.insert(facts.end(), payments.begin(), payments.end());
     return {order.id(), std::move(facts)};
 }
 

@@ -1,7 +1,9 @@
 // The words of guarantees/meters.table.
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/model/agreement_keys.h"
 #include "ledger/model/meter_messages.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/sample_genesis.h"
@@ -21,6 +23,13 @@ Vocabulary meter_words() {
         return escaped(sanquan::testing::key_of(arguments.at(0))
                            .sign(total_message(world.chain().id, arguments.at(1),
                                                std::stoull(arguments.at(2)))));
+    };
+    // AGREEMENT: the order of its first licence.
+    words.functions["agreed_order"] = [](const World& world,
+                                         const std::vector<std::string>& arguments) {
+        return load_existing<wire::AgreementRecord>(world.state(), keys::agreement(arguments.at(0)))
+            .licences(0)
+            .order();
     };
     // GRANT: "COUNT:PAID".
     words.questions["used"] = [](const World& world, const std::vector<std::string>& arguments) {
