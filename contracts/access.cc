@@ -8,16 +8,23 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "contracts/doors/content/guards.h"
+#include "contracts/gate/former_seller.h"
+#include "contracts/gate/gate.h"
+#include "contracts/gate/licensee.h"
+#include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/meter_split.h"
 #include "contracts/market/meters.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/market/sealed_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/odrl/odrl_usable.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/policy/statements.h"
+#include "contracts/policy/withdrawn_content.h"
 #include "contracts/registry.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -74,7 +81,8 @@ AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::
     return terms;
 }
 
-AccessTerms terms_of_order(const ReadView& view, const wire::OrderRecord& order) {
+AccessTerms terms_of_order(const ReadView& view, const Context& now,
+                           const wire::OrderRecord& order) {
     AccessTerms terms;
     terms.basis = AccessBasis::kOrder;
     terms.asset = order.asset();
@@ -85,13 +93,20 @@ AccessTerms terms_of_order(const ReadView& view, const wire::OrderRecord& order)
     terms.fingerprint = terms.must_deliver
                             ? ordered_content(view, order, load_asset(view, order.asset()))
                             : order.delivered();
-    terms.until_ms = promised_licence(view, order).valid_until_ms();
-    terms.calls = find_call_offer(view, order.listing());
     terms.seal = find_seal(view, order.id());
     if (terms.seal) {
         terms.must_deliver = false;
         terms.fingerprint = terms.seal->content();
     }
+    if (sells_ownership(order)) {
+        return terms;
+    }
+    terms.until_ms = promised_licence(view, order).valid_until_ms();
+    terms.calls = find_call_offer(view, order.listing());
+    // A server records the delivery and asks again before it sends a byte. The buyer then settles and pays for a use.
+    terms.is_paid_by_use = now.has(Change::kOnePaid) && !terms.seal &&
+                           fee_exceeds_price(listing_of(view, order)->terms(), order.price());
+    terms.is_metered = terms.is_paid_by_use && !terms.must_deliver;
     return terms;
 }
 
@@ -104,7 +119,7 @@ std::optional<AccessTerms> terms_of_meter(const ReadView& view, const Context& n
     AccessTerms terms = terms_of_grant(view, now, meter->grant());
     terms.basis = AccessBasis::kMeter;
     terms.seller = meter->seller();
-    terms.until_ms = std::min(terms.until_ms, meter->until_ms());
+    terms.until_ms = std::min(terms.until_ms, with_owners_change(view, *meter).until_ms());
     terms.meter = meter;
     return terms;
 }
@@ -123,8 +138,9 @@ std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context&
     if (verdict.refused()) {
         return std::nullopt;
     }
-    return order.status() == wire::SETTLED ? terms_of_grant(view, now, order.usage_grant())
-                                           : terms_of_order(view, order);
+    return order.status() == wire::SETTLED && !sells_ownership(order)
+               ? terms_of_grant(view, now, order.usage_grant())
+               : terms_of_order(view, now, order);
 }
 
 bool is_in_open_channel(const ReadView& view, const std::string& code) {
@@ -189,7 +205,7 @@ void drop_constraints(const std::vector<GrantLink>& chain, Overlay& scratch) {
     }
 }
 
-Verdict try_use(const std::string& grant, const Context& now, Overlay& scratch) {
+Verdict try_use(const std::string& grant, Taking taking, const Context& now, Overlay& scratch) {
     const auto chain = grant_chain(scratch, grant);
     for (const GrantLink& link : counting_links(scratch, chain)) {
         SANQUAN_TRY_PASS(require_time_permits(link.record.constraints(), now));
@@ -204,7 +220,12 @@ Verdict try_use(const std::string& grant, const Context& now, Overlay& scratch) 
         use.set_purpose(find_order(scratch, order).record.purpose());
     }
     drop_constraints(chain, scratch);
-    return try_out(operation, chain.front().record.holder(), now, scratch);
+    SANQUAN_TRY_PASS(try_out(operation, chain.front().record.holder(), now, scratch));
+    if (taking.kind == Taking::Kind::kDownload) {
+        taking.price = least_payment(chain.front().record.constraints());
+    }
+    taking.purpose = use.purpose();
+    return now.has(Change::kOneGate) ? may_take(scratch, now, chain, taking) : kPass;
 }
 
 // Takes the steps that a sealed order still lacks. Without a real copy, any root and key will do.
@@ -225,8 +246,29 @@ Verdict try_release(const AccessTerms& terms, const Context& now, Overlay& scrat
     return try_out(operation, terms.seller, now, scratch);
 }
 
+Verdict check_new_owner(const ReadView& view, const Context& now, const AccessTerms& terms) {
+    SANQUAN_TRY_PASS(require_active(view, now, terms.holder));
+    return may_give(view, now,
+                    {.way = Way::kOwnersDownload,
+                     .asset = terms.asset,
+                     .seller = terms.seller,
+                     .party = terms.holder,
+                     .content = terms.fingerprint});
+}
+
+// A buyer that complains needs the delivered bytes as evidence. The buyer of an asset gets them while it is an owner.
+Verdict require_delivered(const ReadView& view, const Context& now,
+                          const wire::OrderRecord& order) {
+    const bool is_delivered = order.status() == wire::DELIVERY_ACCEPTED ||
+                              (order.status() == wire::COMPLAINED && now.has(Change::kOneClock)) ||
+                              (order.status() == wire::SETTLED &&
+                               share_of(*peek_asset(view, order.asset()), order.buyer()) > 0);
+    return is_delivered ? kPass : require_order_status(order, wire::DELIVERED);
+}
+
 // The licence exists only from the settlement on, so a download under an order is judged by the licence that it would give.
-Verdict try_order(const AccessTerms& terms, const Context& now, Overlay& scratch) {
+Verdict try_order(const AccessTerms& terms, const Taking& taking, const Context& now,
+                  Overlay& scratch) {
     if (terms.must_deliver) {
         wire::Operation operation;
         operation.mutable_deliver()->set_order(terms.order);
@@ -236,15 +278,16 @@ Verdict try_order(const AccessTerms& terms, const Context& now, Overlay& scratch
         SANQUAN_TRY_PASS(try_release(terms, now, scratch));
     }
     const wire::OrderRecord order = find_order(scratch, terms.order).record;
-    if (order.status() != wire::DELIVERY_ACCEPTED) {
-        SANQUAN_TRY_PASS(require_order_status(order, wire::DELIVERED));
+    SANQUAN_TRY_PASS(require_delivered(scratch, now, order));
+    if (sells_ownership(order)) {
+        return check_new_owner(scratch, now, terms);
     }
     SANQUAN_TRY_PASS(require_not_frozen(scratch, now, keys::listing(order.listing())));
     if (find_listing(scratch, order.listing()).record.status() == wire::LISTING_REVOKED) {
         return refuse(Code::kListingStatus);
     }
     const wire::GrantRight licence = settlement_terms(scratch, order, now.time);
-    return try_use(write_grant({licence, order.seller(), 0, order.id()}, now, scratch), now,
+    return try_use(write_grant({licence, order.seller(), 0, order.id()}, now, scratch), taking, now,
                    scratch);
 }
 
@@ -267,11 +310,15 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
     if (terms.must_deliver && terms.fingerprint.empty()) {
         return refuse(Code::kAccessNoContent);
     }
+    Verdict recorded = terms.is_metered ? require_recorded_use(view, terms, use) : kPass;
+    const bool has_paid_fee = terms.is_metered && terms.is_paid_by_use && recorded.passed();
+    const Taking taking{has_paid_fee ? Taking::Kind::kDownloadOfPaidUse : Taking::Kind::kDownload};
     Overlay scratch(view);
-    SANQUAN_TRY_PASS(terms.basis == AccessBasis::kOrder ? try_order(terms, now, scratch)
-                                                        : try_use(terms.grant, now, scratch));
+    SANQUAN_TRY_PASS(terms.basis == AccessBasis::kOrder
+                         ? try_order(terms, taking, now, scratch)
+                         : try_use(terms.grant, taking, now, scratch));
     SANQUAN_TRY_PASS(require_servable(view, now, terms));
-    return terms.is_metered ? require_recorded_use(view, terms, use) : kPass;
+    return recorded;
 }
 
 // A call is allowed while the buyer could close its meter and open one for that call.
@@ -280,7 +327,7 @@ Verdict try_call(const wire::MeterRecord& meter, const wire::CallOffer& offer, c
     if (meter.status() != wire::METER_OPEN) {
         return refuse(Code::kMeterClosed);
     }
-    if (has_ended(meter, now.time)) {
+    if (has_ended(with_owners_change(scratch, meter), now.time)) {
         return refuse(Code::kMeterEnded);
     }
     release_meter(scratch, meter, now.time);
@@ -317,16 +364,24 @@ Verdict check_calls(const ReadView& view, const Context& now, const AccessTerms&
     if (terms.meter) {
         return try_call(*terms.meter, *terms.calls, now, scratch);
     }
-    return terms.basis == AccessBasis::kOrder ? try_order(terms, now, scratch)
-                                              : try_use(terms.grant, now, scratch);
+    Taking taking{Taking::Kind::kCall};
+    if (terms.calls->has_price()) {
+        taking.price = price_of_one_call(*terms.calls);
+    }
+    return terms.basis == AccessBasis::kOrder ? try_order(terms, taking, now, scratch)
+                                              : try_use(terms.grant, taking, now, scratch);
+}
+
+Verdict may_publish_before_4(const ReadView& view, const Context& now, const AccessTerms& terms) {
+    SANQUAN_TRY_PASS(tradable(view, now, terms.asset, {}));
+    return require_not_withdrawn(view, now, terms.asset, terms.fingerprint);
 }
 
 Verdict check_open_file(const ReadView& view, const Context& now, const AccessTerms& terms,
-                        const std::string& server) {
+                        const std::string& server, Way way) {
     SANQUAN_TRY_PASS(require_active(view, now, server));
-    SANQUAN_TRY_PASS(tradable(view, now, terms.asset, {}));
-    SANQUAN_TRY_PASS(
-        content_door::require_not_withdrawn(view, now, terms.asset, terms.fingerprint));
+    SANQUAN_TRY_PASS(now.has(Change::kOneGate) ? may_give(view, now, {way, terms.asset, server})
+                                               : may_publish_before_4(view, now, terms));
     return terms.fingerprint.empty() ? refuse(Code::kAccessNoContent) : kPass;
 }
 
@@ -363,13 +418,35 @@ Verdict judge_sample(const ReadView& view, const Context& now, const AccessQuest
         return refuse(Code::kSampleNotAllowed);
     }
     AccessTerms terms = terms_of_open_channel(view, question.asset);
-    SANQUAN_TRY_PASS(check_open_file(view, now, terms, question.asker));
+    SANQUAN_TRY_PASS(check_open_file(view, now, terms, question.asker, Way::kSample));
     SANQUAN_TRY_PASS(require_servable(view, now, terms));
     SANQUAN_TRY_PASS(digest_not_banned(view, now, digest));
     terms.basis = AccessBasis::kSample;
     terms.fingerprint = digest;
     access.terms = std::move(terms);
     return kPass;
+}
+
+// The owner asks without a key, and a server with the key that signed the request.
+// SECURITY: anybody else learns only that the asset is not open.
+Verdict judge_owners_file(const ReadView& view, const Context& now, const AccessQuestion& question,
+                          Access& access) {
+    const bool names_owner = question.key ? access.signer.has_value() : !question.only_delivers;
+    if (!now.has(Change::kOneGate) || !names_owner) {
+        return refuse(Code::kAccessNotOpen);
+    }
+    const std::string owner = question.key ? access.signer->organisation() : question.asker;
+    const auto servers = servers_for_owner(view, now, question.asset, owner);
+    const auto server = question.key ? std::ranges::find(servers, question.asker) : servers.begin();
+    if (server == servers.end()) {
+        return refuse(Code::kAccessNotOpen);
+    }
+    AccessTerms& terms = access.terms.emplace(terms_of_open_channel(view, question.asset));
+    terms.basis = AccessBasis::kOwner;
+    terms.seller = *server;
+    terms.holder = owner;
+    SANQUAN_TRY_PASS(check_new_owner(view, now, terms));
+    return require_servable(view, now, terms);
 }
 
 bool may_ask_about(const AccessQuestion& question, const AccessTerms& terms) {
@@ -385,10 +462,10 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     }
     if (question.order.empty() && question.grant.empty() && question.meter.empty()) {
         if (!is_in_open_channel(view, question.asset)) {
-            return refuse(Code::kAccessNotOpen);
+            return judge_owners_file(view, now, question, access);
         }
         access.terms = terms_of_open_channel(view, question.asset);
-        return check_open_file(view, now, *access.terms, question.asker);
+        return check_open_file(view, now, *access.terms, question.asker, Way::kOpenChannel);
     }
     // SECURITY: somebody else's order looks like one that does not exist.
     const auto terms = terms_of_licence(view, now, question);

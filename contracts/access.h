@@ -1,7 +1,7 @@
 // Whether a seller's server may send an asset's file or answer a call: the answer behind /v1/access.
 //
-// It tries the delivery and a use out on a scratch state, so every contract, requirement and door has its say. It adds only
-// what concerns files. No block depends on it. Pure.
+// It tries the delivery and a use out on a scratch state, so every contract, requirement and door has its say. It then asks
+// the gate, and adds only what concerns files. No block depends on it. Pure.
 #pragma once
 
 #include <cstdint>

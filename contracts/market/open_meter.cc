@@ -12,6 +12,7 @@
 #include "contracts/market/before_4_gate.h"
 #include "contracts/market/meters.h"
 #include "contracts/money/balances.h"
+#include "contracts/money/deposit_records.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/record_use.h"
 #include "ledger/model/meter_keys.h"
@@ -105,6 +106,7 @@ Verdict OpenMeterContract::check(const Preflighted<Operation>& stage, const Read
     SANQUAN_TRY_PASS(require_active(view, context, order.seller()));
     const wire::MeterRecord meter = new_meter(operation, order, context, view);
     SANQUAN_TRY_PASS(check_metered_use(use_of(view, meter), context, view));
+    SANQUAN_TRY_PASS(require_calls_covered(view, order.id()));
     if (offer->has_price()) {
         if (!context.has(Change::kOneGate)) {
             SANQUAN_TRY_PASS(may_sell_calls_before_4(view, context, order.listing()));

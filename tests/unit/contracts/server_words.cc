@@ -29,11 +29,10 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
 }
 
 std::string access_terms_text(const AccessTerms& terms) {
-    const std::map<AccessBasis, std::string> bases = {{AccessBasis::kOrder, "ORDER"},
-                                                      {AccessBasis::kGrant, "GRANT"},
-                                                      {AccessBasis::kOpen, "OPEN"},
-                                                      {AccessBasis::kMeter, "METER"},
-                                                      {AccessBasis::kSample, "SAMPLE"}};
+    const std::map<AccessBasis, std::string> bases = {
+        {AccessBasis::kOrder, "ORDER"}, {AccessBasis::kGrant, "GRANT"},
+        {AccessBasis::kOpen, "OPEN"},   {AccessBasis::kOwner, "OWNER"},
+        {AccessBasis::kMeter, "METER"}, {AccessBasis::kSample, "SAMPLE"}};
     return bases.at(terms.basis) + ":" + terms.fingerprint.substr(0, 1) +
            (terms.must_deliver ? ":deliver" : "") + (terms.is_metered ? ":metered" : "") +
            (terms.is_paid_by_use ? ":paid" : "") +
