@@ -33,7 +33,7 @@ Verdict check_handover(const ReadView& view, const Context& context, const wire:
     SANQUAN_TRY_PASS(
         require_before("delivery_deadline", TimeMs{order.delivery_deadline_ms()}, context.time));
     SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::listing(order.listing())));
-    SANQUAN_TRY_PASS(may_deliver(view, context, order));
+    SANQUAN_TRY_PASS(may_deliver(view, context, order, content));
     if (is_ordered_earlier_content(view, context, order, content)) {
         return digest_not_banned(view, context, content);
     }

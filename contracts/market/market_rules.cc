@@ -9,6 +9,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
+#include "contracts/market/market_gate.h"
 #include "contracts/market/ownership_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/odrl/odrl.h"
@@ -253,7 +254,8 @@ Amount release_escrow(Overlay& overlay, const wire::OrderRecord& order) {
     return amount_of(escrow->money());
 }
 
-Verdict may_deliver(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+Verdict may_deliver(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                    ByteView content) {
     if (sells_ownership(order)) {
         return may_pass_ownership(view, context, order);
     }
@@ -272,7 +274,7 @@ Verdict may_deliver(const ReadView& view, const Context& context, const wire::Or
         SANQUAN_TRY_PASS(
             check_fair_split(view, context, listing->terms(), order.seller(), order.price()));
     }
-    return tradable(view, context, order.asset(), purposes_of(listing->terms(), order.purpose()));
+    return may_hand_over(view, context, order, listing->terms(), content);
 }
 
 Outcome refund(Overlay& overlay, wire::OrderRecord order, const Context& context) {

@@ -111,7 +111,8 @@ Amount release_escrow(Overlay& overlay, const wire::OrderRecord& order);
 // Whether the seller may hand over what it sold: it may grant the licence whenever the order comes to be settled, and the data
 // may be traded, and the split still pays its owners. Asked once, since nothing that comes later undoes a delivery.
 // kListingStatus when an authority has revoked the listing; codes of check_grant, check_owners_paid and tradable.
-Verdict may_deliver(const ReadView& view, const Context& context, const wire::OrderRecord& order);
+Verdict may_deliver(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                    ByteView content = {});
 
 // Returns the escrow to the buyer and closes the order.
 Outcome refund(Overlay& overlay, wire::OrderRecord order, const Context& context);

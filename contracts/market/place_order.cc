@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/fair_split.h"
+#include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
 #include "contracts/market/sealed_offer.h"
@@ -125,13 +126,7 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
         peek_asset(view, listing.terms().asset())->access() == wire::NON_PUBLIC) {
         return refuse(Code::kRestrictedPublication, {fact("asset.access", "NON_PUBLIC")});
     }
-    SANQUAN_TRY_PASS(tradable(view, context, listing.terms().asset(),
-                              purposes_of(listing.terms(), operation.purpose())));
-    if (listing.terms().split_size() != 0) {
-        SANQUAN_TRY_PASS(check_owners_paid(view, context, listing.terms(), listing.seller()));
-    }
-    SANQUAN_TRY_PASS(require_franchise(view, context, listing.sector(), listing.seller()));
-    SANQUAN_TRY_PASS(require_selling_right(view, context, listing.terms(), listing.seller()));
+    SANQUAN_TRY_PASS(may_order(view, context, listing, operation));
     SANQUAN_TRY_PASS(check_agreed_price(operation, listing, view, context));
     SANQUAN_TRY_PASS(
         check_fair_split(view, context, listing.terms(), listing.seller(), operation.price()));

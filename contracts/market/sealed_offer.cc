@@ -8,6 +8,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/market/market_gate.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
@@ -123,6 +124,11 @@ Verdict check_sealed_offer(const ReadView& view, const Context& context,
         return refuse(Code::kSealedNotOffered, {fact("listing", listing.id())},
                       {fact("form", kSealedOfferForm)});
     }
+    // The key would open the file before any use is paid.
+    if (context.has(Change::kOnePaid) &&
+        fee_exceeds_price(listing.terms(), listing.terms().price())) {
+        return refuse(Code::kSealedNotAllowed, {}, {fact("price", "at least the fee per use")});
+    }
     // A free delivery can be settled at once, which would leave no time for a proof. An agreement delivers as it is signed.
     if (listing.terms().mode() != wire::TRADE_MODE || !listing.terms().has_price()) {
         return refuse(Code::kSealedNotAllowed, {fact("price", "none")});
@@ -162,7 +168,8 @@ Verdict check_sealed_only(const wire::CreateListing& listing, const Context& con
         return kPass;
     }
     SANQUAN_TRY_PASS(require_sealing_suite(context, "sealed_only"));
-    return listing.mode() == wire::TRADE_MODE && !listing.has_calls()
+    return listing.mode() == wire::TRADE_MODE && !listing.has_calls() &&
+                   !fee_exceeds_price(listing, listing.price())
                ? kPass
                : refuse(Code::kSealedNotAllowed, {fact("field", "sealed_only")},
                         {fact("mode", "TRADE_MODE"), fact("calls", "none")});
