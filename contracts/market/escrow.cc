@@ -16,7 +16,6 @@
 #include "contracts/money/deposit_records.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
-#include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/clock.h"
 #include "contracts/rights/split.h"

@@ -67,7 +67,7 @@ def ownership(walk):
      word="The ruling is the panel's judgement.")
 def disputes(walk):
     """The price stays in escrow while a panel rules how much of it returns. Either side can appeal once, to a new panel.
-    Only confirmed organisations sit on a panel."""
+    The exchange may decide a small complaint alone, subject to that appeal. Only confirmed organisations sit on a panel."""
     shop = Shop(walk)
     first, second = [walk.member("expert") for _ in range(3)], [walk.member("expert") for _ in range(3)]
     order = walk.do(shop.buyer, "place_order", **shop.order())
@@ -76,11 +76,11 @@ def disputes(walk):
     walk.do(shop.buyer, "complain", order=order, reason="March is missing", evidence=PAPER)
     walk.sees(f"trade show {order}", "March is missing", reader=EX)
     walk.hidden("FORBIDDEN", f"trade show {order}", first[0])
-    walk.refused("PANEL_REQUIRED", EX, "resolve_complaint", order=order, reason="unfounded")
     walk.attest(shop.seller, "dispute-evidence", subject, reason="the sensors were off")
-    walk.sees("waiting", "dispute-panel", order, reader=EX)
+    walk.sees("waiting", "complaint", order, reader=EX)
     walk.attest(EX, "dispute-panel", subject, to=[*first[:2], shop.owner], code="PANEL_INVALID")
     walk.attest(EX, "dispute-panel", subject, to=first)
+    walk.refused("PANEL_REQUIRED", EX, "resolve_complaint", order=order, reason="unfounded")
     walk.sees("waiting", "dispute-opinion", order, reader=first[0])
     walk.sees(f"trade show {order}", "March is missing", "the sensors were off", reader=first[0])
     for member in first[:2]:
