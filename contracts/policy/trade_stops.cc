@@ -87,22 +87,6 @@ std::vector<TradeStop> stops_through(const ReadView& view, const Context& contex
     return found;
 }
 
-// Its twins and its original. An authority's decision for a copy says that the earlier asset was no original.
-std::set<std::string> assets_tied_to(const ReadView& view, std::string_view code) {
-    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
-    if (!ties) {
-        return {};
-    }
-    const Twins twins = twins_of(view, code);
-    std::set<std::string> codes(twins.record.licensed().begin(), twins.record.licensed().end());
-    codes.insert({twins.first, twins.record.lead()});
-    if (ties->title() != wire::COPY_DECIDED) {
-        codes.insert(ties->copy_of());
-    }
-    std::erase_if(codes, [&](const std::string& other) { return other.empty() || other == code; });
-    return codes;
-}
-
 }  // namespace
 
 std::string trade_stop_name(const TradeStop& stop) {
@@ -145,6 +129,11 @@ std::vector<TradeStop> inherited_trade_stops(const ReadView& view, const Context
         }
     }
     return found;
+}
+
+std::vector<TradeStop> trade_stops_for_strangers(const ReadView& view, const Context& context,
+                                                 const std::string& code) {
+    return stops_through(view, context, code, wire::AssetRecord());
 }
 
 Verdict require_no_trade_stop(const std::vector<TradeStop>& stops) {

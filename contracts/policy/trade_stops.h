@@ -33,6 +33,10 @@ std::vector<TradeStop> own_trade_stops(const ReadView& view, const Context& cont
 std::vector<TradeStop> inherited_trade_stops(const ReadView& view, const Context& context,
                                              std::string_view code, const wire::AssetRecord& asset);
 
+// The stops on the asset that also reach other owners' products and copies.
+std::vector<TradeStop> trade_stops_for_strangers(const ReadView& view, const Context& context,
+                                                 const std::string& code);
+
 // Refuses with the first of them.
 Verdict require_no_trade_stop(const std::vector<TradeStop>& stops);
 

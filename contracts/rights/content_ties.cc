@@ -78,4 +78,19 @@ bool is_also_public_data(const ReadView& view, const Context& context, std::stri
     return context.has(Change::kRightsFollowContent) && twins_of(view, code).record.public_data();
 }
 
+std::set<std::string> assets_tied_to(const ReadView& view, std::string_view code) {
+    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
+    if (!ties) {
+        return {};
+    }
+    const Twins twins = twins_of(view, code);
+    std::set<std::string> codes(twins.record.licensed().begin(), twins.record.licensed().end());
+    codes.insert({twins.first, twins.record.lead()});
+    if (ties->title() != wire::COPY_DECIDED) {
+        codes.insert(ties->copy_of());
+    }
+    std::erase_if(codes, [&](const std::string& other) { return other.empty() || other == code; });
+    return codes;
+}
+
 }  // namespace sanquan::contracts

@@ -4,6 +4,7 @@
 // sold last leads, and a twin whose owners differ from the lead's rests, so that it gives no rights.
 #pragma once
 
+#include <set>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -29,6 +30,9 @@ Twins twins_of(const ReadView& view, std::string_view code);
 
 // The asset whose owners own the content of `code`.
 std::string lead_of(const ReadView& view, std::string_view code);
+
+// Its twins and its original. An authority's decision for a copy says that the earlier asset was no original.
+std::set<std::string> assets_tied_to(const ReadView& view, std::string_view code);
 
 bool have_same_owners(const wire::AssetRecord& one, const wire::AssetRecord& other);
 

@@ -47,10 +47,8 @@ std::optional<wire::ContentVerdictsRecord> verdicts_reaching(const ReadView& vie
     if (!verdicts || verdicts->assets().empty()) {
         return verdicts;
     }
-    const std::uint64_t since = content_since(view, code, asset);
     const auto spares = [&](const wire::AssetVerdict& other) {
-        return other.asset() == code ||
-               (since <= other.since_ms() && !is_own_copy(view, context, code, asset, other));
+        return !verdict_reaches(view, context, code, asset, other);
     };
     auto& others = *verdicts->mutable_assets();
     others.erase(std::remove_if(others.begin(), others.end(), spares), others.end());
@@ -114,6 +112,12 @@ std::uint64_t content_since(const ReadView& view, std::string_view code,
     }
     const auto dataset = peek<wire::DatasetRecord>(view, keys::dataset(code));
     return dataset ? dataset->registered_ms() : std::numeric_limits<std::uint64_t>::max();
+}
+
+bool verdict_reaches(const ReadView& view, const Context& context, std::string_view code,
+                     const wire::AssetRecord& asset, const wire::AssetVerdict& other) {
+    return other.asset() != code && (content_since(view, code, asset) > other.since_ms() ||
+                                     is_own_copy(view, context, code, asset, other));
 }
 
 Verdict content_not_stopped(const ReadView& view, const Context& context, std::string_view code,

@@ -20,6 +20,10 @@ inline constexpr std::string_view kNewcomer = "new";
 std::uint64_t content_since(const ReadView& view, std::string_view code,
                             const wire::AssetRecord& asset);
 
+// Whether the verdict on another asset with the same content binds this one.
+bool verdict_reaches(const ReadView& view, const Context& context, std::string_view code,
+                     const wire::AssetRecord& asset, const wire::AssetVerdict& other);
+
 // Passes unless the same content is stopped under another name: kAssetSuspended, kSubjectFrozen.
 Verdict content_not_stopped(const ReadView& view, const Context& context, std::string_view code,
                             const wire::AssetRecord& asset);

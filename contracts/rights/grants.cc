@@ -264,7 +264,8 @@ Verdict check_deliveries(const wire::GrantRight& terms, const ReadView& view) {
 
 // Nothing that ended can come back, so it need not stand in the lists that are read.
 bool is_over(const ReadView& view, const Context& context, const std::string& id) {
-    return running_term(view, context, id).until <= context.time.value;
+    return effective_term(view, id).until <= context.time.value &&
+           running_term(view, context, id).until <= context.time.value;
 }
 
 // A licence from an order is always used by citing it, so no rule needs it in the holder's list.

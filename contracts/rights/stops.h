@@ -1,14 +1,14 @@
-// Paid time stands still while a freeze, a suspension or an objection stops the use.
-//
-// The ledger records when each asset and organisation was stopped, and works out a licence's end from that. A stop
-// therefore costs one write, however many licences it concerns. Pure.
+// When an asset, an organisation, a listing or a grant was stopped. A stop costs one write, however many licences it
+// concerns; clock.h works out their ends from it. Pure.
 #pragma once
 
 #include <cstdint>
 #include <string_view>
+#include <vector>
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::wire {
 class Operation;
@@ -19,21 +19,40 @@ namespace sanquan::contracts {
 // The end of a stop that lasts until somebody decides, and of the licences that wait for it.
 inline constexpr std::uint64_t kUntilDecided = UINT64_MAX;
 
+// In milliseconds, without `until` itself.
+struct Span {
+    std::uint64_t from = 0;
+    std::uint64_t until = 0;
+};
+using Spans = std::vector<Span>;
+
+// When a term ends that stands still during the stops. A stop postpones only an end that has not come yet.
+std::uint64_t end_after(Span term, Spans stops);
+
+// The term of a licence that was settled late began at the acceptance deadline.
+std::uint64_t term_start(const wire::GrantRecord& licence, const wire::OrderRecord& order);
+
+// The recorded stops of the record at `subject`.
+wire::StopsRecord stops_of(const ReadView& view, ByteView subject);
+void add_stops(const ReadView& view, ByteView subject, Spans& spans);
+
+// When the subject's freeze ends; 0 without one.
+std::uint64_t frozen_until(const ReadView& view, const Context& context, ByteView subject);
+
+// When the asset's use resumes if nobody acts. A cancellation counts, because an appeal may undo it.
+std::uint64_t use_resumes(const ReadView& view, const Context& context, std::string_view code);
+
 // Whether an office or an objection keeps buyers from using the asset now.
 bool is_use_stopped(const ReadView& view, const Context& context, std::string_view code);
 
+// From now on the subject is stopped until `until`, which may have passed.
+void note_stop(Overlay& overlay, ByteView subject, TimeMs now, std::uint64_t until,
+               std::uint64_t sold_until_ms = 0);
+
+// Records a stop that turns out to have been one only at its end.
+void note_past_stop(Overlay& overlay, ByteView subject, Span span);
+
 // Records the stops that an accepted operation began, prolonged or ended. It never refuses.
 Verdict note_stops(const wire::Operation& operation, const Context& context, Overlay& overlay);
-
-// When the grant's term ends, in milliseconds. A licence that an order paid for gains the time for which it was stopped.
-std::uint64_t paid_until(const ReadView& view, const Context& context,
-                         const wire::GrantRecord& grant);
-
-// The index's sold_until_ms, plus the time for which the asset was stopped.
-std::uint64_t sold_until(const ReadView& view, std::string_view code,
-                         const wire::GrantIndexRecord& index);
-
-// Binds the owners for the time that a new licence gained while its settlement waited.
-void note_settlement(Overlay& overlay, const Context& context, std::string_view grant);
 
 }  // namespace sanquan::contracts

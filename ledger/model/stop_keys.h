@@ -14,6 +14,7 @@ inline Bytes stop_appeal(ByteView case_key, ByteView party) {
     return join({"stop-appeal", case_key.substr(case_key.find('/') + 1), party});
 }
 inline Bytes revocation(ByteView subject) { return join({"revocation", subject}); }
+inline Bytes data_stops(ByteView subject) { return join({"data-stops", subject}); }
 inline Bytes paid_clock(ByteView asset) { return join({"clock", asset}); }
 inline Bytes stop_watch(ByteView subject) { return join({"stop-watch", subject}); }
 // The same key as stop_watch(organisation(id)), made in one step, because every sale reads it.

@@ -1,0 +1,179 @@
+#include "contracts/rights/clock.h"
+
+#include <algorithm>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "contracts/core/records.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/before_4_clock.h"
+#include "contracts/rights/data_stops.h"
+#include "contracts/rights/paid.h"
+#include "ledger/codec/calls.pb.h"
+#include "ledger/model/meter_keys.h"
+#include "ledger/model/stop_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: the sellers and listings that an asset's clock remembers. The oldest makes room.
+constexpr int kClockSubjectsMax = 32;
+
+// What the clock needs to know of a paid licence.
+struct Purchase {
+    std::uint64_t ordered_ms = 0;
+    std::uint64_t start_ms = 0;
+    Bytes delivered = {};
+    std::vector<Bytes> sellers =
+        {};  // the keys of the seller and, for priced calls, of the listing
+};
+
+Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
+    std::vector<Bytes> sellers{keys::organisation(licence.grantor())};
+    if (licence.order().empty()) {
+        return {licence.granted_ms(), licence.valid_from_ms(), {}, std::move(sellers)};
+    }
+    const auto order = peek_existing<wire::OrderRecord>(view, keys::order(licence.order()));
+    if (const auto calls = peek<wire::CallOffer>(view, keys::call_offer(order->listing()));
+        calls && calls->has_price()) {
+        sellers.push_back(keys::listing(order->listing()));
+    }
+    return {order->placed_ms(), term_start(licence, *order), order->delivered(),
+            std::move(sellers)};
+}
+
+// The gate passed the purchase, so a stop of the data that began earlier does not reach it.
+Spans stops_of_data(const ReadView& view, const Context& context, std::string_view code,
+                    const Purchase& purchase, std::string_view holder) {
+    Spans spans;
+    add_stops(view, keys::asset(code), spans);
+    for (const Bytes& seller : purchase.sellers) {
+        add_stops(view, seller, spans);
+    }
+    if (const std::uint64_t expired = peek_asset(view, code)->certificate_until_ms();
+        expired <= context.time.value) {
+        spans.push_back({expired, kUntilDecided});
+    }
+    for (const wire::DataStop& stop :
+         data_stops_reaching(view, context, code, purchase.delivered)) {
+        if (stop.from_ms() >= purchase.ordered_ms && stop.from_ms() <= context.time.value &&
+            (holder.empty() || stop.by() != holder)) {
+            spans.push_back({stop.from_ms(), stop.until_ms()});
+        }
+    }
+    return spans;
+}
+
+Spans stops_of_licence(const ReadView& view, const Context& context, std::string_view id,
+                       const wire::GrantRecord& licence, const Purchase& purchase) {
+    Spans spans = stops_of_data(view, context, licence.asset(), purchase, licence.holder());
+    add_stops(view, keys::organisation(licence.holder()), spans);
+    add_stops(view, keys::grant(id), spans);
+    return spans;
+}
+
+// Nearly every sale finds the record as it needs it, and writes nothing.
+void note_purchase(Overlay& overlay, const std::string& code, const Purchase& purchase,
+                   std::uint64_t term_ms) {
+    const Bytes key = keys::paid_clock(code);
+    const auto known = peek<wire::ClockRecord>(overlay, key);
+    const auto is_known_seller = [&](const Bytes& seller) {
+        return known && std::ranges::count(known->subjects(), seller) != 0;
+    };
+    if (known && known->since_ms() <= purchase.ordered_ms && known->longest_term_ms() >= term_ms &&
+        std::ranges::all_of(purchase.sellers, is_known_seller)) {
+        return;
+    }
+    wire::ClockRecord record = *or_blank(known);
+    record.set_since_ms(known ? std::min(known->since_ms(), purchase.ordered_ms)
+                              : purchase.ordered_ms);
+    record.set_longest_term_ms(std::max(record.longest_term_ms(), term_ms));
+    for (const Bytes& seller : purchase.sellers) {
+        if (!is_known_seller(seller)) {
+            record.add_subjects(seller);
+        }
+    }
+    record.mutable_subjects()->DeleteSubrange(
+        0, std::max(record.subjects_size() - kClockSubjectsMax, 0));
+    store(overlay, key, record);
+}
+
+}  // namespace
+
+std::uint64_t paid_until(const ReadView& view, const Context& context, std::string_view id,
+                         const wire::GrantRecord& grant) {
+    if (!context.has(Change::kOneClock)) {
+        return paid_until_before_4(view, context, grant);
+    }
+    if (grant.revoked_ms() != 0 || !is_paid(view, context, id, grant)) {
+        return grant.valid_until_ms();
+    }
+    const Purchase purchase = purchase_of(view, grant);
+    return end_after({purchase.start_ms, grant.valid_until_ms()},
+                     stops_of_licence(view, context, id, grant, purchase));
+}
+
+std::uint64_t stopped_between(const ReadView& view, const Context& context, std::string_view id,
+                              const wire::GrantRecord& licence, Span between) {
+    Spans spans = stops_of_licence(view, context, id, licence, purchase_of(view, licence));
+    for (Span& span : spans) {
+        span.until = std::min(span.until, between.until);
+    }
+    return end_after(between, std::move(spans)) - between.until;
+}
+
+// No licence outlasts one that has the longest term and the latest end, and that every seller's stop reaches.
+std::uint64_t sold_until(const ReadView& view, const Context& context, std::string_view code,
+                         const wire::GrantIndexRecord& index) {
+    const std::uint64_t of_older_licences = sold_until_before_4(view, code, index);
+    const std::uint64_t end = index.sold_until_ms();
+    if (end == 0 || !context.has(Change::kOneClock)) {
+        return of_older_licences;
+    }
+    Purchase longest;
+    if (const auto record = peek<wire::ClockRecord>(view, keys::paid_clock(code))) {
+        longest.ordered_ms = record->since_ms();
+        longest.start_ms = end - std::min(end, record->longest_term_ms());
+        longest.sellers.assign(record->subjects().begin(), record->subjects().end());
+    }
+    return std::max(of_older_licences, end_after({longest.start_ms, end},
+                                                 stops_of_data(view, context, code, longest, {})));
+}
+
+void note_settlement(Overlay& overlay, const Context& context, std::string_view grant) {
+    if (!context.has(Change::kOneClock)) {
+        note_settlement_before_4(overlay, context, grant);
+        return;
+    }
+    const auto licence = peek_existing<wire::GrantRecord>(overlay, keys::grant(grant));
+    if (!is_paid(overlay, context, grant, *licence)) {
+        return;
+    }
+    const Purchase purchase = purchase_of(overlay, *licence);
+    // The asset's records do not show the stops of this licence alone, so they count as a part of its term.
+    Spans own;
+    add_stops(overlay, keys::grant(grant), own);
+    std::uint64_t end = licence->valid_until_ms();
+    for (const Span& span : own) {
+        const std::uint64_t until = std::min(span.until, context.time.value);
+        end += until - std::min(until, std::max(span.from, purchase.start_ms));
+    }
+    note_purchase(overlay, licence->asset(), purchase, end - purchase.start_ms);
+    if (end > licence->valid_until_ms()) {
+        const Bytes key = keys::grants(licence->asset());
+        auto index = load_existing<wire::GrantIndexRecord>(overlay, key);
+        index.set_sold_until_ms(std::max(index.sold_until_ms(), end));
+        store(overlay, key, index);
+    }
+}
+
+void note_upheld_complaint(Overlay& overlay, const Context& context, std::string_view grant,
+                           TimeMs complained) {
+    if (context.has(Change::kOneClock)) {
+        note_past_stop(overlay, keys::grant(grant), {complained.value, context.time.value});
+        note_settlement(overlay, context, grant);
+    }
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,43 @@
+// One clock: a paid licence gains the time for which the ledger refused its use through no fault of the buyer. Pure.
+//
+// The clock stands while
+//
+//   the asset is frozen, suspended, objected to, cancelled or without a certificate;
+//   a verdict, a statement or a withdrawal of consent stops its data, or a source or the same content is stopped;
+//   the seller or the holder is frozen, or the listing of its priced calls is barred;
+//   the licence is revoked, if an appeal restores it;
+//   a complaint is open, if it is upheld at least in part.
+//
+// Stops that overlap count once. The holder's own statements and the licence's own constraints add nothing.
+// The ledger records each stop once (stops.h, data_stops.h), and works out a licence's end when somebody asks.
+#pragma once
+
+#include <cstdint>
+#include <string_view>
+
+#include "contracts/core/contract.h"
+#include "contracts/rights/stops.h"
+#include "ledger/codec/state_asset.pb.h"
+
+namespace sanquan::contracts {
+
+// When the grant's term ends, in milliseconds; kUntilDecided while it waits for a stop without an end.
+std::uint64_t paid_until(const ReadView& view, const Context& context, std::string_view id,
+                         const wire::GrantRecord& grant);
+
+// For how long the paid licence's clock stood between two moments, in milliseconds.
+std::uint64_t stopped_between(const ReadView& view, const Context& context, std::string_view id,
+                              const wire::GrantRecord& licence, Span between);
+
+// Until when the asset's paid licences bind its owners.
+std::uint64_t sold_until(const ReadView& view, const Context& context, std::string_view code,
+                         const wire::GrantIndexRecord& index);
+
+// Binds the owners for a licence that was just given or restored, with the time that it has gained.
+void note_settlement(Overlay& overlay, const Context& context, std::string_view grant);
+
+// Gives the licence the time since the complaint.
+void note_upheld_complaint(Overlay& overlay, const Context& context, std::string_view grant,
+                           TimeMs complained);
+
+}  // namespace sanquan::contracts
