@@ -1,20 +1,19 @@
 // ShareRevenue 收益分成: the holder of a cooperation's licence declares revenue and pays the agreed share, rounded up.
 // The last accounts may come after the agreement has ended.
-#include <algorithm>
 #include <cstddef>
 #include <vector>
 
 #include "contracts/agreements/agreement_rules.h"
+#include "contracts/agreements/before_4_revenue.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
-#include "contracts/market/fair_split.h"
 #include "contracts/money/balances.h"
 #include "contracts/policy/requirements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/dues.h"
 #include "contracts/rights/former_owners.h"
+#include "contracts/rights/split.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -23,47 +22,20 @@ namespace {
 // BOUND: payees in one record. The splits name at most 128, and later owners take the rest.
 constexpr int kAgreementEntriesMax = 256;
 
-// The owners take the place of a seller that has sold the asset. The largest of them bears the rounding.
-Found<std::vector<Portion>> portions_after_sale(const std::string& code, const Context& context,
-                                                const ReadView& view) {
-    const wire::AssetRecord asset = load_asset(view, code);
-    const std::string& largest =
-        std::ranges::max_element(asset.owners(), {}, &wire::OwnershipShare::basis_points)
-            ->organisation();
-    const Dues dues = dues_of(view, context, asset, stakes_in(view, code, ""),
-                              asset.owners_size() == 1 ? largest : "");
-    if (const Verdict verdict = require_payable(dues); verdict.refused()) {
-        return {{}, verdict};
-    }
-    std::vector<Portion> portions = portions_of(view, context, dues, largest);
-    const std::uint32_t together = portions.front().basis_points;
-    for (const wire::OwnershipShare& owner : asset.owners()) {
-        const std::uint32_t part = together * owner.basis_points() / kBasisPointsWhole;
-        if (part > 0 && owner.organisation() != largest) {
-            portions.front().basis_points -= part;
-            portions.push_back({owner.organisation(), part, Portion::Kind::kOwner});
-        }
-    }
-    return {portions, kPass};
-}
-
-// The listing's split while it is fair to today's owners; otherwise their dues, as for a paid use.
 Found<std::vector<Portion>> revenue_portions(const wire::AgreedLicence& licence,
                                              const Context& context, const ReadView& view) {
-    if (has_former_seller(view, licence.grant())) {
-        return portions_after_sale(licence.asset(), context, view);
+    if (!context.has(Change::kOneSplit)) {
+        return revenue_portions_before_4(licence, context, view);
     }
     const wire::CreateListing terms = find_listing(view, licence.listing()).record.terms();
-    if (check_owners_paid(view, context, terms, licence.seller()).passed() &&
-        check_fair_split(view, context, terms, licence.seller(), terms.price()).passed()) {
-        return {split_portions(context, terms, licence.seller()), kPass};
-    }
-    const auto stakes = stakes_in(view, terms.asset(), terms.grant());
-    const Dues dues = dues_of(view, context, *stakes.front().record, stakes, licence.seller());
-    if (const Verdict verdict = require_payable(dues); verdict.refused()) {
-        return {{}, verdict};
-    }
-    return {portions_of(view, context, dues, licence.seller()), kPass};
+    const Earning listed{terms.asset(), terms.grant(), licence.seller(), terms.split()};
+    const Earning earning =
+        has_former_seller(view, licence.grant()) ? passed_to_owners(listed) : listed;
+    const auto stakes = stakes_in(view, earning.asset, earning.grant);
+    wire::Split split = split_of(view, context, earning, stakes);
+    spread_among_owners(split);
+    return {portions_in(split.shares(), split.seller()),
+            check_earning(view, context, earning, stakes, Amount())};
 }
 
 struct RevenuePayment {

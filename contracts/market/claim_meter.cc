@@ -4,14 +4,16 @@
 // freeze or expiry refuses a claim. The deposit bounds what a claim can move.
 #include <algorithm>
 #include <limits>
+#include <optional>
+#include <vector>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/escrow.h"
 #include "contracts/market/meter_split.h"
 #include "contracts/market/meters.h"
-#include "contracts/money/balances.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/model/meter_messages.h"
@@ -40,9 +42,18 @@ void note_claimed_calls(Overlay& overlay, const wire::MeterRecord& meter, std::u
     store(overlay, key, usage);
 }
 
+// Rules version 3 pays the owners of the day.
 Payout payout_of_meter(const ReadView& view, const wire::MeterRecord& meter, Amount price) {
     return payout_of(make_money(meter.deposit().currency(), price),
                      grant_chain(view, meter.grant()), view);
+}
+
+// Otherwise the former owners could go on earning for as long as the buyer leaves the meter open.
+Verdict require_timely_claim(const ReadView& view, const wire::MeterRecord& meter, TimeMs time) {
+    const TimeMs last{with_owners_change(view, meter).claim_until_ms()};
+    return last.value == meter.claim_until_ms() || time <= last
+               ? kPass
+               : refuse(Code::kMeterEnded, {fact("block_time", time), fact("claim_until", last)});
 }
 
 }  // namespace
@@ -71,6 +82,9 @@ Verdict ClaimMeterContract::check(const Preflighted<Operation>& stage, const Rea
                         claim.signature())) {
         return refuse(Code::kMeterSignature, {fact("signed_total", claim.total())});
     }
+    if (context.has(Change::kOneSplit)) {
+        return require_timely_claim(view, meter, context.time);
+    }
     // The owners may have changed since the opening, and their dues must still fit into a price.
     return meter.has_deposit() ? check_payout(payout_of_meter(view, meter, Amount()), context, view)
                                : kPass;
@@ -93,17 +107,23 @@ Outcome ClaimMeterContract::apply(const Checked<Operation>& stage, Overlay& over
     if (!paid.is_zero()) {
         const std::string& currency = meter.deposit().currency();
         outcome.facts.push_back(fact("paid", price_text(make_money(currency, paid))));
+        const auto split = context.has(Change::kOneSplit)
+                               ? std::optional(split_of_meter(overlay, context, meter))
+                               : std::nullopt;
         const auto parts_of = [&](Amount sum) {
-            return payout_parts(payout_of_meter(overlay, meter, sum), context, overlay);
+            return split ? by_payee(divide(sum, *split))
+                         : payout_parts(payout_of_meter(overlay, meter, sum), context, overlay);
         };
-        for (const auto& [payee, part] : split_claim(meter, parts_of(before), parts_of(after))) {
-            credit(overlay, payee, currency, part);
-            outcome.facts.push_back(fact("payee " + payee, price_text(make_money(currency, part))));
-        }
+        const std::vector<Fact> payees =
+            pay_parts(overlay, currency,
+                      split_growth(*meter.mutable_rounding(), meter.seller(), currency,
+                                   parts_of(before), parts_of(after)));
+        outcome.facts.insert(outcome.facts.end(), payees.begin(), payees.end());
         meter.mutable_paid()->set_amount(after.encode());
     }
     note_claimed_calls(overlay, meter, calls, paid, context.time);
     store_meter(overlay, meter);
+    draw_deposit(overlay, context, meter, calls, outcome.facts);
     return outcome;
 }
 

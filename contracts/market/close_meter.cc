@@ -5,7 +5,10 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/core/records.h"
 #include "contracts/market/meters.h"
+#include "ledger/codec/split.pb.h"
+#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -16,9 +19,17 @@ Found<wire::MeterRecord> meter_to_close(const wire::CloseMeter& operation, const
                            operation.all_claimed() ? MeterParty::kSeller : MeterParty::kBuyer);
 }
 
-bool may_close_now(const wire::CloseMeter& operation, const wire::MeterRecord& meter, TimeMs time) {
+// BOUND: this light operation looks at no source. If a source's owners change, the buyer ends the meter as usual.
+bool is_past_owners_change(const ReadView& view, const wire::MeterRecord& meter, TimeMs time) {
+    const auto change = peek<wire::OwnerChangesRecord>(view, keys::owner_changes(meter.asset()));
+    return meter.has_deposit() && change && change->changed_ms() > meter.opened_ms() &&
+           time.value > change->changed_ms() + (meter.claim_until_ms() - meter.until_ms());
+}
+
+bool may_close_now(const ReadView& view, const wire::CloseMeter& operation,
+                   const wire::MeterRecord& meter, TimeMs time) {
     return operation.all_claimed() || meter.claimed() == meter.calls() ||
-           time.value > meter.claim_until_ms();
+           time.value > meter.claim_until_ms() || is_past_owners_change(view, meter, time);
 }
 
 }  // namespace
@@ -31,7 +42,7 @@ Verdict CloseMeterContract::check(const Preflighted<Operation>& stage, const Rea
     const TimeMs time = stage.context.time;
     const auto [meter, verdict] = meter_to_close(stage.operation, stage.context, view);
     SANQUAN_TRY_PASS(verdict);
-    return time.value < meter.until_ms() || may_close_now(stage.operation, meter, time)
+    return time.value < meter.until_ms() || may_close_now(view, stage.operation, meter, time)
                ? kPass
                : refuse(Code::kMeterTooEarly, {fact("block_time", time)},
                         {fact("block_time after", TimeMs{meter.claim_until_ms()})});
@@ -40,7 +51,7 @@ Verdict CloseMeterContract::check(const Preflighted<Operation>& stage, const Rea
 Outcome CloseMeterContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const TimeMs time = stage.context.time;
     wire::MeterRecord meter = meter_to_close(stage.operation, stage.context, overlay).record;
-    if (!may_close_now(stage.operation, meter, time)) {
+    if (!may_close_now(overlay, stage.operation, meter, time)) {
         meter.set_claim_until_ms(time.value + (meter.claim_until_ms() - meter.until_ms()));
         meter.set_until_ms(time.value);
         store_meter(overlay, meter);

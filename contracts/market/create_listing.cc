@@ -13,9 +13,11 @@
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/market/sealed_offer.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/least_call_price.h"
 #include "contracts/rights/offers.h"
 #include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/sources.h"
@@ -50,6 +52,15 @@ Verdict check_split(const wire::CreateListing& listing) {
                       {{"split.sum", "10000"}});
     }
     return kPass;
+}
+
+// A listing without a price has a split if it earns a share of revenue, and may have one if it charges for calls or uses.
+bool splits_later_payments(const wire::CreateListing& listing, const Context& context) {
+    if (listing.mode() == wire::COOPERATION_MODE) {
+        return context.has(Change::kAgreements);
+    }
+    return context.has(Change::kOneSplit) && listing.mode() == wire::AUTHORISE_MODE &&
+           !listing.split().empty() && charges_by_use(listing);
 }
 
 bool holds_provider_role(const ReadView& view, const Context& context, const std::string& payee) {
@@ -158,7 +169,7 @@ Verdict CreateListingContract::preflight(const Operation& operation, const Conte
     if (trade) {
         SANQUAN_TRY_PASS(check_price(operation.price()));
         SANQUAN_TRY_PASS(check_split(operation));
-    } else if (context.has(Change::kAgreements) && operation.mode() == wire::COOPERATION_MODE) {
+    } else if (splits_later_payments(operation, context)) {
         SANQUAN_TRY_PASS(check_split(operation));
     } else if (operation.mode() != wire::AUTHORISE_MODE &&
                (!context.has(Change::kAgreements) || operation.mode() != wire::EXCHANGE_MODE)) {
@@ -181,6 +192,7 @@ Verdict CreateListingContract::preflight(const Operation& operation, const Conte
         SANQUAN_TRY_PASS(check_reference(purpose));
     }
     SANQUAN_TRY_PASS(check_constraints(operation.constraints()));
+    SANQUAN_TRY_PASS(check_sealed_only(operation, context));
     return check_call_offer(operation);
 }
 
@@ -205,6 +217,12 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
         SANQUAN_TRY_PASS(check_payees(view, context, operation));
     }
     SANQUAN_TRY_PASS(check_fair_split(view, context, operation, context.sender, operation.price()));
+    if (operation.has_calls()) {
+        wire::ListingRecord listing;
+        *listing.mutable_terms() = operation;
+        SANQUAN_TRY_PASS(
+            require_least_call_price(view, listing, operation.calls(), operation.price()));
+    }
     SANQUAN_TRY_PASS(check_owners_allow_exchange(view, context, operation));
     return require_new(view, keys::listing(make_id("L", context)));
 }
@@ -219,6 +237,8 @@ Outcome CreateListingContract::apply(const Checked<Operation>& stage, Overlay& o
     listing.set_sector(std::string(sector_of(operation.asset())));
     listing.set_created_ms(stage.context.time.value);
     store_acceptance_limit(overlay, listing);
+    store_listing_split(overlay, stage.context, listing);
+    store_sealed_only(overlay, listing);
     store_call_offer(overlay, listing);
     store(overlay, keys::listing(listing.id()), listing);
     note_offer(overlay, stage.context, operation.asset(), listing.seller(),

@@ -1,81 +1,58 @@
 #include "contracts/market/fair_split.h"
 
 #include <algorithm>
-#include <map>
+#include <cstddef>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/market/ownership_orders.h"
+#include "contracts/odrl/odrl.h"
 #include "contracts/rights/dues.h"
+#include "contracts/rights/minority.h"
+#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
-std::uint64_t owner_part(const wire::CreateListing& listing, const std::string& owner) {
-    for (const wire::SplitShare& share : listing.split()) {
-        if (share.part() == wire::OWNER && share.organisation() == owner) {
-            return share.basis_points();
-        }
-    }
-    return 0;
-}
-
-// Raises each co-owner's due to the best rate that the split gives another. The part of an owner of
-// several of the assets sets no rate, since the split does not say what it is for.
-void level_co_owners(Dues& dues, const std::vector<Stake>& stakes,
-                     const wire::CreateListing& listing, const std::string& seller) {
-    std::map<std::string, Shared<wire::AssetRecord>> assets;
-    for (const Stake& stake : stakes) {
-        assets[stake.asset] = stake.record;
-    }
-    std::map<std::string, int> holdings;
-    for (const auto& [code, asset] : assets) {
-        for (const wire::OwnershipShare& owner : asset->owners()) {
-            ++holdings[owner.organisation()];
-        }
-    }
-    for (const auto& [code, asset] : assets) {
-        for (const wire::OwnershipShare& model : asset->owners()) {
-            const std::uint64_t part = owner_part(listing, model.organisation());
-            if (part == 0 || model.organisation() == seller || holdings[model.organisation()] > 1) {
-                continue;
-            }
-            for (const wire::OwnershipShare& owner : asset->owners()) {
-                std::uint64_t& due = dues[owner.organisation()];
-                // One basis point of the part may come from rounding.
-                due = std::max(due, (part - 1) * owner.basis_points() / model.basis_points());
-            }
-        }
-    }
-    dues.erase(seller);
-}
-
-Verdict require_dues(const Dues& dues, const wire::CreateListing& listing, bool by_proportion) {
-    for (const auto& [owner, due] : dues) {
-        if (const std::uint64_t part = owner_part(listing, owner); part < due) {
+// The seller must see what it will get, so the ledger mends only a rounding: one basis point for each stake.
+Verdict require_minorities_paid(const Shares& written, const wire::Split& fair,
+                                std::size_t stakes) {
+    for (const wire::SplitShare& share : fair.shares()) {
+        const std::uint64_t points = owner_points(written, share.organisation());
+        if (share.part() == wire::OWNER && points + stakes < share.basis_points()) {
             return refuse(Code::kOwnerShareTooLow,
-                          {fact("owner", owner), fact("basis_points", part)},
-                          {by_proportion ? fact("split", "OWNER parts in proportion to ownership")
-                                         : fact("at_least", due)});
+                          {fact("owner", share.organisation()), fact("basis_points", points)},
+                          {fact("at_least", share.basis_points())});
         }
     }
     return kPass;
 }
 
+wire::Split written_split(const wire::ListingRecord& listing) {
+    wire::Split split;
+    *split.mutable_shares() = listing.terms().split();
+    split.set_seller(listing.seller());
+    return split;
+}
+
+// Under rules version 1, rounding favours nobody.
+Parts parts_under_rules_1(Amount price, wire::Split split) {
+    const Shares written = split.shares();
+    for (wire::SplitShare& share : *split.mutable_shares()) {
+        share.set_part(wire::SERVICE_FEE);
+    }
+    Parts parts = divide(price, split);
+    for (int i = 0; i < written.size(); ++i) {
+        parts[static_cast<std::size_t>(i)].set_part(written[i].part());
+    }
+    return parts;
+}
+
 }  // namespace
 
-std::vector<Portion> split_portions(const Context& context, const wire::CreateListing& listing,
-                                    const std::string& seller) {
-    std::vector<Portion> portions;
-    for (const wire::SplitShare& share : listing.split()) {
-        auto kind = Portion::Kind::kFee;
-        if (share.organisation() == seller) {
-            kind = Portion::Kind::kSeller;
-        } else if (share.part() == wire::OWNER && context.has(Change::kOwnShares)) {
-            kind = Portion::Kind::kOwner;
-        }
-        portions.push_back({share.organisation(), share.basis_points(), kind});
-    }
-    return portions;
+bool charges_by_use(const wire::CreateListing& listing) {
+    return listing.calls().has_price() || has_operand(listing.constraints(), "payAmount");
 }
 
 Verdict check_fair_split(const ReadView& view, const Context& context,
@@ -86,15 +63,50 @@ Verdict check_fair_split(const ReadView& view, const Context& context,
     }
     const auto stakes = stakes_in(view, listing.asset(), listing.grant());
     SANQUAN_TRY_PASS(require_least_price(stakes, price));
-    if (listing.split().empty()) {
+    const Shares& shares = listing.split();
+    if (shares.empty()) {
         return kPass;
     }
-    Dues dues = dues_of(view, context, *stakes.front().record, stakes, seller);
+    const Dues dues = dues_of(view, context, *stakes.front().record, stakes, seller);
     SANQUAN_TRY_PASS(require_payable(dues));
-    SANQUAN_TRY_PASS(require_dues(dues, listing, /*by_proportion=*/false));
-    level_co_owners(dues, stakes, listing, seller);
-    SANQUAN_TRY_PASS(require_dues(dues, listing, /*by_proportion=*/true));
-    return require_every_owner_paid(amount_of(price), split_portions(context, listing, seller));
+    SANQUAN_TRY_PASS(require_dues_met(shares, dues, stakes, seller));
+    if (std::ranges::any_of(stakes, has_minority)) {
+        const Earning earning{listing.asset(), listing.grant(), seller, shares};
+        SANQUAN_TRY_PASS(require_minorities_paid(shares, split_of(view, context, earning, stakes),
+                                                 stakes.size()));
+    }
+    return require_every_owner_paid(amount_of(price), portions_in(shares, seller));
+}
+
+void store_listing_split(Overlay& overlay, const Context& context,
+                         const wire::ListingRecord& listing) {
+    const wire::CreateListing& terms = listing.terms();
+    if (!context.has(Change::kOneSplit) || terms.split().empty()) {
+        return;
+    }
+    const wire::Split split =
+        split_of(overlay, context, {terms.asset(), terms.grant(), listing.seller(), terms.split()});
+    if (charges_by_use(terms) || encode(split) != encode(written_split(listing))) {
+        store(overlay, keys::listing_split(listing.id()), split);
+    }
+}
+
+wire::Split split_of_listing(const ReadView& view, const wire::ListingRecord& listing) {
+    const auto stored = peek<wire::Split>(view, keys::listing_split(listing.id()));
+    return stored ? *stored : written_split(listing);
+}
+
+Parts parts_of_order(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                     Amount amount) {
+    if (sells_ownership(order)) {
+        return divide(
+            amount,
+            peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()))->split());
+    }
+    const wire::Split split = split_of_listing(
+        view, *peek_existing<wire::ListingRecord>(view, keys::listing(order.listing())));
+    return context.has(Change::kOwnShares) ? divide(amount, split)
+                                           : parts_under_rules_1(amount, split);
 }
 
 }  // namespace sanquan::contracts

@@ -2,22 +2,31 @@
 #pragma once
 
 #include <string>
-#include <vector>
 
 #include "contracts/core/contract.h"
-#include "contracts/money/portions.h"
+#include "contracts/rights/split.h"
 #include "ledger/codec/operations_market.pb.h"
 
 namespace sanquan::contracts {
 
-// The listing's split, ready for divide_price. Under rules version 1, rounding favours nobody.
-std::vector<Portion> split_portions(const Context& context, const wire::CreateListing& listing,
-                                    const std::string& seller);
+// Whether the operation asks for money for each call or use.
+bool charges_by_use(const wire::CreateListing& listing);
 
 // Passes when a sale at `price` gives every owner its due: kBelowLeastPrice, kSharesExceedPrice,
 // kOwnerShareTooLow, kShareRoundedAway.
 Verdict check_fair_split(const ReadView& view, const Context& context,
                          const wire::CreateListing& listing, const std::string& seller,
                          const wire::Money& price);
+
+// Fixes what a new listing pays. Call it while the listing's terms still hold their offer of calls.
+void store_listing_split(Overlay& overlay, const Context& context,
+                         const wire::ListingRecord& listing);
+
+// What an order on the listing pays: the written split, rounded for the owners.
+wire::Split split_of_listing(const ReadView& view, const wire::ListingRecord& listing);
+
+// Divides `amount` of a priced order's escrow. The payees of an order never change.
+Parts parts_of_order(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                     Amount amount);
 
 }  // namespace sanquan::contracts

@@ -19,7 +19,7 @@ Bytes reserve_key(const wire::AssetRecord& asset);
 // The open order for the asset or for a twin of it, or null.
 Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::AssetRecord& asset);
 
-// Whether the buyer can get what it signed for: kSaleChanged and the codes of ownership_tradable.
+// Whether the buyer can get what it signed for: kSaleChanged and the codes of the gate.
 // The delivery and the settlement both ask.
 Verdict may_pass_ownership(const ReadView& view, const Context& context,
                            const wire::OrderRecord& order);

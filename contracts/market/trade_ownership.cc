@@ -1,10 +1,12 @@
 // TradeOwnership: the owners sell a whole asset; ownership and money change hands in one operation.
 //
 // Of several owners one is named as the seller and enough others sign; the price is paid out by their
-// shares. TransferShares sells a part.
+// shares. TransferShares sells a part, and OrderOwnership sells the whole with its data.
 //
 // The order of the questions is a promise to those who replay sales: the sender's reference, then
 // ownership, then the counterparty, then both parties' consent, then the asset, then the funds.
+#include "contracts/market/trade_ownership.h"
+
 #include <algorithm>
 #include <memory>
 
@@ -14,10 +16,10 @@
 #include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/before_4_sale.h"
 #include "contracts/market/sale_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/mandate.h"
-#include "contracts/money/portions.h"
 #include "contracts/policy/requirements.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -31,8 +33,6 @@
 
 namespace sanquan::contracts {
 namespace {
-
-constexpr ByteView kTradeReference = "trade";
 
 // BOUND: a sale has the weight of one operation whatever the asset rests on and however many own it,
 // since batches of sales are what markets send. What rests on more can be licensed, but not sold whole.
@@ -127,26 +127,25 @@ Deal deal_of(const wire::TradeOwnership& operation, const wire::AssetRecord& ass
 }
 
 // An owner that the majority binds did not choose the price, so the largest owner bears the rounding.
+bool binds_minority(const Context& context, const wire::TradeOwnership& sale,
+                    const wire::AssetRecord& asset) {
+    return std::ranges::any_of(asset.owners(), [&](const wire::OwnershipShare& owner) {
+        return owner.organisation() != sale.seller() &&
+               !context.signers.contains(owner.organisation());
+    });
+}
+
 void pay_sellers(Overlay& overlay, const Context& context, const wire::TradeOwnership& sale,
                  const wire::AssetRecord& asset) {
-    const bool binds_minority =
-        std::any_of(asset.owners().begin(), asset.owners().end(), [&](const auto& owner) {
-            return owner.organisation() != sale.seller() &&
-                   !context.signers.contains(owner.organisation());
-        });
-    if (!binds_minority || !context.has(Change::kMajorityDecides)) {
-        credit_owners(overlay, asset.owners(), sale.price());
-        return;
-    }
-    std::vector<Portion> portions;
-    portions.reserve(static_cast<std::size_t>(asset.owners_size()));
-    for (const wire::OwnershipShare& owner : asset.owners()) {
-        portions.push_back({owner.organisation(), owner.basis_points(), Portion::Kind::kOwner});
-    }
-    std::ranges::max_element(portions, {}, &Portion::basis_points)->kind = Portion::Kind::kSeller;
-    const std::vector<Amount> parts = divide_price(amount_of(sale.price()), portions);
-    for (std::size_t i = 0; i < portions.size(); ++i) {
-        credit(overlay, portions[i].payee, sale.price().currency(), parts[i]);
+    const wire::Money& price = sale.price();
+    if (asset.owners_size() == 1 && !asset.derived()) {  // nearly every sale has nothing to divide
+        credit(overlay, sale.seller(), price.currency(), amount_of(price));
+    } else if (context.has(Change::kOneSplit)) {
+        pay_parts(
+            overlay, price.currency(),
+            by_payee(divide(amount_of(price), split_of_sale(overlay, context, sale, Shares()))));
+    } else {
+        pay_sellers_before_4(overlay, context, sale, asset, binds_minority(context, sale, asset));
     }
 }
 
@@ -165,7 +164,11 @@ Verdict TradeOwnershipContract::preflight(const Operation& operation, const Cont
 
 Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
                                       const ReadView& view) {
-    const auto& [operation, context] = preflighted;
+    return check_sale_of_asset(preflighted.operation, preflighted.context, view);
+}
+
+Verdict check_sale_of_asset(const wire::TradeOwnership& operation, const Context& context,
+                            const ReadView& view) {
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kTradeReference, operation.client_reference()));
     const auto asset = peek<wire::AssetRecord>(view, keys::asset(operation.asset()));
@@ -219,6 +222,29 @@ Verdict TradeOwnershipContract::check(const Preflighted<Operation>& preflighted,
     return require_buyers_funds(view, context, operation.buyer(), operation.price());
 }
 
+wire::Split split_of_sale(const ReadView& view, const Context& context,
+                          const wire::TradeOwnership& sale, const Shares& fees) {
+    wire::Split split = split_of(view, context, {sale.asset(), "", "", fees});
+    if (binds_minority(context, sale, *peek_asset(view, sale.asset()))) {
+        spread_among_owners(split);
+    }
+    return split;
+}
+
+void convey_asset(Overlay& overlay, const Context& context, const wire::TradeOwnership& sale,
+                  wire::AssetRecord asset, std::vector<Fact>& facts) {
+    if (context.has(Change::kSellerKeepsNothing)) {
+        if (const auto ended = end_sellers_grants(overlay, context, sale, asset); ended > 0) {
+            facts.push_back(fact("grants_ended", ended));
+        }
+        // The officer reads all of the asset's trades, and without one its use could not be sold.
+        if (!asset.responsible_officer().empty()) {
+            asset.set_responsible_officer(sale.buyer());
+        }
+    }
+    transfer_ownership(overlay, sale.asset(), std::move(asset), sale.buyer());
+}
+
 Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     wire::AssetRecord asset =
@@ -228,11 +254,7 @@ Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay
                       deal_of(operation, asset, context, overlay));
     }
     debit(overlay, operation.buyer(), operation.price());
-    if (asset.derived()) {
-        pay_price_of_derived(operation.asset(), operation.price(), context, overlay);
-    } else {
-        pay_sellers(overlay, context, operation, asset);
-    }
+    pay_sellers(overlay, context, operation, asset);
     Outcome outcome{
         operation.asset(),
         {fact("owner", operation.buyer()), fact("currency", operation.price().currency()),
@@ -240,16 +262,7 @@ Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay
     if (!operation.content().empty()) {
         outcome.facts.push_back(hex_fact("content", operation.content()));
     }
-    if (context.has(Change::kSellerKeepsNothing)) {
-        if (const auto ended = end_sellers_grants(overlay, context, operation, asset); ended > 0) {
-            outcome.facts.push_back(fact("grants_ended", ended));
-        }
-        // The officer reads all of the asset's trades, and without one its use could not be sold.
-        if (!asset.responsible_officer().empty()) {
-            asset.set_responsible_officer(operation.buyer());
-        }
-    }
-    transfer_ownership(overlay, operation.asset(), std::move(asset), operation.buyer());
+    convey_asset(overlay, context, operation, std::move(asset), outcome.facts);
     use_reference(overlay, context, kTradeReference, operation.client_reference(),
                   operation.asset());
     return outcome;

@@ -18,6 +18,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/channels.h"
 #include "contracts/rights/dues.h"
+#include "contracts/rights/split.h"
 #include "contracts/rights/standing.h"
 
 namespace sanquan::contracts {
@@ -95,7 +96,12 @@ Found<std::vector<Portion>> portions_of_transfer(const wire::TransferShares& tra
                 refuse(Code::kNoOwnerShare, {fact("owner", dues.begin()->first)},
                        {fact("price", "in money only")})};
     }
-    const auto portions = portions_of(view, context, dues, transfer.seller());
+    const auto portions =
+        context.has(Change::kOneSplit) && !dues.empty()
+            ? portions_in(
+                  split_of(view, context, {transfer.asset(), "", transfer.seller()}).shares(),
+                  transfer.seller())
+            : portions_of(view, context, dues, transfer.seller());
     return {portions, require_every_owner_paid(amount_of(transfer.price()), portions)};
 }
 

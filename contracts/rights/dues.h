@@ -2,7 +2,8 @@
 // product contains. Listings, paid uses and sales of products all ask here. Pure.
 //
 // Stated shares add up. The default share counts once per owner, and whoever owns at least as much of
-// the product has traded it for that. Grants of rules version 1 divide one default share among them.
+// the product has traded it for that, unless it was outvoted there.
+// Grants of rules version 1 divide one default share among them.
 #pragma once
 
 #include <cstdint>
@@ -12,15 +13,26 @@
 
 #include "contracts/money/portions.h"
 #include "contracts/rights/revenue_terms.h"
+#include "contracts/rights/shares.h"
 
 namespace sanquan::contracts {
 
 // Basis points by owner.
 using Dues = std::map<std::string, std::uint64_t>;
 
+// The ledger pays dues rounded up. It accepts a listing that rounds them down, as older programs do.
+enum class DuesRounded : std::uint8_t { kDown, kUp };
+
 // The dues of everybody except `seller`, who is empty when the owners of `asset` sell.
 Dues dues_of(const ReadView& view, const Context& context, const wire::AssetRecord& asset,
-             const std::vector<Stake>& stakes, const std::string& seller);
+             const std::vector<Stake>& stakes, const std::string& seller,
+             DuesRounded rounded = DuesRounded::kDown);
+
+std::uint64_t total_of(const Dues& dues);
+
+// Passes when the shares give each owner its due, and co-owners the same rate: kOwnerShareTooLow.
+Verdict require_dues_met(const Shares& shares, Dues dues, const std::vector<Stake>& stakes,
+                         const std::string& seller);
 
 // kSharesExceedPrice.
 Verdict require_payable(const Dues& dues);

@@ -1,12 +1,13 @@
-// Pays a price that has no listing to its sellers and owners: a use, or a product sold whole. Pure.
+// Pays a price that passes no escrow: a use, which may have several sellers, or a product sold whole. Pure.
 #pragma once
 
-#include <map>
+#include <cstdint>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "contracts/rights/revenue_terms.h"
+#include "contracts/rights/split.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::contracts {
@@ -17,13 +18,17 @@ struct Payout {
     std::set<std::string> sellers;      // the empty id stands for the asset's owners together
     wire::Money price;                  // of each seller
     std::set<std::string> former = {};  // sellers whose part goes to the owners (former_owners.h)
+    std::string order = {};             // that bought the licence, if any
+    std::uint64_t turn = 0;             // counts the licence's uses
 };
+
+// What one of the sellers earns.
+Earning earning_of(const ReadView& view, const Payout& payout, const std::string& seller);
 
 // kBelowLeastPrice, kSharesExceedPrice, kShareRoundedAway, and kNoOwnerShare for too many owners.
 Verdict check_payout(const Payout& payout, const Context& context, const ReadView& view);
 
 // What each payee gets, for a payout that check_payout has passed.
-using PayoutParts = std::map<std::string, Amount>;
 PayoutParts payout_parts(const Payout& payout, const Context& context, const ReadView& view);
 
 // Credits everybody, and returns one fact per payee. The caller debits the payer.

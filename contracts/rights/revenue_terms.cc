@@ -7,7 +7,10 @@
 #include "contracts/core/explain.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/least_call_price.h"
 #include "contracts/rights/majority.h"
+#include "contracts/rights/minority.h"
+#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -40,6 +43,7 @@ Verdict check_stated_terms(const wire::GrantRight& grant, const Context& context
                       {fact("signature_of", "every owner"),
                        parameter_fact(view, context, Parameter::kOwnersShareMin)});
     }
+    SANQUAN_TRY_PASS(check_least_call_price(view, grant));
     if (!grant.has_price_min()) {
         return kPass;
     }
@@ -69,15 +73,47 @@ Verdict check_licence_price(const wire::GrantRight& licence, const Stake& stake)
                         {fact("within", to_text(least))});
 }
 
+void write_promise(const wire::GrantRight& grant, const std::string& id, const Context& context,
+                   Overlay& overlay) {
+    wire::PromiseRecord promise;
+    if (grant.parent().empty()) {
+        note_majority(overlay, context, grant, promise);
+    } else {
+        promise = *or_blank(peek<wire::PromiseRecord>(overlay, keys::promise(grant.parent())));
+    }
+    if (!amount_of(grant.call_price_min()).is_zero()) {
+        *promise.mutable_call_price_min() = grant.call_price_min();
+        promise.set_per_calls(std::max(grant.per_calls(), 1U));
+    }
+    if (promise.has_call_price_min() || !promise.minority().empty()) {
+        promise.set_asset(grant.asset());
+        promise.set_holder(grant.holder());
+        store(overlay, keys::promise(id), promise);
+    }
+}
+
 }  // namespace
+
+std::uint32_t outvoted_share(const Stake& stake, const std::string& owner) {
+    if (!stake.promise) {
+        return 0;
+    }
+    const auto& minority = stake.promise->minority();
+    const auto found = std::ranges::find(minority, owner, &wire::OwnershipShare::organisation);
+    return found == minority.end() ? 0 : found->basis_points();
+}
 
 std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
                              const std::string& grant) {
     const auto stake = [&](const std::string& code, const std::string& under) {
-        return Stake{
+        Stake found{
             code, peek_asset(view, code), code != asset,
             under.empty() ? nullptr : peek<wire::RevenueTermsRecord>(view, keys::revenue(under)),
             under};
+        if (found.terms && found.record->owners_size() > 1) {
+            found.promise = peek<wire::PromiseRecord>(view, keys::promise(under));
+        }
+        return found;
     };
     // BOUND: the inputs that sources_of() finds, but with one read fewer for each that is not derived.
     std::vector<Stake> stakes{stake(asset, grant)};
@@ -117,10 +153,14 @@ Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& contex
     if (!context.has(Change::kOwnShares)) {
         return kPass;
     }
-    if (grant.owners_basis_points() != 0 || grant.has_price_min()) {
+    if (grant.owners_basis_points() != 0 || grant.has_price_min() || grant.has_call_price_min() ||
+        grant.per_calls() != 0) {
         SANQUAN_TRY_PASS(check_stated_terms(grant, context, view));
     }
-    if (grant.right() == wire::USAGE) {
+    // A delegate that may use the data is the operator's customer, whatever its right is called.
+    const bool delegates_use = context.has(Change::kOneSplit) && !grant.parent().empty() &&
+                               std::ranges::count(grant.actions(), wire::USE) > 0;
+    if (grant.right() == wire::USAGE || delegates_use) {
         for (const Stake& stake : stakes_in(view, grant.asset(), grant.parent())) {
             SANQUAN_TRY_PASS(check_licence_price(grant, stake));
         }
@@ -149,6 +189,9 @@ void write_revenue_terms(const wire::GrantRight& grant, const std::string& id,
     if (terms) {
         terms->set_holder(grant.holder());
         store(overlay, keys::revenue(id), *terms);
+    }
+    if (context.has(Change::kOneSplit)) {
+        write_promise(grant, id, context, overlay);
     }
 }
 

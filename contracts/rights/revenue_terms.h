@@ -2,11 +2,13 @@
 // delegation and product, and dues.h turns them into money. Pure.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 
 namespace sanquan::contracts {
@@ -18,7 +20,11 @@ struct Stake {
     bool is_source = false;
     Shared<wire::RevenueTermsRecord> terms;  // null for a grant of rules version 1
     std::string grant = {};
+    Shared<wire::PromiseRecord> promise = {};  // read only for an asset with several owners
 };
+
+// What `owner` held when the others made the stake's grant without it; 0 if it was not outvoted.
+std::uint32_t outvoted_share(const Stake& stake, const std::string& owner);
 
 // The stakes in a sale of `asset` under `grant`: the asset itself and its sources of every depth.
 // An empty `grant` means that the owners sell, which leaves only the sources.

@@ -14,6 +14,7 @@
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/shares.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/split.pb.h"
@@ -24,15 +25,24 @@ namespace sanquan::contracts {
 // Who earns a payment, and under which terms.
 struct Earning {
     std::string asset;
-    std::string grant = {};   // under which the seller acts; empty when it sells what it owns
-    std::string seller = {};  // empty for the asset's owners together
-    Shares written = {};      // the split of the listing, or the fees of the sale
+    std::string grant = {};     // under which the seller acts; empty when it sells what it owns
+    std::string seller = {};    // empty for the asset's owners together
+    Shares written = Shares();  // the split of the listing, or the fees of the sale
     bool owners_charge_too = false;  // the same use pays the owners a fee of their own
 };
 
 // The written split while it is fair to today's owners. Otherwise its tax and fees stay, and the rest is divided anew.
-// The dues must be payable (dues.h).
 wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning);
+// The same for a caller that has read the stakes.
+wire::Split split_of(const ReadView& view, const Context& context, const Earning& earning,
+                     const std::vector<Stake>& stakes);
+
+// Passes when `price` can pay every owner: kSharesExceedPrice, kShareRoundedAway, and kNoOwnerShare for too many owners.
+Verdict check_earning(const ReadView& view, const Context& context, const Earning& earning,
+                      const std::vector<Stake>& stakes, Amount price);
+
+// The earning of a seller that has sold the asset. The owners take its place, and pay only the tax and the exchange.
+Earning passed_to_owners(const Earning& earning);
 
 // One part for each share, in their order; they sum to `price`. Co-owners take turns at a minor unit that they cannot
 // divide, if `turn` counts a series of payments from 1.

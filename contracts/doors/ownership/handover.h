@@ -22,6 +22,9 @@ struct Handover {
 // displacement.cc: none of the sellers has keys, so an office has moved the asset.
 Verdict check_displacement(Passage& passage, const Handover& handover);
 
+// reserved_asset.cc: an asset that was ordered stays as its buyer saw it.
+Verdict guard_reserved_assets(Passage& passage);
+
 // sellers.cc: they lose the rights, the income and the post that their shares no longer justify.
 void take_sellers_rights(Passage& passage, const Handover& handover);
 void pass_officers_post(Passage& passage, const Handover& handover);

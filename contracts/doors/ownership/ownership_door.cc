@@ -7,8 +7,10 @@
 #include "contracts/core/records.h"
 #include "contracts/doors/doors.h"
 #include "contracts/doors/ownership/handover.h"
+#include "contracts/market/meter_split.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_ties.h"
+#include "ledger/model/split_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -65,6 +67,9 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
     if (exists(passage.overlay, keys::grants(handover.code))) {
         SANQUAN_TRY_PASS(guard_source_owners(passage, handover));
         take_sellers_rights(passage, handover);
+        if (passage.context.has(Change::kOneSplit)) {
+            note_owners_change(passage.overlay, passage.context, handover.code, handover.before);
+        }
     }
     pass_officers_post(passage, handover);
     if (handover.after.derived()) {
@@ -85,9 +90,24 @@ Verdict guard_revocation(Passage& passage, const Written<wire::GrantRecord>& gra
     return kPass;
 }
 
+// A meter pays those who owned the data when it was opened.
+Verdict keep_meter_split(Passage& passage, const Written<wire::MeterRecord>& meter) {
+    const Bytes key = keys::meter_split(meter.id);
+    if (!meter.before && meter.after->has_deposit()) {
+        fix_meter_split(passage.overlay, passage.context, *meter.after);
+    } else if (meter.after->status() == wire::METER_CLOSED && exists(passage.overlay, key)) {
+        passage.overlay.erase(key);
+    }
+    return kPass;
+}
+
 }  // namespace
 
 Verdict pass_ownership_door(Passage& passage) {
+    if (passage.context.has(Change::kOneSplit)) {
+        SANQUAN_TRY_PASS(guard_reserved_assets(passage));
+        SANQUAN_TRY_PASS(passage.each<tables::Meter>(keep_meter_split));
+    }
     SANQUAN_TRY_PASS(passage.each<tables::Asset>(guard_owners));
     SANQUAN_TRY_PASS(passage.each<tables::Grant>(guard_revocation));
     SANQUAN_TRY_PASS(passage.each<tables::Derivation>(guard_source_renewal));

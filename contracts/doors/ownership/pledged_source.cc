@@ -11,8 +11,10 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/pledges.h"
+#include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_ownership.pb.h"
 #include "ledger/model/ownership_keys.h"
+#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -55,6 +57,17 @@ void note_source_change(Passage& passage, std::string_view code, wire::SourceRec
     store(passage.overlay, keys::source(code), source);
 }
 
+bool promises_more(const ReadView& view, const std::string& old_grant,
+                   const std::string& new_grant) {
+    const auto was = or_blank(peek<wire::PromiseRecord>(view, keys::promise(old_grant)));
+    const auto is = or_blank(peek<wire::PromiseRecord>(view, keys::promise(new_grant)));
+    return is->minority_basis_points() > was->minority_basis_points() ||
+           (is->has_call_price_min() &&
+            (is->call_price_min().currency() != was->call_price_min().currency() ||
+             amount_of(is->call_price_min()) > amount_of(was->call_price_min()) ||
+             is->per_calls() < was->per_calls()));
+}
+
 bool asks_for_more(const ReadView& view, const std::string& old_grant,
                    const std::string& new_grant) {
     const auto terms_of = [&](const std::string& grant) {
@@ -65,7 +78,7 @@ bool asks_for_more(const ReadView& view, const std::string& old_grant,
     const wire::RevenueTermsRecord is = terms_of(new_grant);
     const bool raises_share =
         is.stated() && (!was.stated() || is.owners_basis_points() > was.owners_basis_points());
-    return raises_share ||
+    return raises_share || promises_more(view, old_grant, new_grant) ||
            (is.has_price_min() && (is.price_min().currency() != was.price_min().currency() ||
                                    amount_of(is.price_min()) > amount_of(was.price_min())));
 }

@@ -10,8 +10,10 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/pledges.h"
+#include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_ownership.pb.h"
 #include "ledger/model/ownership_keys.h"
+#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -112,7 +114,14 @@ int room_for_owners(const std::vector<UsedSource>& sources) {
 std::set<std::string> parties_to(const Passage& passage, const Handover& handover) {
     std::set<std::string> parties =
         willing_sellers(passage.overlay, passage.context, handover.before, handover.sellers);
-    parties.insert(passage.context.signers.begin(), passage.context.signers.end());
+    if (passage.operation
+            .has_settle_order()) {  // those who signed the sale are bound, whoever settles it
+        const auto sale = peek_existing<wire::OwnershipOrderRecord>(
+            passage.overlay, keys::order_sale(passage.operation.settle_order().order()));
+        parties.insert(sale->signers().begin(), sale->signers().end());
+    } else {
+        parties.insert(passage.context.signers.begin(), passage.context.signers.end());
+    }
     parties.erase(handover.buyer);
     return parties;
 }

@@ -71,7 +71,8 @@ TEST_CASE("claims of any size pay each payee its part of the sum", "[contracts][
                 portions = random_portions(dice);
             }
             const PayoutParts due = parts_by(portions, after);
-            for (const auto& [payee, part] : split_claim(meter, parts_by(portions, before), due)) {
+            for (const auto& [payee, part] : split_growth(*meter.mutable_rounding(), meter.seller(),
+                                                          "CNY", parts_by(portions, before), due)) {
                 got[payee] += as_number(part);
                 paid += as_number(part);
             }

@@ -1,0 +1,14 @@
+// How rules versions 1 to 3 divide the price of a whole asset. Pure.
+#pragma once
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/operations_market.pb.h"
+#include "ledger/codec/state_asset.pb.h"
+
+namespace sanquan::contracts {
+
+void pay_sellers_before_4(Overlay& overlay, const Context& context,
+                          const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
+                          bool is_minority_bound);
+
+}  // namespace sanquan::contracts

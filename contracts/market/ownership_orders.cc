@@ -1,0 +1,109 @@
+#include "contracts/market/ownership_orders.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "contracts/core/explain.h"
+#include "contracts/core/rules.h"
+#include "contracts/core/running_periods.h"
+#include "contracts/market/complaint_time.h"
+#include "contracts/market/disputes.h"
+#include "contracts/market/market_gate.h"
+#include "contracts/market/sealed_orders.h"
+#include "contracts/market/stranded_orders.h"
+#include "contracts/market/trade_ownership.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/pledges.h"
+#include "contracts/rights/revenue_terms.h"
+#include "contracts/rights/sources.h"
+#include "ledger/model/split_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+bool was_source_revoked(const ReadView& view, const std::string& code,
+                        const wire::OwnershipOrderRecord& sale) {
+    return std::ranges::any_of(stakes_in(view, code, ""), [&](const Stake& source) {
+        return std::ranges::any_of(source_chain(view, source.grant), [&](const GrantLink& link) {
+            return std::ranges::count(sale.signers(), link.record.revoked_by()) > 0;
+        });
+    });
+}
+
+// Such a buyer could bring about a refusal itself, and then keep both the data and the money.
+bool can_stop_own_purchase(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order) {
+    return judges_asset(view, context, order.buyer(), order.asset()) ||
+           owners_with_sources(view, order.asset()).contains(order.buyer());
+}
+
+}  // namespace
+
+Bytes reserve_key(const wire::AssetRecord& asset) {
+    return keys::order_reserve(asset.content(), asset.owners(0).organisation());
+}
+
+Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::AssetRecord& asset) {
+    const auto reserved =
+        asset.content().empty() ? nullptr : peek<wire::ReferenceRecord>(view, reserve_key(asset));
+    return reserved ? peek_existing<wire::OrderRecord>(view, keys::order(reserved->subject()))
+                    : nullptr;
+}
+
+Verdict may_pass_ownership(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order) {
+    const bool is_delivered = order.status() != wire::FUNDED;
+    if (is_delivered && can_stop_own_purchase(view, context, order)) {
+        return kPass;
+    }
+    const std::string& code = order.asset();
+    const auto sale = peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()));
+    // A buyer's program settles without asking, so its signature here would be no consent to a change.
+    if (state_of_sources(view, code, *peek_asset(view, code), order.buyer()) != sale->sources() ||
+        was_source_revoked(view, code, *sale)) {
+        return refuse(Code::kSaleChanged, {fact("asset", code)},
+                      {fact("operation", "cancel_order")});
+    }
+    // A key cannot be taken back, so no later stop leaves its seller unpaid.
+    if (is_delivered && find_seal(view, order.id())) {
+        return kPass;
+    }
+    return may_sell(view, context, code, *peek_asset(view, code), "", order.buyer(),
+                    kSourceGrantsMax);
+}
+
+std::vector<Fact> pass_ownership(Overlay& overlay, const Context& context,
+                                 const wire::OrderRecord& order) {
+    wire::TradeOwnership sale;
+    sale.set_asset(order.asset());
+    sale.set_buyer(order.buyer());
+    wire::AssetRecord asset = load_asset(overlay, order.asset());
+    const wire::AssetStatus status = asset.status();
+    asset.set_status(wire::ASSET_CERTIFIED);
+    std::vector<Fact> facts{fact("asset", order.asset()), fact("owner", order.buyer())};
+    convey_asset(overlay, context, sale, std::move(asset), facts);
+    // A stopped or cancelled asset passes as it is, so that its buyer can appeal.
+    if (!is_certified(status)) {
+        wire::AssetRecord stopped = load_asset(overlay, order.asset());
+        stopped.set_status(status);
+        store(overlay, keys::asset(order.asset()), stopped);
+    }
+    return facts;
+}
+
+bool is_overdue_sale(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    if (!sells_ownership(order) ||
+        (context.sender != order.buyer() && context.sender != order.seller())) {
+        return false;
+    }
+    const auto ruling = pending_ruling(view, context, order);
+    const bool is_ripe =
+        ruling ? context.time >= ruling->final_from
+               : order.status() == wire::DELIVERED || order.status() == wire::DELIVERY_ACCEPTED;
+    return is_ripe && context.time > period_end(view, context, Parameter::kComplaintPeriods,
+                                                complaint_deadline(view, context, order),
+                                                TimeMs{order.placed_ms()});
+}
+
+}  // namespace sanquan::contracts

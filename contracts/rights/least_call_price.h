@@ -1,0 +1,18 @@
+// The least price per call that owners fix in a grant. It binds the operator's delegates and products too. Pure.
+#pragma once
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/calls.pb.h"
+#include "ledger/codec/operations_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+// The shape of the grant's least price per call, if it names one: kRevenueTermsInvalid and the codes of money.
+Verdict check_least_call_price(const ReadView& view, const wire::GrantRight& grant);
+
+// A call costs the offer's price, and its part of `order_price` if the licence counts its calls: kBelowLeastCallPrice.
+Verdict require_least_call_price(const ReadView& view, const wire::ListingRecord& listing,
+                                 const wire::CallOffer& offer, const wire::Money& order_price);
+
+}  // namespace sanquan::contracts

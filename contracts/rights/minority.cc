@@ -1,0 +1,131 @@
+#include "contracts/rights/minority.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <set>
+#include <string>
+
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/dues.h"
+#include "contracts/rights/shares.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/model/split_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+bool is_mostly_held(const google::protobuf::RepeatedPtrField<wire::OwnershipShare>& owners,
+                    const std::set<std::string>& holders) {
+    std::uint64_t held = 0;
+    for (const wire::OwnershipShare& owner : owners) {
+        held += holders.contains(owner.organisation()) ? owner.basis_points() : 0;
+    }
+    return 2 * held > kBasisPointsWhole;
+}
+
+// The signers of the grant who are still owners, and the seller if it is their company.
+std::set<std::string> majority_side(const ReadView& view, const Stake& stake,
+                                    const std::string& seller) {
+    std::set<std::string> side;
+    for (const std::string& signer : stake.promise->majority()) {
+        if (share_of(*stake.record, signer) > 0) {
+            side.insert(signer);
+        }
+    }
+    const auto company = peek<wire::StakesRecord>(view, keys::stakes(seller));
+    if (company && is_mostly_held(company->owners(), side)) {
+        side.insert(seller);
+    }
+    return side;
+}
+
+// `apart` is what the owners get for something else than this asset.
+void level_minority(Shares& shares, const wire::AssetRecord& asset,
+                    const std::set<std::string>& majority, Dues apart) {
+    const auto earned = [&](const std::string& payee) {
+        const std::uint64_t points = points_of(shares, payee);
+        return points - std::min(points, apart[payee]);
+    };
+    std::uint64_t pool = 0;
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        pool += majority.contains(owner.organisation()) ? 0 : earned(owner.organisation());
+    }
+    for (const std::string& member : majority) {
+        pool += earned(member);
+    }
+    for (const wire::OwnershipShare& owner : asset.owners()) {
+        const std::string& id = owner.organisation();
+        const std::uint64_t due =
+            ((pool * owner.basis_points()) + kBasisPointsWhole - 1) / kBasisPointsWhole;
+        std::uint64_t missing = majority.contains(id) ? 0 : due - std::min(due, earned(id));
+        for (auto member = majority.begin(); missing > 0 && member != majority.end(); ++member) {
+            const std::uint64_t has = earned(*member);
+            const std::uint64_t own = pool * share_of(asset, *member) / kBasisPointsWhole;
+            missing -=
+                move_points(shares, *member, id, std::min(missing, has - std::min(has, own)));
+        }
+    }
+}
+
+}  // namespace
+
+void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,
+                   wire::PromiseRecord& promise) {
+    const auto asset = peek_asset(overlay, grant.asset());
+    if (asset->owners_size() == 1) {
+        return;
+    }
+    for (const wire::OwnershipShare& owner : asset->owners()) {
+        if (context.signers.contains(owner.organisation())) {
+            promise.add_majority(owner.organisation());
+        } else {
+            *promise.add_minority() = owner;
+        }
+    }
+    const Bytes key = keys::pact(grant.asset());
+    if (promise.minority().empty()) {
+        wire::PactRecord agreed;
+        agreed.mutable_owners()->Swap(promise.mutable_majority());
+        agreed.set_owners_basis_points(grant.owners_basis_points());
+        agreed.set_until_ms(grant.valid_until_ms());
+        if (agreed.owners_basis_points() != 0) {
+            store(overlay, key, agreed);
+        }
+        return;
+    }
+    // The majority can revoke the agreed grant, so only its end date counts.
+    const auto pact = peek<wire::PactRecord>(overlay, key);
+    if (pact && context.time.value < pact->until_ms() &&
+        std::ranges::any_of(
+            pact->owners(),
+            [&](const std::string& owner) { return share_of(*asset, owner) > 0; })) {
+        promise.set_minority_basis_points(pact->owners_basis_points());
+    }
+}
+
+bool has_minority(const Stake& stake) {
+    return stake.promise && !stake.promise->minority().empty();
+}
+
+void level_minorities(wire::Split& split, const ReadView& view, const Context& context,
+                      const wire::AssetRecord& sold, const std::vector<Stake>& stakes) {
+    for (const Stake& stake : stakes) {
+        if (!has_minority(stake)) {
+            continue;
+        }
+        const std::set<std::string> majority = majority_side(view, stake, split.seller());
+        if (!majority.contains(split.seller()) &&
+            !(stake.is_source && is_mostly_held(sold.owners(), majority))) {
+            continue;
+        }
+        spread_among_owners(split);
+        // A product's owners have accepted the shares of its sources. A source's minority never saw the other sources.
+        const std::vector<Stake> accepted(stake.is_source ? stakes.end() : stakes.begin() + 1,
+                                          stakes.end());
+        level_minority(*split.mutable_shares(), *stake.record, majority,
+                       dues_of(view, context, sold, accepted, ""));
+    }
+}
+
+}  // namespace sanquan::contracts

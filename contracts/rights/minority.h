@@ -1,0 +1,25 @@
+// A majority decides who sells the data, but it can give away only its own part of the price. Pure.
+//
+// An owner who did not sign a grant keeps its part of the last share that all owners signed: their pact. If the majority
+// sells the data itself, all that the co-owners get is divided by ownership, whatever the parts are called.
+#pragma once
+
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "contracts/rights/revenue_terms.h"
+#include "ledger/codec/split.pb.h"
+
+namespace sanquan::contracts {
+
+// For a grant that the owners make: enters in `promise` who was outvoted, or stores the pact if nobody was.
+void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,
+                   wire::PromiseRecord& promise);
+
+bool has_minority(const Stake& stake);
+
+// Moves to each minority what its majority would pay itself beyond its own part. `sold` is the asset that earns the payment.
+void level_minorities(wire::Split& split, const ReadView& view, const Context& context,
+                      const wire::AssetRecord& sold, const std::vector<Stake>& stakes);
+
+}  // namespace sanquan::contracts
