@@ -48,6 +48,8 @@ class Agenda {
     // The items, earliest deadline first, and their counts.
     [[nodiscard]] Tables tables(std::string name, std::string zh) const;
 
+    // Only a page has the items that the released rows of `waiting` leave out.
+    [[nodiscard]] bool is_paged() const { return query_ != nullptr; }
     // Empty when the question is about everybody.
     [[nodiscard]] const std::string& party_in_question() const { return party_; }
     [[nodiscard]] bool asks_about(const std::string& party) const {
@@ -93,6 +95,8 @@ class Agenda {
 Status add_asset_duties(Agenda& agenda);
 // Listings, negotiations and orders.
 Status add_market_duties(Agenda& agenda);
+// The open complaint about this order or its deposit.
+void add_complaint_duties(Agenda& agenda, const wire::OrderRecord& order);
 // Drafts, votes, freezes, tenders, franchises, mandates and keys.
 Status add_party_duties(Agenda& agenda);
 // Statements that want an answer or end soon.

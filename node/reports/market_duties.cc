@@ -6,16 +6,19 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/rows.h"
 #include "contracts/market/complaint_time.h"
-#include "contracts/market/dispute_steps.h"
 #include "contracts/market/disputes.h"
+#include "contracts/market/escrow.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/meter_split.h"
 #include "contracts/market/meters.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/market/price_hold.h"
 #include "contracts/market/sealed_orders.h"
 #include "contracts/market/stranded_orders.h"
+#include "contracts/money/deposit_records.h"
 #include "contracts/policy/stand_ins.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/rights_query.h"
-#include "contracts/rights/sources.h"
 #include "ledger/model/agreement_keys.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
@@ -73,55 +76,14 @@ void add_negotiation(Agenda& agenda, const std::string& id,
     }
 }
 
-void add_owners_appeals(Agenda& agenda, const wire::OrderRecord& order,
-                        const contracts::Ruling& ruling, const Item& item) {
-    if (!agenda.source.context.has(contracts::Change::kPeriodsKept) ||
-        ruling.refund_basis_points == 0) {
-        return;
-    }
-    for (const auto& [owner, share] : contracts::owners_with_sources(agenda.state, order.asset())) {
-        if (owner != order.buyer() && owner != order.seller()) {
-            agenda.add(Duty::kRuling, owner, item);
-        }
-    }
-}
-
-void add_dispute(Agenda& agenda, const wire::OrderRecord& order,
-                 const std::optional<contracts::Ruling>& ruling) {
-    const auto dispute = contracts::dispute_of(agenda.state, order);
-    const TimeMs ends =
-        ruling ? ruling->final_from : decision_deadline(agenda.state, agenda.source.context, order);
-    Item item{keys::order(order.id()), order.id(), order.asset(), ends.value, {}, order.price()};
-    if (agenda.now_ms >= ends.value) {
-        return;
-    }
-    if (ruling && !dispute.has_appeal()) {
-        item.detail = std::to_string(ruling->refund_basis_points);
-        agenda.add(Duty::kRuling, order.buyer(), item);
-        agenda.add(Duty::kRuling, order.seller(), item);
-        add_owners_appeals(agenda, order, *ruling, item);
-        return;
-    }
-    for (const std::string& party :
-         std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
-        if (may_convene(agenda.state, agenda.as(party), order, dispute).passed()) {
-            agenda.add(Duty::kPanel, party, item);
-        }
-    }
-    const wire::Panel& panel = contracts::sitting_panel(dispute);
-    item.key = keys::dispute(order.id());
-    item.deadline_ms = panel.opinions_due_ms();
-    for (const wire::PanelSeat& seat : panel.seats()) {
-        if (seat.opinion().empty()) {
-            agenda.add(Duty::kOpinion, seat.organisation(), item);
-        }
-    }
-}
-
 // Adds the step that a sealed order waits for in place of a plain delivery or acceptance. False if it waits for none.
 bool add_sealed_step(Agenda& agenda, const wire::OrderRecord& order, TimeMs complaint_ends) {
-    Item item{keys::order(order.id()), order.id(),   order.asset(), 0,
-              order.listing(),         order.price()};
+    Item item{keys::order(order.id()),
+              order.id(),
+              order.asset(),
+              0,
+              contracts::sells_ownership(order) ? order.id() : order.listing(),
+              order.price()};
     const auto add = [&](Duty duty, const std::string& party, std::uint64_t deadline_ms) {
         item.deadline_ms = deadline_ms;
         if (agenda.now_ms <= deadline_ms) {
@@ -137,6 +99,16 @@ bool add_sealed_step(Agenda& agenda, const wire::OrderRecord& order, TimeMs comp
     }
     return order.status() == wire::DELIVERED &&
            add(Duty::kCheckCopy, order.buyer(), complaint_ends.value);
+}
+
+// A free order that has lapsed, or a sale whose asset has long been unable to pass.
+bool cannot_be_completed(const Agenda& agenda, const wire::OrderRecord& order) {
+    const contracts::Context now = agenda.as(order.buyer());
+    if (contracts::sells_ownership(order)) {
+        return is_overdue_sale(agenda.state, now, order) &&
+               may_pass_ownership(agenda.state, now, order).refused();
+    }
+    return order.status() == wire::FUNDED && require_binding(agenda.state, now, order).refused();
 }
 
 void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& order) {
@@ -163,21 +135,12 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
         order.status() == wire::COMPLAINED &&
         (ruling ? now.time < ruling->final_from
                 : !is_sealed || now.time <= decision_deadline(agenda.state, now, order));
-    if (is_disputed && needs_panel(agenda.state, now, order)) {
-        add_dispute(agenda, order, ruling);
-    } else if (is_disputed) {
-        for (const std::string& party :
-             std::set{order.exchange(), agenda.governance.informatisation_authority()}) {
-            if (require_arbiter(agenda.state, agenda.as(party), order).passed()) {
-                add(Duty::kComplaint, {party},
-                    refundable
-                        .value_or(is_sealed ? decision_deadline(agenda.state, now, order)
-                                            : TimeMs{})
-                        .value);
-            }
-        }
+    if (is_disputed) {
+        add_complaint_duties(agenda, order);
     } else if (is_stranded || (is_sealed && add_sealed_step(agenda, order, complaint_ends))) {
         return;
+    } else if (cannot_be_completed(agenda, order)) {
+        add(Duty::kRefund, {order.buyer(), order.seller()}, 0);
     } else if (order.status() == wire::FUNDED && agenda.now_ms <= order.delivery_deadline_ms()) {
         add(Duty::kDeliver, {order.seller()}, order.delivery_deadline_ms());
     } else if (order.status() == wire::FUNDED) {
@@ -187,14 +150,45 @@ void add_order(Agenda& agenda, const std::string& id, const wire::OrderRecord& o
     } else if (require_usable(agenda.state, now, order).passed() &&
                !price_hold(agenda.state, now, order) &&
                !active_freeze(agenda.state, now, keys::asset(order.asset()))) {
-        add(Duty::kSettle, {order.buyer(), order.seller(), order.exchange()}, 0);
+        const bool is_sale = contracts::sells_ownership(order);
+        if (!is_sale || may_pass_ownership(agenda.state, now, order).passed()) {
+            add(is_sale ? Duty::kSettleSale : Duty::kSettle,
+                {order.buyer(), order.seller(), order.exchange()}, 0);
+        }
     }
 }
 
-void add_meter(Agenda& agenda, const std::string& id, const wire::MeterRecord& meter) {
-    if (meter.status() != wire::METER_OPEN) {
+void add_deposit(Agenda& agenda, const std::string& id, const wire::DepositRecord& deposit) {
+    if (!contracts::is_running(deposit.status())) {
         return;
     }
+    const contracts::Context& now = agenda.source.context;
+    const wire::OrderRecord order = contracts::find_order(agenda.state, id).record;
+    Item item{keys::order(id), id, order.asset()};
+    item.price =
+        contracts::make_money(deposit.price().currency(), contracts::rest_of_deposit(deposit));
+    const contracts::DepositFate fate = deposit_fate(agenda.state, now, order);
+    if (now.time > fate.after) {
+        // The end of a complaint also lets the buyer's calls go on.
+        if (fate.refund_basis_points > 0 || deposit.status() == wire::DEPOSIT_DISPUTED) {
+            agenda.add(Duty::kSettleDeposit, order.buyer(), item);
+        }
+        if (fate.refund_basis_points < kBasisPointsWhole) {
+            agenda.add(Duty::kSettleDeposit, order.seller(), item);
+        }
+    } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        add_complaint_duties(agenda, order);
+    } else if (fate.refund_basis_points == 0 && agenda.ends_soon(fate.after.value)) {
+        // Without the rest, which every claim changes, the item keeps its id and is announced once.
+        agenda.add(Duty::kDepositEnds, order.buyer(), {item.key, id, item.asset, fate.after.value});
+    }
+}
+
+void add_meter(Agenda& agenda, const std::string& id, const wire::MeterRecord& stored) {
+    if (stored.status() != wire::METER_OPEN) {
+        return;
+    }
+    const wire::MeterRecord meter = contracts::with_owners_change(agenda.state, stored);
     Item item{keys::meter(id), id, meter.asset()};
     if (meter.has_deposit()) {
         item.price =
@@ -261,6 +255,7 @@ Status add_market_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "negotiation/", add_negotiation));
     SANQUAN_TRY(add_each(agenda, "agreement/", add_agreement));
     SANQUAN_TRY(add_each(agenda, "meter/", add_meter));
+    SANQUAN_TRY(add_each(agenda, "deposit/", add_deposit));
     return add_each(agenda, "order/", add_order);
 }
 

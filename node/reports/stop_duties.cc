@@ -1,11 +1,14 @@
-// Who must decide an appeal against a stop, and who must judge the answer to an incident or a finding.
+// Who can appeal a revocation, who must decide an appeal against a stop, and who must judge the answer to an incident or a finding.
 #include <set>
 #include <string>
 
 #include "contracts/assets/named_stops.h"
+#include "contracts/assets/revocation_stops.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/stop_cases.h"
+#include "contracts/policy/subjects.h"
 #include "ledger/model/policy_keys.h"
+#include "ledger/model/stop_keys.h"
 #include "node/reports/agenda.h"
 
 namespace sanquan::reports {
@@ -50,6 +53,29 @@ void add_stop_appeal(Agenda& agenda, const std::string& /*id*/,
     }
 }
 
+void add_revocation(Agenda& agenda, const std::string& target,
+                    const wire::RevocationRecord& revocation) {
+    const contracts::Context& now = agenda.source.context;
+    const Bytes name = keys::revocation(target);
+    const auto stop = contracts::find_stop(agenda.state, now, name);
+    if (!stop || agenda.now_ms >= revocation.appeal_ends_ms()) {
+        return;
+    }
+    const auto subject =
+        contracts::find_subject(agenda.state, target).value_or(contracts::StatementSubject());
+    for (const std::string& party :
+         std::set{subject.seller, subject.buyer, agenda.party_in_question()}) {
+        if (party != stop->by && is_party_to_revocation(agenda.state, *stop, party) &&
+            require_own_appeal_left(agenda.state, now, *stop, party).passed()) {
+            // Whoever may appeal sees the stop, even if the revoked record does not name it.
+            const Bytes key =
+                party == agenda.source.reader.organisation ? keys::governance() : name;
+            agenda.add(Duty::kRevoked, party,
+                       {key, name, subject.asset, revocation.appeal_ends_ms(), target});
+        }
+    }
+}
+
 void add_pending_answers(Agenda& agenda, const std::string& /*subject*/,
                          const wire::StopWatchRecord& watch) {
     for (const wire::PendingAnswer& answer : watch.answers()) {
@@ -70,6 +96,7 @@ void add_pending_answers(Agenda& agenda, const std::string& /*subject*/,
 
 Status add_stop_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "stop-case/", add_stop_appeal));
+    SANQUAN_TRY(add_each(agenda, "revocation/", add_revocation));
     return add_each(agenda, "stop-watch/", add_pending_answers);
 }
 

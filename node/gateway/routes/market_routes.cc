@@ -1,14 +1,12 @@
-// Listings and orders.
+// Listings, orders and deposits.
 #include <algorithm>
 #include <boost/json/object.hpp>
-#include <type_traits>
 
 #include "contracts/core/rules.h"
-#include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
-#include "contracts/market/price_hold.h"
+#include "contracts/market/market_rules.h"
 #include "contracts/market/stranded_orders.h"
-#include "contracts/rights/earlier_content.h"
+#include "contracts/money/deposit_records.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
@@ -23,8 +21,10 @@
 #include "node/gateway/views/hearing_view.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
+#include "node/gateway/views/open_end.h"
+#include "node/gateway/views/order_view.h"
 #include "node/gateway/views/own_purchase.h"
-#include "node/gateway/views/sealed_view.h"
+#include "node/gateway/views/statement_access.h"
 #include "node/reports/public_listing.h"
 
 namespace sanquan::node {
@@ -164,64 +164,56 @@ Result<Answer> list_listings(const RouteContext& context, const Call& call,
     return answer;
 }
 
+// An idle ledger's newest block is old, and a deposit must ripen on time all the same.
+contracts::Context next_block(const StateSnapshot& state, const RouteContext& context,
+                              const Call& call) {
+    contracts::Context now = contracts::question_context(
+        contracts::block_on(*state.view, context.ledger.chain(), state.height.next(), state.time));
+    if (now.has(contracts::Change::kOneEscrow)) {
+        now.time = std::max(now.time, call.received);
+    }
+    return now;
+}
+
 Result<Answer> list_orders(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const auto asset = call.parameter("asset");
     const auto delivered = call.parameter("delivered");
+    SANQUAN_TRY_ASSIGN(const bool has_details, read_switch(call, "details"));
     return list_records<wire::OrderRecord>(
         context, call, viewer, "orders", "order/", 'O',
         [&](const auto& order) {
             return (!asset || order.asset() == *asset) &&
                    (!delivered || to_hex(order.delivered()) == *delivered);
         },
-        [](const StateSnapshot&, const auto&, json::value shown) {
+        [&](const StateSnapshot& state, const wire::OrderRecord& order, json::value shown) {
+            if (has_details) {
+                add_order_details(*state.view, next_block(state, context, call), order,
+                                  shown.as_object());
+            }
             return Shown(std::move(shown));
         });
 }
 
-void add_dispute(const StateSnapshot& state, ChainProfile profile, const wire::OrderRecord& order,
-                 json::object& body) {
-    if (!state.view->get(keys::dispute(order.id()))) {
-        return;
-    }
-    const wire::DisputeRecord dispute = contracts::dispute_of(*state.view, order);
-    body["dispute"] = to_json(dispute);
-    body["dispute_status"] = std::string(
-        name_of(contracts::dispute_status(*state.view, order, dispute, profile, state.time)));
-    if (const auto ruling = contracts::standing_ruling(*state.view, dispute, profile, state.time)) {
-        body["ruling"] = json::object{{"refund_basis_points", ruling->refund_basis_points},
-                                      {"appeal_ends_ms", std::to_string(ruling->final_from.value)}};
-    }
-}
-
-contracts::Context next_block(const StateSnapshot& state, const Chain& chain) {
-    return contracts::question_context(
-        contracts::block_on(*state.view, chain, state.height.next(), state.time));
-}
-
-void add_payment_terms(const StateSnapshot& state, const Chain& chain,
-                       const wire::OrderRecord& order, json::object& body) {
-    const contracts::Context now = next_block(state, chain);
-    if (now.has(contracts::Change::kPeriodsKept) && order.status() == wire::DELIVERED) {
-        body["complaint_deadline_ms"] =
-            std::to_string(complaint_deadline(*state.view, now, order).value);
-    }
-    if (const auto hold = price_hold(*state.view, now, order)) {
-        json::object shown{{"asset", hold->asset},
-                           {"then", hold->is_upheld ? "BUYER_REFUNDED" : "SELLER_PAID"}};
-        if (hold->until >= state.time) {
-            shown["until_ms"] = std::to_string(hold->until.value);
+// Deposits that still hold money are found through their escrows, so closed ones cost nothing.
+Result<Answer> list_deposits(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const auto asset = call.parameter("asset");
+    SANQUAN_TRY_ASSIGN(const bool only_ripe, read_switch(call, "ripe"));
+    const auto is_readable = [&](const StateSnapshot& state, const std::string& id, const Bytes&) {
+        return contracts::find_deposit(*state.view, id) &&
+               may_read_trade(state, *contracts::peek_order(*state.view, id).record, viewer);
+    };
+    const auto show_one = [&](const StateSnapshot& state, const std::string& id,
+                              const Bytes&) -> Result<Shown> {
+        const auto order = contracts::peek_order(*state.view, id).record;
+        if (asset && order->asset() != *asset) {
+            return Shown();
         }
-        body["hold"] = std::move(shown);
-    }
-}
-
-void add_payment_terms(const StateSnapshot& state, const Chain& chain,
-                       const wire::ListingRecord& listing, json::object& body) {
-    const contracts::Context now = next_block(state, chain);
-    if (now.has(contracts::Change::kPeriodsKept) && listing.terms().has_price()) {
-        body["acceptance_ms_min"] =
-            std::to_string(parameter(*state.view, now, contracts::Parameter::kAcceptanceMsMin));
-    }
+        json::object shown = deposit_json(*state.view, next_block(state, context, call), *order);
+        return only_ripe && !shown.at("ripe").as_bool() ? Shown() : Shown(std::move(shown));
+    };
+    SANQUAN_TRY_ASSIGN(auto page, read_page(context.ledger, call, "escrow/", given_id('O'),
+                                            is_readable, show_one));
+    return page_answer("deposits", std::move(page));
 }
 
 // The leading group stands in for a silent exchange, and its upgrade to rules version 2 starts these deadlines.
@@ -242,48 +234,63 @@ Result<Answer> list_complaints(const RouteContext& context, const Call& call,
                               const Bytes& value) -> Result<Shown> {
         SANQUAN_TRY_ASSIGN(const auto order,
                            decode<wire::OrderRecord>(value, limits::kStateValueBytesMax));
-        if (order.status() != wire::COMPLAINED) {
+        if (!contracts::is_disputed(*state.view, order)) {
             return Shown();
         }
-        const TimeMs deadline =
-            decision_deadline(*state.view, next_block(state, context.ledger.chain()), order);
-        return Shown(json::object{{"order", order.id()},
-                                  {"decision_deadline_ms", std::to_string(deadline.value)}});
+        json::object shown;
+        shown["order"] = order.id();
+        add_end("decision_deadline_ms",
+                decision_deadline(*state.view, next_block(state, context, call), order), shown);
+        return Shown(std::move(shown));
     };
     SANQUAN_TRY_ASSIGN(
         auto page, read_page(context.ledger, call, "order/", given_id('O'), is_readable, show_one));
     return page_answer("complaints", std::move(page));
 }
 
-// One record as {name: {...}}; `closed` is said to those who may not see it.
+// `closed` is said to those who may not see the record.
 template <typename Record>
-Result<Answer> show_record(const RouteContext& context, const Bytes& key, const MaybeViewer& viewer,
-                           const std::string& name, const Error& closed) {
-    const StateSnapshot state = context.ledger.state();
+Result<Record> load_readable_trade(const StateSnapshot& state, const Bytes& key,
+                                   const MaybeViewer& viewer, const Error& closed) {
     const auto bytes = state.view->get(key);
     if (!bytes) {
         return fail(Code::kNotFound, key);
     }
     SANQUAN_TRY_ASSIGN(auto record, decode<Record>(*bytes, limits::kStateValueBytesMax));
-    EffectiveStatus effective(context.ledger.chain(), viewer);
     if (!may_read_trade(state, record, viewer)) {
         return tl::unexpected(closed);
     }
+    return record;
+}
+
+Result<Answer> show_listing(const RouteContext& context, const Call& call,
+                            const MaybeViewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    const Error closed{Code::kAuthenticationRequired, "the asset of this listing is not open"};
+    SANQUAN_TRY_ASSIGN(const auto listing,
+                       load_readable_trade<wire::ListingRecord>(
+                           state, keys::listing(call.value("id")), viewer, closed));
+    EffectiveStatus effective(context.ledger.chain(), viewer);
     json::object body;
-    body[name] = show(state, state, record, viewer, effective);
-    if constexpr (std::is_same_v<Record, wire::OrderRecord>) {
-        add_dispute(state, context.ledger.chain().profile, record, body);
-        add_hearing(state, record, viewer, body);
-        add_seal(contracts::find_seal(*state.view, record.id()), body);
-        if (const auto asset = load_asset(state, record.asset())) {
-            body["ordered_content"] =
-                to_hex(contracts::ordered_content(*state.view, record, *asset));
-        }
-    } else {
-        body["about"] = listing_about(state, context.ledger.chain(), record);
+    body["listing"] = show(state, state, listing, viewer, effective);
+    body["about"] = listing_about(state, context.ledger.chain(), listing);
+    const contracts::Context now = next_block(state, context, call);
+    if (now.has(contracts::Change::kPeriodsKept) && listing.terms().has_price()) {
+        body["acceptance_ms_min"] =
+            std::to_string(parameter(*state.view, now, contracts::Parameter::kAcceptanceMsMin));
     }
-    add_payment_terms(state, context.ledger.chain(), record, body);
     return json_answer(stamp_of(state), std::move(body));
+}
+
+Result<Answer> show_order(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const StateSnapshot state = context.ledger.state();
+    const Error closed{Code::kForbidden,
+                       "only its parties, their authority and auditors may read an order"};
+    SANQUAN_TRY_ASSIGN(const auto order, load_readable_trade<wire::OrderRecord>(
+                                             state, keys::order(call.value("id")), viewer, closed));
+    return json_answer(
+        stamp_of(state),
+        order_answer(*state.view, asked_by(next_block(state, context, call), viewer), order));
 }
 
 }  // namespace
@@ -305,9 +312,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
          })});
     router.add("GET", "/v1/market/listings/{id}", {},
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
-                   return show_record<wire::ListingRecord>(
-                       *context, keys::listing(call.value("id")), viewer, "listing",
-                       {Code::kAuthenticationRequired, "the asset of this listing is not open"});
+                   return show_listing(*context, call, viewer);
                }));
     router.add({"GET",
                 "/v1/market/listings/{id}/purchase",
@@ -318,7 +323,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                 })});
     router.add({"GET",
                 "/v1/market/orders",
-                {"asset", "delivered", "status", "cursor", "limit"},
+                {"asset", "delivered", "details", "status", "cursor", "limit"},
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
                     return list_orders(*context, call, viewer);
                 })});
@@ -328,12 +333,15 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
                     return list_complaints(*context, call, viewer);
                 })});
+    router.add({"GET",
+                "/v1/deposits",
+                {"asset", "ripe", "cursor", "limit"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return list_deposits(*context, call, viewer);
+                })});
     router.add("GET", "/v1/market/orders/{id}", {},
                member_read(context, [context](const Call& call, const Viewer& viewer) {
-                   return show_record<wire::OrderRecord>(
-                       *context, keys::order(call.value("id")), viewer, "order",
-                       {Code::kForbidden,
-                        "only its parties, their authority and auditors may read an order"});
+                   return show_order(*context, call, viewer);
                }));
 }
 

@@ -132,13 +132,7 @@ json::object grant_json(const contracts::HeldGrant& grant) {
         grant.until_ms != contracts::kUntilDecided) {
         object["effective_until_ms"] = std::to_string(grant.until_ms);
     }
-    if (grant.until_ms > grant.record.valid_until_ms()) {
-        if (grant.until_ms == contracts::kUntilDecided) {
-            object["waits"] = true;
-        } else {
-            object["added_ms"] = std::to_string(grant.until_ms - grant.record.valid_until_ms());
-        }
-    }
+    add_gained_time(grant, object);
     json::array parents;
     for (const auto& parent : grant.rests_on) {
         parents.push_back(json::string(parent));

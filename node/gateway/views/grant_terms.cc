@@ -1,6 +1,7 @@
 #include "node/gateway/views/grant_terms.h"
 
 #include "contracts/core/records.h"
+#include "contracts/rights/stops.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -25,6 +26,17 @@ void add_revenue_terms(const StateSnapshot& now, const std::string& grant,
     if (promise && promise->has_call_price_min()) {
         shown["call_price_min"] = to_json(promise->call_price_min());
         shown["per_calls"] = promise->per_calls();
+    }
+}
+
+void add_gained_time(const contracts::HeldGrant& grant, boost::json::object& shown) {
+    if (grant.until_ms <= grant.record.valid_until_ms()) {
+        return;
+    }
+    if (grant.until_ms == contracts::kUntilDecided) {
+        shown["waits"] = true;
+    } else {
+        shown["added_ms"] = std::to_string(grant.until_ms - grant.record.valid_until_ms());
     }
 }
 

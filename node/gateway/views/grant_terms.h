@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 #include <string>
 
+#include "contracts/rights/rights_query.h"
 #include "node/gateway/views/viewer.h"
 
 namespace sanquan::node {
@@ -12,5 +13,8 @@ namespace sanquan::node {
 // They never change, so the present state also serves questions about the past.
 void add_revenue_terms(const StateSnapshot& now, const std::string& grant,
                        const MaybeViewer& viewer, boost::json::object& shown);
+
+// Adds `added_ms` to a licence that has gained time, or `waits` during a stop without an end.
+void add_gained_time(const contracts::HeldGrant& grant, boost::json::object& shown);
 
 }  // namespace sanquan::node

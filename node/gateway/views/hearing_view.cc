@@ -1,17 +1,59 @@
 #include "node/gateway/views/hearing_view.h"
 
+#include "contracts/core/records.h"
+#include "contracts/market/arbiters.h"
 #include "contracts/market/dispute_steps.h"
 #include "contracts/market/disputes.h"
-#include "contracts/market/market_rules.h"
+#include "contracts/market/sealed_orders.h"
 #include "contracts/market/stranded_orders.h"
-#include "node/gateway/views/statement_access.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/escrow_keys.h"
+#include "node/gateway/views/open_end.h"
+#include "node/reports/remedies.h"
 #include "node/reports/tasks.h"
 
 namespace sanquan::node {
+namespace {
+
+const char* result_of_silence(const ReadView& view, const contracts::Context& now,
+                              const wire::OrderRecord& order) {
+    const auto ruling = pending_ruling(view, now, order);
+    const TimeMs ends = ruling ? ruling->final_from : decision_deadline(view, now, order);
+    if (ends.value == contracts::kUntilDecided) {
+        return "DECISION_AWAITED";
+    }
+    if (ruling) {
+        return "RULING_STANDS";
+    }
+    return contracts::find_seal(view, order.id()) ? "SELLER_PAID" : "BUYER_REFUNDED";
+}
+
+boost::json::object hearing_json(const ReadView& view, const contracts::Context& now,
+                                 const wire::OrderRecord& order) {
+    const bool has_panels = now.has(contracts::Change::kDisputePanels);
+    boost::json::object hearing{
+        {"needs_panel", needs_panel(view, now, order)},
+        {"may_convene",
+         has_panels && may_convene(view, now, order, contracts::dispute_of(view, order)).passed()},
+        {"may_resolve", may_decide_alone(view, now, order).passed()}};
+    if (now.has(contracts::Change::kStrandedOrdersRefunded)) {
+        add_end("decision_deadline_ms", decision_deadline(view, now, order), hearing);
+        hearing["on_silence"] = result_of_silence(view, now, order);
+    }
+    if (now.has(contracts::Change::kBothSidesHeard)) {
+        hearing["referred"] = contracts::is_referred(view, order);
+        hearing["may_refer"] = may_refer(view, now, order).passed();
+        hearing["may_withdraw"] = reports::may_withdraw_complaint(view, now, order);
+    }
+    return hearing;
+}
+
+}  // namespace
 
 bool hears_dispute(const StateSnapshot& state, const wire::OrderRecord& order,
                    const MaybeViewer& viewer) {
-    if (!viewer || order.complaint().empty()) {
+    if (!viewer ||
+        (order.complaint().empty() && !contracts::exists(*state.view, keys::dispute(order.id())))) {
         return false;
     }
     return names(contracts::dispute_of(*state.view, order), viewer->organisation) ||
@@ -19,26 +61,27 @@ bool hears_dispute(const StateSnapshot& state, const wire::OrderRecord& order,
             reports::leading_group_hears(*state.view, order));
 }
 
-void add_hearing(const StateSnapshot& state, const wire::OrderRecord& order,
-                 const MaybeViewer& viewer, boost::json::object& body) {
-    if (!viewer || order.status() != wire::COMPLAINED) {
-        return;
+void add_hearing(const ReadView& view, const contracts::Context& now,
+                 const wire::OrderRecord& order, boost::json::object& body) {
+    if (const auto dispute =
+            contracts::peek<wire::DisputeRecord>(view, keys::dispute(order.id()))) {
+        const ChainProfile profile = now.chain.profile;
+        body["dispute"] = to_json(*dispute);
+        body["dispute_status"] = std::string(
+            name_of(contracts::dispute_status(view, order, *dispute, profile, now.time)));
+        if (const auto ruling = contracts::standing_ruling(view, *dispute, profile, now.time)) {
+            boost::json::object shown;
+            shown["refund_basis_points"] = ruling->refund_basis_points;
+            add_end("appeal_ends_ms", ruling->final_from, shown);
+            body["ruling"] = std::move(shown);
+        }
     }
-    const ReadView& view = *state.view;
-    const contracts::Context next = next_block_context(state);
-    const contracts::Context now{next.chain, next.height,          next.time,    next.transaction,
-                                 0,          viewer->organisation, next.signers, next.rules};
-    const bool has_panels = now.has(contracts::Change::kDisputePanels);
-    const bool is_for_panel = needs_panel(view, now, order);
-    boost::json::object hearing{
-        {"needs_panel", is_for_panel},
-        {"may_convene",
-         has_panels && may_convene(view, now, order, contracts::dispute_of(view, order)).passed()},
-        {"may_resolve", !is_for_panel && require_arbiter(view, now, order).passed()}};
-    if (now.has(contracts::Change::kStrandedOrdersRefunded)) {
-        hearing["decision_deadline_ms"] = std::to_string(decision_deadline(view, now, order).value);
+    if (const auto record = contracts::peek<wire::HearingRecord>(view, keys::hearing(order.id()))) {
+        body["hearing_record"] = to_json(*record);
     }
-    body["hearing"] = std::move(hearing);
+    if (contracts::is_disputed(view, order)) {
+        body["hearing"] = hearing_json(view, now, order);
+    }
 }
 
 }  // namespace sanquan::node

@@ -3,6 +3,7 @@
 
 #include <boost/json/object.hpp>
 
+#include "contracts/core/contract.h"
 #include "ledger/codec/state_market.pb.h"
 #include "node/gateway/views/viewer.h"
 
@@ -12,8 +13,8 @@ namespace sanquan::node {
 bool hears_dispute(const StateSnapshot& state, const wire::OrderRecord& order,
                    const MaybeViewer& viewer);
 
-// Adds the field `hearing` while a complaint is open.
-void add_hearing(const StateSnapshot& state, const wire::OrderRecord& order,
-                 const MaybeViewer& viewer, boost::json::object& body);
+// Adds the records of the latest complaint, and `hearing` while it is open. The sender of `now` is the reader.
+void add_hearing(const ReadView& view, const contracts::Context& now,
+                 const wire::OrderRecord& order, boost::json::object& body);
 
 }  // namespace sanquan::node

@@ -35,6 +35,11 @@ contracts::Context next_block_context(const StateSnapshot& state) {
         contracts::block_on(*state.view, chain, state.height.next(), state.time));
 }
 
+contracts::Context asked_by(const contracts::Context& now, const Viewer& viewer) {
+    return {now.chain, now.height,          now.time,    now.transaction,
+            0,         viewer.organisation, now.signers, now.rules};
+}
+
 bool sees_statement(const StateSnapshot& state, const wire::StatementRecord& statement,
                     const MaybeViewer& viewer) {
     // A sector's authority sees its assets in full, and must read what its own requirements ask for.

@@ -1,0 +1,119 @@
+#include "node/gateway/views/order_view.h"
+
+#include <boost/json/array.hpp>
+#include <string>
+#include <utility>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/market/complaint_time.h"
+#include "contracts/market/escrow.h"
+#include "contracts/market/price_hold.h"
+#include "contracts/money/deposit_records.h"
+#include "contracts/rights/earlier_content.h"
+#include "contracts/rights/paid.h"
+#include "contracts/rights/rights_query.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/split.pb.h"
+#include "ledger/model/split_keys.h"
+#include "node/gateway/views/grant_terms.h"
+#include "node/gateway/views/hearing_view.h"
+#include "node/gateway/views/open_end.h"
+#include "node/gateway/views/sealed_view.h"
+#include "node/reports/remedies.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+json::object hold_json(const contracts::PriceHold& hold, TimeMs now) {
+    json::object shown{{"asset", hold.asset},
+                       {"then", hold.is_upheld ? "BUYER_REFUNDED" : "SELLER_PAID"}};
+    if (hold.until.value == contracts::kUntilDecided) {
+        shown["then"] = "DECISION_AWAITED";
+    } else if (hold.until >= now) {
+        shown["until_ms"] = std::to_string(hold.until.value);
+    }
+    return shown;
+}
+
+json::object ordered_licence_json(const ReadView& view, const contracts::Context& now,
+                                  const wire::OrderRecord& order) {
+    const contracts::HeldGrant licence =
+        contracts::describe_grant(view, now.block(), order.usage_grant());
+    json::object shown{{"state", text(licence.state)},
+                       {"paid", contracts::is_paid(view, now, order)}};
+    add_end("until_ms", TimeMs{licence.until_ms}, shown);
+    add_gained_time(licence, shown);
+    return shown;
+}
+
+json::array remedies_json(const ReadView& view, const contracts::Context& now,
+                          const wire::OrderRecord& order) {
+    json::array shown;
+    for (const reports::Remedy& remedy : reports::remedies_for(view, now, order)) {
+        shown.push_back(json::object{{"kind", remedy.kind}, {"command", remedy.command}});
+    }
+    return shown;
+}
+
+}  // namespace
+
+json::object deposit_json(const ReadView& view, const contracts::Context& now,
+                          const wire::OrderRecord& order) {
+    const auto deposit = contracts::find_deposit(view, order.id());
+    json::object shown = to_json(*deposit);
+    shown["order"] = order.id();
+    shown["asset"] = order.asset();
+    shown["listing"] = order.listing();
+    shown["rest"] = to_json(
+        contracts::make_money(order.price().currency(), contracts::rest_of_deposit(*deposit)));
+    if (contracts::is_running(deposit->status())) {
+        const contracts::DepositFate fate = deposit_fate(view, now, order);
+        add_end("term_ends_ms", deposit_term_end(view, now, order), shown);
+        add_end("settle_after_ms", fate.after, shown);
+        shown["refund_basis_points"] = fate.refund_basis_points;
+        shown["ripe"] = now.time > fate.after;
+    }
+    return shown;
+}
+
+void add_order_details(const ReadView& view, const contracts::Context& now,
+                       const wire::OrderRecord& order, json::object& body) {
+    if (contracts::find_deposit(view, order.id())) {
+        body["deposit"] = deposit_json(view, now, order);
+    }
+    if (const auto sale =
+            contracts::peek<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()))) {
+        body["sale"] = to_json(*sale);
+    }
+}
+
+json::object order_answer(const ReadView& view, const contracts::Context& now,
+                          const wire::OrderRecord& order) {
+    json::object body;
+    body["order"] = to_json(order);
+    add_hearing(view, now, order, body);
+    add_seal(contracts::find_seal(view, order.id()), body);
+    if (const auto asset = contracts::peek<wire::AssetRecord>(view, keys::asset(order.asset()))) {
+        body["ordered_content"] = to_hex(contracts::ordered_content(view, order, *asset));
+    }
+    if ((now.has(contracts::Change::kPeriodsKept) && order.status() == wire::DELIVERED) ||
+        contracts::deposit_status(view, order.id()) == wire::DEPOSIT_OPEN) {
+        add_end("complaint_deadline_ms", complaint_deadline(view, now, order), body);
+    }
+    if (const auto hold = price_hold(view, now, order)) {
+        body["hold"] = hold_json(*hold, now.time);
+    }
+    add_order_details(view, now, order, body);
+    if (now.has(contracts::Change::kOneClock) && !order.usage_grant().empty()) {
+        body["licence"] = ordered_licence_json(view, now, order);
+    }
+    if (now.has(contracts::Change::kBothSidesHeard)) {
+        body["remedies"] = remedies_json(view, now, order);
+    }
+    return body;
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,85 @@
+#include "node/reports/remedies.h"
+
+#include <cstddef>
+#include <set>
+#include <variant>
+
+#include "contracts/market/arbiters.h"
+#include "contracts/market/disputes.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/registry.h"
+
+namespace sanquan::reports {
+namespace {
+
+bool would_be_done(const ReadView& view, const contracts::Context& now,
+                   const wire::Operation& operation) {
+    const std::set<std::string> signers{now.sender};
+    const contracts::Context alone{now.chain, now.height, now.time, now.transaction,
+                                   0,         now.sender, signers,  now.rules};
+    Overlay scratch(view);
+    scratch.begin();
+    return std::holds_alternative<contracts::Outcome>(
+        contracts::execute(operation, alone, scratch).result);
+}
+
+bool may_complain(const ReadView& view, const contracts::Context& now,
+                  const wire::OrderRecord& order) {
+    constexpr std::size_t kEvidenceBytes = 32;
+    wire::Operation operation;
+    operation.mutable_complain()->set_order(order.id());
+    operation.mutable_complain()->set_reason("trial");
+    operation.mutable_complain()->set_evidence(Bytes(kEvidenceBytes, 'e'));
+    return would_be_done(view, now, operation);
+}
+
+bool may_settle_deposit(const ReadView& view, const contracts::Context& now,
+                        const wire::OrderRecord& order) {
+    wire::Operation operation;
+    operation.mutable_settle_deposit()->set_order(order.id());
+    return would_be_done(view, now, operation);
+}
+
+// An appeal is offered only to a side that has lost something.
+bool has_ruling_to_appeal(const ReadView& view, const contracts::Context& now,
+                          const wire::OrderRecord& order) {
+    const auto ruling = pending_ruling(view, now, order);
+    if (!ruling || now.time >= ruling->final_from ||
+        contracts::dispute_of(view, order).has_appeal()) {
+        return false;
+    }
+    return now.sender == order.buyer() ? ruling->refund_basis_points < kBasisPointsWhole
+                                       : ruling->refund_basis_points > 0 &&
+                                             contracts::has_stake_in(view, order, now.sender);
+}
+
+}  // namespace
+
+bool may_withdraw_complaint(const ReadView& view, const contracts::Context& now,
+                            const wire::OrderRecord& order) {
+    wire::Operation operation;
+    operation.mutable_withdraw_complaint()->set_order(order.id());
+    return would_be_done(view, now, operation);
+}
+
+std::vector<Remedy> remedies_for(const ReadView& view, const contracts::Context& now,
+                                 const wire::OrderRecord& order) {
+    std::vector<Remedy> remedies;
+    const auto offer = [&](bool is_open, const std::string& kind, const char* options) {
+        if (is_open) {
+            remedies.push_back(
+                {kind, "sanquan trade " + kind + " --order " + order.id() + options});
+        }
+    };
+    offer(may_complain(view, now, order), "complain", " --reason REASON --evidence DIGEST");
+    offer(may_refer(view, now, order).passed(), "refer-complaint", " --reason REASON");
+    offer(may_withdraw_complaint(view, now, order), "withdraw-complaint", "");
+    offer(may_settle_deposit(view, now, order), "settle-deposit", "");
+    if (has_ruling_to_appeal(view, now, order)) {
+        remedies.push_back({"appeal", "sanquan attest dispute-appeal --of order/" + order.id() +
+                                          " --set reason=REASON --evidence DIGEST"});
+    }
+    return remedies;
+}
+
+}  // namespace sanquan::reports
