@@ -140,7 +140,8 @@ std::set<std::string> stops_inherited_by(const ReadView& view, const Context& co
     }
     for (const std::string& id :
          {withdrawal_of(view, context, code, asset->content()),
-          asset->derived() ? withdrawal_of_source(view, code, *asset) : ""}) {
+          asset->derived() ? withdrawal_of_source(view, context, code, *asset, asset->content())
+                           : ""}) {
         if (!id.empty() && find_statement(view, id)->asset() != code) {
             ids.insert(id);
         }

@@ -49,36 +49,6 @@ Verdict not_certified(std::string_view code, const wire::AssetRecord& asset) {
         {fact("status", "CERTIFIED"), fact("certifiable_after", TimeMs{asset.notice_ends_ms()})});
 }
 
-Verdict certified_record(const ReadView& view, const Context& context, std::string_view code,
-                         const wire::AssetRecord& asset) {
-    const wire::AssetStatus status =
-        has_lapsed(view, context.time, code, asset)
-            ? status_at(load_asset_now(view, context, code), context.time)
-            : status_at(asset, context.time);
-    const auto facts = [&] {
-        return std::vector{fact("asset", code), fact("status", name_of(status))};
-    };
-    if (status == wire::ASSET_SUSPENDED) {
-        return refuse(Code::kAssetSuspended, facts());
-    }
-    if (status == wire::ASSET_OBJECTED) {
-        return refuse(Code::kAssetObjected, facts());
-    }
-    if (status == wire::ASSET_EXPIRED) {
-        return refuse(Code::kAssetCertificateExpired, facts(),
-                      {fact("before", TimeMs{asset.certificate_until_ms()}),
-                       fact("certificate", "renewed by the sector's authority")});
-    }
-    if (has_ended(status)) {
-        return refuse(Code::kAssetEnded, facts());
-    }
-    if (!is_certified(status)) {
-        return not_certified(code, asset);
-    }
-    SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(code)));
-    return content_not_stopped(view, context, code, asset);
-}
-
 Verdict review_in_force(const Context& context, std::string_view code,
                         const wire::AssetRecord& asset, wire::ReviewKind kind,
                         std::string_view sector = {}) {
@@ -121,18 +91,14 @@ Verdict sources_live(const ReadView& view, const Context& context, std::string_v
     if (!asset.derived()) {
         return no_inherited_ban(view, context, code, asset);
     }
-    const auto derivation = load_existing<wire::DerivationRecord>(view, keys::derivation(code));
-    for (const std::string& sector : derivation.foreign_sectors()) {
-        SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::SECTOR_REVIEW, sector));
-    }
-    const auto sources = sources_of(view, derivation.inputs());
-    SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
-    SANQUAN_TRY_PASS(sources_granted(view, context, *sources, source_grants_max));
+    SANQUAN_TRY_PASS(foreign_sectors_reviewed(view, context, code, asset));
+    const auto sources = sources_of_product(view, code);
+    SANQUAN_TRY_PASS(sources_granted(view, context, sources, source_grants_max));
     Verdict inherited = no_inherited_ban(view, context, code, asset);
     if (inherited.passed() && context.has(Change::kVerdictsFollowContent)) {
         return kPass;  // it has read every source's level already
     }
-    for (const wire::AggregationInput& source : *sources) {
+    for (const wire::AggregationInput& source : sources) {
         const wire::Level level = load_asset(view, source.asset()).level();
         if (level >= wire::CORE) {
             return refuse(
@@ -165,9 +131,69 @@ Verdict no_negative_review(std::string_view code, const wire::AssetRecord& asset
     return kPass;
 }
 
+Verdict certified(const ReadView& view, const Context& context, std::string_view code,
+                  const wire::AssetRecord& asset) {
+    const wire::AssetStatus status =
+        has_lapsed(view, context.time, code, asset)
+            ? status_at(load_asset_now(view, context, code), context.time)
+            : status_at(asset, context.time);
+    const auto facts = [&] {
+        return std::vector{fact("asset", code), fact("status", name_of(status))};
+    };
+    if (status == wire::ASSET_SUSPENDED) {
+        return refuse(Code::kAssetSuspended, facts());
+    }
+    if (status == wire::ASSET_OBJECTED) {
+        return refuse(Code::kAssetObjected, facts());
+    }
+    if (status == wire::ASSET_EXPIRED) {
+        return refuse(Code::kAssetCertificateExpired, facts(),
+                      {fact("before", TimeMs{asset.certificate_until_ms()}),
+                       fact("certificate", "renewed by the sector's authority")});
+    }
+    if (has_ended(status)) {
+        return refuse(Code::kAssetEnded, facts());
+    }
+    if (!is_certified(status)) {
+        return not_certified(code, asset);
+    }
+    SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::asset(code)));
+    return content_not_stopped(view, context, code, asset);
+}
+
 Verdict certified(const ReadView& view, const Context& context, std::string_view code) {
     const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
-    return asset ? certified_record(view, context, code, *asset) : require_asset(view, code);
+    return asset ? certified(view, context, code, *asset) : require_asset(view, code);
+}
+
+Verdict below_core(std::string_view code, const wire::AssetRecord& asset) {
+    if (asset.level() >= wire::CORE) {
+        return refuse(Code::kLevelCore,
+                      {fact("asset", code), fact("level", name_of(asset.level()))},
+                      {fact("level_at_most", name_of(wire::IMPORTANT))});
+    }
+    return kPass;
+}
+
+Verdict grading_reviewed(std::string_view code, const wire::AssetRecord& asset) {
+    if (!asset.level_reviewed()) {
+        return refuse(Code::kLevelNotReviewed,
+                      {fact("asset", code), fact("level", name_of(asset.level()))},
+                      {fact("operation", "review_grading")});
+    }
+    return kPass;
+}
+
+Verdict foreign_sectors_reviewed(const ReadView& view, const Context& context,
+                                 std::string_view code, const wire::AssetRecord& asset) {
+    if (!asset.derived()) {
+        return kPass;
+    }
+    const auto derivation = peek_existing<wire::DerivationRecord>(view, keys::derivation(code));
+    for (const std::string& sector : derivation->foreign_sectors()) {
+        SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::SECTOR_REVIEW, sector));
+    }
+    return kPass;
 }
 
 Verdict ownership_tradable(const ReadView& view, const Context& context, std::string_view code) {
@@ -177,17 +203,9 @@ Verdict ownership_tradable(const ReadView& view, const Context& context, std::st
 
 Verdict ownership_tradable(const ReadView& view, const Context& context, std::string_view code,
                            const wire::AssetRecord& asset, std::size_t source_grants_max) {
-    SANQUAN_TRY_PASS(certified_record(view, context, code, asset));
-    if (asset.level() >= wire::CORE) {
-        return refuse(Code::kLevelCore,
-                      {fact("asset", code), fact("level", name_of(asset.level()))},
-                      {fact("level_at_most", name_of(wire::IMPORTANT))});
-    }
-    if (!asset.level_reviewed()) {
-        return refuse(Code::kLevelNotReviewed,
-                      {fact("asset", code), fact("level", name_of(asset.level()))},
-                      {fact("operation", "review_grading")});
-    }
+    SANQUAN_TRY_PASS(certified(view, context, code, asset));
+    SANQUAN_TRY_PASS(below_core(code, asset));
+    SANQUAN_TRY_PASS(grading_reviewed(code, asset));
     SANQUAN_TRY_PASS(no_negative_review(code, asset));
     return sources_live(view, context, code, asset, source_grants_max);
 }
@@ -198,6 +216,11 @@ Verdict tradable(const ReadView& view, const Context& context, std::string_view 
     const auto record = peek_asset(view, code);
     const wire::AssetRecord& asset = *record;
     SANQUAN_TRY_PASS(ownership_tradable(view, context, code, asset, kSourceGrantsMax));
+    return ready_for_market(view, context, code, asset, purposes);
+}
+
+Verdict ready_for_market(const ReadView& view, const Context& context, std::string_view code,
+                         const wire::AssetRecord& asset, const std::vector<std::string>& purposes) {
     if (asset.responsible_officer().empty()) {
         return refuse(Code::kNoResponsibleOfficer, {fact("asset", code)},
                       {fact("operation", "amend_asset")});

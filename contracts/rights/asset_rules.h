@@ -27,6 +27,9 @@ std::vector<Fact> when_unsold(const ReadView& view, const Context& context, std:
 // kNoSuchAsset, kAssetNotCertified, kAssetSuspended, kAssetObjected, kAssetEnded,
 // kAssetCertificateExpired, kSubjectFrozen.
 Verdict certified(const ReadView& view, const Context& context, std::string_view code);
+// As above, of the record that the caller has read already.
+Verdict certified(const ReadView& view, const Context& context, std::string_view code,
+                  const wire::AssetRecord& asset);
 
 // A negative review of any kind blocks, whether or not the kind is asked for: kReviewNegative.
 Verdict no_negative_review(std::string_view code, const wire::AssetRecord& asset);
@@ -46,6 +49,14 @@ Verdict ownership_tradable(const ReadView& view, const Context& context, std::st
 // kDesensitisingMissing, kReviewMissing, kReviewExpired, kParentGrantEnded.
 Verdict tradable(const ReadView& view, const Context& context, std::string_view code,
                  const std::vector<std::string>& purposes);
+
+// The parts of tradable() that the gate asks one by one. The last covers the officer, stages, desensitising and reviews.
+Verdict below_core(std::string_view code, const wire::AssetRecord& asset);
+Verdict grading_reviewed(std::string_view code, const wire::AssetRecord& asset);
+Verdict foreign_sectors_reviewed(const ReadView& view, const Context& context,
+                                 std::string_view code, const wire::AssetRecord& asset);
+Verdict ready_for_market(const ReadView& view, const Context& context, std::string_view code,
+                         const wire::AssetRecord& asset, const std::vector<std::string>& purposes);
 
 // Passes unless the purpose needs an ethics review and the asset has none in force: kReviewMissing,
 // kReviewExpired, kReviewNegative.

@@ -1,6 +1,8 @@
 // The guards of the door for stops. Each sees one written record.
 #pragma once
 
+#include <string_view>
+
 #include "contracts/doors/passage.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
@@ -17,8 +19,10 @@ Verdict guard_grading(Passage& passage, const Written<wire::AssetRecord>& writte
 
 // What a stop forbids: trade_guard.cc.
 Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& written);
-Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& written);
-Verdict guard_listing(Passage& passage, const Written<wire::ListingRecord>& written);
-Verdict guard_stopped_order(Passage& passage, const Written<wire::OrderRecord>& written);
+Verdict check_inherited_stops(const Passage& passage, std::string_view code);
+
+// What the gate asks now: before_4.cc.
+Verdict check_sale_before_4(Passage& passage, const Written<wire::AssetRecord>& written);
+Verdict check_trade_before_4(Passage& passage);
 
 }  // namespace sanquan::contracts::stop_door
