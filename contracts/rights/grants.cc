@@ -237,10 +237,12 @@ Verdict check_franchise(const wire::GrantRight& terms, const Context& context,
 
 // A licence that asks for money sells the use: as in the market, the asset is reviewed, its level
 // allows it, and nobody sells in the sector of an exclusive franchise but who holds that.
+// From rules version 4 on, the gate asks this.
 Verdict check_paid_usage(const GrantRequest& request, const Context& context,
                          const ReadView& view) {
     const wire::GrantRight& terms = request.terms;
-    if (terms.right() != wire::USAGE || !has_operand(terms.constraints(), "payAmount")) {
+    if (context.has(Change::kOneGate) || terms.right() != wire::USAGE ||
+        !has_operand(terms.constraints(), "payAmount")) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_franchise(view, context, sector_of(terms.asset()), request.grantor));

@@ -6,6 +6,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/doors/right/guards.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
 #include "contracts/policy/requirements.h"
@@ -97,6 +98,9 @@ Verdict guard_ordered_right(Passage& passage, const Written<wire::OrderRecord>& 
         return kPass;
     }
     const wire::OrderRecord& order = *written.after;
+    if (sells_ownership(order)) {
+        return kPass;
+    }
     const auto listing =
         peek_existing<wire::ListingRecord>(passage.overlay, keys::listing(order.listing()));
     const wire::CreateListing& terms = listing->terms();
