@@ -11,6 +11,7 @@
 #include "contracts/core/rules.h"
 #include "contracts/market/call_offer.h"
 #include "contracts/market/fair_split.h"
+#include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
 #include "contracts/market/sealed_offer.h"
@@ -200,11 +201,8 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     const auto& operation = stage.operation;
     const auto& context = stage.context;
     SANQUAN_TRY_PASS(require_unused_reference(view, context, "listing", operation.reference()));
-    SANQUAN_TRY_PASS(tradable(view, context, operation.asset(), purposes_of(operation)));
+    SANQUAN_TRY_PASS(may_list(view, context, operation));
     const auto asset = peek<wire::AssetRecord>(view, keys::asset(operation.asset()));
-    SANQUAN_TRY_PASS(
-        require_franchise(view, context, sector_of(operation.asset()), context.sender));
-    SANQUAN_TRY_PASS(require_selling_right(view, context, operation, context.sender));
     if (!holds_role(view, context, operation.exchange(), wire::EXCHANGE)) {
         return refuse(Code::kNotTheExchange, {fact("exchange", operation.exchange())},
                       {fact("exchange", "an organisation with the role exchange")});
