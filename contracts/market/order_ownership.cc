@@ -17,7 +17,6 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/channels.h"
-#include "contracts/rights/pledges.h"
 #include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
@@ -164,7 +163,7 @@ Outcome OrderOwnershipContract::apply(const Checked<Operation>& stage, Overlay& 
     wire::OwnershipOrderRecord sale;
     *sale.mutable_split() = split_of_sale(overlay, context, sale_in(operation), operation.fees());
     sale.set_content(asset->content());
-    sale.set_sources(state_of_sources(overlay, order.asset(), *asset, order.buyer()));
+    sale.set_sources(state_of_pledges(overlay, context, order.asset(), context.signers));
     sale.mutable_signers()->Assign(context.signers.begin(), context.signers.end());
     store(overlay, keys::order_sale(order.id()), sale);
     wire::ReferenceRecord reserved;

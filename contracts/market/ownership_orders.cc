@@ -17,19 +17,12 @@
 #include "contracts/rights/pledges.h"
 #include "contracts/rights/revenue_terms.h"
 #include "contracts/rights/sources.h"
+#include "ledger/codec/state_ownership.pb.h"
+#include "ledger/model/ownership_keys.h"
 #include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
-
-bool was_source_revoked(const ReadView& view, const std::string& code,
-                        const wire::OwnershipOrderRecord& sale) {
-    return std::ranges::any_of(stakes_in(view, code, ""), [&](const Stake& source) {
-        return std::ranges::any_of(source_chain(view, source.grant), [&](const GrantLink& link) {
-            return std::ranges::count(sale.signers(), link.record.revoked_by()) > 0;
-        });
-    });
-}
 
 // Such a buyer could bring about a refusal itself, and then keep both the data and the money.
 bool can_stop_own_purchase(const ReadView& view, const Context& context,
@@ -51,6 +44,26 @@ Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::Asse
                     : nullptr;
 }
 
+Bytes state_of_pledges(const ReadView& view, const Context& context, const std::string& code,
+                       const std::set<std::string>& signers) {
+    const auto record_of = [&](const std::string& asset) {
+        return or_blank(peek<wire::SourceRecord>(view, keys::source(asset)));
+    };
+    Bytes state = std::to_string(record_of(code)->pledged_until_ms());
+    for (const Stake& source : stakes_in(view, code, "")) {
+        const bool is_revoked = std::ranges::any_of(
+            source_chain(view, source.grant),
+            [&](const GrantLink& link) { return signers.contains(link.record.revoked_by()); });
+        const bool is_given_up =
+            has_ended(source.record->status()) && source.record->appeal_ends_ms() == 0;
+        state += is_revoked ? "!" : "/";
+        if (!is_given_up && can_pledge(view, context, *source.record, signers)) {
+            state += std::to_string(record_of(source.asset)->number());
+        }
+    }
+    return state;
+}
+
 Verdict may_pass_ownership(const ReadView& view, const Context& context,
                            const wire::OrderRecord& order) {
     const bool is_delivered = order.status() != wire::FUNDED;
@@ -60,8 +73,8 @@ Verdict may_pass_ownership(const ReadView& view, const Context& context,
     const std::string& code = order.asset();
     const auto sale = peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()));
     // A buyer's program settles without asking, so its signature here would be no consent to a change.
-    if (state_of_sources(view, code, *peek_asset(view, code), order.buyer()) != sale->sources() ||
-        was_source_revoked(view, code, *sale)) {
+    const std::set<std::string> signers(sale->signers().begin(), sale->signers().end());
+    if (state_of_pledges(view, context, code, signers) != sale->sources()) {
         return refuse(Code::kSaleChanged, {fact("asset", code)},
                       {fact("operation", "cancel_order")});
     }

@@ -2,6 +2,7 @@
 // settlement passes the ownership instead of a licence. The door for ownership reserves the asset meanwhile. Pure.
 #pragma once
 
+#include <set>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,10 @@ Bytes reserve_key(const wire::AssetRecord& asset);
 
 // The open order for the asset or for a twin of it, or null.
 Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::AssetRecord& asset);
+
+// Changes if the signers of a sale pledge the asset to a product, or take away a source that they were to pledge.
+Bytes state_of_pledges(const ReadView& view, const Context& context, const std::string& code,
+                       const std::set<std::string>& signers);
 
 // Whether the buyer can get what it signed for: kSaleChanged and the codes of the gate.
 // The delivery and the settlement both ask.

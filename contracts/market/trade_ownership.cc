@@ -17,6 +17,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/before_4_sale.h"
+#include "contracts/market/market_gate.h"
 #include "contracts/market/sale_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/mandate.h"
@@ -206,8 +207,8 @@ Verdict check_sale_of_asset(const wire::TradeOwnership& operation, const Context
     if (asset->derived()) {
         SANQUAN_TRY_PASS(check_owners_of_sources(operation.asset(), sources));
     }
-    SANQUAN_TRY_PASS(
-        ownership_tradable(sources, context, operation.asset(), *asset, source_grants_max(*asset)));
+    SANQUAN_TRY_PASS(may_sell(sources, context, operation.asset(), *asset, "", operation.buyer(),
+                              source_grants_max(*asset)));
     if (asset->derived()) {
         SANQUAN_TRY_PASS(
             check_price_of_derived(operation.asset(), operation.price(), context, sources));

@@ -11,6 +11,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/market/contribution.h"
+#include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/sale_terms.h"
 #include "contracts/money/balances.h"
@@ -122,7 +123,11 @@ Verdict check_grants_named(const wire::TransferShares& transfer, const Context& 
 Verdict check_shares_of_asset(const wire::TransferShares& transfer, const Context& context,
                               const ReadView& view) {
     const std::string& code = transfer.asset();
-    SANQUAN_TRY_PASS(ownership_tradable(view, context, code));
+    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+    SANQUAN_TRY_PASS(
+        asset && context.has(Change::kOneGate)
+            ? may_sell(view, context, code, *asset, transfer.seller(), transfer.buyer())
+            : ownership_tradable(view, context, code));
     SANQUAN_TRY_PASS(require_owner_signatures(view, context, load_asset(view, code)));
     SANQUAN_TRY_PASS(require_channel_allows(view, context, code, Consideration::kMoney));
     SANQUAN_TRY_PASS(require_no_appeal_possible(view, context, code));

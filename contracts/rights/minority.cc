@@ -5,6 +5,8 @@
 #include <set>
 #include <string>
 
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/dues.h"
@@ -68,7 +70,52 @@ void level_minority(Shares& shares, const wire::AssetRecord& asset,
     }
 }
 
+// The majority can revoke the agreed grant, so only its end date counts.
+Shared<wire::PactRecord> running_pact(const ReadView& view, const Context& context,
+                                      const std::string& code, const wire::AssetRecord& asset) {
+    const auto pact = peek<wire::PactRecord>(view, keys::pact(code));
+    const auto is_owner = [&](const std::string& party) { return share_of(asset, party) > 0; };
+    return pact && context.time.value < pact->until_ms() &&
+                   std::ranges::any_of(pact->owners(), is_owner)
+               ? pact
+               : nullptr;
+}
+
+bool undercuts(const wire::Money& price, const wire::Money& agreed) {
+    return !amount_of(agreed).is_zero() &&
+           (price.currency() != agreed.currency() || amount_of(price) < amount_of(agreed));
+}
+
 }  // namespace
+
+Verdict require_pact_kept(const ReadView& view, const Context& context,
+                          const wire::GrantRight& grant) {
+    const auto asset = peek_asset(view, grant.asset());
+    const bool is_unanimous =
+        std::ranges::all_of(asset->owners(), [&](const wire::OwnershipShare& owner) {
+            return context.signers.contains(owner.organisation());
+        });
+    const auto pact = is_unanimous ? nullptr : running_pact(view, context, grant.asset(), *asset);
+    if (!pact) {
+        return kPass;
+    }
+    const auto remedies = [&](const wire::Money& least) {
+        return std::vector{fact("currency", least.currency()), fact("at_least", amount_of(least)),
+                           fact("signature_of", "every owner"),
+                           fact("not_before", TimeMs{pact->until_ms()})};
+    };
+    if (undercuts(grant.price_min(), pact->price_min())) {
+        return refuse(Code::kBelowLeastPrice, {fact("field", "price_min")},
+                      remedies(pact->price_min()));
+    }
+    if (undercuts(grant.per_calls() > pact->per_calls() ? wire::Money() : grant.call_price_min(),
+                  pact->call_price_min())) {
+        return refuse(Code::kBelowLeastCallPrice,
+                      {fact("field", "call_price_min"), fact("calls", pact->per_calls())},
+                      remedies(pact->call_price_min()));
+    }
+    return kPass;
+}
 
 void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,
                    wire::PromiseRecord& promise) {
@@ -89,17 +136,16 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
         agreed.mutable_owners()->Swap(promise.mutable_majority());
         agreed.set_owners_basis_points(grant.owners_basis_points());
         agreed.set_until_ms(grant.valid_until_ms());
-        if (agreed.owners_basis_points() != 0) {
+        *agreed.mutable_price_min() = grant.price_min();
+        *agreed.mutable_call_price_min() = grant.call_price_min();
+        agreed.set_per_calls(std::max(grant.per_calls(), 1U));
+        if (grant.owners_basis_points() != 0 || grant.has_price_min() ||
+            grant.has_call_price_min()) {
             store(overlay, key, agreed);
         }
         return;
     }
-    // The majority can revoke the agreed grant, so only its end date counts.
-    const auto pact = peek<wire::PactRecord>(overlay, key);
-    if (pact && context.time.value < pact->until_ms() &&
-        std::ranges::any_of(
-            pact->owners(),
-            [&](const std::string& owner) { return share_of(*asset, owner) > 0; })) {
+    if (const auto pact = running_pact(overlay, context, grant.asset(), *asset)) {
         promise.set_minority_basis_points(pact->owners_basis_points());
     }
 }
@@ -115,8 +161,12 @@ void level_minorities(wire::Split& split, const ReadView& view, const Context& c
             continue;
         }
         const std::set<std::string> majority = majority_side(view, stake, split.seller());
-        if (!majority.contains(split.seller()) &&
-            !(stake.is_source && is_mostly_held(sold.owners(), majority))) {
+        const bool pays_itself =
+            majority.contains(split.seller()) ||
+            std::ranges::any_of(split.shares(), [&](const wire::SplitShare& share) {
+                return is_fee(share) && majority.contains(share.organisation());
+            });
+        if (!pays_itself && !(stake.is_source && is_mostly_held(sold.owners(), majority))) {
             continue;
         }
         spread_among_owners(split);

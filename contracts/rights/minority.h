@@ -1,7 +1,8 @@
 // A majority decides who sells the data, but it can give away only its own part of the price. Pure.
 //
-// An owner who did not sign a grant keeps its part of the last share that all owners signed: their pact. If the majority
-// sells the data itself, all that the co-owners get is divided by ownership, whatever the parts are called.
+// The last revenue terms that all owners signed are their pact. Until its end date, the majority cannot lower its least prices,
+// and an owner who does not sign a grant keeps its part of the pact's share. If the majority sells the data itself, all that
+// the co-owners get is divided by ownership, whatever the parts are called.
 #pragma once
 
 #include <vector>
@@ -12,7 +13,11 @@
 
 namespace sanquan::contracts {
 
-// For a grant that the owners make: enters in `promise` who was outvoted, or stores the pact if nobody was.
+// For a grant that the owners make: kBelowLeastPrice, kBelowLeastCallPrice.
+Verdict require_pact_kept(const ReadView& view, const Context& context,
+                          const wire::GrantRight& grant);
+
+// For such a grant: enters in `promise` who was outvoted, or stores the pact if nobody was.
 void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,
                    wire::PromiseRecord& promise);
 

@@ -157,6 +157,9 @@ Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& contex
         grant.per_calls() != 0) {
         SANQUAN_TRY_PASS(check_stated_terms(grant, context, view));
     }
+    if (context.has(Change::kOneSplit) && grant.parent().empty() && can_earn(grant)) {
+        SANQUAN_TRY_PASS(require_pact_kept(view, context, grant));
+    }
     // A delegate that may use the data is the operator's customer, whatever its right is called.
     const bool delegates_use = context.has(Change::kOneSplit) && !grant.parent().empty() &&
                                std::ranges::count(grant.actions(), wire::USE) > 0;
