@@ -21,7 +21,7 @@ sanquan_test(unit_market_contracts SOURCES market_invariants_test.cc market_tabl
              DEPENDS sanquan_contract_script LABELS unit)
 sanquan_test(unit_reports SOURCES reports_test.cc DEPENDS sanquan_contract_script LABELS unit)
 sanquan_test(unit_policy_set SOURCES policy_set_test.cc DEPENDS sanquan_contract_script LABELS unit)
-sanquan_test(unit_guarantees SOURCES agreement_test.cc guarantees_test.cc meters_test.cc paid_once_test.cc rule_rows_test.cc statements_test.cc DEPENDS sanquan_contract_script LABELS unit)
+sanquan_test(unit_guarantees SOURCES agreement_test.cc gate_test.cc guarantees_test.cc meters_test.cc paid_once_test.cc rule_rows_test.cc statements_test.cc DEPENDS sanquan_contract_script LABELS unit)
 # gcc 12 reports an impossible copy inside std::string's operator+ at -O2 (GCC bug 105651).
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(unit_asset_contracts_test PRIVATE -Wno-restrict)

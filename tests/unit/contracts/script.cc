@@ -16,8 +16,7 @@ class Runner {
     Runner(std::string path, const Vocabulary& vocabulary, RulesVersion rules)
         : path_(std::move(path)), vocabulary_(vocabulary), rules_(rules) {}
 
-    std::set<std::string> run() {
-        std::ifstream file(path_);
+    std::set<std::string> run(std::istream& file) {
         REQUIRE(file.good());
         std::string text;
         while (std::getline(file, text)) {
@@ -312,9 +311,16 @@ std::set<std::string> run_script(const std::string& path, const Vocabulary& voca
     std::set<std::string> seen;
     for (RulesVersion rules = kFirstRules; rules <= kNewestRules; ++rules) {
         INFO("worlds start under rules version " << rules);
-        seen.merge(Runner(path, vocabulary, rules).run());
+        std::ifstream file(path);
+        seen.merge(Runner(path, vocabulary, rules).run(file));
     }
     return seen;
+}
+
+std::set<std::string> run_text(const std::string& name, const std::string& lines,
+                               const Vocabulary& vocabulary) {
+    std::istringstream stream(lines);
+    return Runner(name, vocabulary, kNewestRules).run(stream);
 }
 
 }  // namespace sanquan::contracts::testing

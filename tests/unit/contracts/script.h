@@ -53,5 +53,8 @@ std::string escaped(ByteView bytes);
 
 // Runs a table file once per rules version, checking every line; returns the texts of all codes that some line expected.
 std::set<std::string> run_script(const std::string& path, const Vocabulary& vocabulary);
+// The same for a text that a test has put together, under the newest rules alone.
+std::set<std::string> run_text(const std::string& name, const std::string& lines,
+                               const Vocabulary& vocabulary);
 
 }  // namespace sanquan::contracts::testing
