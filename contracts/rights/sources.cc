@@ -63,6 +63,13 @@ Verdict refuse_source(const wire::AggregationInput& source, Code because) {
                    fact("because", text(because))});
 }
 
+std::vector<wire::AggregationInput> sources_of_asset(const ReadView& view, std::string_view code) {
+    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code));
+    // A derivation with too many sources was refused.
+    return derivation ? *sources_of(view, derivation->inputs())
+                      : std::vector<wire::AggregationInput>();
+}
+
 std::map<std::string, std::uint64_t> owners_with_sources(const ReadView& view,
                                                          std::string_view code) {
     std::set<std::string> assets{std::string(code)};

@@ -34,6 +34,9 @@ std::vector<wire::AggregationInput> sources_of_product(const ReadView& view, std
 // kParentGrantEnded, with the refusal of the source or of its grant as a fact.
 Verdict refuse_source(const wire::AggregationInput& source, Code because);
 
+// Everything that the asset was made from; empty if it is not a product.
+std::vector<wire::AggregationInput> sources_of_asset(const ReadView& view, std::string_view code);
+
 // Everybody who owns the asset or anything that it was made from, with the basis points of all of it
 // together: all of them share in the revenue (row 15).
 std::map<std::string, std::uint64_t> owners_with_sources(const ReadView& view,
