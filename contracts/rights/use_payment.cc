@@ -290,8 +290,12 @@ Verdict check_metered_payment(const wire::RecordUse& operation, const std::vecto
 
 Payout payout_of(const wire::Money& each, const std::vector<GrantLink>& chain,
                  const ReadView& view) {
-    return {chain.front().record.asset(), chain.back().id, payees_of(chain), each,
-            former_sellers(view, chain)};
+    return {chain.front().record.asset(),
+            chain.back().id,
+            payees_of(chain),
+            each,
+            former_sellers(view, chain),
+            chain.front().record.order()};
 }
 
 void note_paid(wire::UsageRecord& usage, const wire::Money& paid) {
@@ -337,8 +341,9 @@ std::vector<Fact> pay(const wire::RecordUse& operation, const std::vector<GrantL
         pay_with_pooled_share(operation, chain, context, overlay);
         return {};
     }
-    std::vector<Fact> facts =
-        make_payout(payout_of(operation.paid(), chain, overlay), context, overlay);
+    Payout payout = payout_of(operation.paid(), chain, overlay);
+    payout.turn = usage.count();
+    std::vector<Fact> facts = make_payout(payout, context, overlay);
     facts.insert(facts.begin(), fact("paid", currency + " " + payment->now.to_string()));
     return facts;
 }
