@@ -75,11 +75,9 @@ Verdict may_decide_alone(const ReadView& view, const Context& context,
 
 bool decision_awaits_appeal(const ReadView& view, const Context& context,
                             const wire::OrderRecord& order) {
-    // A deposit's acceptance deadline is long past, so a stand-in can act before either side has had time to refer.
-    const bool is_unasked = order.status() == wire::SETTLED && context.sender != order.exchange();
     return context.has(Change::kBothSidesHeard) && order.has_price() &&
-           (is_unasked || are_panels_required(view, context) || is_referred(view, order) ||
-            dispute_of(view, order).has_panel());
+           (context.sender != order.exchange() || are_panels_required(view, context) ||
+            is_referred(view, order) || dispute_of(view, order).has_panel());
 }
 
 Verdict require_second_office(const Context& context, const wire::DisputeRecord& dispute) {

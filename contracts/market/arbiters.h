@@ -4,7 +4,7 @@
 //     authority and the members of the leading group.
 //  2. A deadline decides only against a side that has not referred the complaint.
 //  3. Where the network requires panels, an arbiter decides only a small complaint alone. Elsewhere it decides any.
-//  4. That decision waits for an appeal where panels are required, and wherever a side has referred the complaint.
+//  4. A stand-in's decision waits for an appeal. So does the exchange's, if panels are required or a side has referred.
 //  5. Another office hears the appeal. It seats a panel, or decides alone if a small complaint was decided alone.
 #pragma once
 

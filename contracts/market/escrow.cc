@@ -18,6 +18,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/clock.h"
+#include "contracts/rights/revocations.h"
 #include "contracts/rights/split.h"
 #include "contracts/rights/stops.h"
 #include "ledger/model/escrow_keys.h"
@@ -113,10 +114,11 @@ TimeMs after_last_claims(const ReadView& view, const Context& context,
 }
 
 // When a revocation, or an office's ruling on the asset, took the licence away. kUntilDecided if none did.
+// A buyer that is an owner or an office gains no refund by its own act.
 TimeMs licence_lost_at(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order) {
     const auto licence = licence_of_deposit(view, order);
-    if (licence->revoked_ms() != 0) {
+    if (licence->revoked_ms() != 0 && licence->revoked_by() != order.buyer()) {
         return TimeMs{licence->revoked_ms()};
     }
     const auto asset = peek_asset(view, order.asset());
@@ -202,12 +204,19 @@ TimeMs deposit_term_end(const ReadView& view, const Context& context,
 DepositFate deposit_fate(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order) {
     const TimeMs ends = deposit_term_end(view, context, order);
-    if (const TimeMs lost = licence_lost_at(view, context, order); lost < ends) {
+    const TimeMs lost = licence_lost_at(view, context, order);
+    const bool may_return =
+        keeps_its_place(view, context, order.usage_grant(), *licence_of_deposit(view, order));
+    if (lost < ends && !may_return) {
         return {kBasisPointsWhole, after_last_claims(view, context, order, lost)};
     }
     const auto deposit = find_deposit(view, order.id());
     if (deposit->status() == wire::DEPOSIT_DISPUTED) {
         return fate_of_complaint(view, context, order);
+    }
+    if (lost < ends) {
+        return {kBasisPointsWhole,
+                TimeMs{kUntilDecided}};  // an appeal can still restore the licence
     }
     // Otherwise a rival could shut everybody else out for a whole term at no cost.
     const bool has_served = deposit->claimed() != 0 || licence_of_deposit(view, order)->exclusive();
