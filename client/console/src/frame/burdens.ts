@@ -9,6 +9,7 @@ export type SaleTerms = Partial<Record<End, string>> & {
   content: string;
   grants: string;
   binding: boolean;
+  delivery_possible?: boolean;
   open_deliveries?: boolean;
   sources_basis_points?: number;
   sources?: { revocable?: boolean }[];

@@ -7,6 +7,8 @@ import type { Fact } from './signing/transact';
 /** Where this is provided, names come from it alone, by state key, and the node is never asked. */
 export const PROVEN_NAMES: InjectionKey<(key: string) => Text | undefined> = Symbol();
 
+/** The time in a record that waits for a decision. */
+export const UNTIL_DECIDED = String(2n ** 64n - 1n);
 export const ASSET_CODE = /^\d{6}[A-Z]\d{10}[0-9A-Z]$/;
 const PARTY_FIELD =
   /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|lead|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
@@ -58,14 +60,15 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
     return isText(value) ? text(value) : undefined;
   }
   const written = String(value ?? '');
-  if (written === '0' && /^(acceptance_ms_max|owners_basis_points)$/.test(name))
+  if (written === '0' && /^(acceptance_ms(_max)?|delivery_ms|owners_basis_points)$/.test(name))
     return t('按网络规则', 'As the network’s rules say');
   if (written.endsWith('_UNSPECIFIED') && ENUM_FIELD.test(name)) return '–';
+  if (written === UNTIL_DECIDED && name.endsWith('_ms')) return t('至裁定时', 'Until it is decided');
   if (/^\d+$/.test(written)) {
-    if (/term_ms(_max)?$|^notice_ms$|^acceptance_ms|^earlier_ms/.test(name)) return duration(written);
+    if (/term_ms(_max)?$|^(notice|delivery|added)_ms$|^acceptance_ms|^earlier_ms/.test(name)) return duration(written);
     if (name.endsWith('_ms')) return dateTime(written);
     if (name.endsWith('basis_points')) return percent(written);
-    if (currency && /^(amount|balance|escrow|issued|paid|price|refund|total|at_least)/.test(name))
+    if (currency && /^(amount|balance|deposit|drawn|escrow|issued|paid|price|refund|total|at_least)/.test(name))
       return money(written, currency);
   }
   return ENUM_FIELD.test(name) && /^\w+$/.test(written) ? word(written) : visible(written);

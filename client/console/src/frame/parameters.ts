@@ -1,6 +1,6 @@
 // The rule parameters of ledger/model/parameters.def in words, and their values in force.
 import type { decoded } from '@sanquan/client';
-import { count, duration, percent } from './format';
+import { count, duration, money, percent } from './format';
 import { t, visible, word } from './language';
 import { get } from './ledger';
 import { PARAMETER_TITLES } from './parameter-titles';
@@ -15,9 +15,10 @@ export function parameterTitle(name: string): string {
 }
 
 /** Names end in their unit. */
-export function parameterUnit(name: string): 'time' | 'share' | 'periods' | 'switch' | 'level' | 'number' {
+export function parameterUnit(name: string): 'time' | 'share' | 'money' | 'periods' | 'switch' | 'level' | 'number' {
   if (/[._]ms(_max|_min)?$/.test(name)) return 'time';
   if (name.endsWith('basis_points')) return 'share';
+  if (name.endsWith('_fen')) return 'money';
   if (name.endsWith('_periods')) return 'periods';
   if (name.endsWith('_level')) return 'level';
   return /^policy\.|_(required|cosigned|evidence|operation)$/.test(name) ? 'switch' : 'number';
@@ -30,6 +31,7 @@ export function parameterValue(name: string, value: string | number): string {
   return {
     time: () => duration(value),
     share: () => percent(value),
+    money: () => money(value),
     periods: () => `${count(value)} ${Number(value) === 1 ? periodName().replace(/s$/, '') : periodName()}`,
     switch: () => (Number(value) ? t('是', 'yes') : t('否', 'no')),
     level: () => word(LEVELS[Number(value) - 1] ?? String(value)),

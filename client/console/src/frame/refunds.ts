@@ -1,5 +1,5 @@
 // How a ruling divides an order's price. Pages and the signing dialogue must name the same sums.
-import type { decoded } from '@sanquan/client';
+import type { decoded, RawDeposit } from '@sanquan/client';
 import type { Money } from './format';
 
 export const WHOLE = 10_000;
@@ -13,9 +13,28 @@ export interface Case {
   sealed?: decoded.SealedOrderRecord;
   dispute?: decoded.DisputeRecord;
   dispute_status?: Stage;
-  ruling?: { refund_basis_points: number; appeal_ends_ms: string };
-  hearing?: { needs_panel: boolean; may_convene: boolean; may_resolve: boolean; decision_deadline_ms?: string };
+  ruling?: { refund_basis_points: number; appeal_ends_ms?: string };
+  hearing?: {
+    needs_panel: boolean;
+    may_convene: boolean;
+    may_resolve: boolean;
+    decision_deadline_ms?: string;
+    may_refer?: boolean;
+    may_withdraw?: boolean;
+    referred?: boolean;
+  };
+  hearing_record?: decoded.HearingRecord;
+  deposit?: RawDeposit;
+  /** What the reader can do now, from rules version 4. */
+  remedies?: { kind: string }[];
 }
+
+export const sellsOwnership = ({ order }: Case) => !order.listing;
+/** An order stays settled during a complaint about its deposit. */
+export const isDisputed = ({ order, deposit }: Case) =>
+  order.status === 'COMPLAINED' || deposit?.status === 'DEPOSIT_DISPUTED';
+export const wasDisputed = ({ order, dispute }: Case) => Boolean(order.complaint || dispute?.complaint);
+export const holdsDeposit = ({ deposit }: Case) => ['DEPOSIT_OPEN', 'DEPOSIT_DISPUTED'].includes(deposit?.status ?? '');
 
 export interface Outcome {
   back: Money;
@@ -23,9 +42,11 @@ export interface Outcome {
   basisPoints: number;
 }
 
-/** After a partial refund, the order itself holds only what was paid. */
-export const priceOf = ({ dispute, order }: Case): Money =>
-  dispute?.price ?? order.price ?? { currency: 'CNY', amount: '0' };
+/** The sum in dispute. After a partial refund, the order itself holds only what was paid. */
+export const priceOf = ({ deposit, dispute, order }: Case): Money =>
+  (deposit?.status === 'DEPOSIT_DISPUTED' ? deposit.rest : undefined) ??
+  dispute?.price ??
+  order.price ?? { currency: 'CNY', amount: '0' };
 
 /** The ledger rounds a refund down. */
 export function refundOf({ currency, amount }: Money, basisPoints: number): Outcome {
@@ -41,6 +62,8 @@ export function refundOf({ currency, amount }: Money, basisPoints: number): Outc
 export function outcomeOf(found: Case): Outcome | undefined {
   const { order, ruling } = found;
   const price = priceOf(found);
+  // Claims and further complaints change a deposit, so only its own record says where the money went.
+  if (found.deposit) return isDisputed(found) ? ruling && refundOf(price, ruling.refund_basis_points) : undefined;
   if (!order.complaint) return undefined;
   if (order.status === 'REFUNDED') return refundOf(price, WHOLE);
   if (order.status !== 'COMPLAINED' && (order.price?.amount ?? '0') === price.amount) return refundOf(price, 0);

@@ -43,3 +43,6 @@ export const genesis = shallowRef<Genesis>();
 export const me = shallowRef<{ id: string; roles: string[] }>();
 /** Rises when pages should read again: after the reader's own transaction, and when a node returns. */
 export const revision = ref(0);
+
+/** Deposits, referrals, required sealing and the sale with delivery begin with rules version 4. */
+export const hasRules4 = () => (status.value?.rules ?? 1) >= 4;

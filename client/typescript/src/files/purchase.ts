@@ -100,7 +100,8 @@ async function getFile(session: Session, destination: Destination, order: Order,
     await new Download(session, { seller, asset, content, ...(grant ? { grant } : { order: id }) }, destination).run();
   } catch (error) {
     if (!hasCode(error, "ACCESS_USE_NEEDED", "USE_COUNT_EXCEEDED")) throw error;
-    if (!(await agreesToFee(session, await new Listings(session).get(order.listing), options, order.price))) throw error;
+    if (!(await agreesToFee(session, await new Listings(session).get(order.listing), options, order.price)))
+      throw error;
     const delivered = await awaitedDelivery(session, id);
     const licence = delivered.grant ?? (await settle(session, delivered)).grant ?? "";
     destination.note = { ...destination.note, grant: licence, use: firstUseReference(id) };
@@ -108,7 +109,12 @@ async function getFile(session: Session, destination: Destination, order: Order,
   }
 }
 
-async function receive(session: Session, destination: Destination, placed: Order, options: BuyOptions): Promise<Purchase> {
+async function receive(
+  session: Session,
+  destination: Destination,
+  placed: Order,
+  options: BuyOptions,
+): Promise<Purchase> {
   const running = await stillRunning(session, placed);
   const { id, status, content } = running;
   check(content, "ACCESS_NO_CONTENT", `the asset of order ${id} has no registered file`);
@@ -179,7 +185,9 @@ export async function buy(
 ): Promise<Purchase> {
   const isOrder = idOf(listing).startsWith("O-");
   const reference = isOrder ? "" : options.reference || (await defaultReference(session, listing));
-  const placed = isOrder ? await new Orders(session).get(listing) : await place(session, destination, listing, reference, options);
+  const placed = isOrder
+    ? await new Orders(session).get(listing)
+    : await place(session, destination, listing, reference, options);
   const purchase = placed.raw.sealed
     ? await receiveSealed(session, destination, placed, { ...options, reference })
     : await receive(session, destination, placed, options);

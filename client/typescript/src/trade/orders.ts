@@ -4,7 +4,14 @@ import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
 import { verifyTrade } from "../proof/trade.js";
 import type { Operation } from "../transaction.js";
-import { type Complaint, type Deposit, type RawComplaint, type RawDeposit, readComplaint, readDeposit } from "./escrow.js";
+import {
+  type Complaint,
+  type Deposit,
+  type RawComplaint,
+  type RawDeposit,
+  readComplaint,
+  readDeposit,
+} from "./escrow.js";
 import { type Listing, Listings } from "./listings.js";
 import { Money, type Price } from "./money.js";
 import { orderOperation } from "./purchase_operations.js";
@@ -170,7 +177,12 @@ export class Orders {
 
   /** The open and disputed deposits that you may see, or only the `ripe` ones. */
   async deposits({ ripe, asset, limit }: { ripe?: boolean; asset?: string; limit?: number } = {}): Promise<Deposit[]> {
-    const found = await this.session.list<RawDeposit>("/v1/deposits", "deposits", { ripe: ripe || undefined, asset }, limit);
+    const found = await this.session.list<RawDeposit>(
+      "/v1/deposits",
+      "deposits",
+      { ripe: ripe || undefined, asset },
+      limit,
+    );
     return readAll(found, (raw) => readDeposit(this.session, raw));
   }
 
@@ -189,7 +201,11 @@ export class Orders {
 
   private async place(listing: Listing, reference: string, options: OrderOptions): Promise<Order> {
     await checkPrice(this.session, listing.price, options.maxPrice);
-    check(!listing.sealedOnly, "SEALING_REQUIRED", `the seller delivers only sealed, and this package cannot open a copy; run \`sanquan buy ${listing.id} -o FILE\``);
+    check(
+      !listing.sealedOnly,
+      "SEALING_REQUIRED",
+      `the seller delivers only sealed, and this package cannot open a copy; run \`sanquan buy ${listing.id} -o FILE\``,
+    );
     const operation = orderOperation(listing.raw, {
       reference,
       purpose: options.purpose || onlyPurpose(listing.purposes),

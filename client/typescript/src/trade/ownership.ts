@@ -51,8 +51,16 @@ export class Ownership {
     const { draft, signed } = (await this.session.get<RawDraft>(`/v1/drafts/${segment(offer)}`)).draft;
     // SECURITY: the seller wrote the draft, and our signature covers every operation in it.
     const sale = draft.operations.length === 1 ? draft.operations[0].order_ownership : undefined;
-    check(sale && sale.asset === wish.asset && sale.buyer === buyer, "DRAFT_CONTENT", `${offer} is not just a sale of ${wish.asset} to you with its delivery`);
-    check(wish.sealed || !sale.sealed, "SEALING_REQUIRED", "the delivery is sealed; pass `sealed`, and then use `sanquan buy`");
+    check(
+      sale && sale.asset === wish.asset && sale.buyer === buyer,
+      "DRAFT_CONTENT",
+      `${offer} is not just a sale of ${wish.asset} to you with its delivery`,
+    );
+    check(
+      wish.sealed || !sale.sealed,
+      "SEALING_REQUIRED",
+      "the delivery is sealed; pass `sealed`, and then use `sanquan buy`",
+    );
     check(wish.maxPrice, "MISSING_FIELD", "pass the most that you would pay as `maxPrice`");
     await checkPrice(this.session, await this.session.optionalMoney(sale.price), wish.maxPrice);
     if (!signed.includes(buyer)) {

@@ -41,7 +41,10 @@ export function feeOf(constraints: decoded.Constraint[]): decoded.Money | undefi
 }
 
 /** What the first download costs beside the price. A price of at least the fee per use includes that download. */
-export function firstFee({ price, constraints }: Pick<decoded.CreateListing, "price" | "constraints">, rules: number): decoded.Money | undefined {
+export function firstFee(
+  { price, constraints }: Pick<decoded.CreateListing, "price" | "constraints">,
+  rules: number,
+): decoded.Money | undefined {
   const fee = rules >= FIRST_FEE_RULES ? feeOf(constraints) : undefined;
   return fee && BigInt(price?.currency === fee.currency ? price.amount : 0) < BigInt(fee.amount) ? fee : undefined;
 }

@@ -6,7 +6,14 @@ import type { Price } from "./money.js";
 import { type Plea, type Session, subjectOf } from "./session.js";
 import { type Duration, endMs, type Id, idOf, sortedActions, timeOf } from "./values.js";
 
-type RawGrant = { id: string; grant: GrantRecord; state: string; effective_until_ms?: string; added_ms?: string; revocation?: string };
+type RawGrant = {
+  id: string;
+  grant: GrantRecord;
+  state: string;
+  effective_until_ms?: string;
+  added_ms?: string;
+  revocation?: string;
+};
 
 /** A right in an asset. */
 export interface Grant {

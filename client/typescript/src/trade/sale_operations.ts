@@ -13,6 +13,13 @@ interface Terms {
   termMs: number;
 }
 
+interface Offer extends Terms {
+  price: Money;
+  exchange: string;
+  purposes?: string[];
+  sealedOnly?: boolean;
+}
+
 const DAY_MS = 86_400_000;
 const OFFER_MS = 365 * DAY_MS;
 // A licence begins when its order is settled, and must end within the seller's grant.
@@ -62,10 +69,7 @@ export function stageOperation(
 }
 
 /** A listing for a year, or for as long as the grant allows. */
-export function offerOperation(
-  way: Way,
-  { seller, termMs, price, exchange, purposes }: Terms & { price: Money; exchange: string; purposes?: string[] },
-): Operation {
+export function offerOperation(way: Way, { seller, termMs, price, exchange, purposes, sealedOnly }: Offer): Operation {
   const now = Number(way.stamp.time_ms);
   const spare = Math.max(Number(way.grant_until_ms) - now - termMs, 0);
   const offerMs = Math.min(OFFER_MS, spare - Math.min(Math.floor(spare / 2), SETTLING_MS));
@@ -82,6 +86,7 @@ export function offerOperation(
       actions: ["USE"],
       purposes,
       exchange,
+      ...(sealedOnly && { sealed_only: true }),
       split: [{ part: "OWNER", organisation: seller, basis_points: 10_000 }],
     },
   };

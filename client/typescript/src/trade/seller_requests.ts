@@ -7,7 +7,15 @@ import { PATIENCE_MS } from "./session.js";
 import { segment } from "./values.js";
 
 /** A file, and what entitles us to it. The open channel and a new owner need neither an order nor a grant. */
-export type Source = { seller: string; asset: string; content: string; order?: string; grant?: string; use?: string; isOwner?: boolean };
+export type Source = {
+  seller: string;
+  asset: string;
+  content: string;
+  order?: string;
+  grant?: string;
+  use?: string;
+  isOwner?: boolean;
+};
 
 export interface SellerRequest {
   /** The path and the query, exactly as they are signed. */

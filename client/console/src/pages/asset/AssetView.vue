@@ -30,6 +30,7 @@ import type { Asset, Provenance } from '../../shared/records/assets';
 import StatementList from '../../shared/statements/StatementList.vue';
 import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
 import AssetAlerts from './AssetAlerts.vue';
+import OwnersFile from './OwnersFile.vue';
 import RevisionList from './RevisionList.vue';
 import RightsAt from './RightsAt.vue';
 import SaleButton from './SaleButton.vue';
@@ -135,6 +136,7 @@ watch(
           <FieldList :fields="shown.details" />
         </details>
       </section>
+      <OwnersFile v-if="shown.asset.owners.some((one) => one.organisation === me?.id)" :code="code" />
       <section class="card">
         <h2>{{ t('来源与去向', 'Provenance') }}</h2>
         <LoadState :of="provenance"

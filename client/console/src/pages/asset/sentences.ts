@@ -72,8 +72,19 @@ const SENTENCES: Record<string, [string, string]> = {
   accept_delivery: ['完成了验收', 'accepted the delivery'],
   complain: ['对交付提出了投诉', 'complained about a delivery'],
   resolve_complaint: ['处理了投诉', 'ruled on a complaint'],
-  'resolve_complaint true': ['裁定投诉成立并退款', 'upheld a complaint and refunded the buyer'],
+  'resolve_complaint true': ['裁定投诉成立，应予退款', 'upheld a complaint and ruled a refund'],
   'resolve_complaint false': ['驳回了投诉', 'dismissed a complaint'],
+  withdraw_complaint: ['撤回了投诉', 'withdrew its complaint'],
+  refer_complaint: ['将投诉提请监管方处理', 'took a complaint to a supervisor'],
+  settle_deposit: ['结算了预付款', 'settled a deposit'],
+  order_ownership: [
+    '订立了含交付的所有权转让[：{seller}以 {price} 转让给{buyer}]',
+    'agreed a sale of the asset with its delivery[, from {seller} to {buyer} for {price}]',
+  ],
+  'settle_order SALE': [
+    '结算了订单[：{buyer}支付 {price}，取得所有权]',
+    'settled an order[: {buyer} paid {price} for the ownership]',
+  ],
   cancel_order: ['取消了订单', 'cancelled an order'],
   settle_order: [
     '结算了订单[：{buyer}支付 {price}，取得使用许可]',
@@ -146,6 +157,7 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
   };
   const verdict = (terms.change ??
     (entry.kind === 'create_listing' && terms.calls ? 'CALLS' : undefined) ??
+    (trade?.kind === 'sale' ? 'SALE' : undefined) ??
     terms.message ??
     terms.stage ??
     terms.passed ??
@@ -154,7 +166,7 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
     terms.refund ??
     terms.all_claimed ??
     false) as string | boolean;
-  const exact = entry.details && SENTENCES[`${entry.kind} ${String(verdict)}`];
+  const exact = entry.details || verdict ? SENTENCES[`${entry.kind} ${String(verdict)}`] : undefined;
   const [zh, en] = exact ?? SENTENCES[entry.kind] ?? [`执行了“${name}”`, `carried out “${name}”`];
   return [actor, ...fill(t(`${zh}[。]`, ` ${en}[.]`), fields)];
 }

@@ -3,7 +3,8 @@
 import { computed, ref } from 'vue';
 import { AssetName, date, explain, get, link, LoadState, PartyName, percent, t, useLoad, word } from '../../frame';
 import { ElButton } from '../../frame/widgets';
-import { revoke } from '../../shared/assets/grants';
+import { addedText, revoke } from '../../shared/assets/grants';
+import RecordStops from '../../shared/assets/RecordStops.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ItemList from '../../shared/lists/ItemList.vue';
 import { loadGrants, myId, type Grant, type Tables } from '../../shared/records/records';
@@ -31,8 +32,8 @@ const licences = useLoad(async () => {
 });
 
 const isHeld = ({ grant }: Grant) => grant.holder === myId();
-const mayRevoke = ({ grant }: Grant) =>
-  (grant.grantor === myId() || grant.holder !== myId()) && !grant.order && grant.revoked_ms === '0';
+const mayRevoke = ({ grant, paid = Boolean(grant.order) }: Grant) =>
+  (grant.grantor === myId() || grant.holder !== myId()) && !paid && grant.revoked_ms === '0';
 const groups = computed(() => {
   const grants = licences.data?.grants ?? [];
   return [
@@ -57,12 +58,17 @@ const groups = computed(() => {
           <p class="desk-facts">
             <span>{{ t('授权方', 'From') }} <PartyName :id="item.grant.grantor" /></span>
             <span>{{ t('被授权方', 'To') }} <PartyName :id="item.grant.holder" /></span>
-            <span>{{ t('期限至', 'Until') }} {{ date(item.effective_until_ms ?? item.grant.valid_until_ms) }}</span>
+            <span v-if="item.waits">{{ t('停用期间不计时', 'The time stands still during the stop') }}</span>
+            <span v-else
+              >{{ t('期限至', 'Until') }} {{ date(item.effective_until_ms ?? item.grant.valid_until_ms) }}</span
+            >
+            <span v-if="Number(item.added_ms)">{{ addedText(item.added_ms) }}</span>
             <span v-if="item.owners_basis_points"
               >{{ t('所有权人分成', "Owners' share") }} {{ percent(item.owners_basis_points) }}</span
             >
           </p>
           <p v-if="item.state !== 'OK'">{{ explain(item.state) }}</p>
+          <RecordStops v-if="item.revocation" :subject="`grant/${item.id}`" />
         </div>
         <ActionButtons :actions="mayRevoke(item) ? [revoke(item)] : []">
           <a

@@ -1,8 +1,11 @@
 // Turns a row of /v1/waiting into a heading, buttons and the page of its case.
 import { duties } from 'virtual:vocabulary';
 import { assetTitle, link, partyName, recordLink, t, text, word } from '../../frame';
+import { revocationTarget } from '../../frame/revocations';
+import { appealStop } from '../../shared/assets/appeal';
 import { closeMeter } from '../../shared/calls/meters';
 import { decideComplaint } from '../../shared/disputes/actions';
+import { refer, settleDeposit } from '../../shared/disputes/remedies';
 import type { Action } from '../../shared/forms/form';
 import * as decisions from '../../shared/governance/decisions';
 import { vote } from '../../shared/governance/votes';
@@ -36,7 +39,7 @@ export interface Task extends Kind {
   command: string;
 }
 
-const DISPUTE_KINDS = ['complaint', 'complained', 'panel', 'opinion', 'ruling'];
+const DISPUTE_KINDS = ['complaint', 'complained', 'panel', 'opinion', 'ruling', 'refer'];
 
 export const kindName = ({ kind, kind_zh = '' }: Kind) => t(kind_zh, duties.get(kind)?.name ?? kind);
 /** Empty for a kind that a newer node has added. */
@@ -68,6 +71,10 @@ export function taskActions(task: Task): Action[] {
     deliver: () => [deliver(subject), cancel(subject)],
     accept: () => [accept(subject), complain(subject)],
     complaint: () => decideComplaint(subject),
+    refer: () => [refer(subject)],
+    'settle-deposit': () => [settleDeposit(subject)],
+    'deposit-ends': () => [complain(subject)],
+    revoked: () => [appealStop(subject)],
     'close-meter': () => [closeMeter(subject)],
     agree: () => answerAgreement(subject),
     breach: () => decideBreach(subject, flag('accused')),
@@ -107,20 +114,22 @@ export function taskDetail(task: Task): string {
 /** The page that shows a stop, whose name is a record's key or holds an asset's code. */
 function stopLink(stop: string): string {
   const [kind, code] = stop.split('/');
+  if (kind === 'revocation') return recordLink(revocationTarget(stop));
   return ['statement', 'listing', 'organisation'].includes(kind) ? recordLink(stop) : link('asset', code);
 }
 
 export function taskLink(task: Task): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
-  if (['confirm-copy', 'release-key', 'check-copy'].includes(kind)) return link('order', subject);
+  if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
+    return link('order', subject);
   if (kind === 'claim-meter' || kind === 'close-meter') return link('desk', 'statement');
   if (kind === 'step') return link('sell', subject);
   if (kind === 'vote') return link('proposal', subject);
   if (kind === 'confirm') return recordLink(`organisation/${subject}`);
   if (kind === 'negotiate' || kind === 'listing-ends') return link('desk', 'offers');
   if (kind === 'grant-ends') return link('desk', 'licences');
-  if (['decide-stop', 'judge-answer', 'ratify'].includes(kind)) return stopLink(subject);
+  if (['decide-stop', 'judge-answer', 'ratify', 'revoked'].includes(kind)) return stopLink(subject);
   if (subject.startsWith('ST-')) return recordLink(`statement/${subject}`);
   const table =
     / --(?:of )?(order|listing|tender)[ /]/.exec(command)?.[1] ?? /^sanquan (agreement) /.exec(command)?.[1];

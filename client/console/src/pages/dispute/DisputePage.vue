@@ -15,13 +15,14 @@ import {
   t,
   useLoad,
 } from '../../frame';
-import { outcomeOf } from '../../frame/refunds';
+import { outcomeOf, wasDisputed } from '../../frame/refunds';
 import { caseActions } from '../../shared/disputes/actions';
 import { loadCase, outcomeText, stageName, stageOf } from '../../shared/disputes/dispute';
 import { nextBeats, pastBeats, type CaseBeat, type Filing } from '../../shared/disputes/story';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
+import DepositCard from '../../shared/orders/DepositCard.vue';
 import { myId, type Asset } from '../../shared/records/records';
 import DisputeMoney from './DisputeMoney.vue';
 
@@ -38,7 +39,7 @@ const loaded = useLoad(
   },
   { live: true },
 );
-const found = computed(() => (loaded.data?.found.order.complaint ? loaded.data.found : undefined));
+const found = computed(() => (loaded.data && wasDisputed(loaded.data.found) ? loaded.data.found : undefined));
 const stage = computed(() => found.value && stageOf(found.value));
 const outcome = computed(() => found.value && outcomeOf(found.value));
 const beats = computed((): CaseBeat[] =>
@@ -77,7 +78,8 @@ const beats = computed((): CaseBeat[] =>
           </StoryLine>
         </section>
         <div class="stack">
-          <DisputeMoney :found="found" />
+          <DepositCard v-if="found.deposit" :deposit="found.deposit" />
+          <DisputeMoney v-else :found="found" />
           <section class="card">
             <h2>{{ t('当事各方', 'Who and what') }}</h2>
             <dl class="facts">
@@ -92,7 +94,9 @@ const beats = computed((): CaseBeat[] =>
             </dl>
             <p class="desk-actions links no-print">
               <a :href="link('order', id)">{{ t('查看订单', 'Open the order') }}</a>
-              <a :href="link('product', found.order.listing)">{{ t('查看挂牌条款', 'What was offered') }}</a>
+              <a v-if="found.order.listing" :href="link('product', found.order.listing)">{{
+                t('查看挂牌条款', 'What was offered')
+              }}</a>
             </p>
           </section>
         </div>

@@ -91,7 +91,7 @@ const parties = computed(() => [
           <VoucherButton :trade="row.kind === 'refusal' ? undefined : row.id" :transaction="row.transaction">{{
             t('下载凭证', 'Download voucher')
           }}</VoucherButton>
-          <a v-if="row.kind === 'settlement' && row.subject" :href="link('order', row.subject)">{{
+          <a v-if="row.subject?.startsWith('O-')" :href="link('order', row.subject)">{{
             t('查看订单', 'See the order')
           }}</a>
           <a :href="link('record', `transaction/${row.transaction}`)">{{ t('查看提交', 'See the transaction') }}</a>

@@ -15,23 +15,23 @@ const names = ({ missing }: Deal) => missing.map((id) => partyName(id)).join(t('
     <div v-for="deal in deals.data" :key="deal.id" class="account-line">
       <div>
         <div class="row">
-          <template v-if="deal.trade_ownership">
+          <template v-if="deal.sale">
             <strong>{{ t('所有权转让', 'Sale of ownership') }}</strong>
-            <AssetName :code="deal.trade_ownership.asset" />
+            <AssetName :code="deal.sale.asset" />
           </template>
           <strong v-else>{{ t('出金', 'Withdrawal') }}</strong>
           <span v-if="deal.missing.includes(me?.id ?? '')" class="badge warn">{{ t('请贵方办理', 'Your turn') }}</span>
         </div>
-        <p v-if="deal.trade_ownership">
-          {{ t('卖方', 'From') }} <PartyName :id="deal.trade_ownership.seller" /> {{ t('· 买方', 'to') }}
-          <PartyName :id="deal.trade_ownership.buyer" />
+        <p v-if="deal.sale">
+          {{ t('卖方', 'From') }} <PartyName :id="deal.sale.seller" /> {{ t('· 买方', 'to') }}
+          <PartyName :id="deal.sale.buyer" />
         </p>
         <p class="muted">
           {{ t('待签署：', 'Still to sign: ') }}<span translate="no">{{ names(deal) }}</span> · {{ t('截止', 'Due') }}
           {{ dateTime(deal.draft.expires_ms) }}
         </p>
       </div>
-      <strong class="desk-price">{{ money(deal.trade_ownership?.price ?? deal.redeem_money?.money) }}</strong>
+      <strong class="desk-price">{{ money(deal.sale?.price ?? deal.redeem_money?.money) }}</strong>
       <ActionButtons :actions="dealActions(deal)" />
     </div>
   </section>

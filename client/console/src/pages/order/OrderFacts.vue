@@ -1,13 +1,14 @@
 <!-- Who trades what under an order, and how the seller is reached. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { AssetName, duration, link, PartyName, t, useLoad, visible } from '../../frame';
+import { AssetName, dateTime, duration, explain, link, PartyName, t, useLoad, visible } from '../../frame';
+import { addedText } from '../../shared/assets/grants';
 import type { Contact, OrderView } from '../../shared/orders/view';
 import { loadListing } from '../../shared/records/records';
 
 const { view, contact } = defineProps<{ view: OrderView; contact?: Contact }>();
 const { id, listing, asset, buyer, seller, exchange, purpose } = view.order;
-const offer = useLoad(() => loadListing(listing));
+const offer = useLoad(async () => (listing ? loadListing(listing) : undefined));
 // SECURITY: the seller writes this address, and a link with another scheme could run a script.
 const site = computed(() => /^https?:\/\/\S+$/.exec(contact?.dataset?.landing_page ?? '')?.[0]);
 </script>
@@ -23,6 +24,18 @@ const site = computed(() => /^https?:\/\/\S+$/.exec(contact?.dataset?.landing_pa
         <dd>
           {{ duration(offer.data.terms.licence_term_ms) }} ·
           <a :href="link('product', listing)">{{ t('查看条款', 'see the terms') }}</a>
+        </dd>
+      </template>
+      <template v-if="view.licence">
+        <dt>{{ t('许可期至', 'Licensed until') }}</dt>
+        <dd>
+          {{
+            view.licence.until_ms
+              ? dateTime(view.licence.until_ms)
+              : t('停用期间不计时', 'The time stands still during the stop')
+          }}
+          <p v-if="Number(view.licence.added_ms)" class="muted">{{ addedText(view.licence.added_ms) }}</p>
+          <p v-if="view.licence.state !== 'OK'">{{ explain(view.licence.state) }}</p>
         </dd>
       </template>
       <template v-if="purpose">

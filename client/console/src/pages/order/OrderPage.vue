@@ -15,23 +15,25 @@ import {
   useAttempt,
   useLoad,
 } from '../../frame';
+import { holdsDeposit, sellsOwnership, wasDisputed } from '../../frame/refunds';
 import HowToCall from '../../shared/calls/HowToCall.vue';
 import UsageCard from '../../shared/calls/UsageCard.vue';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
 import { arrivals } from '../../shared/downloads/arrival';
+import FileCard from '../../shared/downloads/FileCard.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
 import type { Action } from '../../shared/forms/form';
 import { accept, anotherFileText, complain, orderActions } from '../../shared/orders/actions';
+import DepositCard from '../../shared/orders/DepositCard.vue';
 import HoldNotice from '../../shared/orders/HoldNotice.vue';
 import OrderBadge from '../../shared/orders/OrderBadge.vue';
 import OrderList from '../../shared/orders/OrderList.vue';
 import { loadTimes, story } from '../../shared/orders/story';
-import { deliveredAnother, deliveryDeadline, loadContact, loadOrderView, wasDisputed } from '../../shared/orders/view';
+import { deliveredAnother, deliveryDeadline, loadContact, loadOrderView } from '../../shared/orders/view';
 import { isClosed, loadListing, type Order } from '../../shared/records/records';
 import { saveTradeVoucher } from '../../shared/vouchers/trade-voucher';
-import FileCard from './FileCard.vue';
 import MoneyCard from './MoneyCard.vue';
 import OrderFacts from './OrderFacts.vue';
 import SealedCard from './SealedCard.vue';
@@ -53,8 +55,14 @@ const isBuyer = computed(() => view.value?.order.buyer === me.value?.id);
 const isParty = computed(() => isBuyer.value || view.value?.order.seller === me.value?.id);
 const hasData = computed(() => {
   const isLate = view.value?.order.status === 'FUNDED' && hasPassed(deliveryDeadline(view.value));
-  return isBuyer.value && orderStatus.value !== 'REFUNDED' && !isLate;
+  return (
+    isBuyer.value && orderStatus.value !== 'REFUNDED' && view.value?.deposit?.status !== 'DEPOSIT_RETURNED' && !isLate
+  );
 });
+const hasEnded = computed(() => view.value && isClosed(view.value.order) && !holdsDeposit(view.value));
+const beats = computed(() => (view.value ? story(view.value, extras.data?.times) : []));
+// A panel has a present step for each silent member, and the buttons stand only once.
+const present = computed(() => beats.value.findLast(({ state }) => state === 'now'));
 const needsCopy = computed(
   () => view.value?.sealed && ['FUNDED', 'DELIVERED', 'COMPLAINED'].includes(orderStatus.value ?? ''),
 );
@@ -88,7 +96,8 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
       </p>
       <div class="row">
         <h1 translate="no">{{ assetTitle(view.order.asset) }}</h1>
-        <OrderBadge :order="view.order" />
+        <OrderBadge :view="view" />
+        <span v-if="sellsOwnership(view)" class="badge">{{ t('所有权', 'Ownership') }}</span>
         <span v-if="view.sealed" class="badge">{{ t('密封交付', 'Sealed') }}</span>
       </div>
     </div>
@@ -105,25 +114,27 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
             <HowToCall :listing="extras.data.listing" />
           </section>
           <SealedCard v-else-if="needsCopy" :view="view" />
-          <FileCard v-else-if="extras.data" :view="view" :contact="extras.data.contact" />
+          <FileCard
+            v-else-if="extras.data"
+            :id="id"
+            :has-service="Boolean(extras.data.contact.service)"
+            :may-complain="orderStatus === 'DELIVERED'"
+          />
         </LoadState>
         <section class="card stack">
           <h2>
-            {{
-              isClosed(view.order)
-                ? t('订单经过', 'What happened')
-                : t('订单进展', 'What happened, and what comes next')
-            }}
+            {{ hasEnded ? t('订单经过', 'What happened') : t('订单进展', 'What happened, and what comes next') }}
           </h2>
-          <StoryLine v-slot="{ beat }" :beats="story(view, extras.data?.times)">
-            <ActionButtons v-if="beat.state === 'now'" class="step" :actions="actions" />
+          <StoryLine v-slot="{ beat }" :beats="beats">
+            <ActionButtons v-if="beat === present" class="step" :actions="actions" />
           </StoryLine>
-          <ActionButtons v-if="isClosed(view.order)" :actions="actions" />
+          <ActionButtons v-if="!present" :actions="actions" />
           <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
         </section>
       </div>
       <div class="stack">
-        <MoneyCard v-if="view.order.price || !view.calls?.price" :view="view" />
+        <DepositCard v-if="view.deposit" :deposit="view.deposit" />
+        <MoneyCard v-else-if="view.order.price || !view.calls?.price" :view="view" />
         <OrderFacts :view="view" :contact="extras.data?.contact" />
       </div>
     </div>

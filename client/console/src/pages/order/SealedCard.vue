@@ -18,6 +18,15 @@ defineProps<{ view: OrderView }>();
         )
       }}
     </p>
-    <CommandHint :words="['buy', view.order.listing, '--sealed', '-o', 'FILE', '--as', view.order.buyer]" />
+    <CommandHint
+      :words="[
+        'buy',
+        ...(view.order.listing ? [view.order.listing, '--sealed'] : [view.order.id]),
+        '-o',
+        'FILE',
+        '--as',
+        view.order.buyer,
+      ]"
+    />
   </section>
 </template>

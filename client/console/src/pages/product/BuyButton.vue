@@ -15,6 +15,7 @@ import {
   useAttempt,
   useLoad,
 } from '../../frame';
+import CommandHint from '../../frame/components/CommandHint.vue';
 import HowToCall from '../../shared/calls/HowToCall.vue';
 import NoForwarder from '../../shared/downloads/NoForwarder.vue';
 import { reachesSellers } from '../../shared/downloads/seller';
@@ -72,6 +73,8 @@ const endedText = ({ status }: Order) =>
     : t('贵方上一笔订单的许可已终止。', 'The licence from your last order has ended.');
 
 function hint(): string {
+  const fee = purchase.value?.fee && money(purchase.value.fee);
+  if (fee) return t(`每次下载（含首次）须先支付 ${fee}。`, `Each download costs ${fee} in advance, the first one too.`);
   if (downloads.value)
     return purchase.value?.listing.terms.price
       ? t(
@@ -140,6 +143,17 @@ function withoutService(): string {
         </p>
       </template>
       <HowToCall v-else-if="purchase.listing.calls" :listing="purchase.listing" />
+      <template v-else-if="purchase.about.sealed_required">
+        <p>
+          {{
+            t(
+              '卖方仅提供密封交付，须通过贵方电脑上的程序购买。',
+              'The seller delivers only sealed, so a program on your computer must buy it.',
+            )
+          }}
+        </p>
+        <CommandHint :words="['buy', listing, '--sealed', '-o', 'FILE', '--as', me.id]" />
+      </template>
       <template v-else>
         <NoticeBar v-if="purchase.ended">
           {{ endedText(purchase.ended) }}

@@ -1,13 +1,19 @@
 <!-- Who gets what of each sale, and the listing's orders that the reader may see. -->
 <script setup lang="ts">
+import type { RawDeposit } from '@sanquan/client';
 import { computed } from 'vue';
-import { count, dateTime, link, LoadState, money, PartyName, percent, t, useLoad, word } from '../../frame';
+import { count, dateTime, hasRules4, link, LoadState, money, PartyName, percent, t, useLoad, word } from '../../frame';
 import { isClosed, type Listing, loadList, type Order, RECORDS_MAX } from '../../shared/records/records';
 
 const ORDERS_SHOWN = 8;
 const { listing } = defineProps<{ listing: Listing }>();
 const asset = listing.terms.asset;
-const loaded = useLoad(() => loadList<Order>('/v1/market/orders', 'orders', { asset }));
+const loaded = useLoad(() =>
+  loadList<Order & { deposit?: RawDeposit }>('/v1/market/orders', 'orders', {
+    asset,
+    ...(hasRules4() && { details: 'true' }),
+  }),
+);
 const orders = computed(() =>
   (loaded.data ?? [])
     .filter((order) => order.listing === listing.id)
@@ -18,8 +24,8 @@ const sum = (parts: ({ amount?: string } | undefined)[]) =>
     parts.reduce((total, part) => total + BigInt(part?.amount || 0), 0n),
     listing.terms.price?.currency,
   );
-const held = computed(() => sum(orders.value.filter((order) => !isClosed(order)).map(({ price }) => price)));
-const paid = computed(() => orders.value.flatMap((order) => order.paid));
+const held = computed(() => sum(orders.value.map((order) => (isClosed(order) ? order.deposit?.rest : order.price))));
+const paid = computed(() => orders.value.flatMap((order) => (order.deposit ?? order).paid));
 const paidTo = (share: Listing['terms']['split'][number]) =>
   sum(paid.value.filter(({ part, organisation }) => part === share.part && organisation === share.organisation));
 </script>
@@ -54,7 +60,7 @@ const paidTo = (share: Listing['terms']['split'][number]) =>
             <tr>
               <th>{{ t('收款方', 'Who is paid') }}</th>
               <th class="num">{{ t('比例', 'Share') }}</th>
-              <th class="num">{{ t('已收', 'So far') }}</th>
+              <th v-if="listing.terms.price" class="num">{{ t('已收', 'So far') }}</th>
             </tr>
           </thead>
           <tbody>
@@ -63,7 +69,7 @@ const paidTo = (share: Listing['terms']['split'][number]) =>
                 <PartyName :id="share.organisation" /> <span class="muted">· {{ word(share.part) }}</span>
               </td>
               <td class="num">{{ percent(share.basis_points) }}</td>
-              <td class="num">{{ paidTo(share) }}</td>
+              <td v-if="listing.terms.price" class="num">{{ paidTo(share) }}</td>
             </tr>
           </tbody>
         </table>

@@ -49,7 +49,11 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
         <ListingMoney v-if="manages" :listing="product.listing" />
         <DataFacts :product="product" />
         <CallRoutes v-if="product.listing.calls" :calls="product.listing.calls" />
-        <SealedOffer v-if="product.about.sealed === 'OK'" :listing="product.listing" />
+        <SealedOffer
+          v-if="product.about.sealed === 'OK'"
+          :listing="product.listing"
+          :required="product.about.sealed_required"
+        />
         <SampleView :asset="product.asset.code" :seller="product.listing.seller" />
         <section class="card">
           <h2>{{ t('许可条款', 'Terms') }}</h2>

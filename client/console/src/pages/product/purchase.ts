@@ -1,6 +1,6 @@
 // What stands between a reader and a listing.
-import { orderOperation } from '@sanquan/client';
-import { get, ledgerTime } from '../../frame';
+import { firstFee, orderOperation } from '@sanquan/client';
+import { get, ledgerTime, status } from '../../frame';
 import { DAY_MS } from '../../shared/forms/form';
 import { loadHolding, type Holding } from '../../shared/listings/holding';
 import type { Listing, Money } from '../../shared/records/records';
@@ -10,8 +10,10 @@ const BUYING_ROLES = ['exchange-member', 'data-user'];
 
 export interface Purchase extends Holding {
   listing: Listing;
-  about: { content?: string; download?: string; has_service?: boolean };
+  about: { content?: string; download?: string; has_service?: boolean; sealed_required?: boolean };
   isMember: boolean;
+  /** What the first download costs beside the price. */
+  fee?: Money;
   /** What the balance lacks. */
   shortfall?: Money;
 }
@@ -24,11 +26,17 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
     get<{ balances: Record<string, string> }>(`/v1/balances/${party}`),
     get<{ roles: { role: string }[] }>(`/v1/organisations/${party}`),
   ]);
-  const { price } = listing.terms;
-  const lacking = price ? BigInt(price.amount) - BigInt(balances[price.currency] ?? 0) : 0n;
+  const fee = listing.calls ? undefined : firstFee(listing.terms, status.value?.rules ?? 1);
+  const price = listing.terms.price ?? fee;
+  const cost = [listing.terms.price, fee].reduce(
+    (sum, part) => sum + BigInt(part && part.currency === price?.currency ? part.amount : 0),
+    0n,
+  );
+  const lacking = price ? cost - BigInt(balances[price.currency] ?? 0) : 0n;
   return {
     listing,
     about,
+    fee,
     ...holding,
     isMember: roles.some(({ role }) => BUYING_ROLES.includes(role)),
     shortfall: price && lacking > 0n ? { currency: price.currency, amount: String(lacking) } : undefined,

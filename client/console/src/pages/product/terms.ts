@@ -7,6 +7,7 @@ import {
   date,
   dateTime,
   duration,
+  hasRules4,
   locale,
   me,
   money,
@@ -91,8 +92,16 @@ function rightsOf({ actions, licence_term_ms }: Listing['terms']): string {
   return own + onward;
 }
 
+function entryText(sum: string): string {
+  if (!hasRules4()) return t(`首次调用时一次性支付 ${sum}。`, `${sum}, once, at the first call. `);
+  return t(
+    `预付 ${sum}，卖方随调用逐步收取。期满后余额归卖方；从未结算任何调用的，退回买方。`,
+    `${sum} waits in escrow, and the seller draws it as it serves calls. After the term the seller gets the rest, unless it never claimed a call. `,
+  );
+}
+
 function callPaymentOf(entry: decoded.Money | undefined, { price, per_calls }: decoded.CallOffer): string {
-  const once = entry ? t(`首次调用时一次性支付 ${money(entry)}。`, `${money(entry)}, once, at the first call. `) : '';
+  const once = entry ? entryText(money(entry)) : '';
   if (!price) return once || t('调用免费。', 'The calls are free.');
   const each = callPriceText(price, per_calls);
   return (
@@ -104,13 +113,19 @@ function callPaymentOf(entry: decoded.Money | undefined, { price, per_calls }: d
   );
 }
 
-function remedyOf({ calls }: Listing): string {
+function remedyOf({ calls, terms }: Listing): string {
   if (!calls)
     return t(
       '卖方逾期未交付的，买方可取消订单并取回货款。数据不符的，买方可在验收前投诉。',
       'If the data comes late, the buyer can cancel and get its money back. If it is wrong, the buyer can complain before accepting.',
     );
   const retry = t('失败的调用不计数，重试不重复计数。', 'A failed call is not counted, and a retry is counted once. ');
+  const paid = hasRules4()
+    ? t(
+        '许可期满前，买方可就预付款余额投诉。',
+        ' Until the term ends, the buyer can complain about what is left of the price.',
+      )
+    : t('已付的许可价款不予退还。', ' The price of the licence is not refunded.');
   const most = callCount(calls.window);
   return (
     retry +
@@ -118,7 +133,7 @@ function remedyOf({ calls }: Listing): string {
       `卖方不诚信时，每个计量账户至多被多计 ${most}。`,
       `A dishonest seller can claim at most ${most} too many on each meter.`,
     ) +
-    (calls.price ? '' : t('已付的许可价款不予退还。', ' The price of the licence is not refunded.'))
+    (terms.price ? paid : '')
   );
 }
 

@@ -1,6 +1,6 @@
 // The forms for the usual kinds of proposal. Nodes and whole rules are proposed from files, on the command line.
 import type { wire } from '@sanquan/client';
-import { loadRowsInForce, status, t, text, word } from '../../frame';
+import { loadRowsInForce, status, t, text, word, parseMoney } from '../../frame';
 import { PARAMETER_TITLES } from '../../frame/parameter-titles';
 import {
   loadParameter,
@@ -90,6 +90,7 @@ function valueField(name: string): Field & { read(answer: string): number } {
       hint: t('例如：30 天、2 小时、45 分钟。', 'Such as 30 days, 2 hours or 45 minutes.'),
     }),
     share: () => number('%', basisPoints),
+    money: () => number(t('元', 'yuan'), (answer) => Number(parseMoney(answer)?.amount)),
     periods: () => number(periodName(), whole),
     number: () => number('', whole),
     switch: () => choice('1', '0'),

@@ -16,9 +16,10 @@ import {
   useLoad,
   word,
 } from '../../frame';
+import RecordStops from '../../shared/assets/RecordStops.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import StatementList from '../../shared/statements/StatementList.vue';
 import { loadContent } from './content';
-import PartyStops from './PartyStops.vue';
 import RecordContent from './RecordContent.vue';
 
 const key = route.id;
@@ -63,8 +64,9 @@ function prove() {
     </div>
   </div>
   <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+  <RecordStops v-if="['organisation', 'grant', 'agreement', 'role'].includes(table)" :subject="key" />
+  <ActionDialog v-if="!record.data || !subjects.has(table)" />
   <LoadState :of="record">
-    <PartyStops v-if="table === 'organisation'" :id="id" />
     <section v-if="record.data" class="card stack">
       <RecordContent :content="record.data" />
       <details @toggle="unfolded = true">

@@ -63,7 +63,13 @@ const form = (): Form => ({
 
 function finish(code: string) {
   const price = parseMoney(signed.price);
-  if (price) keepPlan(code, { price, termMs: daysMs(signed.term), isPublic: signed.access === 'PUBLIC' });
+  if (price)
+    keepPlan(code, {
+      price,
+      termMs: daysMs(signed.term),
+      isPublic: signed.access === 'PUBLIC',
+      isSealed: signed.sealing === 'sealed',
+    });
   if (file.value) leaveHandover(code, { file: file.value, sample: sample.data, address: signed.address });
   go('sell', code);
 }

@@ -4,6 +4,7 @@ import { daysField, priceField, type Field } from '../../shared/forms/form';
 import { registrationFields, type Registrant } from '../../shared/registration/registration';
 import { audienceField } from '../../shared/selling/audience';
 import { addressField, canDeliver } from '../../shared/selling/delivery';
+import { sealingFields } from '../../shared/selling/sealing';
 
 /** The form answers these itself. */
 const IMPLIED = ['translation', 'access', 'catalogue', 'publisher', 'media_type'];
@@ -52,5 +53,5 @@ export function saleFields(
     'The file stays on this computer, which delivers it to buyers. The ledger records only its fingerprint.',
   );
   const delivery = hasService ? [] : [{ ...addressField(), heading: t('交付', 'Delivery'), wide: true }];
-  return [{ ...file, hint }, ...rest, ...termFields(), sampleField(checkSample), ...delivery];
+  return [{ ...file, hint }, ...rest, ...termFields(), ...sealingFields(), sampleField(checkSample), ...delivery];
 }

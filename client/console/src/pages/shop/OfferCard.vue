@@ -13,7 +13,8 @@ defineProps<{ offer: Offer }>();
       <span class="badge">{{ sectorName(offer.sector) }}</span>
       <span v-if="offer.exclusive" class="badge warn">{{ t('独占', 'Exclusive') }}</span>
       <span v-if="offer.calls" class="badge good">{{ t('按次调用', 'Calls') }}</span>
-      <span v-if="offer.about.sealed === 'OK'" class="badge good">{{ t('可密封交付', 'Sealed delivery') }}</span>
+      <span v-if="offer.about.sealed_required" class="badge warn">{{ t('仅限密封交付', 'Only sealed') }}</span>
+      <span v-else-if="offer.about.sealed === 'OK'" class="badge good">{{ t('可密封交付', 'Sealed delivery') }}</span>
       <span v-if="!offer.calls" class="muted format" translate="no">{{ formatName(offer.about.media_type) }}</span>
     </div>
     <h2 translate="no">

@@ -13,7 +13,7 @@ interface Draft {
   draft: Required<wire.SubmitDraft>;
 }
 
-export type Deal = Draft & Pick<wire.Operation, 'redeem_money' | 'trade_ownership'> & { missing: string[] };
+export type Deal = Draft & Pick<wire.Operation, 'redeem_money'> & { sale?: wire.OrderOwnership; missing: string[] };
 
 /** A payout's draft also closes the request for it. */
 export const closedRequest = ({ make_statement }: wire.Operation) =>
@@ -25,9 +25,10 @@ async function readDeals(): Promise<Deal[]> {
     .map((one) => ({
       ...one,
       ...one.draft.operations[0],
+      sale: one.draft.operations[0].trade_ownership ?? one.draft.operations[0].order_ownership,
       missing: one.draft.signers.filter((id) => !one.signed.includes(id)),
     }))
-    .filter((deal) => deal.redeem_money ?? deal.trade_ownership);
+    .filter((deal) => deal.redeem_money ?? deal.sale);
 }
 
 let reading: Promise<Deal[]> | undefined;
@@ -37,7 +38,7 @@ export function loadDeals(): Promise<Deal[]> {
   return (reading ??= readDeals().finally(() => (reading = undefined)));
 }
 
-export function dealActions({ id, submitter, missing, trade_ownership: sale }: Deal): Action[] {
+export function dealActions({ id, submitter, missing, sale }: Deal): Action[] {
   const [sign, cancel] = answerDraft(id);
   if (!missing.includes(myId())) return submitter === myId() ? [{ ...cancel, label: t('撤回', 'Take back') }] : [];
   return [{ ...sign, label: sale ? t('同意转让', 'Agree to the sale') : t('确认出金', 'Confirm the payout') }, cancel];

@@ -1,9 +1,17 @@
 <script setup lang="ts">
-// The stops on an asset or a listing: what each is, who made it and why, when it ends, and how its appeal stands.
+// The stops on an asset or a listing: what each is, who made it and why, when it ends, and how its appeals stand.
+// Its page needs an ActionDialog.
 import { dateTime, hasPassed, PartyName, recordLink, rowTitle, t, visible, word } from '../../frame';
+import ActionButtons from '../forms/ActionButtons.vue';
+import '../forms/desk.css';
 import type { Stop } from '../records/assets';
+import { appealStop } from './appeal';
 
 defineProps<{ stops?: Stop[] }>();
+
+/** The open appeals whose grounds the reader may see, one for each party. */
+const appealsOf = ({ appeal, own_appeal, appeals = [] }: Stop) =>
+  new Map([appeal, own_appeal, ...appeals].flatMap((one) => (one?.by ? [[one.by, one.reason ?? ''] as const] : [])));
 
 function termOf({ until_ms }: Stop): string {
   if (!until_ms) return t('未定期限', 'No end date');
@@ -39,15 +47,15 @@ function deadlineOf(decideBy: string): string {
       <div v-if="stop.appeal">
         <span class="badge warn">{{ t('申诉中', 'Under appeal') }}</span>
         {{ deadlineOf(stop.appeal.decide_by_ms) }}
-        <div v-if="stop.appeal.by">
-          <PartyName :id="stop.appeal.by" />{{ t('的申诉理由：', ' appealed: ')
-          }}<bdi translate="no">{{ visible(stop.appeal.reason ?? '') }}</bdi>
+        <div v-for="[by, reason] in appealsOf(stop)" :key="by">
+          <PartyName :id="by" />{{ t('的申诉理由：', ' appealed: ') }}<bdi translate="no">{{ visible(reason) }}</bdi>
         </div>
       </div>
       <div v-else-if="stop.decision">
         <PartyName :id="stop.decision.by" />{{ t('裁定维持：', ' upheld it: ')
         }}<bdi translate="no">{{ visible(stop.decision.reason ?? '') }}</bdi>
       </div>
+      <ActionButtons v-if="stop.may_appeal" class="appeal" :actions="[appealStop(stop.stop)]" />
     </li>
   </ul>
 </template>
@@ -64,6 +72,9 @@ ul {
 li {
   padding-left: 12px;
   border-left: 2px solid var(--bad);
+}
+.appeal {
+  margin-top: 6px;
 }
 .terms {
   display: flex;

@@ -1,6 +1,6 @@
 // Owners grant the right to operate or to use an asset, and grantors take it back.
 import type { decoded, wire } from '@sanquan/client';
-import { date, ledgerTime, parseMoney, partyName, t } from '../../frame';
+import { date, duration, hasRules4, ledgerTime, parseMoney, partyName, t } from '../../frame';
 import {
   action,
   basisPoints,
@@ -19,6 +19,8 @@ import { loadRecords, type Asset, type Grant } from '../records/records';
 const CLOCK_MARGIN_MS = 60_000;
 
 const USUAL_DAYS = 730;
+// One call often costs less than a fen.
+const PER_CALLS = 1000;
 
 /** Under an exclusive franchise, the ledger accepts only its holder as the operator, and only until it ends. */
 function holderFields(franchise?: decoded.FranchiseRecord): Field[] {
@@ -79,14 +81,25 @@ export async function operationForm(asset: Asset): Promise<Form> {
       !(basisPoints(answer) > 0 && basisPoints(answer) <= 10_000) &&
       t('请输入 0.01 至 100。', 'Enter a number from 0.01 to 100.'),
   };
+  const calls = {
+    ...priceField('CNY', t('每千次调用的最低价', 'Least for 1,000 calls')),
+    name: 'calls',
+    optional: true,
+  };
   return grantForm(
     asset,
-    [...holder, share, { ...priceField('CNY', t('最低售价', 'Lowest price')), optional: true }],
+    [
+      ...holder,
+      share,
+      { ...priceField('CNY', t('最低售价', 'Lowest price')), optional: true },
+      ...(hasRules4() ? [calls] : []),
+    ],
     (answers) => ({
       right: 'OPERATION_MANAGEMENT',
       actions: ['AGGREGATE', 'PROCESS', 'LIST', 'PRICE', 'SUBLICENSE'],
       owners_basis_points: basisPoints(answers.share),
       price_min: answers.price ? parseMoney(answers.price, 'CNY') : undefined,
+      ...(answers.calls && { call_price_min: parseMoney(answers.calls, 'CNY'), per_calls: PER_CALLS }),
     }),
   );
 }
@@ -97,6 +110,9 @@ export const grantActions = (asset: Asset) => [
     grantForm(asset, holderFields(), () => ({ right: 'USAGE', actions: ['USE'] })),
   ),
 ];
+
+/** The time that a paid licence has gained. */
+export const addedText = (ms = '0') => t(`已因停用顺延 ${duration(ms)}`, `Extended by ${duration(ms)} for stops`);
 
 export const revoke = ({ id }: Grant) =>
   action(t('撤销', 'Revoke'), () =>

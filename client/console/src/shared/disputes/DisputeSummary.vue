@@ -2,7 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { dateTime, link, NoticeBar, t, useLoad, visible } from '../../frame';
-import { outcomeOf } from '../../frame/refunds';
+import { outcomeOf, wasDisputed } from '../../frame/refunds';
 import { loadCase, outcomeText, stageName, stageOf } from './dispute';
 import { nextBeats } from './story';
 
@@ -19,7 +19,11 @@ const next = computed(() => {
 </script>
 
 <template>
-  <NoticeBar v-if="stage && found.data?.order.complaint" :kind="outcome ? 'info' : 'warn'" :title="stageName(stage)">
+  <NoticeBar
+    v-if="stage && found.data && wasDisputed(found.data)"
+    :kind="outcome ? 'info' : 'warn'"
+    :title="stageName(stage)"
+  >
     <p v-if="found.data.dispute?.complaint?.reason">
       {{ t('投诉理由：', 'The complaint: ') }}<q translate="no">{{ visible(found.data.dispute.complaint.reason) }}</q>
     </p>

@@ -21,6 +21,7 @@ import {
 import { myId } from '../records/records';
 import { isUndecided, loadCase, outcomeText, sittingPanel, stageOf } from './dispute';
 import { refundFields, refundPreview } from './opinion';
+import { remedyActions } from './remedies';
 
 const SEATS_MIN = 3;
 
@@ -72,8 +73,8 @@ const giveOpinion = (found: Case) =>
     const price = priceOf(found);
     return {
       note: t(
-        `价款为 ${money(price)}。应向买方退还多少？裁定取多数成员支持的最高退款额，意见提交后不能更改。`,
-        `The price is ${money(price)}. How much should the buyer get back? The ruling is the highest refund that a majority supports, and you cannot change your opinion later.`,
+        `争议金额为 ${money(price)}。应向买方退还多少？裁定取多数成员支持的最高退款额，意见提交后不能更改。`,
+        `The sum in dispute is ${money(price)}. How much should the buyer get back? The ruling is the highest refund that a majority supports, and you cannot change your opinion later.`,
       ),
       fields: [...refundFields(price), optionalEvidence()],
       preview: refundPreview(price),
@@ -113,18 +114,18 @@ function hearingActions(found: Case, hasStanding: boolean): Action[] {
   ];
 }
 
-/** `isOwner` says that the reader owns a share of the data. */
-export function caseActions(found: Case, isOwner: boolean): Action[] {
+function stageActions(found: Case, isOwner: boolean): Action[] {
   const { order, ruling } = found;
   const isSide = [order.buyer, order.seller].includes(myId());
-  const mayPay = isSide || isOwner || order.exchange === myId();
+  // A deposit has one step for every result, which is among the remedies.
+  const mayPay = !found.deposit && (isSide || isOwner || order.exchange === myId());
   const pay = (label: string, isRefund: boolean) =>
     primary(label, () =>
       just(isRefund ? { cancel_order: { order: order.id } } : { settle_order: { order: order.id } }),
     );
   const note = t(
-    '只能申诉一次。由新的评审组裁定，其裁定立即生效，结果也可能对贵方更为不利。',
-    'There is only one appeal. A new panel decides, and its ruling is final at once. It can also be worse for you.',
+    '只能申诉一次。由未参与原裁定的机构审理，其裁定立即生效，结果也可能对贵方更为不利。',
+    'There is only one appeal. Others decide it, and their ruling is final at once. It can also be worse for you.',
   );
   switch (stageOf(found)) {
     case 'CLOSED':
@@ -141,3 +142,9 @@ export function caseActions(found: Case, isOwner: boolean): Action[] {
       return [found.sealed ? pay(t('结算', 'Settle'), false) : pay(t('取消并退款', 'Cancel and refund'), true)];
   }
 }
+
+/** `isOwner` says that the reader owns a share of the data. */
+export const caseActions = (found: Case, isOwner: boolean) => [
+  ...stageActions(found, isOwner),
+  ...remedyActions(found),
+];

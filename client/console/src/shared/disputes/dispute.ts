@@ -1,17 +1,18 @@
 // A complaint about an order: where it stands, and what its ruling means in money.
 import { get, hasPassed, money, percent, t } from '../../frame';
-import { WHOLE, type Case, type Outcome, type Stage } from '../../frame/refunds';
+import { isDisputed, WHOLE, type Case, type Outcome, type Stage } from '../../frame/refunds';
 
 export const loadCase = (id: string) => get<Case>(`/v1/market/orders/${encodeURIComponent(id)}`);
 
-export function stageOf({ order, ruling, dispute_status = 'OPENED' }: Case): Stage {
-  if (order.status !== 'COMPLAINED') return 'CLOSED';
+export function stageOf(found: Case): Stage {
+  const { ruling, dispute_status = 'OPENED' } = found;
+  if (!isDisputed(found)) return 'CLOSED';
   return hasPassed(ruling?.appeal_ends_ms) ? 'FINAL' : dispute_status;
 }
 
 /** Nobody ruled in time. The buyer is then refunded, unless the order is sealed. */
-export const isUndecided = ({ order, ruling, hearing }: Case) =>
-  order.status === 'COMPLAINED' && !ruling && hasPassed(hearing?.decision_deadline_ms);
+export const isUndecided = (found: Case) =>
+  isDisputed(found) && !found.ruling && hasPassed(found.hearing?.decision_deadline_ms);
 
 export const sittingPanel = ({ dispute }: Case) => (dispute?.appeal ? dispute.appeal_panel : dispute?.panel);
 
@@ -19,7 +20,7 @@ export function outcomeText({ back, kept, basisPoints }: Outcome): string {
   if (basisPoints === 0)
     return t(`不予退款，卖方一方获得 ${money(kept)}。`, `Nothing is refunded. The seller’s side gets ${money(kept)}.`);
   if (basisPoints === WHOLE)
-    return t(`向买方全额退还 ${money(back)}。`, `The buyer gets ${money(back)} back, which is the whole price.`);
+    return t(`向买方全额退还 ${money(back)}。`, `The buyer gets ${money(back)} back, which is the whole sum.`);
   return t(
     `向买方退还 ${money(back)}（${percent(basisPoints)}），卖方一方获得 ${money(kept)}。`,
     `The buyer gets ${money(back)} back (${percent(basisPoints)}). The seller’s side gets ${money(kept)}.`,

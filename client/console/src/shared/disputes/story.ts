@@ -1,6 +1,7 @@
 // The story of a dispute: what has happened, and what everybody waits for.
 import type { decoded } from '@sanquan/client';
-import { money, percent, t } from '../../frame';
+import { hasRules4, money, percent, t } from '../../frame';
+import { UNTIL_DECIDED } from '../../frame/fields';
 import { outcomeOf, priceOf, refundOf, type Case } from '../../frame/refunds';
 import type { Beat } from '../../frame/story';
 import { isUndecided, outcomeText, sittingPanel, stageOf } from './dispute';
@@ -17,7 +18,7 @@ const pleaBeat = (title: string, { organisation, reason, evidence, time_ms }: de
   ms: time_ms,
 });
 
-function opening({ order, ordered_content, dispute, sealed }: Case): CaseBeat[] {
+function opening({ order, ordered_content, dispute, sealed, deposit }: Case): CaseBeat[] {
   const comparison =
     order.delivered === ordered_content
       ? t(
@@ -29,11 +30,12 @@ function opening({ order, ordered_content, dispute, sealed }: Case): CaseBeat[] 
           'The file recorded as delivered differs from the registered fingerprint.',
         );
   const title = t('提出投诉', 'Complaint');
+  const delivery = deposit
+    ? { title: t('价款转为调用预付款', 'The price became a deposit for calls'), ms: order.settled_ms }
+    : { title: t('交付', 'Delivered'), party: order.seller, detail: ordered_content && comparison };
   return [
     { title: t('下单并付款至托管', 'Ordered and paid into escrow'), party: order.buyer, ms: order.placed_ms },
-    sealed
-      ? { title: t('公布加密副本的密钥', 'Key of the sealed copy released'), party: order.seller }
-      : { title: t('交付', 'Delivered'), party: order.seller, detail: ordered_content && comparison },
+    sealed ? { title: t('公布加密副本的密钥', 'Key of the sealed copy released'), party: order.seller } : delivery,
     dispute?.complaint ? pleaBeat(title, dispute.complaint) : { title, party: order.buyer, evidence: order.complaint },
   ];
 }
@@ -59,8 +61,33 @@ function supportedBy({ seats }: decoded.Panel): number | undefined {
   return refunds.sort((a, b) => b - a)[Math.floor(seats.length / 2)];
 }
 
+function referralBeats({ hearing_record: record }: Case): CaseBeat[] {
+  const title = t('提请监管方处理', 'Taken to a supervisor');
+  return [record?.buyer_referral, record?.seller_referral].flatMap((plea) => (plea ? pleaBeat(title, plea) : []));
+}
+
+export function withdrawal({ order, hearing_record: record }: Case): Beat | undefined {
+  const ms = record?.withdrawn_ms;
+  return Number(ms) ? { title: t('投诉已撤回', 'Complaint withdrawn'), party: order.buyer, ms } : undefined;
+}
+
+/** The dispute's record shows an arbiter that decided alone as a panel with one seat. */
+function loneDecision(found: Case, panel: decoded.Panel): CaseBeat {
+  const [{ organisation: party, refund_basis_points }] = panel.seats;
+  const plea = found.hearing_record?.[panel === found.dispute?.panel ? 'decision' : 'appeal_decision'];
+  const detail = outcomeText(refundOf(priceOf(found), refund_basis_points));
+  return {
+    title: t('独任裁定', 'Decided by one arbiter'),
+    party,
+    quote: plea?.reason,
+    detail,
+    ms: panel.last_opinion_ms,
+  };
+}
+
 function panelBeats(found: Case, panel: decoded.Panel | undefined, hasRuled: boolean, filings: Filing[]): CaseBeat[] {
   if (!panel) return [];
+  if (panel.seats.length === 1) return [loneDecision(found, panel)];
   const members = panel.seats.map((seat) => seat.organisation);
   const convened = filings.find(
     ({ terms }) => terms?.form === 'dispute-panel' && String(terms.addressees) === String(members),
@@ -112,7 +139,29 @@ export function pastBeats(found: Case, filings: Filing[]): CaseBeat[] {
     ...(dispute?.appeal ? [pleaBeat(t('提出申诉', 'Appeal'), dispute.appeal)] : []),
     ...panelBeats(found, dispute?.appeal_panel, stageOf(found) !== 'APPEALED', filings),
   ];
-  return inOrder(beats, evidenceBeats(found, filings));
+  return inOrder(beats, [...evidenceBeats(found, filings), ...referralBeats(found)]).concat(withdrawal(found) ?? []);
+}
+
+/** What happens if nobody rules by the deadline, and how the side that would lose prevents that. */
+function silenceText({ sealed, hearing }: Case): string | undefined {
+  if (!hearing?.decision_deadline_ms)
+    return hearing?.referred ? t('款项托管至裁定作出。', 'The money waits for that decision.') : undefined;
+  const result = sealed
+    ? t(
+        '此为密封订单，届时仍无裁定的，向卖方付款。',
+        'The order is sealed, so without a ruling by then, the seller is paid.',
+      )
+    : t('届时仍无裁定的，买方可收回全部争议款项。', 'Without a ruling by then, the buyer can take the whole sum back.');
+  const side = sealed ? t('买方', 'buyer') : t('卖方', 'seller');
+  return (
+    result +
+    (hasRules4()
+      ? t(
+          `${side}可提请监管方处理，以免此结果。`,
+          ` The ${side} prevents that by taking the complaint to a supervisor.`,
+        )
+      : '')
+  );
 }
 
 function awaitedDecision(found: Case): Beat[] {
@@ -128,14 +177,18 @@ function awaitedDecision(found: Case): Beat[] {
   }
   if (isUndecided(found)) {
     const detail = t(
-      '期限内无人裁定，买方可收回全部价款。',
-      'Nobody ruled in time, so the buyer can take the whole price back.',
+      '期限内无人裁定，买方可收回全部争议款项。',
+      'Nobody ruled in time, so the buyer can take the whole sum back.',
     );
     return [{ ...now, title: t('退款', 'Refund'), party: order.buyer, detail }];
   }
   if (panel) {
     const awaited = { ...now, title: t('等待评审意见', 'Opinion awaited'), ms: panel.opinions_due_ms };
     return panel.seats.filter((seat) => !seat.opinion).map((seat) => ({ ...awaited, party: seat.organisation }));
+  }
+  if (dispute?.appeal && dispute.appeal_lapses_ms === UNTIL_DECIDED) {
+    const detail = t('款项托管至申诉获得裁定。', 'The money waits until the appeal is decided.');
+    return [{ ...now, title: t('等待监管方审理申诉', 'A supervisor hears the appeal'), detail }];
   }
   if (dispute?.appeal) {
     const detail = t(
@@ -144,21 +197,12 @@ function awaitedDecision(found: Case): Beat[] {
     );
     return [{ ...now, title: t('另组评审组', 'A new panel is convened'), detail, ms: dispute.appeal_lapses_ms }];
   }
-  const ms = hearing?.decision_deadline_ms;
+  const [ms, detail] = [hearing?.decision_deadline_ms, silenceText(found)];
+  if (hearing?.referred)
+    return [{ ...now, title: t('等待监管方或交易中心处理', 'A supervisor or the exchange hears it'), detail, ms }];
   const title = hearing?.needs_panel
     ? t('等待组成评审组', 'A panel is convened')
     : t('等待裁定，或组成评审组', 'The exchange decides, or convenes a panel');
-  const detail =
-    ms &&
-    (found.sealed
-      ? t(
-          '此为密封订单，届时仍无裁定的，向卖方付款。',
-          'The order is sealed, so without a ruling by then, the seller is paid.',
-        )
-      : t(
-          '届时仍无裁定的，买方可收回全部价款。',
-          'Without a ruling by then, the buyer can take the whole price back.',
-        ));
   return [{ ...now, title, party: order.exchange, detail, ms }];
 }
 
@@ -173,8 +217,17 @@ export function nextBeats(found: Case): Beat[] {
     case 'CLOSED': {
       const outcome = outcomeOf(found);
       const detail = outcome && outcomeText(outcome);
+      if (found.deposit) return withdrawal(found) ? [] : [{ title: t('投诉已处理', 'The complaint was closed') }];
       if (order.status === 'DELIVERY_ACCEPTED')
-        return [{ title: t('投诉被驳回，等待结算', 'Dismissed; the order can be settled'), detail, state: 'now' }];
+        return [
+          {
+            title: withdrawal(found)
+              ? t('结算', 'Settlement')
+              : t('投诉被驳回，等待结算', 'Dismissed; the order can be settled'),
+            detail,
+            state: 'now',
+          },
+        ];
       return [{ title: t('款项已付清', 'The money was paid out'), detail, ms: order.settled_ms }];
     }
     case 'FINAL':

@@ -1,12 +1,12 @@
-// The downloads of this tab, by order. They go on while the reader looks at other pages.
-import { SanquanError, type decoded } from '@sanquan/client';
+// The downloads of this tab, by order, or by asset for a new owner. They go on while the reader looks at other pages.
+import { SanquanError, type decoded, type Source } from '@sanquan/client';
 import { mediaTypes } from 'virtual:vocabulary';
 import { shallowReactive, watch } from 'vue';
 import { download, errorText, explain, me, Problem, revision, t, text } from '../../frame';
 import { openHasher } from '../../frame/fingerprint';
 import { remember } from '../orders/notes';
 import { loadContact, loadOrderView } from '../orders/view';
-import { sourceOf } from './entitlement';
+import { ownersSource, sourceOf, USE_NEEDED } from './entitlement';
 import { openSpool } from './spool';
 import { probe, Transfer } from './transfer';
 
@@ -40,12 +40,18 @@ function discard(order: string): void {
   unfinished.delete(order);
 }
 
-async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arrival>) => void): Promise<void> {
+async function findSource(id: string): Promise<Source | undefined> {
+  if (!id.startsWith('O-'))
+    return (await ownersSource(id)) ?? Promise.reject(new Error(explain('OWNER_HAS_NO_DOWNLOAD')));
   const { order, ordered_content: content } = await loadOrderView(id);
   if (!content) throw new Error(explain('ACCESS_NO_CONTENT'));
-  const name = fileName((await loadContact(order)).dataset, order.asset);
-  const source = await sourceOf(order, content, () => probe(order.seller, order.asset, content));
+  return sourceOf(order, content, () => probe(order.seller, order.asset, content));
+}
+
+async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arrival>) => void): Promise<void> {
+  const source = await findSource(id);
   if (!source) return void arrivals.delete(id);
+  const [{ content }, name] = [source, fileName((await loadContact(source)).dataset, source.asset)];
   const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
   unfinished.set(id, transfer);
   let shownMs = 0;
@@ -82,7 +88,10 @@ export async function fetchFile(order: string): Promise<void> {
   const show = (news: Partial<Arrival>) => void Object.assign(arrival, news);
   arrivals.set(order, arrival);
   try {
-    await receive(order, stop.signal, show);
+    // The first request has the delivery recorded, and only then does the ledger ask for a fee per use.
+    await receive(order, stop.signal, show).catch((error) =>
+      error?.code === USE_NEEDED ? receive(order, stop.signal, show) : Promise.reject(error),
+    );
   } catch (error) {
     const code = error instanceof Problem || error instanceof SanquanError ? error.code : '';
     if (code === 'USE_SPENT') remember('use', order);

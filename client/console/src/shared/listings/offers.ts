@@ -10,6 +10,7 @@ export interface About {
   public: boolean;
   /** OK if a buyer may ask for sealed delivery. */
   sealed?: string;
+  sealed_required?: boolean;
 }
 
 export interface Offer {

@@ -6,6 +6,8 @@ import type { PaymentTerms } from '../records/records';
 defineProps<{ hold: PaymentTerms['hold'] }>();
 
 function outcome({ until_ms, then }: NonNullable<PaymentTerms['hold']>): string {
+  if (then === 'DECISION_AWAITED')
+    return t('款项托管至异议获得裁定。', 'The money waits until the objection is decided.');
   if (!until_ms)
     return t('买方现可取消订单并收回款项。', 'The buyer can now cancel the order and take the money back.');
   const until = dateTime(until_ms);

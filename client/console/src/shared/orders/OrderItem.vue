@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { assetTitle, dateTime, link, PartyName, t, useLoad } from '../../frame';
+import { holdsDeposit, isDisputed, sellsOwnership, wasDisputed } from '../../frame/refunds';
 import DisputeSummary from '../disputes/DisputeSummary.vue';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { isClosed, type Order } from '../records/records';
@@ -9,29 +10,36 @@ import { orderActions, priceText } from './actions';
 import HoldNotice from './HoldNotice.vue';
 import OrderBadge from './OrderBadge.vue';
 import { ending, stepsAhead } from './story';
-import { loadOrderView, orderedPrice, wasDisputed, type OrderView } from './view';
+import { loadOrderView, orderedPrice, type OrderView } from './view';
 
 const { order } = defineProps<{ order: Order }>();
-// The list does not say whether an order is sealed, or for calls.
-const isPlain = computed(() => !order.complaint && isClosed(order) && Boolean(order.price));
+// The list does not say whether an order is sealed, or for calls. The order of a deposit names no payments.
+const isPlain = computed(
+  () => !order.complaint && Boolean(order.price) && (order.status === 'REFUNDED' || order.paid.length > 0),
+);
 const found = useLoad(async () => (isPlain.value ? undefined : await loadOrderView(order.id)));
 const view = computed((): OrderView => ({ ...found.data, order }));
-const step = computed(() => ending(view.value) ?? stepsAhead(view.value)[0]);
+const step = computed(() => stepsAhead(view.value)[0] ?? ending(view.value));
 </script>
 
 <template>
   <div>
     <h2>
       <a :href="link('order', order.id)" translate="no">{{ assetTitle(order.asset) }}</a>
-      <OrderBadge :order="order" />
+      <OrderBadge :view="view" />
+      <span v-if="sellsOwnership(view)" class="badge">{{ t('所有权', 'Ownership') }}</span>
     </h2>
     <p class="desk-facts">
       <span>{{ t('买方', 'Buyer') }} <PartyName :id="order.buyer" /></span>
       <span>{{ t('卖方', 'Seller') }} <PartyName :id="order.seller" /></span>
       <span>{{ t('下单于', 'Ordered') }} {{ dateTime(order.placed_ms) }}</span>
     </p>
-    <DisputeSummary v-if="wasDisputed(view) && !isClosed(order)" :order="order.id" class="notice-above" />
-    <p v-else-if="isClosed(order)">{{ step.detail }}</p>
+    <DisputeSummary
+      v-if="isDisputed(view) || (wasDisputed(view) && !isClosed(order))"
+      :order="order.id"
+      class="notice-above"
+    />
+    <p v-else-if="isClosed(order) && !holdsDeposit(view)">{{ step.detail }}</p>
     <p v-else-if="found.data">
       {{ t(`下一步：${step.title}`, `Next: ${step.title}`)
       }}{{ step.ms ? t(`，截止 ${dateTime(step.ms)}。`, `, by ${dateTime(step.ms)}. `) : t('。', '. ')

@@ -1,8 +1,9 @@
 // The life of an order. These functions only choose which buttons to show; the ledger's rules decide.
-import { hasPassed, money, t } from '../../frame';
+import { hasPassed, hasRules4, money, t } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
-import { WHOLE } from '../../frame/refunds';
+import { sellsOwnership, WHOLE } from '../../frame/refunds';
 import { isUndecided, stageOf } from '../disputes/dispute';
+import { hasRemedy, remedyActions } from '../disputes/remedies';
 import { action, evidenceField, just, primary, reasonField, withReason } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
 import { myId, type Money, type Order } from '../records/records';
@@ -128,16 +129,16 @@ const recordApplication = (order: Order) =>
     ],
   }));
 
-/** `verdicts` are the buyer's answers to a delivery. */
-export function orderActions(view: OrderView, verdicts = [accept(view.order.id), complain(view.order.id)]): Action[] {
+function stepActions(view: OrderView, verdicts: Action[]): Action[] {
   const { order, hold, ruling } = view;
   const { id } = order;
   const [isBuyer, isSeller, isExchange] = [order.buyer, order.seller, order.exchange].map((party) => party === myId());
   const settling = !hold && (isBuyer || isSeller || isExchange) ? [settle(id)] : [];
-  const refund = isBuyer && hold && !hold.until_ms ? [cancel(id)] : [];
+  const refund = isBuyer && hold && hold.then !== 'DECISION_AWAITED' && !hold.until_ms ? [cancel(id)] : [];
   switch (order.status) {
     case 'FUNDED':
       if (hasPassed(deliveryDeadline(view))) return isBuyer || isSeller ? [cancel(id)] : [];
+      if (isBuyer && !order.price && hasRules4()) return [cancel(id)];
       return isSeller ? [...(view.sealed || view.calls ? [] : [deliver(id)]), cancel(id)] : [];
     case 'DELIVERED':
       if (hasPassed(complaintDeadline(view))) return [...settling, ...refund];
@@ -150,8 +151,10 @@ export function orderActions(view: OrderView, verdicts = [accept(view.order.id),
       if (ruling?.refund_basis_points === WHOLE) return isBuyer || isSeller || isExchange ? [cancel(id)] : [];
       return [...settling, ...refund];
     case 'SETTLED': {
+      if (sellsOwnership(view)) return [saveVoucher(order)];
       const mayIssue = isExchange || ((isBuyer || isSeller) && hasPassed(order.acceptance_deadline_ms));
       return [
+        ...(hasRemedy(view, 'complain') ? [complain(id)] : []),
         saveVoucher(order),
         ...(mayIssue && !order.voucher ? [issueVoucher(id)] : []),
         ...(isBuyer ? [recordApplication(order)] : []),
@@ -161,3 +164,9 @@ export function orderActions(view: OrderView, verdicts = [accept(view.order.id),
       return [];
   }
 }
+
+/** `verdicts` are the buyer's answers to a delivery. */
+export const orderActions = (view: OrderView, verdicts = [accept(view.order.id), complain(view.order.id)]) => [
+  ...remedyActions(view),
+  ...stepActions(view, verdicts),
+];

@@ -1,18 +1,12 @@
 // An order in words: what has happened, and what happens next.
-import { get, hasPassed, money, t, type Beat } from '../../frame';
-import { nextBeats } from '../disputes/story';
+import { get, hasPassed, hasRules4, money, t, type Beat } from '../../frame';
+import { isDisputed, sellsOwnership, wasDisputed } from '../../frame/refunds';
+import { nextBeats, withdrawal } from '../disputes/story';
 import type { Order } from '../records/records';
 import { rowsOf, type JournalRow, type Sheet } from '../records/tables';
+import { depositEnding, depositSteps } from './deposit-story';
 import { awaitedKey, sealedBeats } from './sealed-story';
-import {
-  complaintDeadline,
-  deliveryDeadline,
-  division,
-  orderedPrice,
-  wasDisputed,
-  type OrderView,
-  type Times,
-} from './view';
+import { complaintDeadline, deliveryDeadline, division, orderedPrice, type OrderView, type Times } from './view';
 
 /** The order's record lacks these times. The story can do without them, so a failure gives none. */
 export async function loadTimes({ id, asset, buyer, placed_ms }: Order): Promise<Times> {
@@ -58,13 +52,22 @@ function awaitedDelivery({ order, calls }: OrderView): Beat {
   };
 }
 
-const settlement = (): Beat => ({
-  title: t('结算', 'Settlement'),
-  detail: t(
-    '结算后卖方收款，买方取得使用权和凭证。',
-    'Settling pays the seller, and gives the buyer its licence and voucher.',
-  ),
-});
+function settlement(view: OrderView): Beat {
+  const title = t('结算', 'Settlement');
+  if (sellsOwnership(view))
+    return {
+      title,
+      detail: t('结算后卖方收款，买方取得所有权。', 'Settling pays the seller, and makes the buyer the owner.'),
+    };
+  if (view.calls && hasRules4()) return { title, detail: t('结算后即可调用。', 'Settling lets the calls begin.') };
+  return {
+    title,
+    detail: t(
+      '结算后卖方收款，买方取得使用权和凭证。',
+      'Settling pays the seller, and gives the buyer its licence and voucher.',
+    ),
+  };
+}
 
 const acceptance = (view: OrderView): Beat => ({
   title: view.sealed ? t('解密并核对文件', 'Open and check the file') : t('验收或投诉', 'Accept or complain'),
@@ -80,56 +83,61 @@ const acceptance = (view: OrderView): Beat => ({
 
 /** The steps that are left, the present one first. */
 export function stepsAhead(view: OrderView): Beat[] {
+  if (isDisputed(view)) return nextBeats(view);
+  if (view.deposit?.status === 'DEPOSIT_OPEN') return depositSteps(view.deposit);
   switch (view.order.status) {
     case 'FUNDED':
       if (hasPassed(deliveryDeadline(view))) return [lateDelivery(view)];
       if (view.calls) return [awaitedDelivery(view)];
-      return [...(view.sealed ? awaitedKey(view) : [awaitedDelivery(view)]), acceptance(view), settlement()];
+      return [...(view.sealed ? awaitedKey(view) : [awaitedDelivery(view)]), acceptance(view), settlement(view)];
     case 'DELIVERED':
-      return hasPassed(complaintDeadline(view)) ? [settlement()] : [acceptance(view), settlement()];
+      return hasPassed(complaintDeadline(view)) ? [settlement(view)] : [acceptance(view), settlement(view)];
     case 'DELIVERY_ACCEPTED':
-      return [settlement()];
-    case 'COMPLAINED':
-      return nextBeats(view);
+      return [settlement(view)];
     default:
       return [];
   }
 }
 
-/** The last step of an order that has ended. */
-export function ending(view: OrderView, times: Times = {}): Beat | undefined {
+/** The refund or the settlement, after which a deposit still runs. */
+function closing(view: OrderView, times: Times = {}): Beat | undefined {
   const { order } = view;
   const refund = division(view)?.back;
   const returned = refund ? t(`${money(refund)} 已退回买方。`, `${money(refund)} went back to the buyer. `) : '';
   const title = view.sealed?.proven_bad ? t('已退款', 'Refunded') : t('已取消', 'Cancelled');
   if (order.status === 'REFUNDED') return { title, ms: times.refund, detail: returned };
   if (order.status !== 'SETTLED') return undefined;
-  const paid = order.price ? t(`已支付 ${money(order.price)}。`, `${money(order.price)} was paid out. `) : '';
-  return {
-    title: t('已结算', 'Settled'),
-    ms: order.settled_ms,
-    detail: returned + paid + t('买方已取得使用权。', 'The buyer received its licence.'),
-  };
+  const sum = money(order.price);
+  const paid = order.paid.length ? t(`已支付 ${sum}。`, `${sum} was paid out. `) : '';
+  const kept = view.deposit ? t(`${sum} 作为预付款继续托管。`, `${sum} stayed in escrow as a deposit. `) : '';
+  const got = sellsOwnership(view)
+    ? t('买方已取得所有权。', 'The buyer became the owner.')
+    : t('买方已取得使用权。', 'The buyer received its licence.');
+  return { title: t('已结算', 'Settled'), ms: order.settled_ms, detail: returned + paid + kept + got };
+}
+
+/** The last step of an order that has ended. */
+export const ending = (view: OrderView) => (view.deposit && depositEnding(view.deposit)) ?? closing(view);
+
+function complaintBeats(view: OrderView, times: Times): Beat[] {
+  const ms = view.dispute?.complaint?.time_ms ?? times.complaint;
+  const opened = { title: t('已投诉', 'Complained'), party: view.order.buyer, ms };
+  if (isDisputed(view)) return [opened];
+  return [opened, withdrawal(view) ?? { title: t('投诉已处理', 'The complaint was closed') }];
 }
 
 export function story(view: OrderView, times: Times = {}): Beat[] {
-  const { order, dispute } = view;
+  const { order, deposit } = view;
   const price = orderedPrice(view);
   const escrow = price && t(`${money(price)} 转入托管。`, `${money(price)} went into escrow.`);
   const beats: Beat[] = [{ title: t('已下单', 'Ordered'), party: order.buyer, ms: order.placed_ms, detail: escrow }];
   if (view.sealed) beats.push(...sealedBeats(view, times));
   else if (order.delivered) beats.push({ title: t('已交付', 'Delivered'), party: order.seller, ms: times.delivery });
-  if (wasDisputed(view)) {
-    beats.push({
-      title: t('已投诉', 'Complained'),
-      party: order.buyer,
-      ms: dispute?.complaint?.time_ms ?? times.complaint,
-    });
-    if (order.status !== 'COMPLAINED') beats.push({ title: t('投诉已处理', 'The complaint was closed') });
-  } else if (times.acceptance || order.status === 'DELIVERY_ACCEPTED') {
+  const complaint = wasDisputed(view) ? complaintBeats(view, times) : [];
+  if (order.complaint) beats.push(...complaint);
+  else if (times.acceptance || order.status === 'DELIVERY_ACCEPTED')
     beats.push({ title: t('已验收', 'Accepted'), party: order.buyer, ms: times.acceptance });
-  }
-  const end = ending(view, times);
   const ahead = stepsAhead(view).map((beat, index): Beat => ({ state: index ? 'later' : 'now', ...beat }));
-  return [...beats, ...ahead, ...(end ? [end] : [])];
+  const afterwards = deposit ? [...(order.complaint ? [] : complaint), depositEnding(deposit)] : [];
+  return [...beats, closing(view, times), ...afterwards, ...ahead].filter((beat) => !!beat);
 }

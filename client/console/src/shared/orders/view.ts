@@ -17,7 +17,7 @@ export async function loadOrderView(id: string): Promise<OrderView> {
   const found = await loadCase(id);
   const { listing } = found.order;
   // A panel may read an order, but not its listing.
-  if (!knownCalls.has(listing))
+  if (listing && !knownCalls.has(listing))
     await loadListing(listing).then(
       ({ calls }) => knownCalls.set(listing, calls),
       () => undefined,
@@ -29,18 +29,18 @@ export async function loadOrderView(id: string): Promise<OrderView> {
 export const deliveryDeadline = ({ order, sealed }: OrderView) =>
   sealed?.root ? sealed.release_deadline_ms : order.delivery_deadline_ms;
 export const complaintDeadline = (view: OrderView) => view.complaint_deadline_ms ?? view.order.acceptance_deadline_ms;
-export const wasDisputed = ({ order }: OrderView) => Boolean(order.complaint);
 
 /** A network that is not strict lets the seller record any fingerprint. */
 export const deliveredAnother = ({ order, ordered_content }: OrderView) =>
   Boolean(order.delivered && ordered_content && order.delivered !== ordered_content);
 
 /** After a partial refund, the order itself holds only what was paid. */
-export const orderedPrice = ({ order, dispute }: OrderView) => dispute?.price ?? order.price;
+export const orderedPrice = ({ order, dispute, deposit }: OrderView) => deposit?.price ?? dispute?.price ?? order.price;
 
 /** The refund and the rest, once it is settled or ruled that some money goes back. */
 export function division(view: OrderView): Outcome | undefined {
   const { status, price } = view.order;
+  if (view.deposit) return undefined;
   const outcome = price && (status === 'REFUNDED' ? refundOf(price, WHOLE) : outcomeOf(view));
   return outcome?.basisPoints ? outcome : undefined;
 }
@@ -52,7 +52,7 @@ export interface Contact {
 }
 
 /** How the seller is reached, as far as the ledger says and the reader may see. */
-export async function loadContact({ seller, asset }: Order): Promise<Contact> {
+export async function loadContact({ seller, asset }: Pick<Order, 'seller' | 'asset'>): Promise<Contact> {
   const [published, found] = await Promise.all([
     get<{ service?: { address: string } }>(`/v1/services/${encodeURIComponent(seller)}`),
     get<{ dataset?: { dataset: decoded.Dataset } }>(`/v1/assets/${asset}`).catch(() => undefined),

@@ -24,6 +24,10 @@ export interface Stop {
   by?: string;
   reason?: string;
   appeal?: { decide_by_ms: string; by?: string; reason?: string };
+  /** Those who decide see every party's open appeal. */
+  appeals?: { by?: string; reason?: string }[];
+  own_appeal?: { by?: string; reason?: string };
+  may_appeal?: boolean;
   decision?: { by: string; reason?: string };
 }
 

@@ -13,7 +13,8 @@ export type Listing = Required<decoded.ListingRecord> &
 /** Only the answer for a single order has these, from rules version 3. */
 export interface PaymentTerms {
   complaint_deadline_ms?: string;
-  hold?: { asset: string; until_ms?: string; then: 'SELLER_PAID' | 'BUYER_REFUNDED' };
+  hold?: { asset: string; until_ms?: string; then: 'SELLER_PAID' | 'BUYER_REFUNDED' | 'DECISION_AWAITED' };
+  licence?: { state: string; until_ms?: string; added_ms?: string };
 }
 
 export interface Asset extends Standing {
@@ -28,6 +29,13 @@ export interface Grant {
   state: string;
   effective_until_ms?: string;
   owners_basis_points?: number;
+  /** The time that stops have added. While it `waits`, a stop without an end adds more. */
+  added_ms?: string;
+  waits?: boolean;
+  /** Owners can revoke only what was not paid for. Before rules version 4, every order counts as paid. */
+  paid?: boolean;
+  /** The name of the stop, if an office revoked it. */
+  revocation?: string;
 }
 
 export interface Tables<Row> {

@@ -5,6 +5,7 @@ import { primary, type Action, type Field } from '../forms/form';
 import { hasPublicListings, publicListing } from '../listings/publicity';
 import { myId } from '../records/records';
 import type { Plan } from './plan';
+import { sealedConsent } from './sealing';
 import type { Way } from './way';
 
 const STAGES = ['license', 'aggregate', 'process'];
@@ -20,7 +21,8 @@ function offer(way: Way, plan: Plan): Action {
   return primary(t('挂牌', 'Sign the listing'), () => ({
     fields: way.exchanges.length === 1 ? undefined : [exchangeField],
     operations: ({ exchange = way.exchanges[0] }) => [
-      offerOperation(way, { ...plan, seller: myId(), exchange }),
+      offerOperation(way, { ...plan, seller: myId(), exchange, sealedOnly: plan.isSealed }),
+      ...(plan.isSealed ? [sealedConsent(way.code)] : []),
       ...(plan.isPublic && hasPublicListings.value ? [publicListing(way.code, true)] : []),
     ],
   }));

@@ -14,12 +14,14 @@ import {
   primary,
   reasonField,
 } from '../forms/form';
-import type { Action, Field, Share } from '../forms/form';
+import type { Action, Share } from '../forms/form';
+import { loadExchangeField } from '../listings/exchange';
 import { hasPublicListings, publicListing } from '../listings/publicity';
-import { loadRecords, myId, type Asset, type Grant } from '../records/records';
+import { myId, type Asset, type Grant } from '../records/records';
 import { loadChoices } from '../statements/fields';
 import { audienceField, furtherAudienceField } from './audience';
 import type { Plan } from './plan';
+import { sealedConsent, sealingFields } from './sealing';
 
 /** The order in which the rules want a split. */
 const PARTS = ['TAX', 'EXCHANGE_FEE', 'SERVICE_FEE', 'OPERATOR', 'OWNER'] as const;
@@ -100,16 +102,10 @@ function suggestedSplit({ asset }: Asset, grant: Grant, leastShare: number): Sha
   return rest > 0 ? [{ part: 'OPERATOR', organisation: myId(), percent: String(rest / 100) }, ...shares] : shares;
 }
 
-async function loadExchangeField(): Promise<Field> {
-  const exchanges = (await loadRecords('role/'))
-    .filter(({ key }) => key.endsWith('/exchange'))
-    .map(({ key }) => key.split('/')[1]);
-  return { name: 'exchange', kind: 'party', label: t('交易中心', 'Exchange'), initial: exchanges[0] };
-}
-
 export const list = (asset: Asset, grant: Grant, leastShare: number, isFurther: boolean, plan?: Plan) =>
   primary(t('挂牌', 'Create a listing'), async () => {
     const reference = makeReference();
+    const isOwner = asset.asset.owners.some(({ organisation }) => organisation === myId());
     const audience = isFurther ? furtherAudienceField() : audienceField();
     return {
       fields: [
@@ -118,13 +114,14 @@ export const list = (asset: Asset, grant: Grant, leastShare: number, isFurther: 
         daysField('term', t('买方使用期', 'Licence term'), plan ? plan.termMs / DAY_MS : 90),
         daysField('days', t('挂牌期限', 'On offer for'), 90),
         ...(asset.asset.access === 'PUBLIC' && hasPublicListings.value ? [audience] : []),
+        ...sealingFields(plan?.isSealed),
       ],
       shares: {
         label: t('收益分配', 'Who receives the price'),
         initial: suggestedSplit(asset, grant, leastShare),
         parts: PARTS,
       },
-      operations({ price, exchange, term, days, access }, shares) {
+      operations({ price, exchange, term, days, access, sealing }, shares) {
         const split = PARTS.flatMap((part) =>
           shares
             .filter((share) => share.part === part)
@@ -136,6 +133,7 @@ export const list = (asset: Asset, grant: Grant, leastShare: number, isFurther: 
           exchange,
           licence_term_ms: String(daysMs(term)),
           valid_until_ms: inDays(days),
+          sealed_only: sealing === 'sealed' || undefined,
         };
         return [
           {
@@ -148,6 +146,7 @@ export const list = (asset: Asset, grant: Grant, leastShare: number, isFurther: 
               ...terms,
             },
           },
+          ...(terms.sealed_only && isOwner ? [sealedConsent(asset.code)] : []),
           ...(access ? [publicListing(asset.code, access === 'PUBLIC')] : []),
         ];
       },

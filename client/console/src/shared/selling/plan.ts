@@ -7,6 +7,7 @@ export interface Plan {
   price: Money;
   termMs: number;
   isPublic: boolean;
+  isSealed?: boolean;
 }
 
 const keyOf = (code: string) => `sanquan.sale.${status.value?.chain_id}.${myId()}.${code}`;

@@ -15,6 +15,12 @@ function named(records: Records, table: string, id = ''): string {
 const party = (records: Records, id?: string) => named(records, 'organisation', id);
 const title = (records: Records, code?: string) => named(records, 'dataset', code);
 
+const depositText = () =>
+  t(
+    '价款作为预付款托管，本凭证不证明卖方已收款。',
+    ' The price became a deposit, so this does not prove that the seller received it.',
+  );
+
 function trade(records: Records, order: wire.OrderRecord, settledMs?: string): string {
   const [buyer, seller, asset, price] = [
     party(records, order.buyer),
@@ -23,14 +29,16 @@ function trade(records: Records, order: wire.OrderRecord, settledMs?: string): s
     money(order.price),
   ];
   const day = date(settledMs ?? order.placed_ms);
+  const right = order.listing === '' ? t('所有权', 'the ownership of') : t('使用许可', 'a licence for');
+  const deposit = order.price && order.paid?.length === 0 ? depositText() : '';
   return settledMs
     ? t(
-        `${day}，${buyer}以 ${price} 向${seller}购得${asset}的使用许可。`,
-        `${buyer} bought a licence for ${asset} from ${seller} for ${price} on ${day}.`,
+        `${day}，${buyer}以 ${price} 向${seller}购得${asset}的${right}。${deposit}`,
+        `${buyer} bought ${right} ${asset} from ${seller} for ${price} on ${day}.${deposit}`,
       )
     : t(
-        `${day}，${buyer}以 ${price} 向${seller}订购${asset}的使用许可。`,
-        `${buyer} ordered a licence for ${asset} from ${seller} for ${price} on ${day}.`,
+        `${day}，${buyer}以 ${price} 向${seller}订购${asset}的${right}。`,
+        `${buyer} ordered ${right} ${asset} from ${seller} for ${price} on ${day}.`,
       );
 }
 
@@ -215,9 +223,11 @@ export function tradeSentence(records: Records, proven: Trade): string {
       `${buyer} paid ${price} to use ${asset} under a grant from ${seller} on ${day}.`,
     );
   const right = proven.kind === 'sale' ? t('所有权', 'the ownership of') : t('使用许可', 'a licence for');
-  return t(
-    `${day}，${buyer}以 ${price} 向${seller}购得${asset}的${right}。`,
-    `${buyer} bought ${right} ${asset} from ${seller} for ${price} on ${day}.`,
+  return (
+    t(
+      `${day}，${buyer}以 ${price} 向${seller}购得${asset}的${right}。`,
+      `${buyer} bought ${right} ${asset} from ${seller} for ${price} on ${day}.`,
+    ) + (proven.deposit ? depositText() : '')
   );
 }
 

@@ -5,6 +5,7 @@ import { t } from '../../language';
 import { me } from '../../state';
 import { assetWordings } from './assets';
 import type { Deed, Wording, Wordings } from './deed';
+import { escrowWordings } from './escrow';
 import { governanceWordings } from './governance';
 import { marketWordings } from './market';
 import { closed, quoted, when } from './marks';
@@ -47,6 +48,7 @@ const WORDINGS: Wordings = {
   ...assetWordings,
   ...rightWordings,
   ...marketWordings,
+  ...escrowWordings,
   ...meterWordings,
   ...sealedWordings,
   ...stopWordings,

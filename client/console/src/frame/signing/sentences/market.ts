@@ -1,14 +1,16 @@
-// Listings, haggling, and the life of an order.
-import type { decoded } from '@sanquan/client';
-import { callPriceText, money, percent } from '../../format';
+// Listings, haggling, and an order up to its acceptance.
+import { firstFee, type decoded } from '@sanquan/client';
+import { callPriceText, money } from '../../format';
 import { t, text } from '../../language';
-import { outcomeOf, type Case } from '../../refunds';
+import { sellsOwnership } from '../../refunds';
+import { hasRules4, status } from '../../state';
 import { caseNotes } from './assets';
 import type { Deed, Wordings } from './deed';
+import { depositNote } from './escrow';
 import { listed, quoted, titled, when } from './marks';
-import { actionsNote, isPaid, limitsNote, listingText, purposeNote, readOrder, term, useOf } from './phrases';
+import { actionsNote, isPaid, limitsNote, listingText, purposeNote, readOrder, splitText, useOf } from './phrases';
 import type { Reading } from './reading';
-import { undecidedNote } from './sealed';
+import { sealedNotes } from './sealed';
 
 function callsNote(calls?: decoded.CallOffer): string | undefined {
   if (!calls) return undefined;
@@ -30,13 +32,12 @@ function offerText(title: string, terms: decoded.CreateListing): string {
 }
 
 async function offerNotes(terms: decoded.CreateListing, read: Reading): Promise<Deed['notes']> {
-  const share = async ({ part, organisation, basis_points }: decoded.SplitShare) =>
-    `${await read.name(organisation)} ${percent(basis_points)}${t(`（${term(part)}）`, ` (${term(part)})`)}`;
-  const split = listed(await Promise.all(terms.split.map(share)));
+  const split = await splitText(terms.split, read);
   const [venue, end] = [await read.name(terms.exchange), when(terms.valid_until_ms)];
   return [
     t(`在${venue}挂牌，至 ${end} 止`, `It is on offer at ${venue} until ${end}`),
     callsNote(terms.calls),
+    terms.sealed_only && t('仅限密封交付', 'It is delivered only sealed'),
     split && t('价款分配：', 'The price goes to ') + split,
     actionsNote(terms.actions),
     purposeNote(...terms.purposes),
@@ -44,10 +45,12 @@ async function offerNotes(terms: decoded.CreateListing, read: Reading): Promise<
   ];
 }
 
-async function refundText(order: string, read: Reading) {
-  const { title, buyer, price } = await readOrder(order, read);
-  const refund = isPaid(price) ? t(`，向${buyer}退还 ${money(price)}`, ` and refund ${money(price)} to ${buyer}`) : '';
-  return { title, buyer, price, refund };
+function firstFeeNote(terms: decoded.CreateListing, price?: decoded.Money): string | undefined {
+  const fee = terms.calls ? undefined : firstFee({ ...terms, price }, status.value?.rules ?? 1);
+  return (
+    fee &&
+    t(`每次下载（含首次）须先支付 ${money(fee)}`, `Each download costs ${money(fee)} in advance, the first one too`)
+  );
 }
 
 export const marketWordings = {
@@ -95,13 +98,15 @@ export const marketWordings = {
       useOf(await read.title(terms.asset), terms),
       when(delivery_deadline_ms),
     ];
+    const fee = firstFeeNote(terms, price);
+    const way = fee ? 'download' : 'call';
     const does = isPaid(price)
       ? t(`向${who}支付 ${money(price)}，购买${use}`, `pay ${money(price)} to ${who} for ${use}`)
-      : isPaid(terms.calls?.price)
-        ? t(`向${who}订购${use}，按次计费`, `order ${use} from ${who}, paid by the call`)
+      : fee || isPaid(terms.calls?.price)
+        ? t(`向${who}订购${use}，按次计费`, `order ${use} from ${who}, paid by the ${way}`)
         : t(`向${who}免费订购${use}`, `order ${use} from ${who}, free of charge`);
     const escrow = t(
-      `款项先行托管，结算时才付给卖方；到 ${due} 仍未交付的，可以退款`,
+      `款项先行托管，结算前不会付给卖方；到 ${due} 仍未交付的，可以退款`,
       `The money stays in escrow until the order is settled. It can be refunded if nothing is delivered by ${due}`,
     );
     return {
@@ -109,12 +114,9 @@ export const marketWordings = {
       notes: [
         isPaid(price) && escrow,
         callsNote(terms.calls),
-        sealed_content &&
-          t(
-            '采用密封交付：内容不符的，可举证并立即退款',
-            'The delivery is sealed: wrong content can be proven, and is refunded at once',
-          ),
-        sealed_content && undecidedNote(),
+        isPaid(price) && terms.calls && hasRules4() && depositNote(),
+        fee,
+        ...(sealed_content ? sealedNotes() : []),
         purposeNote(purpose),
         limitsNote(terms.constraints),
       ],
@@ -133,61 +135,16 @@ export const marketWordings = {
     const { title, seller } = await readOrder(order, read);
     return {
       does: t(`验收${seller}交付的${title}`, `accept ${title} as delivered by ${seller}`),
-      notes: [t('验收后不能再投诉', 'After that, no complaint is possible')],
-    };
-  },
-  async complain({ order }, read) {
-    const { title, seller, price } = await readOrder(order, read);
-    const { sealed } = await read.orderAnswer<Case>(order);
-    return {
-      does: t(`就${seller}交付的${title}提出投诉`, `complain about the delivery of ${title} by ${seller}`),
-      notes: [
-        isPaid(price) &&
-          t(`处理期间，${money(price)} 继续托管`, `${money(price)} stays in escrow until the complaint is decided`),
-        sealed && undecidedNote(),
-      ],
-    };
-  },
-  async resolve_complaint({ order, refund: isUpheld }, read) {
-    const { title, buyer, price, refund } = await refundText(order, read);
-    const complaint = t(`${buyer}对${title}的投诉`, `the complaint by ${buyer} about ${title}`);
-    if (isUpheld) return { does: t(`裁定${complaint}成立`, `uphold ${complaint}`) + refund, money: price };
-    const paid = isPaid(price) && t(`卖方将全额获得 ${money(price)}`, `The seller will get the whole ${money(price)}`);
-    return { does: t('驳回', 'dismiss ') + complaint, notes: [paid] };
-  },
-  async cancel_order({ order }, read) {
-    const { title, price, refund } = await refundText(order, read);
-    return { does: t(`取消${title}的订单`, `cancel the order of ${title}`) + refund, money: price };
-  },
-  async settle_order({ order }, read) {
-    const { title, buyer, seller, price } = await readOrder(order, read);
-    if (!isPaid(price)) return t(`结算${buyer}免费订购${title}的订单`, `settle the free order of ${title} by ${buyer}`);
-    const ruled = outcomeOf(await read.orderAnswer<Case>(order));
-    const paid = ruled?.kept ?? price;
-    const back = isPaid(ruled?.back)
-      ? t(`，并向${buyer}退还 ${money(ruled.back)}`, ` and refund ${money(ruled.back)} to ${buyer}`)
-      : '';
-    return {
-      does:
-        t(
-          `将${title}的托管款 ${money(paid)} 结算给${seller}`,
-          `release ${money(paid)} from escrow to ${seller} for ${title}`,
-        ) + back,
-      notes: [
-        t(
-          '价款按挂牌约定分配，使用许可随即生效',
-          'The price is divided as the listing says, and the buyer gets its licence',
-        ),
-      ],
-      money: paid,
+      notes: [t('验收后不能再就此次交付投诉', 'After that, no complaint about this delivery is possible')],
     };
   },
   async issue_voucher({ order }, read) {
-    const { title, buyer, price } = await readOrder(order, read);
+    const { found, title, buyer, price } = await readOrder(order, read);
+    const right = sellsOwnership(found) ? t('所有权', 'ownership of') : t('使用权', 'licence to use');
     const cost = isPaid(price) ? t(`以 ${money(price)} `, ` for ${money(price)}`) : '';
     return t(
-      `为${buyer}${cost}取得${title}使用权的交易发放凭证`,
-      `issue the voucher for the licence to use ${title} that went to ${buyer}${cost}`,
+      `为${buyer}${cost}取得${title}${right}的交易发放凭证`,
+      `issue the voucher for the ${right} ${title} that went to ${buyer}${cost}`,
     );
   },
   async record_application({ order, title: built, published }, read) {

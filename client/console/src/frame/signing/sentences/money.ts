@@ -1,12 +1,13 @@
 // Deposits, pay-outs, mandates and sales of ownership.
 import type { decoded } from '@sanquan/client';
 import { burdensOf, type SaleTerms } from '../../burdens';
-import { money, percent } from '../../format';
+import { duration, money, percent } from '../../format';
 import { t } from '../../language';
 import type { Deed, Wordings } from './deed';
 import { listed, until, when } from './marks';
-import { isPaid, limitsNote } from './phrases';
+import { isPaid, limitsNote, splitText } from './phrases';
 import type { Reading } from './reading';
+import { sealedNotes } from './sealed';
 
 type Sides = { seller: string; buyer: string };
 
@@ -84,6 +85,35 @@ export const moneyWordings = {
           '价款不经托管，成交即付；数据文件不会随之送达，须另行交接',
           'The price is paid without escrow, and the sale does not deliver the file. Agree on its handover separately',
         ),
+        ...((await burdenNotes(sale.asset, sale.grants, read)) ?? []),
+      ],
+      money: sale.price,
+    };
+  },
+  async order_ownership(sale, read) {
+    const [title, venue, fees] = [
+      await read.title(sale.asset),
+      await read.name(sale.exchange),
+      await splitText(sale.fees, read),
+    ];
+    const [delivery, acceptance] = [sale.delivery_ms, sale.acceptance_ms].map((ms) => Number(ms) > 0 && duration(ms));
+    return {
+      does: await saleText(
+        t(`${title}的所有权及数据文件`, `the ownership and the file of ${title}`),
+        money(sale.price),
+        sale,
+        read,
+      ),
+      notes: [
+        t(
+          '价款先行托管；买方验收或验收期满后，价款与所有权同时易手',
+          'The price stays in escrow. It and the ownership change hands once the buyer has accepted the file, or its time to check has passed',
+        ),
+        t('交付期限：', 'Time to deliver: ') + (delivery || t('7 天', '7 days')),
+        acceptance && t('此后的验收期限：', 'Further time to accept: ') + acceptance,
+        t(`投诉由${venue}受理`, `A complaint goes to ${venue}`),
+        fees && t('从价款中扣除：', 'Out of the price go ') + fees,
+        ...(sale.sealed ? sealedNotes() : []),
         ...((await burdenNotes(sale.asset, sale.grants, read)) ?? []),
       ],
       money: sale.price,

@@ -2,6 +2,7 @@
 import type { decoded } from '@sanquan/client';
 import { count, dateTime, duration, money, percent } from '../../format';
 import { t, text, word } from '../../language';
+import type { Case } from '../../refunds';
 import { regionName } from '../../regions';
 import { listed, named, quoted, titled } from './marks';
 import { unless, type Reading } from './reading';
@@ -26,6 +27,12 @@ export async function sharesText(shares: decoded.OwnershipShare[], read: Reading
   return listed(await Promise.all(shares.map(share)));
 }
 
+export async function splitText(shares: decoded.SplitShare[], read: Reading): Promise<string> {
+  const share = async ({ part, organisation, basis_points }: decoded.SplitShare) =>
+    `${await read.name(organisation)} ${percent(basis_points)}${t(`（${term(part)}）`, ` (${term(part)})`)}`;
+  return listed(await Promise.all(shares.map(share)));
+}
+
 export const actionsNote = (actions: string[]) =>
   actions.length > 0 && t('允许的行为：', 'Allowed: ') + listed(actions.map(term));
 
@@ -46,14 +53,16 @@ export const limitsNote = (constraints: decoded.Constraint[]) =>
 export const purposeNote = (...purposes: string[]) =>
   purposes.some(Boolean) && t('用途：', 'Purpose: ') + listed(purposes.map(quoted));
 
+/** `held` is what a complaint is about: the price, or the rest of a deposit. */
 export async function readOrder(id: string, read: Reading) {
-  const { order } = await read.orderAnswer(id);
+  const found = await read.orderAnswer<Case>(id);
+  const { order } = found;
   const [title, buyer, seller] = await Promise.all([
     read.title(order.asset),
     read.party(order.buyer),
     read.party(order.seller),
   ]);
-  return { price: order.price, title, buyer, seller };
+  return { found, price: order.price, held: found.deposit?.rest ?? order.price, title, buyer, seller };
 }
 
 export async function listingText(id: string, read: Reading): Promise<string> {

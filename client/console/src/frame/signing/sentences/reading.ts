@@ -117,11 +117,14 @@ export class Reading {
     return named(text((await (fresh ? reading.catch(unless([404], () => fresh)) : reading)).name));
   }
 
-  /** The ledger keeps a listing's calls apart from the other terms that its seller signed. */
+  /** The ledger keeps a listing's calls and its demand for sealing apart from the other terms that its seller signed. */
   async listing(id: string): Promise<Listing> {
-    type Answer = { listing: Listing & { calls?: decoded.CallOffer } };
-    const { listing } = await this.get<Answer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
-    return { ...listing, terms: { ...listing.terms, calls: listing.calls } };
+    type Answer = { listing: Listing & { calls?: decoded.CallOffer }; about?: { sealed_required?: boolean } };
+    const { listing, about } = await this.get<Answer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
+    return {
+      ...listing,
+      terms: { ...listing.terms, calls: listing.calls, sealed_only: about?.sealed_required ?? false },
+    };
   }
 
   orderAnswer = <More>(id: string) =>

@@ -1,8 +1,8 @@
 // Grants, their use, and agreements that join several licences.
 import type { decoded } from '@sanquan/client';
-import { count, duration, money, percent } from '../../format';
+import { callPriceText, count, duration, money, percent } from '../../format';
 import { t } from '../../language';
-import { me } from '../../state';
+import { hasRules4, me } from '../../state';
 import type { Wordings } from './deed';
 import { listed, until, when } from './marks';
 import {
@@ -61,12 +61,14 @@ const termNotes = async (licences: Licence[], terms: { purpose: string; notice_m
 function grantNotes(grant: decoded.GrantRight, isOwn: boolean) {
   const { owners_basis_points: share, price_min, valid_from_ms, delegation_depth: depth } = grant;
   const isPriceOpen = grant.right === 'OPERATION_MANAGEMENT' && !grant.parent && !isOwn;
+  const leastCall = grant.call_price_min && callPriceText(grant.call_price_min, grant.per_calls);
   return [
     Number(valid_from_ms) > Date.now() && t(`自 ${when(valid_from_ms)} 起生效`, `It begins on ${when(valid_from_ms)}`),
     actionsNote(grant.actions),
     limitsNote(grant.constraints),
     depth > 0 && t(`可再转授 ${depth} 级`, `Levels to which it may be passed on: ${depth}`),
     share > 0 && t(`所有权人获得每笔价款的 ${percent(share)}`, `The owners get ${percent(share)} of every price`),
+    leastCall && t(`调用价格不得低于${leastCall}`, `Calls may not cost less than ${leastCall}`),
     price_min
       ? t(`售价不得低于 ${money(price_min)}`, `No price may be below ${money(price_min)}`)
       : isPriceOpen &&
@@ -96,7 +98,14 @@ export const rightWordings = {
     const grant = await read.grant(revoke_right.grant).catch(unless([403], trial));
     return {
       does: t('撤销', 'revoke ') + (await grantText(grant, read)),
-      notes: [t('撤销后无法恢复', 'This cannot be undone')],
+      notes: [
+        hasRules4()
+          ? t(
+              '撤销后无法恢复，但对主管部门的撤销申诉成立的除外',
+              'This cannot be undone, unless an appeal against an authority’s revocation succeeds',
+            )
+          : t('撤销后无法恢复', 'This cannot be undone'),
+      ],
     };
   },
   async record_use({ grant, count: uses, paid, purpose }, read) {

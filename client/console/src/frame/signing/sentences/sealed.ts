@@ -1,6 +1,7 @@
 // The steps of a sealed order.
 import { money } from '../../format';
 import { t } from '../../language';
+import { hasRules4 } from '../../state';
 import type { Wordings } from './deed';
 import { isPaid, readOrder } from './phrases';
 
@@ -8,7 +9,15 @@ export const undecidedNote = () =>
   t(
     '密封订单的投诉（包括质量投诉）逾期无人裁定的，向卖方付款',
     'If nobody decides a complaint about a sealed order, even one about quality, the seller is paid',
-  );
+  ) + (hasRules4() ? t('，但买方已提请监管方处理的除外', ', unless the buyer has taken it to a supervisor') : '');
+
+export const sealedNotes = () => [
+  t(
+    '采用密封交付：内容不符的，可举证并立即退款',
+    'The delivery is sealed: wrong content can be proven, and is refunded at once',
+  ),
+  undecidedNote(),
+];
 
 export const sealedWordings = {
   async confirm_copy({ order }, read) {

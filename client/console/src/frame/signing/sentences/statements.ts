@@ -110,7 +110,7 @@ const OWN = new Map<string, Own>(
     'dispute-evidence': ({ about }) => t(`就${about}的争议提交证据`, `give evidence in the dispute about ${about}`),
     'dispute-appeal': ({ about }) => t(`对${about}的争议裁决提出申诉`, `appeal against the ruling on ${about}`),
     async 'dispute-opinion'({ read, terms, take }) {
-      const { title, buyer, seller, price } = await readOrder(terms.subject.replace('order/', ''), read);
+      const { title, buyer, seller, held: price } = await readOrder(terms.subject.replace('order/', ''), read);
       const share = price && take('refund_basis_points');
       if (!price || !/^(\d{1,4}|10000)$/.test(share ?? '')) return undefined;
       const { back, kept } = refundOf(price, Number(share));

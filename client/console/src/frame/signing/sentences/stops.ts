@@ -1,6 +1,7 @@
 // Freezes and other stops, and the appeals against them.
 import type { decoded } from '@sanquan/client';
-import { t } from '../../language';
+import { t, word } from '../../language';
+import { revocationTarget } from '../../revocations';
 import { status } from '../../state';
 import type { Wordings } from './deed';
 import { quoted, until, when } from './marks';
@@ -11,6 +12,7 @@ interface Grounds {
   by?: string;
   reason?: string;
   appeal?: { by?: string; reason?: string };
+  appeals?: { by?: string; reason?: string }[];
 }
 
 /** Before rules version 3 only a freeze's own record has its grounds, and the leading group may not read that. */
@@ -19,6 +21,7 @@ async function readGrounds(stop: string, read: Reading): Promise<Grounds | undef
   const nothing = unless([400, 401, 403, 404], () => undefined);
   if ((status.value?.rules ?? 1) < 3) return read.record<decoded.FreezeRecord>(what, `freeze/${stop}`).catch(nothing);
   const target = async () => {
+    if (kind === 'revocation') return revocationTarget(stop);
     if (kind === 'statement') return (await read.statement(id)).terms?.subject ?? '';
     return ['organisation', 'listing'].includes(kind) ? stop : `asset/${id}`;
   };
@@ -30,16 +33,28 @@ async function readGrounds(stop: string, read: Reading): Promise<Grounds | undef
 
 /** Who made a stop and why, and what its appellant says. */
 export async function groundsNotes(stop: string, read: Reading): Promise<string[]> {
-  const { by, reason, appeal } = (await readGrounds(stop, read)) ?? {};
+  const { by, reason, appeal, appeals = appeal ? [appeal] : [] } = (await readGrounds(stop, read)) ?? {};
   const notes = [];
   if (by && reason)
     notes.push((await read.name(by)) + t('作出该措施的理由：', ' ordered it and gave this reason: ') + quoted(reason));
-  if (appeal?.by)
-    notes.push((await read.name(appeal.by)) + t('的申诉理由：', ' appealed: ') + quoted(appeal.reason ?? ''));
+  for (const one of appeals)
+    if (one.by) notes.push((await read.name(one.by)) + t('的申诉理由：', ' appealed: ') + quoted(one.reason ?? ''));
   return notes;
 }
 
+async function revocationText(stop: string, read: Reading): Promise<string> {
+  const [, kind, id, role] = stop.split('/');
+  // Whoever appeals or decides may be a stranger to the record itself. The notes still give the grounds.
+  const unnamed = unless([403], () => t(`一项${word(kind)}`, `one ${word(kind).toLowerCase()}`));
+  const it =
+    kind === 'role'
+      ? t(`${await read.name(id)}的“${word(role)}”角色`, `the role “${word(role)}” of ${await read.name(id)}`)
+      : await subjectText(`${kind}/${id}`, read).catch(unnamed);
+  return t(`撤销${it}的决定`, `the revocation of ${it}`);
+}
+
 export async function stopText(stop: string, read: Reading): Promise<string> {
+  if (stop.startsWith('revocation/')) return revocationText(stop, read);
   const [[kind], it] = [stop.split('/'), await subjectText(stop, read)];
   if (kind === 'suspension') return t(`对${it}的暂停`, `the suspension of ${it}`);
   if (kind === 'grading') return t(`将${it}定为核心数据的决定`, `the grading of ${it} as core data`);

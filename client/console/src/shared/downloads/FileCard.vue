@@ -2,15 +2,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { download, NoticeBar, t } from '../../frame';
-import { arrivals, fetchFile, stopFile } from '../../shared/downloads/arrival';
-import NoForwarder from '../../shared/downloads/NoForwarder.vue';
-import { reachesSellers } from '../../shared/downloads/seller';
-import { sweep } from '../../shared/downloads/spool';
-import { recall } from '../../shared/orders/notes';
-import type { Contact, OrderView } from '../../shared/orders/view';
+import { arrivals, fetchFile, stopFile } from './arrival';
+import NoForwarder from './NoForwarder.vue';
+import { reachesSellers } from './seller';
+import { sweep } from './spool';
+import { recall } from '../orders/notes';
 
-const { view, contact } = defineProps<{ view: OrderView; contact: Contact }>();
-const { id } = view.order;
+/** `id` is an order, or the code of an asset that the reader has bought outright. */
+const { id } = defineProps<{ id: string; hasService: boolean; mayComplain?: boolean }>();
 const arrival = computed(() => arrivals.get(id));
 const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id)));
 
@@ -35,7 +34,7 @@ void sweep();
 <template>
   <section class="card stack">
     <h2>{{ t('数据文件', 'Your file') }}</h2>
-    <p v-if="!contact.service">
+    <p v-if="!hasService">
       {{
         t(
           '卖方未开通下载服务，将通过其他途径发送文件。收到后点击验收，本页会将其与登记的指纹核对。',
@@ -78,7 +77,7 @@ void sweep();
         kind="bad"
         :title="t('收到的不是登记的文件，未予保存', 'This is not the registered file, so it was not saved')"
       >
-        <p v-if="view.order.status === 'DELIVERED'">
+        <p v-if="mayComplain">
           {{
             t(
               '请勿验收。请在期限内投诉，否则卖方仍会收款。',

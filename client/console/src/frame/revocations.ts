@@ -1,0 +1,7 @@
+// An office's revocation is a stop with the name "revocation/KEY". A product's owner appeals "revocation/grant/ID/PRODUCT".
+
+/** The key of the record whose stops include this revocation. */
+export function revocationTarget(stop: string): string {
+  const [, kind, ...rest] = stop.split('/');
+  return kind === 'grant' && rest[1] ? `asset/${rest[1]}` : [kind, ...rest].join('/');
+}

@@ -1,0 +1,146 @@
+// Complaints, and the ways in which money leaves the escrow.
+import { money } from '../../format';
+import { t } from '../../language';
+import { isDisputed, outcomeOf, refundOf, sellsOwnership, type Case } from '../../refunds';
+import { hasRules4 } from '../../state';
+import type { Wordings } from './deed';
+import { isPaid, readOrder } from './phrases';
+import { unless, type Reading } from './reading';
+import { undecidedNote } from './sealed';
+
+export const depositNote = () =>
+  t(
+    '价款作为预付款继续托管，卖方随调用逐步收取；许可期满前，买方可就余额投诉',
+    'The price stays in escrow as a deposit, which the seller draws as it serves calls. The buyer can complain about the rest until the term ends',
+  );
+
+async function readRefund(id: string, read: Reading) {
+  const order = await readOrder(id, read);
+  const { buyer, held } = order;
+  const refund = isPaid(held) ? t(`，向${buyer}退还 ${money(held)}`, ` and refund ${money(held)} to ${buyer}`) : '';
+  return { ...order, refund };
+}
+
+async function becomesDeposit(found: Case, read: Reading): Promise<boolean> {
+  if (!hasRules4() || sellsOwnership(found)) return false;
+  return Boolean((await read.listing(found.order.listing)).terms.calls);
+}
+
+export const escrowWordings = {
+  async complain({ order }, read) {
+    const { found, title, seller, held } = await readOrder(order, read);
+    return {
+      does: found.deposit
+        ? t(`就${seller}提供的${title}调用服务提出投诉`, `complain about the calls to ${title} that ${seller} serves`)
+        : t(`就${seller}交付的${title}提出投诉`, `complain about the delivery of ${title} by ${seller}`),
+      notes: [
+        isPaid(held) &&
+          t(`处理期间，${money(held)} 继续托管`, `${money(held)} stays in escrow until the complaint is decided`),
+        found.deposit &&
+          t('处理期间暂停调用，此前的调用仍可结算', 'Calls pause meanwhile, and earlier ones can still be claimed'),
+        found.sealed && !found.deposit && undecidedNote(),
+      ],
+    };
+  },
+  async withdraw_complaint({ order }, read) {
+    const { found, title } = await readOrder(order, read);
+    const ruled = outcomeOf(found)?.back;
+    return {
+      does: t(`撤回对${title}的投诉`, `withdraw the complaint about ${title}`),
+      notes: [
+        found.deposit
+          ? t('调用恢复，预付款照常扣取', 'Calls resume, and the deposit runs on')
+          : t(
+              '交付即视为验收，卖方获得全部价款，且不能再投诉',
+              'The delivery then counts as accepted. The seller gets the whole price, and no new complaint is possible',
+            ),
+        isPaid(ruled) &&
+          t(`已裁定的退款 ${money(ruled)} 随之放弃`, `This gives up the refund of ${money(ruled)} that was ruled`),
+      ],
+    };
+  },
+  async refer_complaint({ order }, read) {
+    const { title } = await readOrder(order, read);
+    return {
+      does: t(`将有关${title}的投诉提请监管方处理`, `take the complaint about ${title} to a supervisor`),
+      notes: [
+        t(
+          '此后提请方不会因期限届满而败诉，款项可能须托管至裁定作出',
+          'Whoever does this can no longer lose by a deadline, so the money may wait until somebody decides',
+        ),
+      ],
+    };
+  },
+  async resolve_complaint({ order, refund: isUpheld }, read) {
+    const { title, buyer, held, refund, found } = await readRefund(order, read);
+    const complaint = t(`${buyer}对${title}的投诉`, `the complaint by ${buyer} about ${title}`);
+    const appeal =
+      hasRules4() &&
+      t(
+        '裁定可以申诉的，款项托管至申诉期满',
+        'If this decision is open to appeal, the money waits until that time has passed',
+      );
+    if (isUpheld)
+      return { does: t(`裁定${complaint}成立`, `uphold ${complaint}`) + refund, notes: [appeal], money: held };
+    const paid =
+      isPaid(held) &&
+      !found.deposit &&
+      t(`卖方将全额获得 ${money(held)}`, `The seller will get the whole ${money(held)}`);
+    return { does: t('驳回', 'dismiss ') + complaint, notes: [paid, appeal] };
+  },
+  async cancel_order({ order }, read) {
+    const { title, held, refund } = await readRefund(order, read);
+    return { does: t(`取消${title}的订单`, `cancel the order of ${title}`) + refund, money: held };
+  },
+  async settle_order({ order }, read) {
+    const { found, title, buyer, seller, price } = await readOrder(order, read);
+    if (!isPaid(price)) return t(`结算${buyer}免费订购${title}的订单`, `settle the free order of ${title} by ${buyer}`);
+    const ruled = outcomeOf(found);
+    const paid = ruled?.kept ?? price;
+    const back = isPaid(ruled?.back)
+      ? t(`，并向${buyer}退还 ${money(ruled.back)}`, ` and refund ${money(ruled.back)} to ${buyer}`)
+      : '';
+    // A supervisor may settle an order whose listing it cannot read.
+    if (await becomesDeposit(found, read).catch(unless([403], () => false))) {
+      const does = t(
+        `将 ${money(paid)} 转为调用${title}的预付款`,
+        `turn ${money(paid)} into a deposit for calls to ${title}`,
+      );
+      return { does: does + back, notes: [depositNote()], money: paid };
+    }
+    return {
+      does:
+        t(
+          `将${title}的托管款 ${money(paid)} 结算给${seller}`,
+          `release ${money(paid)} from escrow to ${seller} for ${title}`,
+        ) + back,
+      notes: [
+        sellsOwnership(found)
+          ? t('价款按约定分配，所有权随即转移给买方', 'The price is divided as agreed, and the buyer becomes the owner')
+          : t(
+              '价款按挂牌约定分配，使用许可随即生效',
+              'The price is divided as the listing says, and the buyer gets its licence',
+            ),
+      ],
+      money: paid,
+    };
+  },
+  async settle_deposit({ order }, read) {
+    const { found, title, buyer, seller } = await readOrder(order, read);
+    const parts = found.deposit && refundOf(found.deposit.rest, found.deposit.refund_basis_points ?? 0);
+    const [back, kept] = [money(parts?.back), money(parts?.kept)];
+    const rest = isDisputed(found)
+      ? t(
+          `${kept} 留作预付款，许可期满的则付给卖方`,
+          `${kept} runs on as the deposit, or goes to the seller if the term is over`,
+        )
+      : t(`${kept} 付给${seller}及其他收款方`, `${kept} goes to ${seller} and the other payees`);
+    return {
+      does: t(`结算${title}的预付款`, `settle the deposit for ${title}`),
+      notes: [
+        isPaid(parts?.back) && t(`${back} 退还${buyer}`, `${back} goes back to ${buyer}`),
+        isPaid(parts?.kept) && rest,
+      ],
+    };
+  },
+} satisfies Partial<Wordings>;

@@ -1,0 +1,28 @@
+// The remedies of rules version 4. The node says which of them the reader has.
+import { t } from '../../frame';
+import type { Case } from '../../frame/refunds';
+import { action, just, primary, withReason, type Action } from '../forms/form';
+
+export const hasRemedy = ({ remedies = [] }: Case, name: string) => remedies.some(({ kind }) => kind === name);
+
+export const refer = (order: string) =>
+  action(t('提请监管方处理', 'Take it to a supervisor'), () =>
+    withReason(
+      (reason) => ({ refer_complaint: { order, reason } }),
+      t(
+        '此后信息化主管部门或领导小组可代为处理，贵方不会因期限届满而败诉。',
+        'The informatisation authority or the leading group can then stand in, and no deadline decides against you.',
+      ),
+    ),
+  );
+
+const withdraw = (order: string) =>
+  action(t('撤回投诉', 'Withdraw the complaint'), () => just({ withdraw_complaint: { order } }));
+
+export const settleDeposit = (order: string) =>
+  primary(t('结算预付款', 'Settle the deposit'), () => just({ settle_deposit: { order } }));
+
+export const remedyActions = (found: Case): Action[] =>
+  Object.entries({ 'settle-deposit': settleDeposit, 'refer-complaint': refer, 'withdraw-complaint': withdraw })
+    .filter(([kind]) => hasRemedy(found, kind))
+    .map(([, make]) => make(found.order.id));

@@ -1,0 +1,30 @@
+// What becomes of a deposit after its order is settled.
+import type { RawDeposit } from '@sanquan/client';
+import { hasPassed, money, t, type Beat } from '../../frame';
+
+/** The steps that are left for a deposit without an open complaint. */
+export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points }: RawDeposit): Beat[] {
+  const left = money(rest);
+  const payout = {
+    title: t('结算预付款', 'Settlement of the deposit'),
+    detail: refund_basis_points
+      ? t('始终未结算任何调用的，预付款退回买方。', 'If no call is ever claimed, the deposit goes back to the buyer.')
+      : t('无人投诉的，余额归卖方。', 'Without a complaint, the rest goes to the seller.'),
+  };
+  if (hasPassed(term_ends_ms)) return [payout];
+  const detail = t(
+    `服务不符合约定的，买方可就余额 ${left} 投诉。`,
+    `If the service fails, the buyer can complain about the ${left} that is left.`,
+  );
+  return [{ title: t('调用或投诉', 'Call, or complain'), party: buyer, ms: term_ends_ms, detail }, payout];
+}
+
+export function depositEnding({ status, drawn, refunded, closed_ms: ms }: RawDeposit): Beat | undefined {
+  const back = Number(refunded?.amount)
+    ? t(`${money(refunded)} 已退回买方。`, `${money(refunded)} went back to the buyer. `)
+    : '';
+  const detail = back + (Number(drawn?.amount) ? t(`已支付 ${money(drawn)}。`, `${money(drawn)} was paid out.`) : '');
+  if (status === 'DEPOSIT_RETURNED')
+    return { title: t('预付款已退回，许可终止', 'Deposit returned, and the licence ended'), ms, detail };
+  return status === 'DEPOSIT_PAID_OUT' ? { title: t('预付款已结清', 'Deposit paid out'), ms, detail } : undefined;
+}
