@@ -576,6 +576,8 @@ paths:
                   constraints: {type: array, items: {type: object}, description: "every licence of a product must keep to these"}
                   shares_content: {type: boolean, description: "the asset is a copy, or its owners consented to one"}
                   former_owner_may_object: {type: boolean}
+                  carries_data: {type: boolean, description: "false: a `trade_ownership` pays at once and delivers nothing"}
+                  delivery_possible: {type: boolean, description: "an `order_ownership` can sell it with its data, under escrow"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1317,6 +1319,7 @@ paths:
       summary: The orders that the caller is a party of, or whose asset it owns or regulates; all of them for auditors
       parameters:
         - {name: delivered, in: query, description: the delivered digest, schema: {$ref: "#/components/schemas/Hex32"}}
+        - {name: details, in: query, description: "adds `deposit` and `sale` to the orders that have them", schema: {type: boolean}}
         - {name: asset, in: query, schema: {type: string}}
         - {name: status, in: query, schema: {type: string, examples: [SETTLED]}}
         - {$ref: "#/components/parameters/Cursor"}
@@ -1331,7 +1334,7 @@ paths:
                 type: object
                 required: [orders, stamp]
                 properties:
-                  orders: {type: array, items: {$ref: "#/components/schemas/OrderRecord"}}
+                  orders: {type: array, items: {$ref: "#/components/schemas/OrderRecord"}, description: "With `details`, each also has the `deposit` or `sale` of OrderAnswer"}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1360,10 +1363,10 @@ paths:
                     items:
                       title: OpenComplaint
                       type: object
-                      required: [order, decision_deadline_ms]
+                      required: [order]
                       properties:
                         order: {type: string}
-                        decision_deadline_ms: {type: string, description: "The last moment for a first decision. Under rules version 1, the one that version 2 would set"}
+                        decision_deadline_ms: {type: string, description: "The last moment for a first decision. Under rules version 1, the one that version 2 would set. Absent once the side that would lose by it has referred the complaint"}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1393,10 +1396,10 @@ paths:
                   ruling:
                     title: Ruling
                     type: object
-                    required: [refund_basis_points, appeal_ends_ms]
+                    required: [refund_basis_points]
                     properties:
                       refund_basis_points: {type: integer}
-                      appeal_ends_ms: {type: string, description: "The ruling is final from then on"}
+                      appeal_ends_ms: {type: string, description: "The ruling is final from then on. Absent during an appeal that does not lapse"}
                   hearing:
                     title: Hearing
                     description: Present while a complaint is open
@@ -1406,8 +1409,36 @@ paths:
                       needs_panel: {type: boolean}
                       may_convene: {type: boolean, description: "The caller can convene a panel now"}
                       may_resolve: {type: boolean, description: "The caller can decide the complaint alone"}
+                      may_refer: {type: boolean, description: "The caller can take the complaint to the stand-ins"}
+                      may_withdraw: {type: boolean, description: "The caller can take the complaint back"}
+                      referred: {type: boolean}
+                      on_silence: {type: string, enum: [BUYER_REFUNDED, SELLER_PAID, RULING_STANDS, DECISION_AWAITED], description: "What follows if nobody acts"}
                       decision_deadline_ms: {type: string, description: "Without a ruling by then, the buyer can take the price back, or the seller of a sealed order is paid"}
-                  complaint_deadline_ms: {type: string, description: "Until when the buyer can complain of the delivery; from rules version 3"}
+                  complaint_deadline_ms: {type: string, description: "Until when the buyer can complain of the delivery or the deposit; from rules version 3"}
+                  hearing_record: {$ref: "#/components/schemas/HearingRecord"}
+                  deposit: {$ref: "#/components/schemas/Deposit"}
+                  sale: {$ref: "#/components/schemas/OwnershipOrderRecord", description: "Present if the order buys the whole asset"}
+                  licence:
+                    title: OrderedLicence
+                    description: Of a settled order, from rules version 4
+                    type: object
+                    required: [state, paid]
+                    properties:
+                      state: {type: string, description: "OK, or the code that says why it cannot be used"}
+                      paid: {type: boolean, description: "It outlasts its seller's right"}
+                      until_ms: {$ref: "#/components/schemas/Number64"}
+                      added_ms: {$ref: "#/components/schemas/Number64", description: "As for a Grant"}
+                      waits: {type: boolean}
+                  remedies:
+                    description: What the caller can do now, from rules version 4
+                    type: array
+                    items:
+                      title: Remedy
+                      type: object
+                      required: [kind, command]
+                      properties:
+                        kind: {type: string, examples: [complain, refer-complaint, withdraw-complaint, settle-deposit, appeal]}
+                        command: {type: string}
                   hold:
                     title: PriceHold
                     description: An objection keeps the price in escrow
@@ -1415,8 +1446,8 @@ paths:
                     required: [asset, then]
                     properties:
                       asset: {type: string, description: "The order's asset, or a source of it"}
-                      until_ms: {type: string, description: "Absent once the buyer can cancel the order"}
-                      then: {type: string, enum: [SELLER_PAID, BUYER_REFUNDED], description: "What follows if nobody decides by then"}
+                      until_ms: {type: string, description: "Absent while a decision is awaited, and once the buyer can cancel the order"}
+                      then: {type: string, enum: [SELLER_PAID, BUYER_REFUNDED, DECISION_AWAITED], description: "What follows if nobody decides by then"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1462,7 +1493,7 @@ paths:
                     properties:
                       organisation: {type: string}
                       key: {$ref: "#/components/schemas/PublicKey"}
-                  basis: {type: string, enum: [ORDER, GRANT, OPEN, SAMPLE, METER], description: "A settled order answers GRANT"}
+                  basis: {type: string, enum: [ORDER, GRANT, OPEN, SAMPLE, METER, OWNER], description: "A settled order answers GRANT"}
                   asset: {type: string}
                   seller: {type: string}
                   holder: {type: string}
@@ -1477,6 +1508,32 @@ paths:
                   sealed: {$ref: "#/components/schemas/SealedOrder"}
                   uses_left: {$ref: "#/components/schemas/Number64"}
                   until_ms: {type: string, description: "The end of the licence; 0 in the open channel"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/deposits:
+    get:
+      operationId: listDeposits
+      tags: [market]
+      summary: The open and disputed deposits of the orders that the caller may read; for a delivery key, as seller
+      parameters:
+        - {name: asset, in: query, schema: {type: string}}
+        - {name: ripe, in: query, description: "only those that can be settled now", schema: {type: boolean}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of deposits
+          content:
+            application/json:
+              schema:
+                title: DepositPage
+                type: object
+                required: [deposits, stamp]
+                properties:
+                  deposits: {type: array, items: {$ref: "#/components/schemas/Deposit"}}
+                  next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -2555,6 +2612,7 @@ components:
         steps: {type: array, items: {$ref: "#/components/schemas/SaleStep"}}
         seller: {type: string}
         on_sale: {type: boolean, description: "a listing can be ordered now"}
+        rules: {type: integer, description: "the rules version in force"}
         grant: {type: string, description: "under which the seller can list"}
         grant_until_ms: {$ref: "#/components/schemas/Number64", description: "the end of that grant, or the latest end of a new one"}
         dues: {type: object, additionalProperties: {type: integer}, description: "least basis points of the other owners"}
@@ -2647,6 +2705,11 @@ components:
         grant: {$ref: "#/components/schemas/GrantRecord"}
         state: {type: string, description: "OK, or the code that says why it cannot be used"}
         effective_until_ms: {type: string, description: "The end of a paid licence that gained time while its use was stopped. Absent otherwise, and while a stop has no end."}
+        added_ms: {$ref: "#/components/schemas/Number64", description: "The time that it has gained"}
+        waits: {type: boolean, description: "Its term stands still until an office decides"}
+        revocation: {type: string, description: "The stop to appeal against, if an office revoked it"}
+        call_price_min: {$ref: "#/components/schemas/Money", description: "The least price of `per_calls` calls"}
+        per_calls: {type: integer}
         owners_basis_points: {type: integer, description: "The owners' share of what is earned under the grant"}
         price_min: {$ref: "#/components/schemas/Money", description: The least price that the owners have set}
         rests_on: {type: array, items: {type: string}, description: ids of the grants above it}
@@ -2853,6 +2916,21 @@ components:
           required: [key_id]
           properties:
             key_id: {$ref: "#/components/schemas/Hex"}
+    Deposit:
+      description: "The price of an order for calls, which claims draw down. A time is absent while it depends on a decision"
+      allOf:
+        - {$ref: "#/components/schemas/DepositRecord"}
+        - type: object
+          required: [order, asset, listing, rest]
+          properties:
+            order: {type: string}
+            asset: {type: string}
+            listing: {type: string}
+            rest: {$ref: "#/components/schemas/Money", description: "What is still in escrow. The members below are absent once it is 0"}
+            term_ends_ms: {$ref: "#/components/schemas/Number64"}
+            settle_after_ms: {$ref: "#/components/schemas/Number64"}
+            refund_basis_points: {type: integer, description: "The part of the rest that then goes back, unless somebody acts first"}
+            ripe: {type: boolean, description: "`settle_deposit` would pass now"}
     Meter:
       description: "A buyer's deposit for calls (docs/DELIVERY.md)"
       allOf:
@@ -2889,6 +2967,8 @@ components:
         public: {type: boolean, description: "Visitors find the listing in /v1/shop"}
         sealed: {type: string, description: "OK, or the code with which an order for a sealed delivery would be refused"}
         has_service: {type: boolean, description: "The seller has published a service to download from"}
+        sealed_required: {type: boolean, description: "The seller accepts only orders for a sealed delivery"}
+        deposit: {type: boolean, description: "The price stays in escrow, and claims draw it down"}
     SealedOrder:
       description: Present for a sealed order. A cancelled order keeps its last step
       type: object
@@ -2953,8 +3033,10 @@ components:
       required: [stop, kind]
       properties:
         stop: {type: string, description: "The subject of appeal_stop and decide_stop"}
-        kind: {type: string, enum: [FREEZE, SUSPENSION, NEGATIVE_REVIEW, CORE_GRADING, PROHIBITION, ADVERSE_FINDING, CLOSURE_AWAITED, CONSENT_WITHDRAWN]}
+        kind: {type: string, enum: [FREEZE, SUSPENSION, NEGATIVE_REVIEW, CORE_GRADING, PROHIBITION, ADVERSE_FINDING, CLOSURE_AWAITED, CONSENT_WITHDRAWN, REVOCATION]}
         form: {type: string}
+        may_appeal: {type: boolean, description: "The caller can appeal now; from rules version 4"}
+        own_appeal: {$ref: "#/components/schemas/StopAppeal", description: "The caller's open appeal"}
         until_ms: {$ref: "#/components/schemas/Number64"}
         due_ms: {$ref: "#/components/schemas/Number64"}
         by: {type: string}
@@ -2962,6 +3044,8 @@ components:
         reason: {type: string}
         evidence: {type: string}
         appeal: {type: object, title: PendingAppeal, additionalProperties: true, description: "`decide_by_ms`; for the parties and those who decide also `by`, `stop`, `reason`, `evidence` and `time_ms`"}
+        appeals: {type: array, items: {$ref: "#/components/schemas/StopAppeal"}, description: "In /v1/stops, for the owners and the offices: all open appeals"}
+        more_appeals_key: {type: string, description: "After 100 appellants, /v1/records lists them all under this key"}
         decision: {type: object, title: UpholdingDecision, additionalProperties: true, description: "Of an upheld stop: `by`, `upheld`, `reason` and `time_ms`"}
     ActiveFreeze:
       type: object
@@ -3009,6 +3093,8 @@ components:
         grant_record: {$ref: "#/components/schemas/GrantRecord"}
         owners_basis_points: {type: integer}
         price_min: {$ref: "#/components/schemas/Money"}
+        call_price_min: {$ref: "#/components/schemas/Money"}
+        per_calls: {type: integer}
     Payment:
       type: object
       required: [kind, transaction_id, height, time_ms, payer, price]
@@ -3022,6 +3108,7 @@ components:
         price: {$ref: "#/components/schemas/Money"}
         order: {type: string}
         usage_grant: {type: string}
+        deposit_status: {$ref: "#/components/schemas/DepositStatus", description: "If the price became a deposit; `paid` then shows what was drawn so far"}
         paid: {type: array, items: {$ref: "#/components/schemas/SettlementPart"}}
     Trade:
       type: object
@@ -3182,9 +3269,10 @@ components:
         objector: {type: string}
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex"}
+        product: {type: string, description: "made from the asset, if the sender appeals as its owner"}
     AppealStop:
       type: object
-      description: "A stop is named by its subject: \"asset/<code>\", \"organisation/<id>\", \"listing/<id>\"  the freeze of that record \"suspension/<code>\" \"review/<code>/<kind>[/<sector>]\"                    a negative review, such as \"review/<code>/ETHICS\" \"grading/<code>\"                                     a grading as core data \"statement/<id>\"                                     a statement that stands in the way of a requirement"
+      description: "A stop is named by its subject: \"asset/<code>\", \"organisation/<id>\", \"listing/<id>\"  the freeze of that record \"suspension/<code>\" \"review/<code>/<kind>[/<sector>]\"                    a negative review, such as \"review/<code>/ETHICS\" \"grading/<code>\"                                     a grading as core data \"statement/<id>\"                                     a statement that stands in the way of a requirement \"revocation/<key>\"                                   an office's revocation of a grant, an agreement, a listing or a role"
       properties:
         subject: {type: string}
         reason: {type: string}
@@ -3415,6 +3503,14 @@ components:
         threshold: {type: integer, format: int64, minimum: 0}
         evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
         kind: {$ref: "#/components/schemas/OrganisationKind", description: "of an organisation that was registered without one"}
+    ClockRecord:
+      type: object
+      description: "clock/<asset>: what the ledger needs to know how long the asset's paid licences can run."
+      required: [since_ms, longest_term_ms, subjects]
+      properties:
+        since_ms: {$ref: "#/components/schemas/Number64", description: "when the first of them was ordered"}
+        longest_term_ms: {$ref: "#/components/schemas/Number64"}
+        subjects: {type: array, items: {type: string}, description: "the keys of their latest sellers and listings"}
     CloseMeter:
       type: object
       description: "The buyer ends a running meter, or takes back the rest once the time for claims is over."
@@ -3561,6 +3657,7 @@ components:
         purposes: {type: array, items: {type: string}}
         acceptance_ms_max: {$ref: "#/components/schemas/Number64", description: "longest time from delivery to acceptance; 0: what the rules allow"}
         calls: {$ref: "#/components/schemas/CallOffer", description: "present when the licence is for calls instead of a file"}
+        sealed_only: {type: boolean, description: "every order must ask for a sealed delivery"}
     CurrencyRecord:
       type: object
       description: "\"currency/<code>\""
@@ -3568,6 +3665,29 @@ components:
       properties:
         exponent: {type: integer, format: int64, minimum: 0}
         name: {type: string}
+    DataStop:
+      type: object
+      required: [cause, origin, from_ms, until_ms, by, same_owners_only]
+      properties:
+        cause: {$ref: "#/components/schemas/DataStopCause"}
+        origin: {type: string, description: "the asset, review or statement"}
+        from_ms: {$ref: "#/components/schemas/Number64"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "the largest number: until somebody decides"}
+        by: {type: string, description: "the signer of a statement"}
+        same_owners_only: {type: boolean, description: "the owners' word does not stop other owners' assets"}
+        copy: {$ref: "#/components/schemas/AssetVerdict", description: "the stop names this asset with the content, so it may spare earlier ones"}
+    DataStopCause:
+      type: string
+      description: "CAUSE_HALT: frozen, suspended, objected to, or cancelled by an office · CAUSE_VERDICT: core data or a negative review · CAUSE_CLEARANCE: an expired certificate, or another sector's negative review"
+      enum: [DATA_STOP_CAUSE_UNSPECIFIED, CAUSE_HALT, CAUSE_VERDICT, CAUSE_CLEARANCE, CAUSE_PROHIBITION, CAUSE_FINDING, CAUSE_CONSENT]
+    DataStopsRecord:
+      type: object
+      description: "data-stops/asset/<code> and data-stops/digest/<hex>: when data was stopped, so that paid licences gain that time."
+      required: [stops, released, forgotten_ms]
+      properties:
+        stops: {type: array, items: {$ref: "#/components/schemas/DataStop"}}
+        released: {type: array, items: {$ref: "#/components/schemas/DataStop"}, description: "stops that have spared this asset since their until_ms"}
+        forgotten_ms: {$ref: "#/components/schemas/Number64", description: "stops that began until then count no more"}
     Dataset:
       type: object
       description: "What a catalogue record says of a dataset (DCAT 3 names)."
@@ -3662,6 +3782,27 @@ components:
       required: [keys]
       properties:
         keys: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "ids of the keys that are not revoked, in order of registration"}
+    DepositRecord:
+      type: object
+      description: "\"deposit/<order>\": the price of a settled order for calls. \"escrow/<order>\" holds what is neither drawn nor refunded."
+      required: [buyer, seller, exchange, status, paid, calls, claimed, open_meters, closed_ms]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        exchange: {type: string}
+        status: {$ref: "#/components/schemas/DepositStatus"}
+        price: {$ref: "#/components/schemas/Money"}
+        drawn: {$ref: "#/components/schemas/Money"}
+        refunded: {$ref: "#/components/schemas/Money"}
+        paid: {type: array, items: {$ref: "#/components/schemas/SettlementPart"}, description: "sums to `drawn`, in the order of the listing's split"}
+        calls: {$ref: "#/components/schemas/Number64", description: "of a package; 0 when the deposit is drawn by time"}
+        claimed: {$ref: "#/components/schemas/Number64"}
+        open_meters: {$ref: "#/components/schemas/Number64", description: "whose calls the seller may still claim"}
+        closed_ms: {$ref: "#/components/schemas/Number64"}
+    DepositStatus:
+      type: string
+      description: "DEPOSIT_RETURNED: the rest went back to the buyer, and the licence is over"
+      enum: [DEPOSIT_STATUS_UNSPECIFIED, DEPOSIT_OPEN, DEPOSIT_DISPUTED, DEPOSIT_PAID_OUT, DEPOSIT_RETURNED]
     DerivationRecord:
       type: object
       description: "derivation/<code>, written once, but for grants of the inputs that others follow on"
@@ -4003,8 +4144,10 @@ components:
         parent: {type: string, description: "grant under which a delegate grants; empty: the owner grants"}
         delegation_depth: {type: integer, format: int64, minimum: 0, description: "how many further levels may follow; below the parent's"}
         constraints: {type: array, items: {$ref: "#/components/schemas/Constraint"}}
-        owners_basis_points: {type: integer, format: int64, minimum: 0, description: "Only the owners set these two. They bind every delegate, and every product made under the grant. the owners' share of every price; 0: the network's least share"}
+        owners_basis_points: {type: integer, format: int64, minimum: 0, description: "Only the owners set the rest. These terms bind every delegate, and every product made under the grant. the owners' share of every price; 0: the network's least share"}
         price_min: {$ref: "#/components/schemas/Money", description: "least price of a licence, a paid use or a product"}
+        call_price_min: {$ref: "#/components/schemas/Money", description: "least price of `per_calls` calls"}
+        per_calls: {type: integer, format: int64, minimum: 0, description: "0 counts as 1"}
     GrantRole:
       type: object
       properties:
@@ -4017,6 +4160,19 @@ components:
     HashName:
       type: string
       enum: [HASH_NAME_UNSPECIFIED, SHA256, SM3]
+    HearingRecord:
+      type: object
+      description: "\"hearing/<order>\": stands beside the dispute's record."
+      required: [buyer, seller, exchange, withdrawn_ms]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        exchange: {type: string}
+        buyer_referral: {$ref: "#/components/schemas/Plea"}
+        seller_referral: {$ref: "#/components/schemas/Plea", description: "by the seller or an owner"}
+        decision: {$ref: "#/components/schemas/Plea", description: "An arbiter that decided alone. The dispute's record shows it as a panel with one seat."}
+        appeal_decision: {$ref: "#/components/schemas/Plea"}
+        withdrawn_ms: {$ref: "#/components/schemas/Number64"}
     HolderRecord:
       type: object
       description: "right/<asset>/<holder>: exists only when a grant was ever made to the holder, so one absence proof says \"never\"."
@@ -4192,6 +4348,13 @@ components:
         payee: {type: string}
         behind: {$ref: "#/components/schemas/Money"}
         ahead: {$ref: "#/components/schemas/Money"}
+    MeterSplitRecord:
+      type: object
+      description: "meter-split/<meter>: exists while a meter with a deposit is open."
+      required: [changes]
+      properties:
+        split: {$ref: "#/components/schemas/Split", description: "as it was at the opening"}
+        changes: {$ref: "#/components/schemas/Number64", description: "of the owners of the asset and its sources, until then"}
     MeterStatus:
       type: string
       enum: [METER_STATUS_UNSPECIFIED, METER_OPEN, METER_CLOSED]
@@ -4433,6 +4596,7 @@ components:
         record_application: {$ref: "#/components/schemas/RecordApplication"}
         issue_voucher: {$ref: "#/components/schemas/IssueVoucher"}
         trade_ownership: {$ref: "#/components/schemas/TradeOwnership"}
+        order_ownership: {$ref: "#/components/schemas/OrderOwnership", description: "split.proto"}
         propose_agreement: {$ref: "#/components/schemas/ProposeAgreement"}
         sign_agreement: {$ref: "#/components/schemas/SignAgreement"}
         change_agreement: {$ref: "#/components/schemas/ChangeAgreement"}
@@ -4451,9 +4615,28 @@ components:
         confirm_copy: {$ref: "#/components/schemas/ConfirmCopy"}
         release_key: {$ref: "#/components/schemas/ReleaseKey"}
         prove_bad_chunk: {$ref: "#/components/schemas/ProveBadChunk"}
+        withdraw_complaint: {$ref: "#/components/schemas/WithdrawComplaint"}
+        refer_complaint: {$ref: "#/components/schemas/ReferComplaint"}
+        settle_deposit: {$ref: "#/components/schemas/SettleDeposit"}
         open_meter: {$ref: "#/components/schemas/OpenMeter"}
         claim_meter: {$ref: "#/components/schemas/ClaimMeter"}
         close_meter: {$ref: "#/components/schemas/CloseMeter"}
+    OrderOwnership:
+      type: object
+      description: "The owners sell a whole asset with its data. The sellers and the buyer sign. The price waits in the escrow of an order without a listing, whose settlement passes the ownership."
+      properties:
+        asset: {type: string, description: "the first seven fields as in TradeOwnership"}
+        seller: {type: string}
+        buyer: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        client_reference: {type: string}
+        content: {$ref: "#/components/schemas/Hex"}
+        grants: {$ref: "#/components/schemas/Hex"}
+        exchange: {type: string, description: "hears a complaint"}
+        delivery_ms: {$ref: "#/components/schemas/Number64", description: "from the last signature to the delivery deadline; 0: seven days"}
+        acceptance_ms: {$ref: "#/components/schemas/Number64", description: "from that deadline to the acceptance deadline; 0: seven days, or what the rules allow"}
+        fees: {type: array, items: {$ref: "#/components/schemas/SplitShare"}, description: "at most one TAX, and then at most one EXCHANGE_FEE"}
+        sealed: {type: boolean, description: "the delivery must be sealed"}
     OrderRecord:
       type: object
       required: [id, listing, asset, buyer, seller, exchange, status, purpose, delivery_deadline_ms, acceptance_deadline_ms, delivered, complaint, usage_grant, placed_ms, settled_ms, paid, voucher, applications]
@@ -4500,11 +4683,40 @@ components:
         registered_ms: {$ref: "#/components/schemas/Number64"}
         claim_evidence: {$ref: "#/components/schemas/Hex"}
         claimed_ms: {$ref: "#/components/schemas/Number64", description: "when it was last given keys on evidence; 0: never"}
+    OwnerChangesRecord:
+      type: object
+      description: "grant-owners/<asset>: the changes of a licensed asset's owners under rules version 4 and later."
+      required: [changes, changed_ms, first_owners, first_changed_ms]
+      properties:
+        changes: {$ref: "#/components/schemas/Number64"}
+        changed_ms: {$ref: "#/components/schemas/Number64"}
+        first_owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "Meters from before the upgrade pay the owners from before the first change."}
+        first_changed_ms: {$ref: "#/components/schemas/Number64"}
+    OwnershipOrderRecord:
+      type: object
+      description: "order-sale/<order>. While the order is open, a ReferenceRecord at \"order-reserve/<content>/<first owner>\" names it."
+      required: [content, sources, signers]
+      properties:
+        split: {$ref: "#/components/schemas/Split"}
+        content: {$ref: "#/components/schemas/Hex"}
+        sources: {$ref: "#/components/schemas/Hex", description: "the state of pledges and sources that the buyer signed for"}
+        signers: {type: array, items: {type: string}, description: "of the sale; ascending"}
     OwnershipShare:
       type: object
       properties:
         organisation: {type: string}
         basis_points: {type: integer, format: int64, minimum: 0}
+    PactRecord:
+      type: object
+      description: "revenue-pact/<asset>: the last revenue terms that all co-owners signed."
+      required: [owners, owners_basis_points, until_ms, per_calls]
+      properties:
+        owners: {type: array, items: {type: string}}
+        owners_basis_points: {type: integer, format: int64, minimum: 0}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        price_min: {$ref: "#/components/schemas/Money"}
+        call_price_min: {$ref: "#/components/schemas/Money"}
+        per_calls: {type: integer, format: int64, minimum: 0}
     Panel:
       type: object
       required: [convened_by, seats, opinions_due_ms, last_opinion_ms, appeal_periods]
@@ -4615,6 +4827,18 @@ components:
       type: string
       description: "PRODUCTION: periods count working days · DEMO: periods count seconds"
       enum: [PROFILE_UNSPECIFIED, PRODUCTION, DEMO]
+    PromiseRecord:
+      type: object
+      description: "revenue-promise/<grant>: what the owners are owed besides \"revenue/<grant>\". A delegation copies its parent's record."
+      required: [asset, holder, per_calls, majority, minority_basis_points, minority]
+      properties:
+        asset: {type: string}
+        holder: {type: string}
+        call_price_min: {$ref: "#/components/schemas/Money"}
+        per_calls: {type: integer, format: int64, minimum: 0}
+        majority: {type: array, items: {type: string}, description: "the owners who signed the grant, if others did not; ascending"}
+        minority_basis_points: {type: integer, format: int64, minimum: 0, description: "the owners' share of the pact, which those others keep"}
+        minority: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "those others, with what they owned then"}
     ProposalRecord:
       type: object
       description: "\"proposal/<id>\""
@@ -4719,6 +4943,12 @@ components:
         from: {type: string, description: "must sign too"}
         money: {$ref: "#/components/schemas/Money"}
         reference: {type: string}
+    ReferComplaint:
+      type: object
+      description: "A side takes an undecided complaint or appeal to the stand-ins. No deadline decides against that side afterwards."
+      properties:
+        order: {type: string}
+        reason: {type: string}
     ReferenceRecord:
       type: object
       description: "\"reference/<organisation>/<kind>/<reference>\": makes a sender's own reference unique."
@@ -4892,6 +5122,22 @@ components:
         changed_ms: {$ref: "#/components/schemas/Number64"}
         signers: {type: array, items: {type: string}, description: "they signed every change after earlier_ms; ascending"}
         earlier_ms: {$ref: "#/components/schemas/Number64"}
+    RevocationRecord:
+      type: object
+      description: "revocation/<key of a grant, an agreement, a listing or a role>: one office revoked it, and an appeal can restore it."
+      required: [by, reason, evidence, time_ms, appeal_ends_ms, final_ms, keeps_place, grants, former_status, former_until_ms, lead]
+      properties:
+        by: {type: string}
+        reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        appeal_ends_ms: {$ref: "#/components/schemas/Number64"}
+        final_ms: {$ref: "#/components/schemas/Number64", description: "later than appeal_ends_ms while an appeal is open"}
+        keeps_place: {type: boolean, description: "until it is final, the grants still stand in the way of exclusive rights"}
+        grants: {type: array, items: {type: string}, description: "that ended with it"}
+        former_status: {type: integer, format: int64, minimum: 0, description: "What a successful appeal puts back. of the agreement or the listing"}
+        former_until_ms: {$ref: "#/components/schemas/Number64", description: "the end of the agreement or the role"}
+        lead: {type: boolean, description: "the role led its sector"}
     RevokeKey:
       type: object
       properties:
@@ -4913,6 +5159,7 @@ components:
       properties:
         grant: {type: string}
         reason: {type: string}
+        evidence: {$ref: "#/components/schemas/Hex", description: "32 bytes or empty; see the parameter right.revoke_needs_evidence"}
     RevokeRole:
       type: object
       properties:
@@ -4985,6 +5232,12 @@ components:
         key: {$ref: "#/components/schemas/Hex", description: "empty until the seller releases it"}
         proven_bad: {type: boolean}
         bad_chunk: {$ref: "#/components/schemas/Number64"}
+    SealingRecord:
+      type: object
+      description: "\"sealing/<listing>\": exists when the seller set CreateListing.sealed_only."
+      required: [sealed_only]
+      properties:
+        sealed_only: {type: boolean}
     SectorRecord:
       type: object
       description: "\"sector/<code>\""
@@ -5053,6 +5306,11 @@ components:
       description: "The validators of the next epoch, in index order; takes up the vote keys that their nodes have registered since."
       properties:
         nodes: {type: array, items: {type: string}}
+    SettleDeposit:
+      type: object
+      description: "Carries out the result of a complaint about a deposit, or pays out its rest after the term. The rules say who gets what."
+      properties:
+        order: {type: string}
     SettleOrder:
       type: object
       properties:
@@ -5099,6 +5357,14 @@ components:
         earlier_ms: {$ref: "#/components/schemas/Number64"}
         pledged_ms: {$ref: "#/components/schemas/Number64", description: "when the pledge last grew"}
         buyer: {type: string, description: "of all those products; empty once there have been several"}
+    Split:
+      type: object
+      description: "Also the record \"listing-split/<listing>\". That exists if the listing's split covers calls or uses, or if the ledger rounded an owner's share up."
+      required: [shares, seller, owners]
+      properties:
+        shares: {type: array, items: {$ref: "#/components/schemas/SplitShare"}, description: "sum 10,000; a share without an organisation goes to `owners`"}
+        seller: {type: string, description: "bears the rounding"}
+        owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}}
     SplitPart:
       type: string
       enum: [SPLIT_PART_UNSPECIFIED, TAX, EXCHANGE_FEE, SERVICE_FEE, OPERATOR, OWNER]
@@ -5429,6 +5695,7 @@ components:
         record_application: {oneOf: [{$ref: "#/components/schemas/RecordApplication"}, {type: "null"}]}
         issue_voucher: {oneOf: [{$ref: "#/components/schemas/IssueVoucher"}, {type: "null"}]}
         trade_ownership: {oneOf: [{$ref: "#/components/schemas/TradeOwnership"}, {type: "null"}]}
+        order_ownership: {oneOf: [{$ref: "#/components/schemas/OrderOwnership"}, {type: "null"}]}
         propose_agreement: {oneOf: [{$ref: "#/components/schemas/ProposeAgreement"}, {type: "null"}]}
         sign_agreement: {oneOf: [{$ref: "#/components/schemas/SignAgreement"}, {type: "null"}]}
         change_agreement: {oneOf: [{$ref: "#/components/schemas/ChangeAgreement"}, {type: "null"}]}
@@ -5447,6 +5714,9 @@ components:
         confirm_copy: {oneOf: [{$ref: "#/components/schemas/ConfirmCopy"}, {type: "null"}]}
         release_key: {oneOf: [{$ref: "#/components/schemas/ReleaseKey"}, {type: "null"}]}
         prove_bad_chunk: {oneOf: [{$ref: "#/components/schemas/ProveBadChunk"}, {type: "null"}]}
+        withdraw_complaint: {oneOf: [{$ref: "#/components/schemas/WithdrawComplaint"}, {type: "null"}]}
+        refer_complaint: {oneOf: [{$ref: "#/components/schemas/ReferComplaint"}, {type: "null"}]}
+        settle_deposit: {oneOf: [{$ref: "#/components/schemas/SettleDeposit"}, {type: "null"}]}
         open_meter: {oneOf: [{$ref: "#/components/schemas/OpenMeter"}, {type: "null"}]}
         claim_meter: {oneOf: [{$ref: "#/components/schemas/ClaimMeter"}, {type: "null"}]}
         close_meter: {oneOf: [{$ref: "#/components/schemas/CloseMeter"}, {type: "null"}]}
@@ -5470,6 +5740,17 @@ components:
       required: [until_ms]
       properties:
         until_ms: {$ref: "#/components/schemas/Number64", description: "whoever paid for a licence by then may still publish what it builds"}
+    WithdrawComplaint:
+      type: object
+      description: "The buyer takes its complaint back. A delivery then counts as accepted, and a deposit runs on."
+      properties:
+        order: {type: string}
+    WithdrawalsRecord:
+      type: object
+      description: "digest-withdrawn/<content>: the withdrawals of consent by the cyber-security authority, which reach every asset with this content. content-cleared/<product>/<content>: those on its sources that came earlier in the block in which it took on this content."
+      required: [statements]
+      properties:
+        statements: {type: array, items: {type: string}, description: "oldest first"}
     YearlySumRecord:
       type: object
       description: "statement-sum/<organisation>/<year>/<form>/<field>: ending a statement subtracts nothing."

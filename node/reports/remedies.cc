@@ -7,6 +7,7 @@
 #include "contracts/market/arbiters.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/money/deposit_records.h"
 #include "contracts/registry.h"
 
 namespace sanquan::reports {
@@ -71,10 +72,15 @@ std::vector<Remedy> remedies_for(const ReadView& view, const contracts::Context&
                 {kind, "sanquan trade " + kind + " --order " + order.id() + options});
         }
     };
-    offer(may_complain(view, now, order), "complain", " --reason REASON --evidence DIGEST");
-    offer(may_refer(view, now, order).passed(), "refer-complaint", " --reason REASON");
-    offer(may_withdraw_complaint(view, now, order), "withdraw-complaint", "");
-    offer(may_settle_deposit(view, now, order), "settle-deposit", "");
+    // Buyers poll their orders, so the cheap tests come first.
+    const bool has_deposit = contracts::is_running(contracts::deposit_status(view, order.id()));
+    if (contracts::is_disputed(view, order)) {
+        offer(may_refer(view, now, order).passed(), "refer-complaint", " --reason REASON");
+        offer(may_withdraw_complaint(view, now, order), "withdraw-complaint", "");
+    } else if (has_deposit || order.status() == wire::DELIVERED) {
+        offer(may_complain(view, now, order), "complain", " --reason REASON --evidence DIGEST");
+    }
+    offer(has_deposit && may_settle_deposit(view, now, order), "settle-deposit", "");
     if (has_ruling_to_appeal(view, now, order)) {
         remedies.push_back({"appeal", "sanquan attest dispute-appeal --of order/" + order.id() +
                                           " --set reason=REASON --evidence DIGEST"});

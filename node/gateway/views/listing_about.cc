@@ -4,7 +4,6 @@
 #include "contracts/core/records.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
-#include "contracts/rights/paid.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
@@ -40,7 +39,7 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
             {"sealed", text(contracts::decide_sealed_offer(view, block, listing))},
             {"sealed_required", contracts::is_sealed_only(view, listing.id())},
             {"deposit", sells_calls && listing.terms().has_price() &&
-                            !contracts::needs_agreement(listing.terms()) &&
+
                             block.has(contracts::Change::kOneEscrow)},
             {"has_service", view.get(keys::service(listing.seller())).has_value()}};
 }

@@ -1,6 +1,7 @@
 #include "node/reports/steps/orderable.h"
 
 #include "contracts/core/explain.h"
+#include "contracts/gate/gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -27,13 +28,24 @@ contracts::Verdict check_orderable(const ReadView& state, const contracts::Conte
     const wire::CreateListing& terms = listing.terms();
     const std::string& seller = listing.seller();
     SANQUAN_TRY_PASS(require_open(state, context, listing));
-    SANQUAN_TRY_PASS(tradable(state, context, terms.asset(), contracts::purposes_of(terms, "")));
+    const bool has_gate = context.has(contracts::Change::kOneGate);
+    const contracts::Giving order{.way = contracts::Way::kOrder,
+                                  .asset = terms.asset(),
+                                  .seller = seller,
+                                  .grant = terms.grant(),
+                                  .listing = listing.id(),
+                                  .price = &terms.price(),
+                                  .purposes = contracts::purposes_of(terms)};
+    SANQUAN_TRY_PASS(has_gate ? may_give(state, context, order)
+                              : tradable(state, context, terms.asset(), order.purposes));
     SANQUAN_TRY_PASS(contracts::require_impartial_exchange(state, terms, seller));
     if (terms.split_size() != 0) {
         SANQUAN_TRY_PASS(check_owners_paid(state, context, terms, seller));
     }
-    SANQUAN_TRY_PASS(require_franchise(state, context, listing.sector(), seller));
-    SANQUAN_TRY_PASS(require_selling_right(state, context, terms, seller));
+    if (!has_gate) {
+        SANQUAN_TRY_PASS(require_franchise(state, context, listing.sector(), seller));
+        SANQUAN_TRY_PASS(require_selling_right(state, context, terms, seller));
+    }
     // The exchange stands in for the buyer, because it is registered and is never the seller.
     const auto licence = contracts::usage_terms(listing, terms.exchange(), context.time);
     SANQUAN_TRY_PASS(contracts::check_grant({licence, seller, 0, "any order"}, context, state));
@@ -41,7 +53,8 @@ contracts::Verdict check_orderable(const ReadView& state, const contracts::Conte
         return contracts::kPass;
     }
     SANQUAN_TRY_PASS(check_listing_requirements(state, context, listing.id()));
-    return require_no_trade_stop(statement_stops(state, context, terms.asset(), seller));
+    return has_gate ? contracts::kPass
+                    : require_no_trade_stop(statement_stops(state, context, terms.asset(), seller));
 }
 
 }  // namespace sanquan::steps

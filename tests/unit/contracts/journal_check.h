@@ -44,6 +44,19 @@ inline void check_trade_leaves(const std::vector<journal::Row>& rows, const Cont
     CHECK((context.trade_log->hashes() == hashes));
 }
 
+// Turnover is what escrow paid out, so a deposit counts once. The buyer may be a payee, or get a refund beside.
+inline void check_turnover(const journal::Row& row) {
+    if (!row.is_trade() || !(row.subject.starts_with("O-") || row.operation == "claim_meter")) {
+        return;
+    }
+    Amount to_all;
+    for (const journal::Movement& moved : row.movements) {
+        to_all = *to_all.plus(moved.amount);
+    }
+    const Amount amount = row.amount.value_or(Amount());
+    CHECK((row.movement_of(row.buyer) == nullptr ? amount == to_all : amount <= to_all));
+}
+
 // `after` holds the writes of a done operation in its innermost savepoint.
 inline void check_journal(const wire::Operation& operation, const Context& context,
                           const std::string& subject, const Overlay& after) {
@@ -76,6 +89,7 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
     CHECK((stored == *rows));
     for (const journal::Row& row : stored) {
         INFO(row.operation);
+        check_turnover(row);
         if (row.kind <= journal::Kind::kVoucher || row.kind == journal::Kind::kNegotiation ||
             row.kind == journal::Kind::kGrant || row.kind == journal::Kind::kGrantEnd) {
             CHECK_FALSE((row.asset.empty() || row.seller.empty() || row.buyer.empty()));

@@ -11,6 +11,7 @@
 #include "contracts/core/records.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/remedies.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/words.h"
 
@@ -97,6 +98,18 @@ TEST_CASE("Reports follow the ledger step by step", "[reports]") {
         CHECK(report_of(reports::due, world, options, {}, false)[1].rows.empty());
         return sorted_list(
             cells(report_of(reports::due, world, options), "due", {"party", "kind"}));
+    };
+    // ask remedies ORDER PARTY
+    words.questions["remedies"] = [](const World& world, const Words& given) {
+        const Context now = world.context();
+        const Context asked{now.chain, now.height, now.time,    {},
+                            0,         given[1],   now.signers, now.rules};
+        const auto order = load_existing<wire::OrderRecord>(world.state(), keys::order(given[0]));
+        Words kinds;
+        for (const reports::Remedy& remedy : reports::remedies_for(world.state(), asked, order)) {
+            kinds.push_back(remedy.kind);
+        }
+        return sorted_list(kinds);
     };
     // ask capped TABLE COLUMN…
     words.questions["capped"] = [](const World& world, const Words& given) {
