@@ -73,14 +73,15 @@ bool rests_on_target(const ReadView& view, const Stop& stop, const std::string& 
     });
 }
 
-void restore_agreement(Overlay& overlay, const Stop& stop,
+// The agreement gains the time that its licences gain, so that its duties last as long as they do.
+void restore_agreement(Overlay& overlay, TimeMs now, const Stop& stop,
                        const wire::RevocationRecord& revocation) {
     auto agreement = load_existing<wire::AgreementRecord>(overlay, stop.target);
     if (agreement.status() == wire::AGREEMENT_TERMINATED_FOR_BREACH) {
         agreement.clear_breaches();
     }
     agreement.set_status(static_cast<wire::AgreementStatus>(revocation.former_status()));
-    agreement.set_ends_ms(revocation.former_until_ms());
+    agreement.set_ends_ms(revocation.former_until_ms() + (now.value - revocation.time_ms()));
     agreement.clear_reason();
     store(overlay, stop.target, agreement);
 }
@@ -177,7 +178,7 @@ void reverse_revocation(Overlay& overlay, const Context& context, const Stop& st
     overlay.erase(keys::revocation(stop.target));
     const std::string_view kind = kind_of_key(stop.target);
     if (kind == "agreement") {
-        restore_agreement(overlay, stop, revocation);
+        restore_agreement(overlay, context.time, stop, revocation);
     } else if (kind == "listing") {
         auto listing = load_existing<wire::ListingRecord>(overlay, stop.target);
         listing.set_status(static_cast<wire::ListingStatus>(revocation.former_status()));

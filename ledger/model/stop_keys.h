@@ -1,6 +1,9 @@
 // The state keys of the door for stops (state_stop.proto). A subject is itself a state key.
 #pragma once
 
+#include <cstddef>
+
+#include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::keys {
@@ -11,7 +14,10 @@ inline Bytes stop_case(ByteView subject, ByteView topic, ByteView signer = {}) {
 }
 // One party's latest appeal in a case. An empty party gives the prefix of all of them.
 inline Bytes stop_appeal(ByteView case_key, ByteView party) {
-    return join({"stop-appeal", case_key.substr(case_key.find('/') + 1), party});
+    // BOUND: with the longest names everywhere, the end of the signer's name would not fit into a key.
+    constexpr std::size_t kCaseBytesMax =
+        limits::kStateKeyBytesMax - limits::kIdentifierBytesMax - ByteView("stop-appeal//").size();
+    return join({"stop-appeal", case_key.substr(case_key.find('/') + 1, kCaseBytesMax), party});
 }
 inline Bytes revocation(ByteView subject) { return join({"revocation", subject}); }
 inline Bytes data_stops(ByteView subject) { return join({"data-stops", subject}); }

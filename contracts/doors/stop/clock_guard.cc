@@ -21,6 +21,7 @@
 #include "contracts/rights/clock.h"
 #include "contracts/rights/content_ties.h"
 #include "contracts/rights/data_stops.h"
+#include "contracts/rights/revocations.h"
 #include "contracts/rights/use_chain.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -241,11 +242,13 @@ Verdict clock_statement(Passage& passage, const Written<wire::StatementRecord>& 
     return kPass;
 }
 
+// After a final revocation the term runs out, because the owners would otherwise be bound for ever.
 void note_listing_stop(Passage& passage, ByteView key) {
-    const bool is_revoked =
-        peek_existing<wire::ListingRecord>(passage.overlay, key)->status() == wire::LISTING_REVOKED;
-    note_stop(passage.overlay, key, passage.context.time,
-              is_revoked ? kUntilDecided : frozen_until(passage.overlay, passage.context, key));
+    const TimeMs now = passage.context.time;
+    const auto revocation = or_blank(open_revocation(passage.overlay, now, key));
+    note_stop(
+        passage.overlay, key, now,
+        std::max(revocation->final_ms(), frozen_until(passage.overlay, passage.context, key)));
 }
 
 Verdict clock_listing(Passage& passage, const Written<wire::ListingRecord>& listing) {
@@ -267,9 +270,11 @@ Verdict clock_freeze(Passage& passage, const Written<wire::FreezeRecord>& freeze
 // An appeal, a decision or an accepted answer changes the end of a stop without writing its statement.
 template <typename Record>
 Verdict clock_case(Passage& passage, const Written<Record>& written) {
+    const std::string id(kind_of_key(written.id.substr(written.id.find('/') + 1)));
     if (kind_of_key(written.id) == "asset") {
-        note_data_stops(passage,
-                        std::string(kind_of_key(written.id.substr(written.id.find('/') + 1))));
+        note_data_stops(passage, id);
+    } else if (kind_of_key(written.id) == "listing") {
+        note_listing_stop(passage, keys::listing(id));
     }
     return kPass;
 }
