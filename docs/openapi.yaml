@@ -2706,6 +2706,7 @@ components:
         state: {type: string, description: "OK, or the code that says why it cannot be used"}
         effective_until_ms: {type: string, description: "The end of a paid licence that gained time while its use was stopped. Absent otherwise, and while a stop has no end."}
         added_ms: {$ref: "#/components/schemas/Number64", description: "The time that it has gained"}
+        paid: {type: boolean, description: "From rules version 4: it was paid for in advance, so the owners cannot revoke it"}
         waits: {type: boolean, description: "Its term stands still until an office decides"}
         revocation: {type: string, description: "The stop to appeal against, if an office revoked it"}
         call_price_min: {$ref: "#/components/schemas/Money", description: "The least price of `per_calls` calls"}

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "contracts/core/records.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/revocations.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/stops.h"
@@ -195,7 +196,7 @@ struct RightsQuestion {
 };
 
 json::object shown_grant(const RightsQuestion& question, const NotingView& view,
-                         const contracts::HeldGrant& grant) {
+                         const contracts::BlockContext& block, const contracts::HeldGrant& grant) {
     json::object shown = grant_json(grant);
     add_revenue_terms(question.now, grant.id, question.viewer, shown);
     if (shown.contains("owners_basis_points")) {
@@ -203,6 +204,10 @@ json::object shown_grant(const RightsQuestion& question, const NotingView& view,
     }
     if (shown.contains("call_price_min")) {
         view.note(keys::promise(grant.id));
+    }
+    if (block.has(contracts::Change::kOnePaid)) {
+        shown["paid"] = contracts::is_paid(view.unnoted(), contracts::question_context(block),
+                                           grant.id, grant.record);
     }
     const Bytes key = keys::grant(grant.id);
     if (grant.state == Code::kGrantRevoked &&
@@ -239,7 +244,7 @@ Result<std::size_t> answer_own_rights(const RightsQuestion& question, const Noti
         const auto then = contracts::load<wire::GrantRecord>(view.unnoted(), keys::grant(id));
         if (then && names(*then, reader)) {
             grants.push_back(
-                shown_grant(question, view, contracts::describe_grant(view, block, id)));
+                shown_grant(question, view, block, contracts::describe_grant(view, block, id)));
         }
     }
     if (!own.next_cursor.empty()) {
@@ -258,7 +263,7 @@ Result<std::size_t> answer_rights(const RightsQuestion& question, const NotingVi
     }
     json::array grants;
     const auto add = [&](const contracts::HeldGrant& grant) {
-        grants.push_back(shown_grant(question, view, grant));
+        grants.push_back(shown_grant(question, view, block, grant));
     };
     std::size_t scanned = 0;
     SANQUAN_TRY_ASSIGN(const auto page, read_page_number(question.call));

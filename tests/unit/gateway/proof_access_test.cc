@@ -3,6 +3,8 @@
 #include "ledger/base/amount.h"
 #include "ledger/codec/proof.pb.h"
 #include "ledger/codec/state_asset.pb.h"
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/state_stop.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/store/memory_kv_store.h"
 #include "ledger/store/state_store.h"
@@ -118,6 +120,38 @@ TEST_CASE("absence is not proven beside another party's secret", "[gateway][proo
     }
     // Overseeing the bids does not open the balance before them.
     CHECK(state.ask("X-OWNER", "bid/T-1/0", at) == Code::kForbidden);
+}
+
+TEST_CASE("a record beside an order or a grant is open to their parties alone",
+          "[gateway][proof]") {
+    ProvenState state;
+    wire::OrderRecord order;
+    order.set_asset(nth_asset(1));
+    order.set_buyer("X-A");
+    wire::DisputeRecord dispute;
+    dispute.set_buyer("X-A");
+    wire::GrantRecord grant;
+    grant.set_asset(nth_asset(1));
+    grant.set_holder("X-A");
+    wire::StopAppeal appeal;
+    appeal.set_by("X-A");
+    state.commit({{keys::order("O-1"), encode(order)},
+                  {keys::dispute("O-1"), encode(dispute)},
+                  {keys::grant("G-1"), encode(grant)}});
+    const StateWrites beside{{"deposit/O-1", ""},
+                             {"hearing/O-1", ""},
+                             {"order-sale/O-1", ""},
+                             {"revocation/grant/G-1", ""},
+                             {"stop-appeal/grant/G-1/revocation/-/X-A", encode(appeal)}};
+    state.commit(beside);
+    for (const auto& write : beside) {
+        const Bytes& key = write.first;
+        CAPTURE(key);
+        CHECK(state.ask("X-A", key) == Code::kOk);
+        CHECK(state.ask("X-OWNER", key) == Code::kOk);
+        CHECK(state.ask("X-F", key) == Code::kForbidden);
+        CHECK(state.ask("", key) == Code::kAuthenticationRequired);
+    }
 }
 
 TEST_CASE("entitled readers keep their proofs of absence", "[gateway][proof]") {
