@@ -11,7 +11,7 @@
 #include "contracts/gate/former_seller.h"
 #include "contracts/gate/gate.h"
 #include "contracts/gate/licensee.h"
-#include "contracts/market/market_gate.h"
+#include "contracts/market/first_fee.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/meter_split.h"
 #include "contracts/market/meters.h"
@@ -34,11 +34,15 @@
 #include "contracts/rights/grants.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/use_chain.h"
+#include "ledger/model/delivery_keys.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
+
+// How long after a paid use its download outlasts a seller's revocation: one day.
+constexpr std::uint64_t kPaidDownloadMs = 86'400'000;
 
 // Runs the operation as if `sender` had signed it alone.
 Verdict try_out(const wire::Operation& operation, const std::string& sender, const Context& now,
@@ -304,6 +308,22 @@ Verdict require_recorded_use(const ReadView& view, const AccessTerms& terms,
     return refuse(terms.uses_left == 0U ? Code::kUseCountExceeded : Code::kAccessUseNeeded);
 }
 
+// Whoever was paid for a use cannot take its download back by revoking the licence. An authority can.
+void overlook_sellers_revocation(const std::string& grant, const Context& now, Overlay& scratch) {
+    const auto usage = or_blank(peek<wire::UsageRecord>(scratch, keys::use(grant)));
+    if (now.time.value > usage->last_use_ms() + kPaidDownloadMs) {
+        return;
+    }
+    for (GrantLink& link : grant_chain(scratch, grant)) {
+        const std::string& revoker = link.record.revoked_by();
+        if (revoker == link.record.grantor() ||
+            share_of(*peek_asset(scratch, link.record.asset()), revoker) > 0) {
+            link.record.clear_revoked_ms();
+            store(scratch, keys::grant(link.id), link.record);
+        }
+    }
+}
+
 Verdict check_licensed_file(const ReadView& view, const Context& now, const AccessTerms& terms,
                             const std::string& use) {
     SANQUAN_TRY_PASS(require_active(view, now, terms.seller));
@@ -311,9 +331,14 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
         return refuse(Code::kAccessNoContent);
     }
     Verdict recorded = terms.is_metered ? require_recorded_use(view, terms, use) : kPass;
-    const bool has_paid_fee = terms.is_metered && terms.is_paid_by_use && recorded.passed();
+    const bool has_paid_fee = terms.basis == AccessBasis::kOrder
+                                  ? exists(view, keys::first_fee(terms.order))
+                                  : terms.is_paid_by_use && recorded.passed();
     const Taking taking{has_paid_fee ? Taking::Kind::kDownloadOfPaidUse : Taking::Kind::kDownload};
     Overlay scratch(view);
+    if (has_paid_fee && terms.basis == AccessBasis::kGrant && now.has(Change::kOnePaid)) {
+        overlook_sellers_revocation(terms.grant, now, scratch);
+    }
     SANQUAN_TRY_PASS(terms.basis == AccessBasis::kOrder
                          ? try_order(terms, taking, now, scratch)
                          : try_use(terms.grant, taking, now, scratch));

@@ -70,7 +70,7 @@ Question make_question(const ReadView& view, const Context& context, const Givin
             giving,
             asset,
             peek<wire::ContentTiesRecord>(view, keys::content_ties(giving.asset)),
-            asset.derived() ? sources_of_product(view, giving.asset)
+            asset.derived() ? sources_of_asset(view, giving.asset)
                             : std::vector<wire::AggregationInput>(),
             has_order_requirements(view, context)};
 }

@@ -1,11 +1,9 @@
 #include "contracts/market/market_gate.h"
 
-#include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/gate/gate.h"
 #include "contracts/market/before_4_gate.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/odrl/odrl_usable.h"
 #include "contracts/rights/asset_rules.h"
 
 namespace sanquan::contracts {
@@ -70,12 +68,6 @@ Verdict may_sell(const ReadView& view, const Context& context, const std::string
                      .seller = seller,
                      .party = buyer,
                      .source_grants_max = source_grants_max});
-}
-
-bool fee_exceeds_price(const wire::CreateListing& terms, const wire::Money& price) {
-    const auto fee = least_payment(terms.constraints());
-    return fee && !amount_of(*fee).is_zero() &&
-           (fee->currency() != price.currency() || amount_of(*fee) > amount_of(price));
 }
 
 }  // namespace sanquan::contracts

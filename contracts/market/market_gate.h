@@ -26,7 +26,4 @@ Verdict may_sell(const ReadView& view, const Context& context, const std::string
                  const wire::AssetRecord& asset, const std::string& seller,
                  const std::string& buyer, std::size_t source_grants_max = kSourceGrantsMax);
 
-// Whether the listing asks more for each use than `price` pays. The download before the settlement would then be a gift.
-bool fee_exceeds_price(const wire::CreateListing& terms, const wire::Money& price);
-
 }  // namespace sanquan::contracts

@@ -64,7 +64,7 @@ std::vector<wire::StandingWithdrawal> withdrawals_on_sources(const ReadView& vie
                                                              const Context& context,
                                                              const std::string& product) {
     std::vector<wire::StandingWithdrawal> found;
-    for (const wire::AggregationInput& source : sources_of_product(view, product)) {
+    for (const wire::AggregationInput& source : sources_of_asset(view, product)) {
         const wire::TwinsRecord twins = twins_of(view, source.asset()).record;
         if (!twins.standing().empty()) {
             found.push_back(*twins.standing().rbegin());

@@ -49,14 +49,6 @@ std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& vi
     return sources;
 }
 
-std::vector<wire::AggregationInput> sources_of_product(const ReadView& view,
-                                                       std::string_view code) {
-    auto sources = sources_of(
-        view, peek_existing<wire::DerivationRecord>(view, keys::derivation(code))->inputs());
-    SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
-    return std::move(*sources);
-}
-
 Verdict refuse_source(const wire::AggregationInput& source, Code because) {
     return refuse(Code::kParentGrantEnded,
                   {fact("input", source.asset()), fact("grant", source.grant()),

@@ -28,9 +28,6 @@ inline constexpr std::size_t kSourceGrantsMax = kSourcesMax * (limits::kDelegati
 std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& view,
                                                               const Inputs& inputs);
 
-// The same for a derived asset, whose sources are never too many.
-std::vector<wire::AggregationInput> sources_of_product(const ReadView& view, std::string_view code);
-
 // kParentGrantEnded, with the refusal of the source or of its grant as a fact.
 Verdict refuse_source(const wire::AggregationInput& source, Code because);
 

@@ -10,5 +10,7 @@ inline Bytes delivery_keys(ByteView organisation) { return join({"delivery-keys"
 inline Bytes service(ByteView organisation) { return join({"service", organisation}); }
 // The latest seller of the asset that ran a delivery service.
 inline Bytes former_owner(ByteView asset) { return join({"former-owner", asset}); }
+// The split of an order whose whole price is the fee for its first download.
+inline Bytes first_fee(ByteView order) { return join({"first-fee", order}); }
 
 }  // namespace sanquan::keys
