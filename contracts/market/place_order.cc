@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/fair_split.h"
+#include "contracts/market/first_fee.h"
 #include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
@@ -54,11 +55,12 @@ Verdict check_agreed_price(const wire::PlaceOrder& operation, const wire::Listin
         }
         agreed = negotiation->price();
     }
-    if (!same_price(operation.price(), agreed)) {
+    if (!same_price(operation.price(), agreed) &&
+        !adds_first_fee(context, listing.terms(), agreed, operation.price())) {
         return refuse(Code::kPriceMismatch, {{"price", price_text(operation.price())}},
                       {{"price", price_text(agreed)}});
     }
-    return kPass;
+    return check_first_fee(view, context, listing, operation);
 }
 
 Verdict check_buyer(const ReadView& view, const Context& context) {
@@ -168,6 +170,7 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
         wire::EscrowRecord escrow;
         *escrow.mutable_money() = operation.price();
         store(overlay, keys::escrow(order.id()), escrow);
+        split_first_fee(overlay, stage.context, *listing, order);
     }
     if (!operation.negotiation().empty()) {
         const auto key = keys::negotiation(operation.negotiation());

@@ -8,7 +8,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "contracts/market/market_gate.h"
+#include "contracts/market/first_fee.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
