@@ -12,6 +12,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/dues.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/pledges.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_ownership.pb.h"
@@ -46,8 +47,11 @@ std::set<std::string> grants_to_show(const ReadView& view, const std::string& co
     return ids;
 }
 
-bool owners_can_revoke(const ReadView& view, const std::string& id,
-                       const wire::GrantRecord& grant) {
+bool owners_can_revoke(const ReadView& view, const contracts::Context& context,
+                       const std::string& id, const wire::GrantRecord& grant) {
+    if (context.has(contracts::Change::kOnePaid)) {
+        return !contracts::is_paid(view, context, id, grant);
+    }
     return grant.order().empty() && !contracts::exists(view, keys::in_kind(id));
 }
 
@@ -95,7 +99,9 @@ bool others_can_revoke(const ReadView& view, const contracts::Context& context,
 std::uint64_t share_of_sources(const ReadView& view, const contracts::Context& context,
                                const std::vector<contracts::Stake>& sources) {
     std::uint64_t total = 0;
-    for (const auto& [owner, due] : contracts::dues_of(view, context, {}, sources, "")) {
+    const auto rounded = context.has(contracts::Change::kOneSplit) ? contracts::DuesRounded::kUp
+                                                                   : contracts::DuesRounded::kDown;
+    for (const auto& [owner, due] : contracts::dues_of(view, context, {}, sources, "", rounded)) {
         total += due;
     }
     return total == 0 ? 0
@@ -120,7 +126,7 @@ void add_remaining_rights(const ReadView& sold, const contracts::Context& contex
             continue;
         }
         const wire::GrantRecord grant = contracts::load_term(sold, id);
-        const bool revocable = owners_can_revoke(sold, id, grant);
+        const bool revocable = owners_can_revoke(sold, context, id, grant);
         const bool operates = grant.right() == wire::OPERATION_MANAGEMENT;
         irrevocable = std::max(irrevocable, revocable ? 0 : until);
         operated = std::max(operated, operates ? until : 0);
