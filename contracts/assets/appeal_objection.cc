@@ -66,9 +66,9 @@ Verdict AppealObjectionContract::check(const Preflighted<Operation>& stage, cons
         return refuse(Code::kObjectionOpen, facts);
     }
     const wire::AssetRecord asset = load_asset(view, operation.asset());
-    const bool is_owners_turn = share_of(asset, context.sender) > 0 &&
-                                asset.appeal_ends_ms() != 0 &&
-                                leaves_owners_appeal(view, context, asset, *objection);
+    const bool is_owners_turn =
+        share_of(asset, context.sender) > share_of(asset, objection->appeal().appealed_by()) &&
+        asset.appeal_ends_ms() != 0 && leaves_owners_appeal(view, context, asset, *objection);
     if (objection->has_appeal() && !is_owners_turn) {
         return refuse(Code::kAppealRepeated, facts);
     }

@@ -13,6 +13,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/use_chain.h"
 #include "ledger/model/suite.h"
 
 namespace sanquan::contracts {
@@ -152,7 +153,7 @@ bool leaves_owners_appeal(const ReadView& view, const Context& context,
     const std::string& appellant = objection.appeal().appealed_by();
     return context.has(Change::kOwnAppeals) && objection.state() == wire::OBJECTION_UPHELD &&
            objection.appeal().against() == wire::OBJECTION_UPHELD &&
-           share_of(asset, appellant) == 0 &&
+           share_of(asset, appellant) < share_of(asset, largest_owner(asset)) &&
            !holds_role(view, context, appellant, wire::LEADING_GROUP);
 }
 

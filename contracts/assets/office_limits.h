@@ -41,7 +41,7 @@ bool replaces_silent_office(const ReadView& view, const Context& context,
 bool loses_right_with(const ReadView& view, const Context& context, const std::string& code,
                       const std::string& product);
 
-// Whether such a party appealed against the asset's end and lost. That does not use up the owners' appeal.
+// Whether such a party, or a smaller owner, appealed against the asset's end and lost. A larger owner can still appeal.
 bool leaves_owners_appeal(const ReadView& view, const Context& context,
                           const wire::AssetRecord& asset, const wire::ObjectionRecord& objection);
 

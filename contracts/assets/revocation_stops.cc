@@ -14,6 +14,8 @@
 #include "contracts/rights/clock.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/grants.h"
+#include "contracts/rights/majority.h"
+#include "contracts/rights/paid.h"
 #include "contracts/rights/revocations.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/stops.h"
@@ -71,6 +73,17 @@ bool rests_on_target(const ReadView& view, const Stop& stop, const std::string& 
                     peek_existing<wire::OrderRecord>(view, keys::order(order))->listing()) ==
                     stop.target);
     });
+}
+
+// The buyer of an asset saw the grant as revoked, so one that nobody paid for does not return against its will.
+Verdict require_new_owners_consent(const ReadView& view, const Context& context,
+                                   const std::string& id) {
+    const auto chain = term_chain(view, id);
+    const wire::AssetRecord asset = load_asset(view, chain.front().record.asset());
+    return is_paid(view, context, id, chain.front().record) ||
+                   share_of(asset, chain.back().record.grantor()) > 0
+               ? kPass
+               : require_owner_signatures(view, context, asset);
 }
 
 // The agreement gains the time that its licences gain, so that its duties last as long as they do.
@@ -163,20 +176,27 @@ Verdict check_reversal(const ReadView& view, const Context& context, const Stop&
     if (kind_of_key(stop.target) == "role") {
         return check_grant(revoked_role(stop, revocation), Authority::kLeadingGroup, view, context);
     }
-    return revocation.keeps_place() || revocation.grants().empty()
-               ? kPass
-               : check_place_still_free(revocation.grants(0), context, view);
+    if (revocation.keeps_place() || revocation.grants().empty()) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(require_new_owners_consent(view, context, revocation.grants(0)));
+    return check_place_still_free(revocation.grants(0), context, view);
 }
 
 void reverse_revocation(Overlay& overlay, const Context& context, const Stop& stop) {
-    const wire::RevocationRecord revocation = revocation_of(overlay, stop);
+    wire::RevocationRecord revocation = revocation_of(overlay, stop);
+    const std::string_view kind = kind_of_key(stop.target);
+    if (kind == "grant" &&
+        require_new_owners_consent(overlay, context, std::string(after_first_part(stop.target)))
+            .refused()) {
+        revocation.clear_grants();
+    }
     for (const std::string& id : revocation.grants()) {
         restore_grant(id, context, overlay);
         note_stop(overlay, keys::grant(id), context.time, context.time.value);
         note_settlement(overlay, context, id);
     }
     overlay.erase(keys::revocation(stop.target));
-    const std::string_view kind = kind_of_key(stop.target);
     if (kind == "agreement") {
         restore_agreement(overlay, context.time, stop, revocation);
     } else if (kind == "listing") {
@@ -185,7 +205,7 @@ void reverse_revocation(Overlay& overlay, const Context& context, const Stop& st
         store(overlay, stop.target, listing);
     } else if (kind == "role") {
         write_grant(revoked_role(stop, revocation), context.sender, context, overlay);
-    } else if (revocation.grants().empty()) {  // the grant served only the products that were sold
+    } else if (revocation.grants().empty()) {  // the grant serves only the products that were sold
         const Bytes key = keys::pledge(after_first_part(stop.target));
         auto pledge = load_existing<wire::PledgeRecord>(overlay, key);
         pledge.set_spared(true);
