@@ -31,6 +31,13 @@ bool can_stop_own_purchase(const ReadView& view, const Context& context,
            owners_with_sources(view, order.asset()).contains(order.buyer());
 }
 
+bool have_pledges_changed(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order) {
+    const auto sale = peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()));
+    const std::set<std::string> signers(sale->signers().begin(), sale->signers().end());
+    return state_of_pledges(view, context, order.asset(), signers) != sale->sources();
+}
+
 }  // namespace
 
 Bytes reserve_key(const wire::AssetRecord& asset) {
@@ -71,10 +78,8 @@ Verdict may_pass_ownership(const ReadView& view, const Context& context,
         return kPass;
     }
     const std::string& code = order.asset();
-    const auto sale = peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()));
     // A buyer's program settles without asking, so its signature here would be no consent to a change.
-    const std::set<std::string> signers(sale->signers().begin(), sale->signers().end());
-    if (state_of_pledges(view, context, code, signers) != sale->sources()) {
+    if (have_pledges_changed(view, context, order)) {
         return refuse(Code::kSaleChanged, {fact("asset", code)},
                       {fact("operation", "cancel_order")});
     }
@@ -106,7 +111,8 @@ std::vector<Fact> pass_ownership(Overlay& overlay, const Context& context,
 }
 
 bool is_overdue_sale(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    if (!sells_ownership(order) ||
+    if (!sells_ownership(order) || order.status() == wire::SETTLED ||
+        order.status() == wire::REFUNDED ||
         (context.sender != order.buyer() && context.sender != order.seller())) {
         return false;
     }
@@ -114,6 +120,11 @@ bool is_overdue_sale(const ReadView& view, const Context& context, const wire::O
     const bool is_ripe =
         ruling ? context.time >= ruling->final_from
                : order.status() == wire::DELIVERED || order.status() == wire::DELIVERY_ACCEPTED;
+    // SECURITY: a confirmed copy is not among these, because its key may be on the way.
+    if ((is_ripe || (order.status() == wire::FUNDED && order.delivered().empty())) &&
+        have_pledges_changed(view, context, order)) {
+        return true;
+    }
     return is_ripe && context.time > period_end(view, context, Parameter::kComplaintPeriods,
                                                 complaint_deadline(view, context, order),
                                                 TimeMs{order.placed_ms()});

@@ -33,8 +33,8 @@ Verdict may_pass_ownership(const ReadView& view, const Context& context,
 std::vector<Fact> pass_ownership(Overlay& overlay, const Context& context,
                                  const wire::OrderRecord& order);
 
-// Whether the sender is a party to a delivered sale that should long have been settled. It may then cancel the order,
-// provided that the door for ownership finds that the asset cannot pass.
+// Whether the sender is a party to a sale that the sellers have spoiled, or that should long have been settled. It may then
+// cancel the order, provided that the door for ownership finds that the asset cannot pass.
 bool is_overdue_sale(const ReadView& view, const Context& context, const wire::OrderRecord& order);
 
 }  // namespace sanquan::contracts

@@ -130,7 +130,7 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
             *promise.add_minority() = owner;
         }
     }
-    const Bytes key = keys::pact(grant.asset());
+    const auto pact = running_pact(overlay, context, grant.asset(), *asset);
     if (promise.minority().empty()) {
         wire::PactRecord agreed;
         agreed.mutable_owners()->Swap(promise.mutable_majority());
@@ -139,13 +139,15 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
         *agreed.mutable_price_min() = grant.price_min();
         *agreed.mutable_call_price_min() = grant.call_price_min();
         agreed.set_per_calls(std::max(grant.per_calls(), 1U));
-        if (grant.owners_basis_points() != 0 || grant.has_price_min() ||
-            grant.has_call_price_min()) {
-            store(overlay, key, agreed);
+        const bool states_terms =
+            grant.owners_basis_points() != 0 || grant.has_price_min() || grant.has_call_price_min();
+        // A signature under a short grant gives up no longer pact.
+        if (states_terms && (!pact || pact->until_ms() <= agreed.until_ms())) {
+            store(overlay, keys::pact(grant.asset()), agreed);
         }
         return;
     }
-    if (const auto pact = running_pact(overlay, context, grant.asset(), *asset)) {
+    if (pact) {
         promise.set_minority_basis_points(pact->owners_basis_points());
     }
 }
