@@ -5,6 +5,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/doors/right/guards.h"
+#include "contracts/money/deposit_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -60,7 +61,8 @@ Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& 
     const wire::GrantRecord& before = *written.before;
     const Context& context = passage.context;
     const ReadView& view = passage.overlay;
-    if (context.signers.contains(before.holder()) || !is_paid(view, context, written.id, before)) {
+    if (context.signers.contains(before.holder()) || !is_paid(view, context, written.id, before) ||
+        deposit_status(view, before.order()) == wire::DEPOSIT_RETURNED) {
         return kPass;
     }
     const bool is_narrowed = !written.after || loses_scope(before, *written.after) ||
