@@ -92,7 +92,7 @@ Verdict sources_live(const ReadView& view, const Context& context, std::string_v
         return no_inherited_ban(view, context, code, asset);
     }
     SANQUAN_TRY_PASS(foreign_sectors_reviewed(view, context, code, asset));
-    const auto sources = sources_of_product(view, code);
+    const auto sources = sources_of_asset(view, code);
     SANQUAN_TRY_PASS(sources_granted(view, context, sources, source_grants_max));
     Verdict inherited = no_inherited_ban(view, context, code, asset);
     if (inherited.passed() && context.has(Change::kVerdictsFollowContent)) {

@@ -2,12 +2,13 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "ledger/model/delivery_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 
 bool is_paid(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    return order.has_price() ||
+    return (order.has_price() && !exists(view, keys::first_fee(order.id()))) ||
            (context.has(Change::kAgreements) &&
             needs_agreement(
                 peek_existing<wire::ListingRecord>(view, keys::listing(order.listing()))->terms()));
