@@ -14,7 +14,6 @@
 #include "contracts/rights/clock.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/grants.h"
-#include "contracts/rights/majority.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/revocations.h"
 #include "contracts/rights/sources.h"

@@ -196,7 +196,7 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
 namespace {
 
 template <typename Load>
-EffectiveTerm term_within_parents(wire::GrantRecord record, const Load& load) {
+EffectiveTerm term_within_parents(wire::GrantRecord record, const Load& load_parent) {
     const wire::Right right = record.right();
     EffectiveTerm term{std::max(record.valid_from_ms(), record.granted_ms()),
                        record.valid_until_ms()};
@@ -209,7 +209,7 @@ EffectiveTerm term_within_parents(wire::GrantRecord record, const Load& load) {
         if (record.parent().empty()) {
             break;
         }
-        record = load(record.parent());
+        record = load_parent(record.parent());
     }
     return term;
 }
