@@ -10,6 +10,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/dues.h"
 #include "contracts/rights/minority.h"
+#include "ledger/model/delivery_keys.h"
 #include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
@@ -102,6 +103,9 @@ Parts parts_of_order(const ReadView& view, const Context& context, const wire::O
         return divide(
             amount,
             peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()))->split());
+    }
+    if (const auto of_fee = peek<wire::Split>(view, keys::first_fee(order.id()))) {
+        return divide(amount, *of_fee);
     }
     const wire::Split split = split_of_listing(
         view, *peek_existing<wire::ListingRecord>(view, keys::listing(order.listing())));
