@@ -452,17 +452,18 @@ Verdict judge_sample(const ReadView& view, const Context& now, const AccessQuest
     return kPass;
 }
 
-// The owner asks without a key, and a server with the key that signed the request.
-// SECURITY: anybody else learns only that the asset is not open.
+// The owner asks with a key of its own, and a server with the key that signed the request.
+// SECURITY: a server sends the file to anybody if a question without a key is allowed, so that one is only about the open channel.
 Verdict judge_owners_file(const ReadView& view, const Context& now, const AccessQuestion& question,
                           Access& access) {
-    const bool names_owner = question.key ? access.signer.has_value() : !question.only_delivers;
-    if (!now.has(Change::kOneGate) || !names_owner) {
+    if (!now.has(Change::kOneGate) || !access.signer) {
         return refuse(Code::kAccessNotOpen);
     }
-    const std::string owner = question.key ? access.signer->organisation() : question.asker;
+    const std::string owner = access.signer->organisation();
     const auto servers = servers_for_owner(view, now, question.asset, owner);
-    const auto server = question.key ? std::ranges::find(servers, question.asker) : servers.begin();
+    const auto server = question.asker == owner && !question.only_delivers
+                            ? servers.begin()
+                            : std::ranges::find(servers, question.asker);
     if (server == servers.end()) {
         return refuse(Code::kAccessNotOpen);
     }
