@@ -2,8 +2,10 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
+#include <iterator>
 #include <limits>
 #include <optional>
 #include <string>
@@ -24,6 +26,20 @@ using google::protobuf::Reflection;
 
 // Integers beyond this lose digits in JavaScript and many JSON libraries.
 constexpr std::int64_t kExactIntegerMax = std::int64_t{1} << 53U;
+
+// Released clients read listings, drafts and prepared steps strictly, so later fields of operations appear only when set.
+constexpr std::string_view kShownOnlyWhenSet[] = {
+    "sanquan.wire.AppealObjection.product",
+    "sanquan.wire.CreateListing.sealed_only",
+    "sanquan.wire.GrantRight.per_calls",
+    "sanquan.wire.RevokeRight.evidence",
+};
+
+bool is_always_shown(const FieldDescriptor& field) {
+    return !field.has_presence() &&
+           std::ranges::find(kShownOnlyWhenSet, std::string_view(field.full_name())) ==
+               std::end(kShownOnlyWhenSet);
+}
 
 bool is_amount(const FieldDescriptor& field) {
     return field.type() == FieldDescriptor::TYPE_BYTES &&
@@ -320,7 +336,7 @@ json::object to_json(const Message& message) {
                 items.push_back(field_to_json(message, field, at));
             }
             object[field.name()] = std::move(items);
-        } else if (!field.has_presence() || reflection.HasField(message, &field)) {
+        } else if (is_always_shown(field) || reflection.HasField(message, &field)) {
             object[field.name()] = field_to_json(message, field, -1);
         }
     }

@@ -8,6 +8,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"
@@ -154,10 +155,11 @@ class StepReader {
         const steps::Question asked = question(listing->terms().asset(), only_reader);
         json::object shown = office_case(asked, steps::approval_steps(asked, *listing));
         if (!shown.empty()) {
-            // The offer of calls has a record of its own, and the exchange must see what it approves.
+            // Calls and sealing have records of their own, and the exchange must see what it approves.
             if (const auto calls = contracts::find_call_offer(view_, id)) {
                 *listing->mutable_terms()->mutable_calls() = *calls;
             }
+            listing->mutable_terms()->set_sealed_only(contracts::is_sealed_only(view_, id));
             shown["seller"] = listing->seller();
             shown["listing"] = id;
             shown["listing_record"] = to_json(*listing);

@@ -2,6 +2,7 @@
 
 #include "contracts/access.h"
 #include "contracts/core/records.h"
+#include "contracts/market/first_fee.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "ledger/codec/json_format.h"
@@ -29,19 +30,22 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
     const auto seller =
         contracts::load<wire::OrganisationRecord>(view, keys::organisation(listing.seller()))
             .value_or(wire::OrganisationRecord());
-    return {{"title", to_json(entry.dataset().title())},
-            {"description", to_json(entry.details().description())},
-            {"seller_name", to_json(seller.name())},
-            {"media_type", entry.dataset().media_type()},
-            {"content", to_hex(entry.asset.content())},
-            {"public", is_public_listing(state, listing)},
-            {"download", text(download)},
-            {"sealed", text(contracts::decide_sealed_offer(view, block, listing))},
-            {"sealed_required", contracts::is_sealed_only(view, listing.id())},
-            {"deposit", sells_calls && listing.terms().has_price() &&
+    return {
+        {"title", to_json(entry.dataset().title())},
+        {"description", to_json(entry.details().description())},
+        {"seller_name", to_json(seller.name())},
+        {"media_type", entry.dataset().media_type()},
+        {"content", to_hex(entry.asset.content())},
+        {"public", is_public_listing(state, listing)},
+        {"download", text(download)},
+        {"sealed", text(contracts::decide_sealed_offer(view, block, listing))},
+        {"sealed_required", contracts::is_sealed_only(view, listing.id())},
+        {"deposit", sells_calls && listing.terms().has_price() &&
 
-                            block.has(contracts::Change::kOneEscrow)},
-            {"has_service", view.get(keys::service(listing.seller())).has_value()}};
+                        block.has(contracts::Change::kOneEscrow)},
+        {"fee_first", !sells_calls && block.has(contracts::Change::kOnePaid) &&
+                          contracts::fee_exceeds_price(listing.terms(), listing.terms().price())},
+        {"has_service", view.get(keys::service(listing.seller())).has_value()}};
 }
 
 }  // namespace sanquan::node

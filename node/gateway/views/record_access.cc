@@ -96,7 +96,9 @@ Bytes main_record_of(const Bytes& key, const KeyShape& shape) {
     if (shape.type == "revenue-promise") {
         return keys::revenue(shape.id);
     }
-    return shape.type == "order-sale" || shape.type == "deposit" ? keys::order(shape.id) : Bytes();
+    return shape.type == "order-sale" || shape.type == "deposit" || shape.type == "first-fee"
+               ? keys::order(shape.id)
+               : Bytes();
 }
 
 }  // namespace

@@ -9,9 +9,11 @@
 
 #include "client/lib/http_client.h"
 #include "client/lib/transaction_builder.h"
+#include "ledger/codec/json_format.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
+#include "ledger/codec/transaction.pb.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/policy_keys.h"
@@ -232,6 +234,21 @@ struct Documented {
     std::unique_ptr<client::HttpClient> http;
     std::string id;
 };
+
+TEST_CASE("answers leave out unset fields that released clients would refuse",
+          "[gateway][openapi]") {
+    constexpr RulesVersion kStrictClientsRules = 3;
+    const auto check = [](const google::protobuf::Message& empty, const char* field,
+                          RulesVersion since) {
+        INFO(field << " needs a row in ledger/codec/json_format.cc");
+        CHECK((since <= kStrictClientsRules || !to_json(empty).contains(field)));
+    };
+#define SANQUAN_FIELD(Message, field, since) check(wire::Message(), #field, since);
+#define SANQUAN_VALUE(...)
+#include "contracts/wire_versions.def"
+#undef SANQUAN_FIELD
+#undef SANQUAN_VALUE
+}
 
 TEST_CASE("every documented GET answers with the members that the document requires",
           "[gateway][openapi]") {
