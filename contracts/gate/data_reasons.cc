@@ -1,4 +1,5 @@
 // The reasons to refuse that lie with the data and its sources.
+#include <algorithm>
 #include <string>
 #include <vector>
 
@@ -14,6 +15,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_claims.h"
 #include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/data_stops.h"
 #include "contracts/rights/standing.h"
 #include "ledger/model/content_keys.h"
 #include "ledger/model/stop_keys.h"
@@ -27,9 +29,14 @@ bool gives_other_content(const Question& question) {
 }
 
 // Owners can let a source end, which must not take back what a product's buyers have paid for.
-bool has_merely_ended(const wire::AssetRecord& source, Code refusal) {
-    return refusal == Code::kAssetCertificateExpired ||
-           (refusal == Code::kAssetEnded && source.appeal_ends_ms() == 0);
+// An office's cancellation that has become final, or a freeze behind an expired certificate, shows only in the stops.
+bool has_merely_ended(const Question& question, const std::string& code,
+                      const wire::AssetRecord& source, Code refusal) {
+    return (refusal == Code::kAssetCertificateExpired ||
+            (refusal == Code::kAssetEnded && source.appeal_ends_ms() == 0)) &&
+           std::ranges::count(
+               standing_data_stops(question.view, question.context.time, keys::asset(code)),
+               wire::CAUSE_HALT, &wire::DataStop::cause) == 0;
 }
 
 // No appeal brings back data that was given away meanwhile, so an allowed copy waits until none is possible.
@@ -99,7 +106,8 @@ Verdict check_source_stopped(const Question& question) {
     for (const wire::AggregationInput& input : question.sources) {
         const auto source = peek_asset(question.view, input.asset());
         const Verdict stop = certified(question.view, question.context, input.asset(), *source);
-        if (stop.refused() && !has_merely_ended(*source, stop.refusal().code)) {
+        if (stop.refused() &&
+            !has_merely_ended(question, input.asset(), *source, stop.refusal().code)) {
             return refuse_source(input, stop.refusal().code);
         }
     }
@@ -123,10 +131,12 @@ Verdict check_cleared(const Question& question) {
                                   giving.purposes);
 }
 
+// A withdrawal of consent waits for its deletion certificate, and leaves no watch.
 Verdict check_asset_statements(const Question& question) {
     const std::string& code = question.giving.asset;
     return question.statements_can_stop &&
-                   may_have_statements(question, keys::stop_watch(keys::asset(code)))
+                   (question.asset.source_class() == wire::PERSONAL_DATA ||
+                    may_have_statements(question, keys::stop_watch(keys::asset(code))))
                ? require_no_trade_stop(own_trade_stops(question.view, question.context, code, {}))
                : kPass;
 }

@@ -32,7 +32,12 @@ Way way_of_taking(const ReadView& view, const Context& context, const std::vecto
     if (taking.kind == Taking::Kind::kDownload) {
         return was_paid ? Way::kPaidDownload : Way::kFreeDownload;
     }
-    return was_paid ? Way::kPaidUse : Way::kFreeUse;
+    if (!was_paid) {
+        return Way::kFreeUse;
+    }
+    // The term waits for a stop, so data that is banned for ever could otherwise be used for ever.
+    return context.time.value < chain.front().record.valid_until_ms() ? Way::kPaidUse
+                                                                      : Way::kPaidDownload;
 }
 
 }  // namespace
