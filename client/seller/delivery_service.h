@@ -6,6 +6,7 @@
 #include <mutex>
 
 #include "client/seller/buyer_limits.h"
+#include "client/seller/deposit_collector.h"
 #include "client/seller/file_body.h"
 #include "client/seller/file_shelf.h"
 #include "client/seller/replay_guard.h"
@@ -57,6 +58,7 @@ class DeliveryService {
     BuyerLimits limits_;
     FileShelf shelf_;
     SealedService sealed_{settings_.folder, ledger_, shelf_, log_};
+    DepositCollector deposits_{settings_.folder, ledger_, log_};
     std::mutex ready_mutex_;
     SteadyTime ready_checked_;
     Status ready_;

@@ -43,7 +43,8 @@ Code access_code(const boost::json::object& body, const AccessQuestion& question
     if (!question.meter.empty() && member_text(body, "seller") != seller) {
         return Code::kMeterUnknown;
     }
-    if (!question.download.order.empty() || !question.download.grant.empty()) {
+    if (!question.download.order.empty() || !question.download.grant.empty() ||
+        member_text(body, "basis") == "OWNER") {
         const std::string signer = member_text(body, "signer.organisation");
         if (signer.empty()) {
             return Code::kAuthenticationFailed;

@@ -61,9 +61,7 @@ class NodeMeterLedger final : public MeterLedger {
 
     Result<MeterPage> list(const std::string& cursor) override {
         MeterPage page;
-        // A seller of files alone need not ask.
-        if (std::error_code absent; !std::filesystem::exists(folder_ / kApisFolder, absent) &&
-                                    !std::filesystem::exists(folder_ / kCallsFolder, absent)) {
+        if (!has_sold_calls(folder_)) {
             return page;
         }
         SANQUAN_TRY_ASSIGN(
@@ -187,6 +185,12 @@ Result<ServedApi> load_served_api(const std::filesystem::path& folder, const std
 std::unique_ptr<MeterLedger> make_node_meter_ledger(std::filesystem::path folder,
                                                     LedgerLink& ledger, ServiceLog& log) {
     return std::make_unique<NodeMeterLedger>(std::move(folder), ledger, log);
+}
+
+bool has_sold_calls(const std::filesystem::path& folder) {
+    std::error_code absent;
+    return std::filesystem::exists(folder / kApisFolder, absent) ||
+           std::filesystem::exists(folder / kCallsFolder, absent);
 }
 
 }  // namespace sanquan::seller

@@ -29,9 +29,10 @@ struct ServedCounts {
     std::size_t apis = 0;
 };
 
-enum class SealedOrderEvent : std::uint8_t {
+enum class OrderEvent : std::uint8_t {
     kKeyReleased,
     kPayable,  // the seller can settle it, which the delivery key cannot
+    kDepositSettled,
 };
 
 class ServiceListener {
@@ -48,7 +49,7 @@ class ServiceListener {
     virtual void on_calls(const CallReport& report) = 0;
     // `meter` is as the claim left it.
     virtual void on_claim(const MeterTerms& meter, std::uint64_t calls) = 0;
-    virtual void on_sealed_order(SealedOrderEvent event, const std::string& order) = 0;
+    virtual void on_order(OrderEvent event, const std::string& order) = 0;
     // Something that the operator should mend. `subject` is an asset, or empty.
     virtual void on_warning(const std::string& subject, const Error& error) = 0;
 };

@@ -53,12 +53,12 @@ void ServiceLog::record_claim(const MeterTerms& meter, std::uint64_t calls) {
     listener_.on_claim(meter, calls);
 }
 
-void ServiceLog::record_order(SealedOrderEvent event, const std::string& order) {
+void ServiceLog::record_order(OrderEvent event, const std::string& order) {
     {
         const std::scoped_lock lock(mutex_);
-        deliveries_ += event == SealedOrderEvent::kKeyReleased ? 1U : 0U;
+        deliveries_ += event == OrderEvent::kKeyReleased ? 1U : 0U;
     }
-    listener_.on_sealed_order(event, order);
+    listener_.on_order(event, order);
 }
 
 std::string ServiceLog::metrics(const ServiceGauges& gauges) const {

@@ -24,7 +24,7 @@ class ServiceLog {
     void record(const LoggedRequest& request);
     void record_calls(const CallReport& report);
     void record_claim(const MeterTerms& meter, std::uint64_t calls);
-    void record_order(SealedOrderEvent event, const std::string& order);
+    void record_order(OrderEvent event, const std::string& order);
     void warn(const std::string& subject, const Error& error) {
         listener_.on_warning(subject, error);
     }

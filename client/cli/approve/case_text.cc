@@ -154,6 +154,8 @@ void add_listing_lines(const Context& context, const wire::ListingRecord& listin
     lines.add("routes", "接口", listed(terms.calls().routes(), [](const auto& route) {
                   return visible(route.method() + ' ' + route.name());
               }));
+    lines.add("delivery", "交付方式",
+              terms.sealed_only() ? context.say("sealed only", "仅限密封交付") : "");
     if (terms.acceptance_ms_max() != 0) {
         lines.add("accept within", "最长验收时间",
                   duration_text(terms.acceptance_ms_max(), context.chinese));

@@ -8,6 +8,7 @@
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/confirm.h"
+#include "client/support/directory.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/purchase.h"
@@ -25,6 +26,10 @@ class PurchaseDialogue final : public trade::PurchaseListener {
     void on_terms(const trade::Offer& offer, bool is_sealed) override {
         tell(context_, paint(context_, 'y', acceptance_notice(context_, flags_)) + "\n\n" +
                            offer_text(context_, offer));
+        if (offer.requires_sealing) {
+            tell(context_,
+                 context_.say("The seller requires sealed delivery.", "卖方要求密封交付。"));
+        }
         if (is_sealed) {
             tell(context_, paint(context_, 'y', sealed_notice(context_)) + '\n');
         }
@@ -35,6 +40,14 @@ class PurchaseDialogue final : public trade::PurchaseListener {
     }
 
     void on_continued(const trade::Order& order) override {
+        if (order.buys_ownership()) {
+            tell(context_, paint(context_, 'y', acceptance_notice(context_, flags_)));
+            tell(context_,
+                 context_.say("Once you accept, {0} is yours and its sellers are paid {1}.",
+                              "验收后，{0} 归本方所有，卖方获得 {1}。",
+                              context_.directory().asset(order.record.asset()),
+                              trade::price_words(context_, order.record.price())));
+        }
         tell(context_, context_.say("Continuing order {0}; it is already paid for.",
                                     "继续处理订单 {0}，无需再次付款。", visible(order.id())));
     }
@@ -70,7 +83,7 @@ class PurchaseDialogue final : public trade::PurchaseListener {
     Status confirm_order(const trade::Offer& offer) override {
         return confirm(context_, flags_,
                        context_.say("Buy this licence ({0})?", "是否购买该许可（{0}）？",
-                                    trade::price_words(context_, offer.terms.price())));
+                                    trade::price_words(context_, offer.price)));
     }
 
     Status confirm_acceptance(const trade::Order& /*order*/) override {
@@ -102,6 +115,10 @@ Status explain_failure(Context& context, const PurchaseFlags& flags,
     }
     if (report.order.id().empty()) {
         return report.outcome;
+    }
+    if (error.code == Code::kAccessUseNeeded && report.order.status() != wire::SETTLED) {
+        return trade::with_advice(error, order_advice(context, flags, report.order) + "\n  " +
+                                             unpaid_fee_advice(context, flags, report.order));
     }
     if (error.code == Code::kAccessUseNeeded) {
         return trade::with_advice(
@@ -144,6 +161,9 @@ boost::json::object result_json(const PurchaseFlags& flags, const trade::Purchas
         {"ordered", report.has_ordered},     {"content", to_hex(report.order.content)}};
     if (report.order.is_sealed()) {
         result["sealed"] = true;
+    }
+    if (report.order.buys_ownership()) {
+        result["ownership"] = true;
     }
     if (order.has_price()) {
         result["price"] = to_json(order.price());
@@ -197,8 +217,9 @@ void add_order_flags(Subcommand& command, const Context& context, PurchaseFlags&
     command.add_options({
         {"--sealed", &flags.sealed,
          "Have wrong bytes refunded by a proof. A complaint that nobody decides, even about "
-         "quality, then pays the seller",
-         "密封交付：数据有误可举证退款；但投诉（含质量投诉）逾期无人裁定的，价款付给卖方"},
+         "quality, then pays the seller unless you take it to a stand-in",
+         "密封交付：数据有误可举证退款；但投诉（含质量投诉）逾期无人裁定且本方未提请监管方处理的，"
+         "价款付给卖方"},
         {"--order-anyway", &flags.order_anyway,
          "Order even if the file cannot be downloaded or saved now",
          "即使目前无法下载或保存文件，也照常下单"},
@@ -216,8 +237,12 @@ void add_buy(Subcommand& app, Context& context) {
         "Accepting ends your right to complain. If the command stops, run it again: it continues "
         "and never pays twice.\n\n",
         "验收后不能再投诉。命令中断后可再次运行：它会继续处理，不会重复付款。\n\n");
-    command->add_options({{"listing", &flags->listing, "Listing id, from `sanquan market search`",
-                           "挂牌编号，见 `sanquan market search`", mandatory()}});
+    command->add_options(
+        {{"listing", &flags->listing,
+          "Listing id, from `sanquan market search`; or your order to finish, also of a whole "
+          "asset",
+          "挂牌编号，见 `sanquan market search`；也可填本方待完成的订单（含所有权订单）",
+          mandatory()}});
     add_file_flags(*command, context, *flags, *flags, flags->purpose);
     command->add_options({{"--inspect", &flags->inspect,
                            "Stop before accepting, so that you can open the file first",

@@ -59,6 +59,12 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     const trade::FetchReport report = trade::fetch(buyer, flags, dialogue);
     const std::string advice =
         report.unaccepted ? unaccepted_advice(context, flags, *report.unaccepted) : "";
+    if (!report.outcome && report.outcome.error().code == Code::kAccessUseNeeded &&
+        report.unaccepted) {
+        return trade::with_advice(
+            report.outcome.error(),
+            advice + "\n  " + unpaid_fee_advice(context, flags, *report.unaccepted));
+    }
     if (!report.outcome) {
         return advice.empty() ? report.outcome : trade::with_advice(report.outcome.error(), advice);
     }
@@ -80,8 +86,9 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
 void add_fetch(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<FetchFlags>();
     auto* command = app.add_command(
-        "fetch", "Download a file under your licence, or from the open channel",
-        "凭已有许可或从开放渠道下载文件", "sanquan fetch ASSET -o rain.csv --as lake-ferry");
+        "fetch", "Download a file under your licence, as its new owner, or from the open channel",
+        "凭已有许可、以新所有权人身份或从开放渠道下载文件",
+        "sanquan fetch ASSET -o rain.csv --as lake-ferry");
     command->add_note(
         "A counted or paid licence spends one use per download, and none for resuming.\n\n",
         "计次或按次付费的许可，每次下载消耗一次使用次数，续传不消耗。\n\n");

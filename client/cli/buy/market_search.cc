@@ -64,12 +64,17 @@ std::vector<std::string> listing_row(const Context& context, const boost::json::
         price = calls_price_words(context, listing);
     } else if (terms.contains("price")) {
         price = value_text(context, "price", terms["price"]);
+    } else if (about.contains("first_fee")) {
+        price = context.say("by the use", "按次付费");
     } else if (member_text(terms, "mode") != "AUTHORISE_MODE") {
         price = context.say("by agreement", "协议约定");
     }
     std::string licence = value_text(context, "licence_term_ms", terms["licence_term_ms"]);
     for (const auto& constraint : member_objects(terms, "constraints")) {
         licence += separator + value_text(context, "constraints", constraint);
+    }
+    if (member_is_true(about, "sealed_required")) {
+        licence.append(separator).append(context.say("sealed only", "仅限密封交付"));
     }
     return {visible(member_text(listing, "id")),
             value_text(context, "title", about["title"]),

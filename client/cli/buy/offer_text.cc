@@ -35,10 +35,14 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
          {"licence_term_ms", "actions", "exclusive", "purposes", "constraints"}) {
         add_member(terms, field);
     }
-    add("price",
-        paint(context, 'b',
-              sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
-                                         : trade::price_words(context, offer.terms.price())));
+    add("price", paint(context, 'b',
+                       sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
+                                                  : trade::price_words(context, offer.price)));
+    if (offer.first_fee) {
+        text += context.say("The price includes the fee of {0} for the first download.\n",
+                            "价格已含首次下载的使用费 {0}。\n",
+                            trade::price_words(context, *offer.first_fee));
+    }
     return text;
 }
 

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "client/cli/queries/order_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -22,12 +23,45 @@ std::string buy_command(const Context& context, const PurchaseFlags& flags,
         (flags.sealed ? " --sealed" : ""));
 }
 
+std::string continuing_command(const Context& context, const PurchaseFlags& flags,
+                               const trade::Order& order) {
+    return flags.names_order()
+               ? buy_command(context, flags, order.id(), "")
+               : buy_command(context, flags, order.record.listing(), flags.reference);
+}
+
 // The earlier purchase's id makes a reference that no earlier purchase has used, and that is the same whenever it is suggested.
 std::string again_advice(const Context& context, const PurchaseFlags& flags,
                          const std::string& id) {
+    if (flags.names_order()) {
+        return {};
+    }
     return context.say("To buy again on purpose, name a new reference:\n    {0}",
                        "如确需再次购买，请指定新的业务编号：\n    {0}",
                        buy_command(context, flags, flags.listing, "after-" + id));
+}
+
+std::string dispute_advice(const Context& context, const PurchaseFlags& flags,
+                           const trade::Order& order) {
+    const std::string id = visible(order.id());
+    const std::string as = flag_with("as", flags.as);
+    std::string text = context.say(
+        "You have complained about order {0}. Its price stays in escrow until the "
+        "decision. To follow the case:\n    sanquan trade show {0}{1}\n    sanquan waiting{1}",
+        "本方已就订单 {0} 提出投诉，裁定前价款继续托管。查看进展：\n    sanquan trade "
+        "show {0}{1}\n    sanquan waiting{1}",
+        id, as);
+    // Before rules version 4 a complaint had no remedies, and it stopped the download.
+    if (order.shown.contains("remedies")) {
+        text += '\n' + order_outlook(context, order.shown, flags.as) +
+                context.say("To download meanwhile:\n    sanquan fetch {0}{1}{2}",
+                            "其间仍可下载：\n    sanquan fetch {0}{1}{2}", id,
+                            visible(flag_with("out", flags.out.string())), as);
+    } else if (order.is_sealed()) {
+        text += context.say("\n  The order is sealed, so without a decision the seller is paid.",
+                            "\n  该订单为密封交付，逾期无人裁定的，价款付给卖方。");
+    }
+    return text;
 }
 
 }  // namespace
@@ -48,9 +82,24 @@ std::string sealed_notice(const Context& context) {
     return context.say(
         "This order is sealed. If the bytes are wrong, this command proves it and you are "
         "refunded.\nThe proof puts 16 KiB of what you received on the ledger for ever.\nA "
-        "complaint that nobody decides pays the seller, even a complaint about quality.",
+        "complaint that nobody decides pays the seller, even a complaint about quality.\n"
+        "From rules version 4 on, you can prevent that by taking it to a stand-in in time.",
         "本订单为密封交付。数据有误时，本命令将自动举证并取回价款。\n举证会将所收数据中的 16 KiB "
-        "永久留在账本上。\n投诉逾期无人裁定的，价款付给卖方；对质量的投诉也是如此。");
+        "永久留在账本上。\n投诉逾期无人裁定的，价款付给卖方；对质量的投诉也是如此。\n"
+        "自第 4 版规则起，本方及时提请监管方处理的，价款须待裁定。");
+}
+
+std::string unpaid_fee_advice(const Context& context, const BuyerFlags& flags,
+                              const trade::Order& order) {
+    return context.say(
+        "An order whose price lacks the fee per use gives no download. To accept it unseen and "
+        "then "
+        "pay the fee:\n    sanquan trade accept --order {0} --received {1}{2}\n"
+        "    sanquan trade settle --order {0}{2}\n    sanquan fetch {0} -o FILE{2}",
+        "订单价款未含使用费的，不能下载。如愿不经查看先行验收，再支付使用费：\n"
+        "    sanquan trade accept --order {0} --received {1}{2}\n"
+        "    sanquan trade settle --order {0}{2}\n    sanquan fetch {0} -o 文件名{2}",
+        visible(order.id()), to_hex(order.content), flag_with("as", flags.as));
 }
 
 std::string acceptance_notice(const Context& context, const PurchaseFlags& flags) {
@@ -78,7 +127,8 @@ std::string already_bought_advice(const Context& context, const PurchaseFlags& f
     return context.say(
         "To get the file and the voucher of your order {0}, without paying again:\n    {1}\n  {2}",
         "取得本方订单 {0} 的文件和凭证（无需再次付款）：\n    {1}\n  {2}", visible(own.order),
-        buy_command(context, flags, own.listing, own.reference),
+        own.listing.empty() ? buy_command(context, flags, own.order, "")
+                            : buy_command(context, flags, own.listing, own.reference),
         again_advice(context, flags, own.order));
 }
 
@@ -101,8 +151,7 @@ std::string complaint_advice(Context& context, const PurchaseFlags& flags,
         return too_late_advice(context, flags, order);
     }
     const std::string deadline = time_text(order.complaint_deadline, context.zone);
-    const std::string command =
-        buy_command(context, flags, order.record.listing(), flags.reference);
+    const std::string command = continuing_command(context, flags, order);
     return order.record.has_price()
                ? context.say(
                      "You can complain until {0}. If you stay silent, the seller is paid "
@@ -117,13 +166,12 @@ std::string complaint_advice(Context& context, const PurchaseFlags& flags,
 std::string acceptance_advice(const Context& context, const PurchaseFlags& flags,
                               const trade::Order& order) {
     return context.say("To accept:\n    {0}", "验收命令：\n    {0}",
-                       buy_command(context, flags, order.record.listing(), flags.reference));
+                       continuing_command(context, flags, order));
 }
 
 std::string order_advice(Context& context, const PurchaseFlags& flags, const trade::Order& order) {
     const std::string id = visible(order.id());
-    const std::string command =
-        buy_command(context, flags, order.record.listing(), flags.reference);
+    const std::string command = continuing_command(context, flags, order);
     const wire::OrderStatus status = order.status();
     if (status == wire::FUNDED && order.is_confirmed()) {
         return context.say(
@@ -161,18 +209,7 @@ std::string order_advice(Context& context, const PurchaseFlags& flags, const tra
             "订单 {0} 已验收，尚未结算。稍后可用此命令完成：\n    {1}", id, command);
     }
     if (status == wire::COMPLAINED) {
-        return context.say(
-                   "You have complained about order {0}. Its price stays in escrow until the "
-                   "decision. To follow the case:\n    sanquan trade show {0}{1}\n    sanquan "
-                   "waiting{1}",
-                   "本方已就订单 {0} 提出投诉，裁定前价款继续托管。查看进展：\n    sanquan trade "
-                   "show {0}{1}\n    sanquan waiting{1}",
-                   id, flag_with("as", flags.as)) +
-               (order.is_sealed()
-                    ? context.say(
-                          "\n  The order is sealed, so without a decision the seller is paid.",
-                          "\n  该订单为密封交付，逾期无人裁定的，价款付给卖方。")
-                    : "");
+        return dispute_advice(context, flags, order);
     }
     if (status == wire::REFUNDED) {
         return context.say("Order {0} was refunded. {1}", "订单 {0} 已退款。{1}", id,

@@ -30,6 +30,10 @@ std::string complaint_advice(Context& context, const PurchaseFlags& flags,
 std::string acceptance_advice(const Context& context, const PurchaseFlags& flags,
                               const trade::Order& order);
 
+// For an open order that was placed without the fee for its first download.
+std::string unpaid_fee_advice(const Context& context, const BuyerFlags& flags,
+                              const trade::Order& order);
+
 // What the buyer has, and how to buy again on purpose.
 std::string already_bought_advice(const Context& context, const PurchaseFlags& flags,
                                   const trade::OwnPurchase& own);

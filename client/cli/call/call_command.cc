@@ -16,6 +16,7 @@
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/call/call_dialogue.h"
 #include "client/cli/call/commands.h"
+#include "client/cli/queries/order_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/input.h"
 #include "client/support/open_file.h"
@@ -23,6 +24,7 @@
 #include "client/support/wait_notice.h"
 #include "client/support/write_file.h"
 #include "client/trade/call/caller.h"
+#include "client/trade/call/deposits.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli::call {
@@ -32,6 +34,7 @@ struct OneCallFlags : CallFlags {
     std::string target;
     std::string method;
     std::string id;
+    std::string complaint;
     std::vector<std::string> data;
     std::vector<std::string> headers;
     std::filesystem::path out;
@@ -152,6 +155,12 @@ Status show_answer(const Context& context, const OneCallFlags& flags,
     return print_bytes(::isatty(STDOUT_FILENO) == 1 ? for_terminal(bytes) : bytes);
 }
 
+bool is_sellers_fault(Code code) {
+    return code == Code::kCallFailed || code == Code::kApiNotServed ||
+           code == Code::kSellerUnreachable || code == Code::kSellerAnswerInvalid ||
+           code == Code::kSellerKeyWrong;
+}
+
 Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
                 trade::CallRequest& request) {
     SANQUAN_TRY_ASSIGN(const trade::Offer offer, trade::load_call_offer(buyer, flags.listing));
@@ -168,10 +177,28 @@ Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
     CallDialogue dialogue(context, flags);
     SANQUAN_TRY_ASSIGN(const auto caller, trade::Caller::open(buyer, flags, offer, dialogue));
     auto wait = std::make_unique<Wait>("waiting for the seller's answer", "正在等待卖方应答");
-    return caller->call(request, [&](const trade::CallAnswer& answer) {
+    Status called = caller->call(request, [&](const trade::CallAnswer& answer) {
         wait.reset();
         return show_answer(context, flags, request, answer);
     });
+    wait.reset();
+    if (called || !offer.becomes_deposit || !is_sellers_fault(called.error().code)) {
+        return called;
+    }
+    const auto order = trade::load_order(buyer, caller->meter()->order);
+    const std::string advice = order ? deposit_advice(context, *order, flags.as) : "";
+    return advice.empty() ? called : trade::with_advice(called.error(), advice);
+}
+
+Status run_complaint(const Context& context, const OneCallFlags& flags, trade::Buyer& buyer) {
+    SANQUAN_TRY_ASSIGN(
+        const trade::Order order,
+        trade::complain_about_calls(buyer, {flags.listing, flags.reference, flags.complaint}));
+    show(context, order.shown,
+         context.say("You have complained about order {0}. Calls pause until the complaint ends.\n",
+                     "本方已就订单 {0} 提出投诉，投诉了结前暂停调用。\n", visible(order.id())) +
+             order_outlook(context, order.shown, flags.as));
+    return {};
 }
 
 void add_curl_flags(Subcommand& command, OneCallFlags& flags) {
@@ -205,6 +232,14 @@ void add_call_command(Subcommand& app, Context& context) {
                         context.say("ROUTE or 'ROUTE?QUERY'; without it, only the terms are shown",
                                     "接口名或 '接口名?查询参数'；省略时只显示交易条件"));
     add_curl_flags(*command, *flags);
+    command
+        ->add_option(
+            "--complain", flags->complaint,
+            context.say("Instead of calling, complain about the rest of a package or entry fee; "
+                        "name its listing or order",
+                        "不发起调用，而以此理由就套餐或开通费的余额投诉；可指定挂牌或订单"))
+        ->check([](const std::string& reason) { return reason.empty() ? "give a reason" : ""; },
+                "REASON");
     command->footer(
         context.say(
             "The first call buys the licence and opens a meter. Only a successful answer is "
@@ -218,7 +253,8 @@ void add_call_command(Subcommand& app, Context& context) {
     on_call(command, context, [&context, flags]() -> Status {
         SANQUAN_TRY_ASSIGN(trade::CallRequest request, make_request(context, *flags));
         return buy::run_as_buyer(context, *flags, [&](trade::Buyer& buyer) {
-            return run_call(context, *flags, buyer, request);
+            return flags->complaint.empty() ? run_call(context, *flags, buyer, request)
+                                            : run_complaint(context, *flags, buyer);
         });
     });
 }

@@ -2,8 +2,11 @@
 
 #include "client/cli/buy/offer_text.h"
 #include "client/cli/buy/terminal_buyer.h"
+#include "client/cli/queries/order_text.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
 #include "client/support/directory.h"
+#include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/model/meter_messages.h"
 
@@ -81,7 +84,16 @@ Status CallDialogue::confirm_calls(const trade::Offer& offer, const TypedMoney& 
                          "支出上限 {0} 的剩余部分将作为预存款托管，未用部分予以退还。",
                          context_.directory().money(limit.amount.to_string(), limit.currency)));
     }
-    if (offer.terms.has_price()) {
+    if (offer.becomes_deposit) {
+        buy::tell(
+            context_,
+            context_.say("The price stays in escrow, and the seller is paid as you call. Until the "
+                         "licence ends, you "
+                         "can complain about the rest.\nOtherwise the seller then gets it, unless "
+                         "no call was ever claimed.",
+                         "价款作为预付款托管，随调用逐步付给卖方。许可届满前，本方可就余额投诉。\n"
+                         "未投诉的，届满后余额归卖方；卖方从未结算过调用的，全额退还。"));
+    } else if (offer.terms.has_price()) {
         buy::tell(context_, context_.say("The licence is accepted and paid before the first call, "
                                          "which ends your right to complain.",
                                          "首次调用前即验收许可并付款，此后不能再投诉。"));
@@ -94,6 +106,21 @@ Status CallDialogue::confirm_calls(const trade::Offer& offer, const TypedMoney& 
 void CallDialogue::on_meter_opened(const std::string& meter, std::uint64_t calls) {
     buy::tell(context_, context_.say("Opened meter {0} for {1} calls.",
                                      "已开立计量账户 {0}，可调用 {1} 次。", visible(meter), calls));
+}
+
+std::string deposit_advice(const Context& context, const trade::Order& order,
+                           const std::string& as) {
+    if (order.is_disputed()) {
+        return order_outlook(context, order.shown, as);
+    }
+    std::string text = deposit_text(context, member_object(order.shown, "deposit"));
+    if (order.deposit == wire::DEPOSIT_OPEN && !member_is_true(order.shown, "deposit.ripe")) {
+        text += context.say(
+            "If the service lets you down:\n    sanquan call {0} --complain REASON{1}\n",
+            "服务不合要求的，可以投诉：\n    sanquan call {0} --complain 理由{1}\n",
+            visible(order.id()), flag_with("as", as));
+    }
+    return text;
 }
 
 }  // namespace sanquan::cli::call

@@ -34,4 +34,8 @@ class CallDialogue final : public trade::CallListener {
     const CallFlags& flags_;
 };
 
+// What is left of the order's deposit, and the command that complains about it; empty if there is none.
+std::string deposit_advice(const Context& context, const trade::Order& order,
+                           const std::string& as);
+
 }  // namespace sanquan::cli::call

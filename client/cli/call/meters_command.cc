@@ -6,12 +6,17 @@
 
 #include "client/cli/buy/command_adviser.h"
 #include "client/cli/buy/terminal_buyer.h"
+#include "client/cli/call/call_dialogue.h"
 #include "client/cli/call/commands.h"
+#include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
+#include "client/trade/call/deposits.h"
 #include "client/trade/call/meters.h"
 
 namespace sanquan::cli::call {
@@ -28,6 +33,50 @@ Result<std::vector<trade::Meter>> load_meters(Context& context, const std::strin
     SANQUAN_TRY(walk_pages(context, ledger, walk,
                            [&](const auto& shown) { meters.push_back(trade::read_meter(shown)); }));
     return meters;
+}
+
+// An older node knows no deposits.
+Result<std::vector<boost::json::object>> load_deposits(Context& context, const std::string& as) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
+    std::vector<boost::json::object> deposits;
+    PageWalk walk{"/v1/deposits?", "deposits", SIZE_MAX};
+    const Status walked =
+        walk_pages(context, ledger, walk, [&](const auto& shown) { deposits.push_back(shown); });
+    SANQUAN_TRY(walked || walked.error().code == Code::kNoSuchResource ? Status() : walked);
+    return deposits;
+}
+
+Status list_deposits(Context& context, const std::string& as) {
+    SANQUAN_TRY_ASSIGN(const auto deposits, load_deposits(context, as));
+    if (!deposits.empty()) {
+        std::cout << context.say("\nPackages and entry fees in escrow:\n",
+                                 "\n托管中的套餐和开通费预付款：\n")
+                  << list_text(context, "deposits", deposits) << std::flush;
+    }
+    return {};
+}
+
+Status take_back_deposits(Context& context, const MetersFlags& flags, trade::Buyer& buyer,
+                          const std::string& listing) {
+    SANQUAN_TRY_ASSIGN(const auto deposits, load_deposits(context, flags.as));
+    for (const boost::json::object& before : deposits) {
+        if (member_text(before, "buyer") != buyer.id() ||
+            (!listing.empty() && member_text(before, "listing") != listing)) {
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(const trade::Order order,
+                           trade::take_back_deposit(buyer, member_text(before, "order")));
+        const boost::json::object& refunded = member_object(order.shown, "deposit.refunded");
+        if (refunded != member_object(before, "refunded")) {
+            buy::tell(context, context.say("Of the price of order {0}, {1} has come back in all.",
+                                           "订单 {0} 的预付款累计已退回 {1}。", visible(order.id()),
+                                           value_text(context, "refunded", refunded)));
+        }
+        if (const std::string advice = deposit_advice(context, order, flags.as); !advice.empty()) {
+            buy::tell(context, advice);
+        }
+    }
+    return {};
 }
 
 std::string meter_money(const Context& context, const trade::Meter& meter, Amount amount) {
@@ -66,6 +115,7 @@ Status list_meters(Context& context, const MetersFlags& flags) {
                           ? context.say("No meter is open.\n", "没有未关闭的计量账户。\n")
                           : table(context, rows))
                   << std::flush;
+        SANQUAN_TRY(list_deposits(context, flags.as));
     }
     if (can_close) {
         buy::tell(context,
@@ -122,9 +172,9 @@ Status close_meters(Context& context, const MetersFlags& flags, trade::Buyer& bu
         }
     }
     const bool names_meter = !flags.what.empty() && !meters.empty();
+    const std::string named = names_meter ? meters[0].listing : flags.what;
     // Closing is how the user accepts the loss of calls that were paid and never answered.
-    SANQUAN_TRY_ASSIGN(const auto losses,
-                       trade::write_off_calls(buyer, names_meter ? meters[0].listing : flags.what));
+    SANQUAN_TRY_ASSIGN(const auto losses, trade::write_off_calls(buyer, named));
     for (const auto& [listing, calls] : losses) {
         buy::tell(
             context,
@@ -132,7 +182,7 @@ Status close_meters(Context& context, const MetersFlags& flags, trade::Buyer& bu
                         "挂牌 {0}：有 {1} 次已付费的调用未收到应答，现记为损失。", visible(listing),
                         calls));
     }
-    return {};
+    return take_back_deposits(context, flags, buyer, named);
 }
 
 }  // namespace

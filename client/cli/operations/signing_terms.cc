@@ -9,6 +9,7 @@
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/queries/answer_text.h"
+#include "client/cli/queries/call_price.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
@@ -64,8 +65,14 @@ std::string price_lines(const Context& context, const wire::Operation& operation
           &operation.reveal_bid().price()}) {
         text += total_line(context, *price, "price: ", "价格：");
     }
-    return text +
-           total_line(context, operation.grant_right().price_min(), "least price: ", "最低价：");
+    const wire::GrantRight& grant = operation.grant_right();
+    if (grant.has_call_price_min()) {
+        wire::CallOffer least;
+        *least.mutable_price() = grant.call_price_min();
+        least.set_per_calls(std::max(grant.per_calls(), 1U));
+        text += term_line(context.say("least price: ", "最低价："), per_call_words(context, least));
+    }
+    return text + total_line(context, grant.price_min(), "least price: ", "最低价：");
 }
 
 // The owners receive a share of whatever price the holder sets, however low.
@@ -78,6 +85,16 @@ std::string unchecked_sale_line(const Context& context, const std::string& asset
     return term_line(context.say("content and grants not checked; run sanquan asset sale {0}",
                                  "未核对内容与授权；请执行 sanquan asset sale {0}",
                                  visible(asset)));
+}
+
+std::string sealed_line(const Context& context) {
+    return term_line(
+        paint(context, 'y',
+              context.say(
+                  "sealed: if nobody decides a complaint, even about quality, the seller is paid, "
+                  "unless the buyer has taken it to a stand-in (rules version 4)",
+                  "密封交付：投诉（含质量投诉）逾期无人裁定的，价款归卖方；买方已提请监管方处理的除"
+                  "外（第 4 版规则）")));
 }
 
 std::string burden_lines(const Context& context, const boost::json::object& sale) {
@@ -122,6 +139,18 @@ const boost::json::object* SigningTerms::look_up(const std::string& target) {
     return found == answers_.end() || found->second.empty() ? nullptr : &found->second;
 }
 
+template <typename Sale>
+void SigningTerms::name_sale(Sale& sale, bool even_if_unchanged) {
+    const auto* now = sale.grants().empty() ? look_up(sale_target(sale)) : nullptr;
+    if (now != nullptr && member_is_true(*now, "binding") &&
+        (even_if_unchanged || member_is_true(*now, "revised"))) {
+        sale.set_grants(from_hex(member_text(*now, "grants")).value_or(Bytes()));
+        if (sale.content().empty()) {
+            sale.set_content(from_hex(member_text(*now, "content")).value_or(Bytes()));
+        }
+    }
+}
+
 void SigningTerms::name_sales(Operations& operations, bool in_draft) {
     for (wire::Operation& operation : operations) {
         if (operation.has_submit_draft()) {
@@ -136,19 +165,15 @@ void SigningTerms::name_sales(Operations& operations, bool in_draft) {
             }
             continue;
         }
+        if (operation.has_order_ownership()) {
+            name_sale(*operation.mutable_order_ownership(), /*even_if_unchanged=*/true);
+            continue;
+        }
         if (!operation.has_trade_ownership()) {
             return;  // it may change the asset, and today's terms would then be wrong
         }
-        wire::TradeOwnership& sale = *operation.mutable_trade_ownership();
-        const auto* now = sale.grants().empty() ? look_up(sale_target(sale)) : nullptr;
         // An asset that never changed is as safe unnamed, and old programs can then cosign the file.
-        if (now != nullptr && member_is_true(*now, "binding") &&
-            (in_draft || member_is_true(*now, "revised"))) {
-            sale.set_grants(from_hex(member_text(*now, "grants")).value_or(Bytes()));
-            if (sale.content().empty()) {
-                sale.set_content(from_hex(member_text(*now, "content")).value_or(Bytes()));
-            }
-        }
+        name_sale(*operation.mutable_trade_ownership(), in_draft);
     }
 }
 
@@ -158,7 +183,8 @@ Result<client::UnsignedTransaction> SigningTerms::name_sales() {
     return client::unsigned_transaction(profile->chain, encode(body_));
 }
 
-std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
+template <typename Sale>
+std::string SigningTerms::sold_asset_text(const Sale& sale) {
     std::string text = total_line(context_, sale.price());
     const auto warn = [&](const char* english, const char* chinese) {
         text += term_line(paint(context_, 'y', context_.say(english, chinese)));
@@ -193,6 +219,21 @@ std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
             "警告：该出售指明的内容或授权与以上所示不符，请勿签名或转交");
     }
     return text;
+}
+
+std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
+    const auto* now = look_up(sale_target(sale));
+    const std::string warning =
+        no_data_warning(context_, now == nullptr ? boost::json::object() : *now);
+    return sold_asset_text(sale) + term_line(paint(context_, 'y', warning));
+}
+
+std::string SigningTerms::text_of(const wire::OrderOwnership& sale) {
+    return sold_asset_text(sale) + (sale.sealed() ? sealed_line(context_) : "") +
+           term_line(context_.say(
+               "The price waits in escrow. The buyer gets the file and the ownership with: sanquan "
+               "buy ORDER -o FILE",
+               "价款进入托管。买方取得文件和所有权的命令：sanquan buy 订单编号 -o 文件名"));
 }
 
 std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
@@ -282,11 +323,7 @@ std::string SigningTerms::text_of(const wire::PlaceOrder& order) {
         text = record_text(context_, bought, 6);
     }
     if (!order.sealed_content().empty()) {
-        text += term_line(paint(
-            context_, 'y',
-            context_.say(
-                "sealed: if nobody decides a complaint, even about quality, the seller is paid",
-                "密封交付：投诉（含质量投诉）逾期无人裁定的，价款归卖方")));
+        text += sealed_line(context_);
     }
     return text + total_line(context_, order.price());
 }
@@ -319,6 +356,9 @@ std::string SigningTerms::text_of(const wire::Operation& operation) {
     }
     if (operation.has_trade_ownership()) {
         return text_of(operation.trade_ownership());
+    }
+    if (operation.has_order_ownership()) {
+        return text_of(operation.order_ownership());
     }
     if (operation.has_transfer_shares()) {
         return text_of(operation.transfer_shares());

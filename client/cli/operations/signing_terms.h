@@ -33,8 +33,13 @@ class SigningTerms {
     client::LedgerClient* ledger();
     const boost::json::object* look_up(const std::string& target);
     void name_sales(Operations& operations, bool in_draft);
+    template <typename Sale>
+    void name_sale(Sale& sale, bool even_if_unchanged);
+    template <typename Sale>
+    std::string sold_asset_text(const Sale& sale);
     std::string text_of(const wire::Operation& operation);
     std::string text_of(const wire::TradeOwnership& sale);
+    std::string text_of(const wire::OrderOwnership& sale);
     std::string text_of(const wire::TransferShares& transfer);
     std::string text_of(const wire::PlaceOrder& order);
     std::string text_of(const wire::LiftFreeze& lifting);

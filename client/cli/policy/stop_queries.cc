@@ -38,7 +38,8 @@ void add_stop_queries(Subcommand& app, Context& context) {
         "列出针对某项资产、挂牌或机构的停止措施",
         "sanquan stops list --of 530000S0100000001S --as regulator");
     list->add_options({
-        {"--of", &flags->of, "The asset, listing or organisation", "资产、挂牌或机构", mandatory()},
+        {"--of", &flags->of, "The asset, listing, organisation, grant or agreement",
+         "资产、挂牌、机构、授权或协议", mandatory()},
         {"--as", &flags->as, "Ask as this organisation", "以该机构的身份查询"},
     });
     on_call(list, context, [&context, flags] { return list_stops(context, *flags); });

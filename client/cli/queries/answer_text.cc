@@ -35,6 +35,13 @@ constexpr auto kListColumns = std::to_array<ListColumn>({
     {"assets", "", "status", "status", "状态"},
     {"assets", "asset", "level", "level", "级别"},
     {"assets", "asset", "owners", "owners", "所有权人"},
+    {"deposits", "", "order", "order", "订单编号"},
+    {"deposits", "", "seller", "seller", "卖方"},
+    {"deposits", "", "buyer", "buyer", "买方"},
+    {"deposits", "", "status", "status", "状态"},
+    {"deposits", "", "drawn", "paid", "已付"},
+    {"deposits", "", "rest", "left", "余额"},
+    {"deposits", "", "term_ends_ms", "complain until", "投诉截止"},
     {"listings", "", "id", "listing", "挂牌编号"},
     {"listings", "terms", "asset", "asset", "资产"},
     {"listings", "", "seller", "seller", "卖方"},
@@ -108,8 +115,12 @@ std::string stops_text(const Context& context, const json::object& item) {
         const std::string name = visible(member_text(stop, "stop"));
         text +=
             paint(context, 'r', word_text(context, member_text(stop, "kind"))) + "  " + name + '\n';
+        // Before rules version 4, all parties shared one appeal.
         const bool may_appeal =
-            stop.contains("by") && !stop.contains("appeal") && !stop.contains("decision");
+            stop.contains("may_appeal")
+                ? member_is_true(stop, "may_appeal")
+                : stop.contains("by") && !stop.contains("appeal") && !stop.contains("decision");
+        stop.stable_erase("may_appeal");
         stop.stable_erase("stop");
         stop.stable_erase("kind");
         text += record_text(context, stop, 2);

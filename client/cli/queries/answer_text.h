@@ -40,4 +40,7 @@ std::string proposal_target(const std::string& id);
 std::string proposal_text(const Context& context, const boost::json::object& entry,
                           std::size_t indent);
 
+// What the buyer of an immediate sale must know. `sale` is the preview, or empty if no node gave one.
+std::string no_data_warning(const Context& context, const boost::json::object& sale);
+
 }  // namespace sanquan::cli

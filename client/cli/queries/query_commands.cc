@@ -8,6 +8,7 @@
 
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/commands.h"
+#include "client/cli/queries/order_text.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
@@ -53,6 +54,18 @@ Status ask_asset(Context& context, const QueryFlags& flags) {
          context.json
              ? ""
              : answer_text(context, answer) + load_asset_steps_text(context, ledger, flags.first));
+    return {};
+}
+
+Status ask_order(Context& context, const QueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       ledger.get("/v1/market/orders/" + client::percent_encode(flags.first)));
+    json::object records = answer;
+    records.stable_erase("remedies");
+    show(context, answer,
+         context.json ? ""
+                      : answer_text(context, records) + order_outlook(context, answer, flags.as));
     return {};
 }
 
@@ -237,11 +250,13 @@ struct List {
     bool has_past = false;
     bool by_sector = false;
     bool by_owner = false;
+    const char* name = "list";
 };
 
 void add_list(Subcommand& app, Context& context, const List& list) {
     const auto flags = std::make_shared<QueryFlags>();
-    auto* command = app.get_subcommand(list.group)->add_command("list", list.english, list.chinese);
+    auto* command =
+        app.get_subcommand(list.group)->add_command(list.name, list.english, list.chinese);
     if (list.has_past) {
         command->add_options({at_option(*flags)});
     }
@@ -254,8 +269,8 @@ void add_list(Subcommand& app, Context& context, const List& list) {
     }
     command->add_options({{"--as", &flags->as, "Organisation to query as", "查询方机构"}});
     add_page_flags(command, *flags);
-    command->footer(
-        example_footer(context, std::string("sanquan ") + list.group + " list " + list.example));
+    command->footer(example_footer(
+        context, std::string("sanquan ") + list.group + " " + list.name + " " + list.example));
     on_call(command, context, [&context, flags, list]() -> Status {
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
         SANQUAN_TRY_ASSIGN(const std::string sector,
@@ -305,8 +320,8 @@ constexpr Query kQueries[] = {
      "organisation", "data-exchange", "/v1/organisations/{}"},
     {"org", "balance", "Show an organisation's available balance", "机构可用余额", "organisation",
      "data-exchange --as data-exchange", "/v1/balances/{}"},
-    {"trade", "show", "Show an order", "查看一个订单", "order", "ORDER --as data-exchange",
-     "/v1/market/orders/{}"},
+    {"trade", "show", "Show an order", "查看一个订单", "order", "ORDER --as data-exchange", "",
+     nullptr, &ask_order},
     {"agreement", "show", "Show an agreement, its legs and its payments",
      "查看协议及其给付和收付款", "agreement", "AGREEMENT-ID --as platform-company", "", nullptr,
      &ask_agreement},
@@ -336,6 +351,13 @@ constexpr List kListQueries[] = {
     {"trade", "List your orders (auditors see all); for sales too, see `sanquan trades`",
      "本方订单（审计方可见全部）；全部交易见 `sanquan trades`", "/v1/market/orders?", "orders",
      "--as data-exchange"},
+    {.group = "trade",
+     .english = "List the packages and entry fees that are still in escrow",
+     .chinese = "仍在托管中的套餐和开通费预付款",
+     .path = "/v1/deposits?",
+     .member = "deposits",
+     .example = "--as platform-company",
+     .name = "deposits"},
     {"agreement", "List the agreements that concern you", "与查询方有关的协议",
      "/v1/records?key=agreement%2F&", "records", "--as platform-company"},
 };

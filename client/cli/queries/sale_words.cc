@@ -128,6 +128,19 @@ std::vector<std::string> burden_sentences(const Context& context, const boost::j
     return list;
 }
 
+std::string no_data_warning(const Context& context, const boost::json::object& sale) {
+    return member_is_true(sale, "delivery_possible")
+               ? context.say(
+                     "An immediate sale carries no data: it pays at once, with no escrow or "
+                     "complaint. "
+                     "To pay only for the delivered file, use `sanquan trade order-ownership`.",
+                     "即时出售不含数据交付：价款立即支付，不经托管，也不能投诉。"
+                     "如需验收文件后再付款，请用 `sanquan trade order-ownership`。")
+               : context.say(
+                     "The sale carries no data: it pays at once, with no escrow or complaint.",
+                     "该出售不含数据交付：价款立即支付，不经托管，也不能投诉。");
+}
+
 std::string sale_text(const Context& context, const boost::json::object& sale) {
     boost::json::object terms;
     for (const char* name : {"code", "content", "grants", "grants_ending", "binding", "revised",
@@ -142,7 +155,8 @@ std::string sale_text(const Context& context, const boost::json::object& sale) {
     for (const std::string& burden : burdens) {
         text.append("  - ").append(burden).append("\n");
     }
-    return burdens.empty() ? text + context.say("  nothing\n", "  无\n") : text;
+    text += burdens.empty() ? context.say("  nothing\n", "  无\n") : "";
+    return text + paint(context, 'y', no_data_warning(context, sale)) + '\n';
 }
 
 }  // namespace sanquan::cli

@@ -180,19 +180,32 @@ void add_end_and_exchange(const Context& context, const trade::Sale& sale,
     }
 }
 
+std::string least_call_price_text(const Context& context, const trade::SellingParty& party,
+                                  const trade::Sale& sale) {
+    if (!trade::owners_of(sale).contains(party.id)) {
+        return {};
+    }
+    if (party.has_rules_4 && (sale.way.grant.empty() || trade::needs_co_owners_again(sale))) {
+        return per_call_words(context, sale.terms.calls);
+    }
+    return sale.least_call_price
+               ? per_call_words(context, *sale.least_call_price)
+               : paint(context, 'y',
+                       context.say(
+                           "none for a call, so the seller may lower it alone; to bind the "
+                           "price, sell a package with --price and --uses",
+                           "单次调用不设最低价，卖方可自行降价；如需约束价格，请用 --price 与 "
+                           "--uses 按套餐出售"));
+}
+
 void add_offer_lines(const Context& context, const trade::SellingParty& party,
                      const trade::Sale& sale, PreviewLines& lines) {
     Directory& directory = context.directory();
     const auto listing = trade::planned_listing(context, sale).value_or(wire::CreateListing());
     if (sale.choices.contains("call-price") &&
         (sale.terms.seller != party.id || trade::owners_of(sale).size() > 1)) {
-        lines.emplace_back(
-            context.say("least price", "最低价"),
-            paint(context, 'y',
-                  context.say("none for a call, so the seller may lower it alone; to bind the "
-                              "price, sell a package with --price and --uses",
-                              "单次调用不设最低价，卖方可自行降价；如需约束价格，请用 --price 与 "
-                              "--uses 按套餐出售")));
+        lines.emplace_back(context.say("least price", "最低价"),
+                           least_call_price_text(context, party, sale));
     }
     if (sale.terms.seller != party.id) {
         lines.emplace_back(
@@ -221,6 +234,18 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                  ' ' + percent_text(share.basis_points());
     }
     lines.emplace_back(context.say("paid to", "收益分配"), split);
+    if (party.has_rules_4 && listing.has_calls() && listing.has_price()) {
+        lines.emplace_back(
+            context.say("paid when", "付款时间"),
+            context.say(
+                "as the buyer calls; the rest after the term, unless it complains or never called",
+                "随买方调用逐步支付；余额期满后支付，买方投诉或从未调用的除外"));
+    }
+    if (listing.sealed_only() || trade::is_chosen(sale, "sealed-only")) {
+        lines.emplace_back(context.say("plain orders", "非密封订单"),
+                           listing.sealed_only() ? context.say("refused", "不接受")
+                                                 : context.say("taken", "接受"));
+    }
     const std::string& stage = sale.way.asset.stage;
     if (stage != "PROCESSED" && stage != "TRADED" && stage != "APPLIED" &&
         sale.choice("source") != "PERSONAL_DATA") {

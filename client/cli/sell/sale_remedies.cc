@@ -102,9 +102,10 @@ std::string conflict_text(const Context& context, const std::string& as, const t
                     flag_with("term", sale.choice("term")));
         case kOperatorsGrant:
             return context.say(
-                "the operator's grant has another --price or --owners-share. Revoke it, "
+                "the operator's grant has another --price, --call-price or --owners-share. Revoke "
+                "it, "
                 "which also ends what was derived from it, and run this again:\n  {0}",
-                "经营方所持授权的 --price 或 --owners-share 与此不同。"
+                "经营方所持授权的 --price、--call-price 或 --owners-share 与此不同。"
                 "请先撤销该授权（其派生的授权随之终止），再重新执行：\n  {0}",
                 "sanquan right revoke" + flag_with("grant", subject) + reason);
         case kOperatorsListing:
@@ -147,7 +148,8 @@ std::string operators_command(const trade::Sale& sale) {
     command += sale.is_api() ? " --url URL --route 'GET /PATH'" : "";
     return command + flag_with("asset", sale.file.asset) +
            (sale.choices.contains("public") ? " --public" : "") +
-           (sale.choices.contains("sealed") ? " --sealed" : "");
+           (sale.choices.contains("sealed") ? " --sealed" : "") +
+           (sale.choice("sealed-only") == "yes" ? " --sealed-only" : "");
 }
 
 std::vector<trade::Sale> with_remedies(const Context& context, const std::string& as,

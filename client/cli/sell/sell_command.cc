@@ -35,6 +35,8 @@ struct SellFlags {
     bool again = false;
     bool is_public = false;
     bool is_sealed = false;
+    bool is_sealed_only = false;
+    bool allows_unsealed = false;
 };
 
 struct SellOption {
@@ -132,13 +134,17 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
             choices[option] += (choices[option].empty() ? "" : separator) + value;
         }
     }
-    if (flags.is_sealed && party.chain.suite == Suite::kSm) {
+    const bool is_sealed = flags.is_sealed || flags.is_sealed_only;
+    if (is_sealed && party.chain.suite == Suite::kSm) {
         return fail(Code::kNotInSuite,
                     context.say("sealed delivery uses SHA-256 and AES; leave out --sealed",
                                 "密封交付使用 SHA-256 和 AES；请去掉 --sealed"));
     }
-    if (flags.is_sealed) {
+    if (is_sealed) {
         choices["sealed"] = "yes";
+    }
+    if (flags.is_sealed_only || flags.allows_unsealed) {
+        choices["sealed-only"] = flags.is_sealed_only ? "yes" : "no";
     }
     if (flags.is_public) {
         choices["public"] = "yes";
@@ -248,12 +254,18 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
         {"--sealed", &flags.is_sealed,
          "Offer sealed delivery; a proof discloses 16 KiB of the file",
          "提供密封交付；举证会披露文件中的 16 KiB 内容"},
+        {"--sealed-only", &flags.is_sealed_only,
+         "As --sealed, and take no order that is not sealed",
+         "同 --sealed，且不接受非密封交付的订单"},
+        {"--allow-unsealed", &flags.allows_unsealed, "Undo an earlier --sealed-only",
+         "取消此前的 --sealed-only"},
         {"--wait", &flags.wait, "Go on until the listing is open", "持续办理，直至挂牌生效"},
         {"--again", &flags.again, "Start anew after a refusal or a withdrawal",
          "被拒绝或撤回后重新申请"},
         {"--dry-run", &flags.dry_run, "Show the terms and sign nothing", "只显示条件，不签署"},
         {"--yes", &flags.yes, "Do not ask before signing", "签署前不再确认"},
     });
+    command.get_option("--allow-unsealed")->excludes("--sealed-only");
 }
 
 }  // namespace

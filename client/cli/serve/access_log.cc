@@ -20,6 +20,18 @@ std::string log_word(const std::string& word) {
     return word.empty() ? "-" : client::encode_segment(word);
 }
 
+const char* order_event_word(seller::OrderEvent event) {
+    switch (event) {
+        case seller::OrderEvent::kKeyReleased:
+            return "released";
+        case seller::OrderEvent::kPayable:
+            return "payable";
+        case seller::OrderEvent::kDepositSettled:
+            return "deposit-settled";
+    }
+    return "";
+}
+
 }  // namespace
 
 void AccessLog::print(const boost::json::object& line, const std::string& text) {
@@ -123,8 +135,8 @@ void AccessLog::on_claim(const seller::MeterTerms& meter, std::uint64_t calls) {
                        meter.claimed, is_closed ? context_.say("; closed", "；已关闭") : ""));
 }
 
-void AccessLog::on_sealed_order(seller::SealedOrderEvent event, const std::string& order) {
-    const char* word = event == seller::SealedOrderEvent::kPayable ? "payable" : "released";
+void AccessLog::on_order(seller::OrderEvent event, const std::string& order) {
+    const char* word = order_event_word(event);
     const std::string time = format_rfc3339(std::time(nullptr));
     print({{"event", word}, {"time", time}, {"order", order}},
           fmt::format("{} {} {}", time, log_word(order), word));

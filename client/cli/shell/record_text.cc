@@ -4,6 +4,7 @@
 #include <array>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
+#include <cstdint>
 #include <map>
 
 #include "client/cli/shell/fact_text.h"
@@ -45,6 +46,7 @@ constexpr auto kPartyFields = std::to_array<std::string_view>({"accused",
                                                                "holder",
                                                                "informatisation_authority",
                                                                "lead",
+                                                               "majority",
                                                                "member",
                                                                "members",
                                                                "missing_signature_of",
@@ -78,16 +80,15 @@ constexpr auto kPartyFields = std::to_array<std::string_view>({"accused",
                                                                "to",
                                                                "winner"});
 constexpr auto kWordFields = std::to_array<std::string_view>(
-    {"access",         "action",       "actions",        "change",
-     "channel",        "copy_title",   "dispute_status", "effective_status",
-     "kind",           "level",        "message",        "mode",
-     "not_needed",     "operation",    "part",           "profile",
-     "provider_kind",  "right",        "role",           "roles",
-     "security_level", "source_class", "sources_level",  "stage",
-     "state",          "status",       "status_before"});
+    {"access",     "action",         "actions",          "change",        "channel",
+     "copy_title", "dispute_status", "effective_status", "kind",          "level",
+     "message",    "mode",           "not_needed",       "on_silence",    "operation",
+     "part",       "profile",        "provider_kind",    "right",         "role",
+     "roles",      "security_level", "source_class",     "sources_level", "stage",
+     "state",      "status",         "status_before"});
 constexpr auto kDurationFields = std::to_array<std::string_view>(
-    {"acceptance_ms", "acceptance_ms_max", "anchor_age_ms", "at_most_ms", "franchise_term_ms",
-     "licence_term_ms", "notice_ms"});
+    {"acceptance_ms", "acceptance_ms_max", "added_ms", "anchor_age_ms", "at_most_ms", "delivery_ms",
+     "franchise_term_ms", "licence_term_ms", "notice_ms"});
 
 bool is_listed(const auto& fields, std::string_view field) {
     return std::ranges::find(fields, field) != fields.end();
@@ -96,6 +97,9 @@ bool is_listed(const auto& fields, std::string_view field) {
 std::string scalar_text(const Context& context, std::string_view field, const std::string& text) {
     if (const auto whole = parse_whole<std::uint64_t>(text)) {
         const std::uint64_t number = *whole;
+        if (field.ends_with("_ms") && number == UINT64_MAX) {
+            return context.say("no end yet", "尚无截止时间");
+        }
         if (field.ends_with("_ms") || is_listed(kDurationFields, field)) {
             return number == 0                         ? "-"
                    : is_listed(kDurationFields, field) ? duration_text(number, context.chinese)

@@ -111,7 +111,7 @@ Status KeyReleaser::look_at(const std::string& order, const std::stop_token& sto
     }
     // A settlement gives a right away, so the delivery key cannot sign it.
     if (is_ripe_for_settling(answer, status) && !std::exchange(work_[order].is_payable, true)) {
-        log_.record_order(SealedOrderEvent::kPayable, order);
+        log_.record_order(OrderEvent::kPayable, order);
     }
     return {};
 }
@@ -192,7 +192,7 @@ Status KeyReleaser::send(const client::SignedTransaction& transaction, const std
     if (!answer.accepted) {
         return fail(Code::kRefusedByLedger, "see `sanquan explain " + answer.id.hex() + "`");
     }
-    log_.record_order(SealedOrderEvent::kKeyReleased, order);
+    log_.record_order(OrderEvent::kKeyReleased, order);
     return {};
 }
 

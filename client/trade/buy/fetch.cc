@@ -187,7 +187,9 @@ Status spend_use(Buyer& buyer, const FetchOptions& options, IncomingFile& file, 
 Status receive_by(Buyer& buyer, const FetchOptions& options, IncomingFile& file, Access& access,
                   FetchListener& listener) {
     if (access.needs_use()) {
-        SANQUAN_TRY(spend_use(buyer, options, file, access, listener));
+        // An order has no licence to use until it is settled.
+        SANQUAN_TRY(access.what.grant.empty() ? Status(fail(access.code))
+                                              : spend_use(buyer, options, file, access, listener));
     }
     Status received = receive_file(buyer, options, file, access.what, access.content);
     if (received || access.what.use.empty()) {

@@ -33,6 +33,25 @@ Status check_sealed_offer(const Buyer& buyer, const Offer& offer) {
                : fail(offer.sealed, buyer.session.say("nothing was ordered", "未下单"));
 }
 
+Status read_order_price(Offer& offer) {
+    offer.price = offer.terms.price();
+    if (!offer.about.contains("first_fee")) {
+        return {};
+    }
+    wire::Money fee;
+    SANQUAN_TRY(from_json(member_object(offer.about, "first_fee"), fee));
+    // An escrow holds one currency, so such an order would bring no file.
+    if (offer.terms.has_price() && offer.price.currency() != fee.currency()) {
+        offer.download = Code::kAccessUseNeeded;
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const Amount sum, amount_of(offer.price).plus(amount_of(fee)));
+    offer.price.set_currency(fee.currency());
+    offer.price.set_amount(sum.encode());
+    offer.first_fee = fee;
+    return {};
+}
+
 Result<std::string> choose_purpose(const Buyer& buyer, const OrderOptions& options,
                                    const Offer& offer) {
     const auto& offered = offer.terms.purposes();
@@ -67,6 +86,9 @@ Result<Offer> load_offer(Buyer& buyer, const std::string& listing) {
     }
     offer.download = find_code(member_text(offer.about, "download")).value_or(Code::kBadAnswer);
     offer.sealed = find_code(member_text(offer.about, "sealed")).value_or(Code::kSealedNotOffered);
+    offer.requires_sealing = member_is_true(offer.about, "sealed_required");
+    offer.becomes_deposit = member_is_true(offer.about, "deposit");
+    SANQUAN_TRY(read_order_price(offer));
     return offer;
 }
 
@@ -107,17 +129,17 @@ Status check_max_price(const Session& session, const std::optional<TypedMoney>& 
 Result<wire::PlaceOrder> make_order(Buyer& buyer, const OrderOptions& options, const Offer& offer,
                                     const std::string& reference) {
     SANQUAN_TRY(check_orderable(buyer, offer));
-    SANQUAN_TRY(check_max_price(buyer.session, options.max_price, offer.terms.price()));
+    SANQUAN_TRY(check_max_price(buyer.session, options.max_price, offer.price));
     wire::PlaceOrder order;
     order.set_client_reference(reference);
     order.set_listing(offer.id);
     SANQUAN_TRY_ASSIGN(*order.mutable_purpose(), choose_purpose(buyer, options, offer));
-    if (options.sealed) {
+    if (options.sealed || offer.requires_sealing) {
         SANQUAN_TRY(check_sealed_offer(buyer, offer));
         order.set_sealed_content(offer.content);
     }
-    if (offer.terms.has_price()) {
-        *order.mutable_price() = offer.terms.price();
+    if (offer.terms.has_price() || offer.first_fee) {
+        *order.mutable_price() = offer.price;
     }
     const std::uint64_t longest = offer.acceptance_ms_max;
     const std::uint64_t usual = longest == 0 ? kWeekMs : std::min(kWeekMs, longest);

@@ -24,6 +24,10 @@ struct Offer {
     Code ordering = Code::kOk;
     Code download = Code::kOk;
     Code sealed = Code::kOk;
+    bool requires_sealing = false;
+    bool becomes_deposit = false;          // the price stays in escrow, and calls draw it down
+    std::optional<wire::Money> first_fee;  // the fee per use that the order pays for its download
+    wire::Money price;                     // of an order: the listed one and that fee
     // As the API has them, for display.
     boost::json::object listing;
     boost::json::object about;

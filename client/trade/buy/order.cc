@@ -11,6 +11,11 @@ Result<std::string> find_order(Buyer& buyer, const std::string& reference) {
     return find_by_reference(buyer, "order", reference);
 }
 
+tl::unexpected<Error> no_such_order(const Session& session, const std::string& reference) {
+    return fail(Code::kOrderUnknown, session.say("you have no order with the reference {0}",
+                                                 "本方没有业务编号为 {0} 的订单", reference));
+}
+
 Result<Order> load_order(Buyer& buyer, const std::string& id) {
     SANQUAN_TRY_ASSIGN(const auto answer,
                        buyer.ledger.get("/v1/market/orders/" + client::percent_encode(id)));
@@ -21,6 +26,8 @@ Result<Order> load_order(Buyer& buyer, const std::string& id) {
     order.complaint_deadline = {std::max(member_number(answer, "complaint_deadline_ms"),
                                          order.record.acceptance_deadline_ms())};
     order.time = {member_number(answer, "stamp.time_ms")};
+    wire::DepositStatus_Parse(member_text(answer, "deposit.status"), &order.deposit);
+    order.shown = answer;
     return order;
 }
 
@@ -70,6 +77,23 @@ Status refund_if_overdue(Buyer& buyer, Order& order) {
     SANQUAN_TRY(reload_order(buyer, order));
     // This machine's clock may be fast, or the delivery may have come at the last moment.
     return order.status() != wire::FUNDED || sent.refusal == Code::kOrderTooEarly
+               ? Status()
+               : tl::unexpected(buyer.refusal_of(sent));
+}
+
+Status file_complaint(Buyer& buyer, Order& order, const std::string& reason,
+                      const Bytes& evidence) {
+    if (order.is_disputed()) {
+        return {};
+    }
+    wire::Operation operation;
+    wire::Complain& complaint = *operation.mutable_complain();
+    complaint.set_order(order.id());
+    complaint.set_reason(reason);
+    complaint.set_evidence(evidence);
+    SANQUAN_TRY_ASSIGN(const Sent sent, buyer.ledger.send({{operation}}));
+    SANQUAN_TRY(reload_order(buyer, order));
+    return sent.refusal == Code::kOk || order.is_disputed()
                ? Status()
                : tl::unexpected(buyer.refusal_of(sent));
 }

@@ -1,10 +1,12 @@
 // An order on the ledger, and the steps that it takes whatever it buys. Each step can be repeated after a kill.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <string>
 #include <vector>
 
 #include "client/trade/buy/buyer.h"
+#include "ledger/codec/escrow.pb.h"
 #include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_market.pb.h"
 
@@ -16,6 +18,8 @@ struct Order {
     TimeMs complaint_deadline;
     wire::SealedOrderRecord seal;  // empty unless the order is sealed
     TimeMs time;                   // of the block that all this was read from
+    wire::DepositStatus deposit = wire::DEPOSIT_STATUS_UNSPECIFIED;
+    boost::json::object shown;  // the whole answer of the API
 
     [[nodiscard]] const std::string& id() const { return record.id(); }
     [[nodiscard]] wire::OrderStatus status() const { return record.status(); }
@@ -23,12 +27,17 @@ struct Order {
     [[nodiscard]] bool is_misdelivered() const {
         return status() == wire::DELIVERED && record.delivered() != content;
     }
+    [[nodiscard]] bool buys_ownership() const { return record.listing().empty(); }
+    [[nodiscard]] bool is_disputed() const {
+        return status() == wire::COMPLAINED || deposit == wire::DEPOSIT_DISPUTED;
+    }
     [[nodiscard]] bool is_sealed() const { return !seal.content().empty(); }
     [[nodiscard]] bool is_confirmed() const { return !seal.root().empty(); }
 };
 
 // The id of the order with this reference; empty if there is none.
 Result<std::string> find_order(Buyer& buyer, const std::string& reference);
+tl::unexpected<Error> no_such_order(const Session& session, const std::string& reference);
 Result<Order> load_order(Buyer& buyer, const std::string& id);
 Status reload_order(Buyer& buyer, Order& order);
 
@@ -46,6 +55,9 @@ Status advance_order(Buyer& buyer, Order& order, const std::vector<wire::Operati
 
 // Takes the money back if the seller is late with the delivery or the key. Otherwise the order goes on.
 Status refund_if_overdue(Buyer& buyer, Order& order);
+
+// Complains about the delivery or the rest of the deposit, unless a complaint is open already.
+Status file_complaint(Buyer& buyer, Order& order, const std::string& reason, const Bytes& evidence);
 
 wire::Operation cancellation(const Order& order);
 // The operations that take a delivered order to its settlement.

@@ -27,14 +27,7 @@ class Purchase {
           order_(report.order) {}
 
     Status run() {
-        SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, options_.listing));
-        if (offer_.calls) {
-            return buyer_.stop(Code::kAccessCallsOnly, BuyObstacle::kSellsCalls,
-                               {.offer = &offer_});
-        }
-        SANQUAN_TRY(choose_reference());
-        file_ = IncomingFile::open(buyer_, options_.out, options_.size_max);
-        SANQUAN_TRY_ASSIGN(order_, obtain_order());
+        SANQUAN_TRY_ASSIGN(order_, options_.names_order() ? load_named_order() : obtain_order());
         const Status outcome = options_.complaint.empty() ? finish() : complain(options_.complaint);
         return outcome ? outcome : offer_complaint(outcome.error());
     }
@@ -61,7 +54,30 @@ class Purchase {
         return report_.own.is_already_bought ? fail(Code::kAlreadyBought) : Status();
     }
 
+    Status load_file_offer(const std::string& listing) {
+        SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, listing));
+        return offer_.calls ? Status(buyer_.stop(Code::kAccessCallsOnly, BuyObstacle::kSellsCalls,
+                                                 {.offer = &offer_}))
+                            : Status();
+    }
+
+    // The file's lock comes before the order is read, because another run may be finishing it.
+    Result<Order> load_named_order() {
+        file_ = IncomingFile::open(buyer_, options_.out, options_.size_max);
+        SANQUAN_TRY_ASSIGN(Order order, load_order(buyer_, options_.listing));
+        if (order.record.buyer() != buyer_.id()) {
+            return fail(Code::kOrderUnknown, session_.say("you are not the buyer of order {0}",
+                                                          "本方不是订单 {0} 的买方", order.id()));
+        }
+        SANQUAN_TRY(check_max_price(session_, options_.max_price, order.record.price()));
+        SANQUAN_TRY(order.buys_ownership() ? Status() : load_file_offer(order.record.listing()));
+        return order;
+    }
+
     Result<Order> obtain_order() {
+        SANQUAN_TRY(load_file_offer(options_.listing));
+        SANQUAN_TRY(choose_reference());
+        file_ = IncomingFile::open(buyer_, options_.out, options_.size_max);
         SANQUAN_TRY_ASSIGN(std::string id, find_order(buyer_, reference()));
         if (id.empty()) {
             SANQUAN_TRY_ASSIGN(id, order_anew());
@@ -69,7 +85,8 @@ class Purchase {
         SANQUAN_TRY_ASSIGN(Order order, load_order(buyer_, id));
         // The seller may have listed the asset anew since the order was placed.
         if (order.record.listing() != options_.listing) {
-            if (!options_.reference.empty() || order.record.asset() != offer_.terms.asset()) {
+            if (!options_.reference.empty() || order.buys_ownership() ||
+                order.record.asset() != offer_.terms.asset()) {
                 return buyer_.stop(Code::kReferenceUsed, BuyObstacle::kReferenceTaken, {id});
             }
             SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, order.record.listing()));
@@ -94,11 +111,9 @@ class Purchase {
 
     Result<std::string> order_anew() {
         if (!options_.complaint.empty()) {
-            return fail(Code::kOrderUnknown,
-                        session_.say("you have no order with the reference {0}",
-                                     "本方没有业务编号为 {0} 的订单", reference()));
+            return no_such_order(session_, reference());
         }
-        show_terms(options_.sealed);
+        show_terms(options_.sealed || offer_.requires_sealing);
         SANQUAN_TRY(make_order(buyer_, options_, offer_, reference()));
         if (const Status checked = options_.order_anyway ? Status() : check_deliverable();
             !checked) {
@@ -127,7 +142,9 @@ class Purchase {
             return obtain_file();
         }
         if (!has_shown_terms_ && status() != wire::DELIVERY_ACCEPTED) {
-            show_terms(order_.is_sealed());
+            if (!order_.buys_ownership()) {
+                show_terms(order_.is_sealed());
+            }
             listener_.on_continued(order_);
             SANQUAN_TRY(options_.inspect ? Status() : listener_.confirm_acceptance(order_));
         }
@@ -213,15 +230,8 @@ class Purchase {
     }
 
     Status complain(const std::string& reason) {
-        if (status() != wire::COMPLAINED) {
-            wire::Operation operation;
-            wire::Complain& complaint = *operation.mutable_complain();
-            complaint.set_order(order_.id());
-            complaint.set_reason(reason);
-            SANQUAN_TRY_ASSIGN(*complaint.mutable_evidence(), load_evidence(reason));
-            SANQUAN_TRY(advance_order(buyer_, order_, {operation}, wire::COMPLAINED));
-        }
-        return {};
+        SANQUAN_TRY_ASSIGN(const Bytes evidence, load_evidence(reason));
+        return file_complaint(buyer_, order_, reason, evidence);
     }
 
     // The delivery may have been recorded while the download failed.

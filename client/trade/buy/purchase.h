@@ -17,12 +17,14 @@
 namespace sanquan::trade {
 
 struct PurchaseOptions : OrderOptions, ReceiveOptions {
-    std::string listing;
+    std::string listing;            // or an order to finish, such as that of a whole asset
     std::string reference;          // empty: the node finds one for the asset
     std::string complaint;          // a reason to complain instead of accepting
     std::filesystem::path voucher;  // empty: beside the file
     bool inspect = false;           // stop before accepting
     bool order_anyway = false;      // even if the file cannot be downloaded or saved now
+
+    [[nodiscard]] bool names_order() const { return listing.starts_with("O-"); }
 };
 
 class PurchaseListener : public SealedListener {

@@ -6,9 +6,12 @@
 
 #include "client/lib/take_text.h"
 #include "client/seller/served_apis.h"
+#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
+#include "client/trade/sell/sale_records.h"
 #include "ledger/base/number.h"
+#include "ledger/codec/split.pb.h"
 #include "ledger/model/meter_messages.h"
 
 namespace sanquan::trade {
@@ -92,13 +95,15 @@ Status read_call_price(Session& session, const std::string& typed, wire::CallOff
     return {};
 }
 
-Status check_api_prices(const Session& session, const Sale& sale) {
+Status check_api_prices(const Session& session, const SellingParty& party, const Sale& sale) {
     const bool has_price = sale.choices.contains("price");
-    if (!has_price && (sale.choices.contains("fee") || sale.choices.contains("tax"))) {
-        return fail(Code::kBadRequest,
-                    session.say("--fee and --tax are shares of --price; calls pay only the owners "
-                                "and the operator",
-                                "--fee 与 --tax 从 --price 中分出；调用费只分给所有权人和经营方"));
+    if (!party.has_rules_4 && !has_price &&
+        (sale.choices.contains("fee") || sale.choices.contains("tax"))) {
+        return fail(Code::kBadRequest, session.say("--fee and --tax are shares of --price; before "
+                                                   "rules version 4, calls pay only the owners "
+                                                   "and the operator",
+                                                   "--fee 与 --tax 从 --price 中分出；在第 4 "
+                                                   "版规则之前，调用费只分给所有权人和经营方"));
     }
     if (!sale.choices.contains("call-price") && (!has_price || sale.terms.uses == 0) &&
         sale.file.asset.empty()) {
@@ -192,7 +197,7 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
     if (is_chosen("call-price")) {
         SANQUAN_TRY(read_call_price(session, sale.choice("call-price"), offer));
     }
-    SANQUAN_TRY(check_api_prices(session, sale));
+    SANQUAN_TRY(check_api_prices(session, party, sale));
     // An owner that leaves the selling to an operator serves nothing itself.
     if (sale.terms.seller == party.id) {
         SANQUAN_TRY_ASSIGN(sale.api, planned_api(session, party, sale));
@@ -206,6 +211,33 @@ Status save_api(const SellingParty& party, const Sale& sale) {
     return present && *present == sale.api
                ? Status()
                : seller::save_api_text(party.folder, sale.file.asset, sale.api);
+}
+
+Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sale) {
+    sale.least_call_price.reset();
+    const std::string grant = binding_grant(party, sale);
+    if (!party.has_rules_4 || !sale.is_api() || grant.empty()) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger, "revenue-promise/" + grant));
+    wire::PromiseRecord promise;
+    SANQUAN_TRY(read_record(record, promise));
+    if (promise.has_call_price_min()) {
+        *sale.least_call_price.emplace().mutable_price() = promise.call_price_min();
+        sale.least_call_price->set_per_calls(std::max(promise.per_calls(), 1U));
+    }
+    return {};
+}
+
+bool undercuts(const wire::CallOffer& offer, const wire::CallOffer& least) {
+    const auto scaled = [](const wire::CallOffer& one, std::uint32_t factor) {
+        return Amount::decode(one.price().amount())
+            .value_or(Amount())
+            .times(factor)
+            .value_or(Amount());
+    };
+    return offer.price().currency() != least.price().currency() ||
+           scaled(offer, least.per_calls()) < scaled(least, offer.per_calls());
 }
 
 }  // namespace sanquan::trade

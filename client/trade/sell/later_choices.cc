@@ -7,6 +7,7 @@
 
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
+#include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/listing_plan.h"
 #include "ledger/model/asset_code.h"
 
@@ -82,6 +83,11 @@ bool outlasts_grant(const Sale& sale) {
 // The owners fix the least price and their share in the grant.
 bool changes_operators_grant(const Sale& sale) {
     const SaleTerms& terms = sale.terms;
+    if (const auto& least = sale.least_call_price;
+        least && sale.stated.contains("call-price") &&
+        (undercuts(terms.calls, *least) || undercuts(*least, terms.calls))) {
+        return true;
+    }
     return sale.granted &&
            ((sale.stated.contains("price") &&
              terms.price.SerializeAsString() != sale.granted->price_min().SerializeAsString()) ||
@@ -93,6 +99,10 @@ bool changes_operators_grant(const Sale& sale) {
 bool changes_operators_listing(const Session& session, Sale sale) {
     sale.stated.erase("price");
     sale.choices.erase("price");
+    if (sale.least_call_price) {
+        sale.stated.erase("call-price");
+        sale.choices.erase("call-price");
+    }
     return !sale.way.grant.empty() && will_replace_listing(session, sale);
 }
 

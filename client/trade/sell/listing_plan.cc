@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <string>
 
+#include "client/trade/sell/api_sale.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::trade {
@@ -17,6 +18,10 @@ bool has_newer_grant(const Sale& sale) {
 void set_split(const Sale& sale, wire::CreateListing& listing) {
     const SaleTerms& terms = sale.terms;
     listing.clear_split();
+    // Without a fee or a tax, the ledger divides the price of calls by itself.
+    if (sale.is_api() && !listing.has_price() && co_owners_share(terms) == kBasisPointsWhole) {
+        return;
+    }
     std::uint64_t rest = kBasisPointsWhole;
     const auto pay = [&](wire::SplitPart part, const std::string& payee, std::uint64_t points) {
         rest -= std::min(rest, points);
@@ -33,7 +38,9 @@ void set_split(const Sale& sale, wire::CreateListing& listing) {
     // The node cannot know the share in a grant that is still to be signed.
     if (is_co_owned(sale) && (sale.way.grant.empty() || needs_co_owners_again(sale))) {
         for (const auto& [owner, share] : owners_of(sale)) {
-            dues[owner] = share * co_owners_share(terms) / kBasisPointsWhole;
+            dues[owner] =
+                (share * co_owners_share(terms) + (terms.rounds_up ? kBasisPointsWhole - 1 : 0)) /
+                kBasisPointsWhole;
         }
         dues.erase(terms.seller);
     }
@@ -74,12 +81,10 @@ void set_calls(const Sale& sale, wire::CreateListing& listing) {
     }
 }
 
-// A licence with a price is a trade, and only a trade has a split.
+// A licence with a price is a trade, and a trade needs a split.
 void set_mode(const Sale& sale, wire::CreateListing& listing) {
     listing.set_mode(listing.has_price() ? wire::TRADE_MODE : wire::AUTHORISE_MODE);
-    if (!listing.has_price()) {
-        listing.clear_split();
-    } else if (listing.split().empty()) {
+    if (listing.has_price() && listing.split().empty()) {
         set_split(sale, listing);
     }
 }
@@ -112,6 +117,10 @@ std::uint32_t co_owners_share(const SaleTerms& terms) {
 bool needs_co_owners_again(const Sale& sale) {
     if (!sale.granted || !is_co_owned(sale)) {
         return false;
+    }
+    if (is_chosen(sale, "call-price") && sale.least_call_price &&
+        undercuts(sale.terms.calls, *sale.least_call_price)) {
+        return true;
     }
     const wire::Money& least = sale.granted->price_min();
     const wire::Money& price = sale.terms.price;
@@ -146,6 +155,9 @@ Result<wire::CreateListing> planned_listing(const Session& session, const Sale& 
     }
     if (is_chosen(sale, "uses")) {
         set_uses(terms.uses, listing);
+    }
+    if (is_chosen(sale, "sealed-only")) {
+        listing.set_sealed_only(sale.choice("sealed-only") == "yes");
     }
     if (is_chosen(sale, "exchange")) {
         listing.set_exchange(terms.exchange);

@@ -56,6 +56,13 @@ void add_grant(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
         if (!sale.is_api() || sale.choices.contains("price")) {
             *grant.mutable_price_min() = terms.price;
         }
+        const wire::CallOffer least = terms.calls.has_price()
+                                          ? terms.calls
+                                          : sale.least_call_price.value_or(wire::CallOffer());
+        if (party.has_rules_4 && least.has_price()) {
+            *grant.mutable_call_price_min() = least.price();
+            grant.set_per_calls(least.per_calls());
+        }
     }
 }
 

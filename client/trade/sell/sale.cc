@@ -5,6 +5,7 @@
 
 #include "client/seller/service_keys.h"
 #include "client/support/answer.h"
+#include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 
 namespace sanquan::trade {
@@ -84,6 +85,9 @@ Result<SellingParty> load_selling_party(Session& session, const std::string& as)
     SANQUAN_TRY_ASSIGN(const auto found, entry);
     party.record = member_object(found, "organisation");
     SANQUAN_TRY_ASSIGN(party.folder, seller::service_folder(session, party.id));
+    SANQUAN_TRY_ASSIGN(auto nodes, open_ledger(session, ""));
+    const RulesVersion rules = nodes.rules();
+    party.has_rules_4 = rules == client::kRulesUnknown || rules >= 4;
     std::error_code absent;
     // Older rules know no service, so a failure here is no reason to stop.
     if (const auto service = seller::load_published_service(session, as);

@@ -31,6 +31,8 @@ struct SellingParty {
     std::string server;            // its published service, if that runs from another folder
     bool again = false;
     Chain chain = {};
+    bool has_rules_4 =
+        true;  // earlier rules know no required sealing, and no fee, tax or least price of a call
 };
 
 // Empty fields were not chosen.
@@ -46,6 +48,7 @@ struct SaleTerms {
     std::uint32_t fee = 0;
     wire::SplitShare tax;
     wire::CallOffer calls;
+    bool rounds_up = false;  // the owners' parts, as the ledger does
 };
 
 // What the ledger says about sealed delivery.
@@ -102,6 +105,7 @@ struct Sale {
     ListingChoice chosen = {};
     std::optional<wire::CreateListing> listed = {};
     std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
+    std::optional<wire::CallOffer> least_call_price = {};  // of that grant
     bool is_public = false;                                // visitors see its listing
     std::set<std::string> consenting = {};  // the owners who have consented to the sample
     SealedOffer sealed = {};

@@ -21,9 +21,9 @@ namespace {
 constexpr std::size_t kSaleNoteBytesMax = 1U << 20U;
 constexpr std::size_t kNoteNameDigits = 32;
 // These belong to one listing, and the other options to the asset.
-constexpr std::array kListingOptions{"price",      "term",   "until", "until_ms", "purpose",
-                                     "uses",       "fee",    "tax",   "exchange", "route",
-                                     "call-price", "window", "sealed"};
+constexpr std::array kListingOptions{"price",      "term",   "until",  "until_ms",   "purpose",
+                                     "uses",       "fee",    "tax",    "exchange",   "route",
+                                     "call-price", "window", "sealed", "sealed-only"};
 
 std::filesystem::path note_path(const SellingParty& party, const seller::ServedFile& file) {
     const Bytes place = file.path.string() + '\n' + file.store + '\n' + file.object;

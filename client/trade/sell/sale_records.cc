@@ -76,6 +76,7 @@ Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id) {
         SANQUAN_TRY(from_json(member_object(record, "calls"), *listing.terms.mutable_calls()));
     }
     listing.terms.set_acceptance_ms_max(member_number(record, "acceptance_ms_max"));
+    listing.terms.set_sealed_only(member_is_true(answer, "about.sealed_required"));
     return listing;
 }
 

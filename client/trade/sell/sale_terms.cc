@@ -143,6 +143,14 @@ Status read_terms(Session& session, const SellingParty& party, Sale& sale) {
                        ? profile->organisation_id(sale.choice("operator"))
                        : party.id;
     terms.exchange = profile->organisation_id(sale.choice("exchange"));
+    terms.rounds_up = party.has_rules_4;
+    if (sale.choice("sealed-only") == "yes" && !party.has_rules_4) {
+        return fail(
+            Code::kBadRequest,
+            session.say(
+                "--sealed-only needs rules version 4; --sealed offers sealing without requiring it",
+                "--sealed-only 需要第 4 版规则；--sealed 可提供密封交付，但不强制"));
+    }
     return read_split(session, *profile, sale);
 }
 

@@ -11,6 +11,7 @@
 #include "client/support/progress.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
+#include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/co_owner_draft.h"
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/listing_choice.h"
@@ -136,6 +137,7 @@ Status Selling::read_way(Sale& sale) {
         SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger_, "revenue/" + grant));
         SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
     }
+    SANQUAN_TRY(read_least_call_price(ledger_, party_, sale));
     SANQUAN_TRY(read_sealed_offer(ledger_, sale));
     return read_consents(ledger_, sale);
 }

@@ -5,6 +5,7 @@
 
 #include "client/support/write_file.h"
 #include "client/trade/call/caller.h"
+#include "client/trade/call/deposits.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/buying.h"
 
@@ -223,6 +224,33 @@ TEST_CASE_METHOD(Calling, "call: no further meter opens while something stands i
     }
     CHECK(ledger.meters.size() == 1);
     CHECK(ledger.orders.size() == 1);
+}
+
+TEST_CASE_METHOD(Calling, "call: a complaint about the deposit ends the meter, and is filed once") {
+    const auto complain = [this](const char* named) {
+        ledger.done.clear();
+        const auto order = complain_about_calls(buyer, {named, "", "no answers"});
+        return std::string(text(order ? Code::kOk : order.error().code));
+    };
+    CHECK(complain("L-1") == "ORDER_UNKNOWN");
+    get_answers(1);
+    CHECK(complain("L-1") == "NO_DEPOSIT");
+    ledger.deposit["status"] = "DEPOSIT_OPEN";
+    CHECK(complain("L-1") == "OK");
+    CHECK(ledger.done == "complain close_meter");
+    CHECK(complain("O-1") == "OK");
+    CHECK(ledger.done.empty());
+}
+
+TEST_CASE_METHOD(Calling, "call: the buyer settles a deposit only to get money back") {
+    get_answers(1);
+    ledger.done.clear();
+    const bool is_ripe = GENERATE(true, false);
+    const int refund = GENERATE(0, 5'000);
+    ledger.deposit["ripe"] = is_ripe;
+    ledger.deposit["refund_basis_points"] = refund;
+    CHECK(take_back_deposit(buyer, "O-1").has_value());
+    CHECK(ledger.done == (is_ripe && refund > 0 ? "settle_deposit" : ""));
 }
 
 }  // namespace

@@ -241,6 +241,51 @@ TEST_CASE_METHOD(Buying, "purchase: the last steps can be repeated") {
     CHECK(stored("rain.O-1.voucher") == "voucher of O-1");
 }
 
+TEST_CASE_METHOD(Buying, "purchase: the order pays the fee for its download, within the limit") {
+    ledger.about["first_fee"] = to_json(fen(7));
+    const std::uint64_t listed = GENERATE(0U, 500U);
+    if (listed == 0) {
+        ledger.terms.clear_price();
+    }
+    options.max_price = {Amount(listed + 6), "CNY"};
+    CHECK(buy() == "PRICE_ABOVE_LIMIT");
+    options.max_price.reset();
+    CHECK(buy() == "OK");
+    CHECK(ledger.order().record.price().amount() == fen(listed + 7).amount());
+}
+
+TEST_CASE_METHOD(Buying, "purchase: a fee in another currency than the price orders nothing") {
+    ledger.about["first_fee"] = to_json(fen(7));
+    ledger.terms.mutable_price()->set_currency("USD");
+    CHECK(buy() == "ACCESS_USE_NEEDED");
+    CHECK(ledger.done.empty());
+}
+
+TEST_CASE_METHOD(Buying, "purchase: it seals unasked when the seller requires that") {
+    ledger.about["sealed_required"] = true;
+    ledger.loses_next_receipt = true;
+    CHECK(buy() == "TIMEOUT");
+    CHECK(user.heard == "sealed_terms order?");
+    CHECK(ledger.order().is_sealed());
+}
+
+TEST_CASE_METHOD(Buying, "purchase: it finishes a named order, but only for its buyer") {
+    ledger.loses_next_receipt = true;
+    REQUIRE(buy() == "TIMEOUT");
+    const bool is_sale = GENERATE(true, false);
+    if (is_sale) {
+        ledger.order().record.clear_listing();
+    }
+    options.listing = "O-1";
+    ledger.order().record.set_buyer("X-OTHER");
+    CHECK(buy() == "ORDER_UNKNOWN");
+    ledger.order().record.set_buyer("X-BUYER");
+    CHECK(buy() == "OK");
+    CHECK(user.heard == (is_sale ? "continued accept?" : "terms continued accept?"));
+    CHECK(ledger.done == "accept_delivery settle_order");
+    CHECK(has_file());
+}
+
 }  // namespace
 
 }  // namespace sanquan::trade

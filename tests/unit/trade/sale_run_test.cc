@@ -208,5 +208,61 @@ TEST_CASE_METHOD(SaleWorld, "the owners fix the operator's grant, and the operat
     CHECK(split_text(sell({{"price", "900.00:CNY"}})) == "OPERATOR:PC:2000 OWNER:OW1:8000 ");
 }
 
+SaleChoices api_terms(SaleChoices choices) {
+    choices.insert({{"api", "weather"},
+                    {"url", "http://127.0.0.1:8080"},
+                    {"route", "GET /rain"},
+                    {"call-price", "0.02:CNY"},
+                    {"sector", "S01"},
+                    {"term", "90d"}});
+    return choices;
+}
+
+TEST_CASE_METHOD(SaleWorld, "required sealing outlasts new terms until it is undone", "[sell]") {
+    CHECK(put_on_sale({{"sealed", "yes"}, {"sealed-only", "yes"}}).sealed.state == "OK");
+    CHECK(sell().signed_steps.empty());
+    CHECK(sell({{"price", "600.00:CNY"}}).listed.value().sealed_only());
+    const Sale sale = sell({{"sealed-only", "no"}});
+    CHECK_FALSE(sale.listed.value().sealed_only());
+    CHECK(sale.sealed.state == "OK");
+}
+
+TEST_CASE_METHOD(SaleWorld, "earlier rules refuse what they cannot keep", "[sell]") {
+    request.party.has_rules_4 = false;
+    for (const auto& choices :
+         {first_terms({{"sealed-only", "yes"}}), api_terms({{"fee", "300"}})}) {
+        const auto outcome = try_sell(choices);
+        REQUIRE_FALSE(outcome.has_value());
+        CHECK_THAT(outcome.error().context, Catch::Contains("rules version 4"));
+    }
+}
+
+TEST_CASE_METHOD(SaleWorld, "calls pay a fee, and co-owners must agree to cheaper ones", "[sell]") {
+    request.party.also = {"OW2"};
+    request.waits = true;
+    CHECK(split_text(sell(api_terms({{"owner", "OW1:6667,OW2:3333"}, {"fee", "300"}}))) ==
+          "EXCHANGE_FEE:EX:300 OWNER:OW2:3234 OWNER:OW1:6466 ");
+    CHECK_THAT(preview, Catch::Contains("32.34%"));
+    request.waits = false;
+    request.party.also.clear();
+    CHECK(sell(api_terms({})).signed_steps.empty());
+    CHECK(sell(api_terms({{"call-price", "0.025:CNY"}})).signed_steps ==
+          SignedSteps{"withdraw", "offer"});
+    const Sale cheaper = sell(api_terms({{"call-price", "0.019:CNY"}}));
+    REQUIRE(cheaper.signed_steps == SignedSteps{"draft"});
+    sign_draft(cheaper.draft);
+    CHECK(sell({{"api", "weather"}}).listed.value().calls().per_calls() == 10);
+}
+
+TEST_CASE_METHOD(SaleWorld, "the owners' price of a call binds their operator", "[sell]") {
+    const std::string asset = sell(api_terms({{"operator", "PC"}})).file.asset;
+    decide();
+    CHECK(sell(api_terms({})).signed_steps == SignedSteps{"grant"});
+    check_refused(api_terms({{"call-price", "0.03:CNY"}}), Code::kTermsFixed, "right revoke");
+    request.party.id = "PC";
+    CHECK(sell(api_terms({{"asset", asset}})).listed.has_value());
+    check_refused(api_terms({{"call-price", "0.01:CNY"}}), Code::kBelowLeastCallPrice, "");
+}
+
 }  // namespace
 }  // namespace sanquan::trade

@@ -52,6 +52,7 @@ class ScriptedLedger final : public Ledger {
     boost::json::object own{{"already_bought", false}, {"reference", "first"}};
     std::map<std::string, boost::json::object> answers;  // to other targets
     std::map<std::string, Order> orders;
+    boost::json::object deposit;  // of every order
     std::map<std::string, ScriptedMeter> meters;
     std::map<std::string, Code> refusals;  // by the operation's name
     std::function<void(const wire::Operation&)> after = [](const auto&) {};
@@ -112,6 +113,7 @@ class ScriptedLedger final : public Ledger {
         if (orders.contains(last)) {
             return Object{{"order", to_json(orders[last].record)},
                           {"sealed", to_json(orders[last].seal)},
+                          {"deposit", deposit},
                           {"ordered_content", to_hex(content)},
                           {"stamp", Object{{"time_ms", std::to_string(clock.wall().value)}}}};
         }
@@ -119,6 +121,7 @@ class ScriptedLedger final : public Ledger {
             const ScriptedMeter& meter = meters[last];
             return Object{
                 {"meter", Object{{"id", last},
+                                 {"order", "O-1"},
                                  {"listing", "L-1"},
                                  {"effective_status", meter.status},
                                  {"calls", std::to_string(meter.calls)},
@@ -145,6 +148,8 @@ class ScriptedLedger final : public Ledger {
         record.set_listing(placed.listing());
         record.set_asset(terms.asset());
         record.set_seller("X-SELLER");
+        record.set_buyer(member_.id);
+        *record.mutable_price() = placed.price();
         record.set_purpose(placed.purpose());
         record.set_status(wire::FUNDED);
         record.set_delivery_deadline_ms(placed.delivery_deadline_ms());
@@ -170,6 +175,11 @@ class ScriptedLedger final : public Ledger {
                                                             : order().record.delivery_deadline_ms();
             return clock.wall().value > deadline_ms ? step(wire::FUNDED, wire::REFUNDED)
                                                     : Code::kOrderTooEarly;
+        }
+        if (operation.has_settle_deposit() || (operation.has_complain() && !deposit.empty())) {
+            deposit.clear();
+            deposit["status"] = operation.has_complain() ? "DEPOSIT_DISPUTED" : "DEPOSIT_RETURNED";
+            return Code::kOk;
         }
         if (operation.has_accept_delivery() || operation.has_complain()) {
             return step(wire::DELIVERED,

@@ -94,6 +94,9 @@ OperationEntry appeal_objection() {
             .about_zh = "提出申诉（限一次）：异议成立的由所有权人提出，被驳回的由异议方提出",
             .fields = {kAsset,
                        {"objector", "objector", K::kOrganisation, kMust, "Who objected", "异议方"},
+                       {"product", "product", K::kText, kMay,
+                        "Your product of this asset, if you appeal as its owner",
+                        "以衍生产品所有权人身份申诉时，该产品的资产编码"},
                        kReason,
                        kEvidence}};
 }

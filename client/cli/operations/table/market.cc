@@ -49,6 +49,9 @@ OperationEntry create_listing() {
             {"until", "valid_until_ms", K::kTime, kMust, "End of the listing", "挂牌截止时间"},
             {"exclusive", "exclusive", K::kFlag, kMay, "Exclusive to one buyer",
              "独家许可给一个买方"},
+            {"sealed-only", "sealed_only", K::kFlag, kMay,
+             "Take only sealed orders; the owners must consent to sealing",
+             "仅接受密封交付的订单；须经所有权人同意密封交付"},
             {"exchange", "exchange", K::kOrganisation, kMust, "Where it is listed",
              "挂牌的交易中心"},
             {"purpose", "purposes", K::kTexts, kMay, "Allowed purposes", "允许的用途"}}};

@@ -41,6 +41,11 @@ OperationEntry grant_right() {
                  "Least price of a licence or product; without it, the "
                  "holder sets any price",
                  "许可或衍生产品的最低价；不填则由获得方任意定价"},
+                {"call-price-min", "call_price_min", K::kMoney, kMay,
+                 "Least price of --per-calls calls, in packages too",
+                 "每 --per-calls 次调用的最低价，对套餐同样适用"},
+                {"per-calls", "per_calls", K::kText, kMay,
+                 "The calls that this price buys (default: 1)", "该价格对应的调用次数（默认 1）"},
                 {"parent", "parent", K::kText, kMay, "Parent grant, when delegating",
                  "转授权所依据的上级授权"},
                 {"depth", "delegation_depth", K::kText, kMay,
@@ -53,7 +58,11 @@ OperationEntry revoke_right() {
             .command = "revoke",
             .about = "Revoke a grant and all grants derived from it",
             .about_zh = "撤销授权及其下级授权",
-            .fields = {{"grant", "grant", K::kText, kMust, "Grant id", "授权编号"}, kReason}};
+            .fields = {{"grant", "grant", K::kText, kMust, "Grant id", "授权编号"},
+                       kReason,
+                       {"evidence", "evidence", K::kText, kMay,
+                        "Digest of an authority's evidence, hexadecimal; a network may require it",
+                        "主管部门所附证据的哈希值，十六进制；网络可规定必须提供"}}};
 }
 
 OperationEntry record_use() {

@@ -21,9 +21,9 @@ OperationEntry appeal_stop() {
     return {.sample = {"appeal_stop", kPlatform, "", kExample},
             .command = "appeal",
             .about =
-                "Appeal against a freeze, a suspension, a negative review or a statement that "
-                "stops you",
-            .about_zh = "对冻结、暂停、否定性审查或限制本方的声明提出申诉",
+                "Appeal against a freeze, a suspension, a negative review, a statement that stops "
+                "you, or an office's revocation",
+            .about_zh = "对冻结、暂停、否定性审查、限制本方的声明或主管部门的撤销决定提出申诉",
             .fields = {kStopName, kReason, kEvidence}};
 }
 

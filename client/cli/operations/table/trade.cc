@@ -4,6 +4,8 @@
 namespace sanquan::cli::groups {
 namespace {
 
+constexpr FieldFlag kOrder = {"order", "order", K::kText, kMust, "Order id", "订单编号"};
+
 OperationEntry place_order() {
     constexpr auto kExample = R"({
         "client_reference": "order-1", "listing": "LISTING",
@@ -54,7 +56,7 @@ OperationEntry deliver() {
             .command = "deliver",
             .about = "Seller: record delivery of the data",
             .about_zh = "卖方：数据已交付",
-            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+            .fields = {kOrder,
                        {"delivered", "delivered", K::kContent, kMust,
                         "SHA-256 (SM suite: SM3) of the data, hexadecimal; or use --file",
                         "交付内容的 SHA-256（国密套件为 SM3），十六进制；也可改用 --file"}}};
@@ -127,7 +129,7 @@ OperationEntry accept_delivery() {
             .command = "accept",
             .about = "Buyer: confirm that the data arrived intact",
             .about_zh = "买方：验收，确认数据完整无误",
-            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+            .fields = {kOrder,
                        {"received", "received", K::kContent, kMust,
                         "SHA-256 (SM suite: SM3) of the data, hexadecimal; or use --file",
                         "收到内容的 SHA-256（国密套件为 SM3），十六进制；也可改用 --file"}}};
@@ -140,9 +142,9 @@ OperationEntry complain() {
     return {
         .sample = {"complain", kInformatisation, "", kExample},
         .command = "complain",
-        .about = "Buyer: file a complaint",
-        .about_zh = "买方：提出投诉",
-        .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+        .about = "Buyer: complain about a delivery, or about the rest of a deposit",
+        .about_zh = "买方：就交付或预付款余额提出投诉",
+        .fields = {kOrder,
                    {"reason", "reason", K::kText, kMust, "Reason for the complaint", "投诉内容"},
                    kEvidence}};
 }
@@ -152,12 +154,41 @@ OperationEntry resolve_complaint() {
         "order": "ORDER", "refund": true, "reason": "the buyer is right"})";
     return {.sample = {"resolve_complaint", kExchange, "", kExample},
             .command = "resolve-complaint",
-            .about = "Exchange: decide a complaint",
-            .about_zh = "交易中心：裁定投诉",
-            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+            .about = "Exchange or stand-in: decide a complaint",
+            .about_zh = "交易中心或代行的监管方：裁定投诉",
+            .fields = {kOrder,
                        {"refund", "refund", K::kFlag, kMay,
                         "Refund the buyer (default: the order continues)", "退款；省略则订单继续"},
                        kReason}};
+}
+
+OperationEntry withdraw_complaint() {
+    constexpr auto kExample = R"({"order": "ORDER"})";
+    return {.sample = {"withdraw_complaint", kInformatisation, "", kExample},
+            .command = "withdraw-complaint",
+            .about = "Buyer: withdraw a complaint; this accepts a delivery, or lets calls go on",
+            .about_zh = "买方：撤回投诉；交付视为已验收，调用则恢复",
+            .fields = {kOrder}};
+}
+
+OperationEntry refer_complaint() {
+    constexpr auto kExample = R"({"order": "ORDER", "reason": "the exchange does not answer"})";
+    return {
+        .sample = {"refer_complaint", kPlatform, "", kExample},
+        .command = "refer-complaint",
+        .about = "Take an undecided complaint to a stand-in; no deadline then decides against you",
+        .about_zh = "将未决投诉提请监管方处理；此后本方不因逾期无人裁定而败诉",
+        .fields = {kOrder, kReason}};
+}
+
+OperationEntry settle_deposit() {
+    constexpr auto kExample = R"({"order": "ORDER"})";
+    return {
+        .sample = {"settle_deposit", kPlatform, "", kExample},
+        .command = "settle-deposit",
+        .about = "Pay out or refund the rest of a package or entry fee, after its term or a ruling",
+        .about_zh = "期满或裁定后，支付或退还套餐、开通费的预付款余额",
+        .fields = {kOrder}};
 }
 
 OperationEntry settle_order() {
@@ -166,7 +197,7 @@ OperationEntry settle_order() {
             .command = "settle",
             .about = "Split and pay out the escrow",
             .about_zh = "按比例分配并支付托管资金",
-            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"}}};
+            .fields = {kOrder}};
 }
 
 OperationEntry cancel_order() {
@@ -175,8 +206,7 @@ OperationEntry cancel_order() {
             .command = "cancel",
             .about = "Cancel an order and refund the escrow",
             .about_zh = "取消订单并退回托管资金",
-            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
-                       {"reason", "reason", K::kText, kMay, "Reason", "原因"}}};
+            .fields = {kOrder, {"reason", "reason", K::kText, kMay, "Reason", "原因"}}};
 }
 
 OperationEntry record_application() {
@@ -188,7 +218,7 @@ OperationEntry record_application() {
             .command = "application",
             .about = "Buyer: record what was built with the data",
             .about_zh = "买方：记录数据的应用",
-            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"},
+            .fields = {kOrder,
                        {"title-zh", "title.zh", K::kText, kMay,
                         "Title in Chinese (required without --title-en)",
                         "中文标题；与 --title-en 至少填写一项"},
@@ -207,8 +237,23 @@ OperationEntry issue_voucher() {
             .command = "voucher",
             .about = "Exchange: issue the voucher of a settled order",
             .about_zh = "交易中心：为已结算的订单签发凭证",
-            .fields = {{"order", "order", K::kText, kMust, "Order id", "订单编号"}}};
+            .fields = {kOrder}};
 }
+
+constexpr FieldFlag kSeenContent = {
+    "content",
+    "content",
+    K::kText,
+    kMay,
+    "Content that the buyer saw in `asset sale` (default: as it is now)",
+    "买方在 `asset sale` 中所见的内容指纹（默认以当前为准）"};
+constexpr FieldFlag kSeenGrants = {
+    "grants",
+    "grants",
+    K::kText,
+    kMay,
+    "Digest of the grants that the buyer saw there (default: as they are now)",
+    "买方所见的授权状况指纹（默认以当前为准）"};
 
 OperationEntry trade_ownership() {
     constexpr auto kExample = R"({
@@ -217,23 +262,55 @@ OperationEntry trade_ownership() {
         "price": {"currency": "CNY", "amount": "9900"}, "client_reference": "sale-1"})";
     return {.sample = {"trade_ownership", kSector, "X-INFORMATISATION-AUTHORITY", kExample},
             .command = "ownership",
-            .about = "Sell the ownership of an asset",
-            .about_zh = "整体出售资产所有权",
+            .about = "Sell the ownership of an asset at once, without its data",
+            .about_zh = "即时出售资产所有权，不含数据交付",
             .fields = {
                 kAsset,
                 {"seller", "seller", K::kOrganisation, kMust,
                  "Current owner (signs, or has granted a mandate)", "现所有权人（签名或已委托）"},
                 {"buyer", "buyer", K::kOrganisation, kMust,
                  "New owner (signs, or has granted a mandate)", "新所有权人（签名或已委托）"},
-                {"content", "content", K::kText, kMay,
-                 "Content that the buyer saw in `asset sale` (default: as it is now)",
-                 "买方在 `asset sale` 中所见的内容指纹（默认以当前为准）"},
-                {"grants", "grants", K::kText, kMay,
-                 "Digest of the grants that the buyer saw there (default: as they are now)",
-                 "买方所见的授权状况指纹（默认以当前为准）"},
+                kSeenContent,
+                kSeenGrants,
                 {"price", "price", K::kMoney, kMust, "Price", "价格"},
                 {"reference", "client_reference", K::kText, kMust,
                  "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};
+}
+
+OperationEntry order_ownership() {
+    constexpr auto kExample = R"({
+        "asset": "530000S0100000001S", "seller": "X-SECTOR-AUTHORITY",
+        "buyer": "X-INFORMATISATION-AUTHORITY", "exchange": "X-DATA-EXCHANGE",
+        "price": {"currency": "CNY", "amount": "9900"}, "client_reference": "sale-2"})";
+    return {
+        .sample = {"order_ownership", kSector, "X-INFORMATISATION-AUTHORITY", kExample},
+        .command = "order-ownership",
+        .about = "Sell an asset with its data, through the escrow; `sanquan buy ORDER` finishes it",
+        .about_zh = "连同数据出售资产，价款经托管；买方用 `sanquan buy 订单编号` 完成",
+        .fields = {
+            kAsset,
+            {"seller", "seller", K::kOrganisation, kMust, "Current owner, who delivers (signs)",
+             "现所有权人，负责交付（须签名）"},
+            {"buyer", "buyer", K::kOrganisation, kMust, "New owner (signs)",
+             "新所有权人（须签名）"},
+            kSeenContent,
+            kSeenGrants,
+            {"price", "price", K::kMoney, kMust, "Price", "价格"},
+            {"exchange", "exchange", K::kOrganisation, kMust, "The exchange that hears a complaint",
+             "受理投诉的交易中心"},
+            {"deliver-within", "delivery_ms", K::kDuration, kMay,
+             "Time for the delivery, from the last signature (default: 7d)",
+             "交付期限，自最后一方签名起算（默认 7d）"},
+            {"accept-within", "acceptance_ms", K::kDuration, kMay,
+             "Further time to accept or complain (default: 7d)", "此后的验收或投诉期限（默认 7d）"},
+            {"split", "fees", K::kShares, kMay,
+             "TAX:ORG:BASIS_POINTS, then EXCHANGE_FEE:ORG:BASIS_POINTS; the owners get the rest",
+             "依次为 TAX:机构:万分比、EXCHANGE_FEE:机构:万分比；其余归所有权人"},
+            {"sealed", "sealed", K::kFlag, kMay,
+             "Deliver sealed; a proof discloses 16 KiB of the file",
+             "密封交付；举证会披露文件中的 16 KiB 内容"},
+            {"reference", "client_reference", K::kText, kMust,
+             "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};
 }
 
 OperationEntry transfer_shares() {
@@ -284,9 +361,10 @@ OperationGroup trade() {
             "Orders, delivery, settlement, ownership sales",
             "订单、交付、结算、所有权买卖",
             {place_order(), record_collection(), deliver(), confirm_copy(), release_key(),
-             prove_bad_chunk(), accept_delivery(), complain(), resolve_complaint(), settle_order(),
+             prove_bad_chunk(), accept_delivery(), complain(), withdraw_complaint(),
+             refer_complaint(), resolve_complaint(), settle_order(), settle_deposit(),
              cancel_order(), record_application(), issue_voucher(), trade_ownership(),
-             transfer_shares()}};
+             order_ownership(), transfer_shares()}};
 }
 
 }  // namespace sanquan::cli::groups

@@ -1,0 +1,118 @@
+#include "client/cli/queries/order_text.h"
+
+#include <algorithm>
+#include <array>
+#include <cstdint>
+#include <string_view>
+
+#include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/money_text.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "ledger/base/amount.h"
+#include "ledger/display/time_text.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct RemedyLead {
+    std::string_view kind;
+    const char* english;
+    const char* chinese;
+};
+
+constexpr auto kRemedyLeads = std::to_array<RemedyLead>({
+    {"complain", "To complain:", "投诉："},
+    {"withdraw-complaint",
+     "To withdraw the complaint and let the seller be paid:", "撤回投诉（卖方照常获得价款）："},
+    {"refer-complaint", "To ask a stand-in, so that no deadline decides against you:",
+     "提请监管方处理（此后本方不因逾期无人裁定而败诉）："},
+    {"appeal", "To appeal:", "申诉："},
+    {"settle-deposit", "To settle the deposit:", "结算预付款："},
+});
+
+std::string deposit_fate_text(const Context& context, const boost::json::object& deposit) {
+    if (!deposit.contains("settle_after_ms")) {
+        return context.say("It waits for a decision.\n", "余额须待裁定后处理。\n");
+    }
+    const std::string after = time_text({member_number(deposit, "settle_after_ms")}, context.zone);
+    const std::uint64_t refund = member_number(deposit, "refund_basis_points");
+    if (refund == kBasisPointsWhole) {
+        return context.say("As things stand, it goes back to the buyer after {0}.\n",
+                           "按目前情况，余额将在 {0} 之后退还买方。\n", after);
+    }
+    if (refund > 0) {
+        return context.say("As things stand, {1}% of it goes back to the buyer after {0}.\n",
+                           "按目前情况，余额的 {1}% 将在 {0} 之后退还买方。\n", after,
+                           decimal_text(std::to_string(refund), 2));
+    }
+    return member_text(deposit, "status") == "DEPOSIT_DISPUTED"
+               ? context.say("As things stand, the complaint ends without a refund after {0}.\n",
+                             "按目前情况，投诉将在 {0} 之后了结，不予退款。\n", after)
+               : context.say("Without a complaint, it goes to the seller after {0}.\n",
+                             "如无投诉，余额将在 {0} 之后付给卖方。\n", after);
+}
+
+std::string silence_text(const Context& context, const boost::json::object& hearing) {
+    const std::string outcome = member_text(hearing, "on_silence");
+    const std::string by =
+        time_text({member_number(hearing, "decision_deadline_ms")}, context.zone);
+    if (outcome == "BUYER_REFUNDED") {
+        return context.say(
+            "Unless the complaint is decided by {0}, or the seller takes it to a stand-in, the "
+            "buyer is refunded.\n",
+            "若投诉在 {0} 前未获裁定，且卖方未提请监管方处理，价款退还买方。\n", by);
+    }
+    if (outcome == "SELLER_PAID") {
+        return context.say(
+            "Unless the complaint is decided by {0}, or the buyer takes it to a stand-in, the "
+            "seller is paid.\n",
+            "若投诉在 {0} 前未获裁定，且买方未提请监管方处理，价款付给卖方。\n", by);
+    }
+    if (outcome == "RULING_STANDS") {
+        return context.say(
+            "The complaint has a ruling, which stands unless an appeal changes it.\n",
+            "投诉已有裁定；未经申诉改判的，按该裁定执行。\n");
+    }
+    return outcome.empty() ? ""
+                           : context.say("The money waits until the complaint is decided.\n",
+                                         "款项须待投诉裁定后处理。\n");
+}
+
+}  // namespace
+
+std::string deposit_text(const Context& context, const boost::json::object& deposit) {
+    const std::string status = member_text(deposit, "status");
+    if (status != "DEPOSIT_OPEN" && status != "DEPOSIT_DISPUTED") {
+        return {};
+    }
+    return context.say("Of the price of order {0}, {1} is still in escrow. ",
+                       "订单 {0} 的预付款尚有 {1} 在托管中。",
+                       visible(member_text(deposit, "order")),
+                       value_text(context, "rest", member_object(deposit, "rest"))) +
+           deposit_fate_text(context, deposit);
+}
+
+std::string order_outlook(const Context& context, const boost::json::object& answer,
+                          const std::string& as) {
+    std::string lines = deposit_text(context, member_object(answer, "deposit")) +
+                        silence_text(context, member_object(answer, "hearing"));
+    if (const std::uint64_t added_ms = member_number(answer, "licence.added_ms"); added_ms > 0) {
+        lines += context.say("The licence has gained {0}, during which it could not be used.\n",
+                             "许可曾无法使用，期限已顺延 {0}。\n",
+                             duration_text(added_ms, context.chinese));
+    }
+    for (const auto& remedy : member_objects(answer, "remedies")) {
+        const std::string kind = member_text(remedy, "kind");
+        const auto* lead =
+            std::ranges::find(kRemedyLeads, std::string_view(kind), &RemedyLead::kind);
+        lines += lead == kRemedyLeads.end()
+                     ? visible(kind) + ':'
+                     : std::string(context.say(lead->english, lead->chinese));
+        lines += "\n    " + visible(member_text(remedy, "command") + flag_with("as", as)) + '\n';
+    }
+    return lines;
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,74 @@
+#include "client/seller/deposit_collector.h"
+
+#include <chrono>
+#include <condition_variable>
+#include <mutex>
+#include <tuple>
+#include <utility>
+
+#include "client/seller/node_meter_ledger.h"
+#include "client/support/answer.h"
+
+namespace sanquan::seller {
+namespace {
+
+// The node looks through all open escrows for each round.
+constexpr std::chrono::minutes kDepositRoundPause{1};
+
+}  // namespace
+
+DepositCollector::DepositCollector(std::filesystem::path folder, LedgerLink& ledger,
+                                   ServiceLog& log)
+    : folder_(std::move(folder)),
+      ledger_(ledger),
+      log_(log),
+      thread_([this](const std::stop_token& stop) { run(stop); }) {}
+
+void DepositCollector::run(const std::stop_token& stop) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any stopping;
+    while (!stop.stop_requested()) {
+        // An older node knows no deposits, and a ledger that is away shows in /readyz.
+        if (has_sold_calls(folder_)) {
+            std::ignore = collect(stop);
+        }
+        stopping.wait_for(lock, stop, kDepositRoundPause, [] { return false; });
+    }
+}
+
+Status DepositCollector::collect(const std::stop_token& stop) {
+    std::string cursor;
+    do {
+        SANQUAN_TRY_ASSIGN(
+            const auto page,
+            ledger_.get_current(
+                "/v1/deposits?ripe=true" +
+                (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
+        for (const auto& deposit : member_objects(page, "deposits")) {
+            // The seller may still want to contest a refund, so its service never carries one out.
+            if (member_number(deposit, "refund_basis_points") == 0 && !stop.stop_requested()) {
+                SANQUAN_TRY(settle(member_text(deposit, "order")));
+            }
+        }
+        cursor = member_text(page, "next_cursor");
+    } while (!cursor.empty() && !stop.stop_requested());
+    return {};
+}
+
+Status DepositCollector::settle(const std::string& order) {
+    wire::Operation operation;
+    operation.mutable_settle_deposit()->set_order(order);
+    SANQUAN_TRY_ASSIGN(const auto transaction, ledger_.sign(std::move(operation)));
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger_.submit(transaction));
+    if (answer.accepted) {
+        log_.record_order(OrderEvent::kDepositSettled, order);
+    } else {
+        log_.warn("",
+                  {Code::kRefusedByLedger, "cannot settle the deposit of " + order +
+                                               "; see `sanquan explain " + answer.id.hex() + "`"});
+    }
+    return {};
+}
+
+}  // namespace sanquan::seller

@@ -1,0 +1,29 @@
+// Settles the deposits that the ledger owes the seller, when the service starts and then every minute. It has a thread of its own.
+#pragma once
+
+#include <filesystem>
+#include <stop_token>
+#include <string>
+#include <thread>
+
+#include "client/seller/ledger_link.h"
+#include "client/seller/service_log.h"
+
+namespace sanquan::seller {
+
+class DepositCollector {
+  public:
+    DepositCollector(std::filesystem::path folder, LedgerLink& ledger, ServiceLog& log);
+
+  private:
+    void run(const std::stop_token& stop);
+    Status collect(const std::stop_token& stop);
+    Status settle(const std::string& order);
+
+    std::filesystem::path folder_;
+    LedgerLink& ledger_;
+    ServiceLog& log_;
+    std::jthread thread_;
+};
+
+}  // namespace sanquan::seller

@@ -1,0 +1,23 @@
+// The price of a package or an entry fee, which stays in escrow as a deposit: complaining about its rest, and getting that back.
+#pragma once
+
+#include <string>
+
+#include "client/trade/buy/order.h"
+
+namespace sanquan::trade {
+
+struct CallComplaint {
+    std::string listing;    // or the order itself
+    std::string reference;  // of the order; empty: the one that calls rest on
+    std::string reason;
+};
+
+// It also ends this profile's meter, because a refund waits for the seller's last claim. It can be repeated.
+// kOrderUnknown, kNoDeposit, or the ledger's refusal.
+Result<Order> complain_about_calls(Buyer& buyer, const CallComplaint& complaint);
+
+// Settles the order's deposit if that returns money now. The result is the order as it is then.
+Result<Order> take_back_deposit(Buyer& buyer, const std::string& id);
+
+}  // namespace sanquan::trade
