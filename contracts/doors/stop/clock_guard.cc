@@ -176,14 +176,33 @@ Verdict clock_content(Passage& passage, const Written<wire::ContentVerdictsRecor
     return kPass;
 }
 
+// Other stops reach an asset with new content or owners. The time that its licences have gained must stay.
+void keep_gained_time(Passage& passage, const std::string& code) {
+    const TimeMs now = passage.context.time;
+    std::set<Bytes> still_reaching;
+    for (const wire::DataStop& stop : data_stops_reaching(passage.overlay, passage.context, code)) {
+        still_reaching.insert(encode(stop));
+    }
+    DataStops stops = standing_data_stops(passage.overlay, now, keys::asset(code));
+    for (wire::DataStop& stop : data_stops_reaching(passage.before(), passage.context, code)) {
+        if (!still_reaching.contains(encode(stop))) {
+            stop.set_until_ms(std::min(stop.until_ms(), now.value));
+            stops.push_back(std::move(stop));
+        }
+    }
+    set_data_stops(passage.overlay, now, keys::asset(code), std::move(stops));
+}
+
 Verdict clock_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
     if (!asset.before || !asset.after) {
         return kPass;
     }
     const wire::AssetRecord& was = *asset.before;
     const wire::AssetRecord& is = *asset.after;
+    const bool has_other_ties =
+        was.content() != is.content() || (is.derived() && !have_same_owners(was, is));
     const bool keeps_standing = is_certified(was.status()) && is_certified(is.status()) &&
-                                was.level() == is.level() && was.content() == is.content() &&
+                                was.level() == is.level() && !has_other_ties &&
                                 was.certificate_until_ms() == is.certificate_until_ms();
     if (keeps_standing || was.certificate().empty() ||
         !exists(passage.overlay, keys::grants(asset.id))) {
@@ -191,6 +210,9 @@ Verdict clock_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
     }
     const std::string code(asset.id);
     const TimeMs now = passage.context.time;
+    if (has_other_ties) {
+        keep_gained_time(passage, code);
+    }
     if (was.certificate_until_ms() != is.certificate_until_ms()) {
         DataStops stops = standing_data_stops(passage.overlay, now, keys::asset(code));
         stops.push_back(make_data_stop(wire::CAUSE_CLEARANCE, is.certificate(),
