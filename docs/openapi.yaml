@@ -2968,7 +2968,7 @@ components:
         public: {type: boolean, description: "Visitors find the listing in /v1/shop"}
         sealed: {type: string, description: "OK, or the code with which an order for a sealed delivery would be refused"}
         has_service: {type: boolean, description: "The seller has published a service to download from"}
-        fee_first: {type: boolean, description: "The price does not cover the first download, so add one fee per use to the order's price"}
+        first_fee: {$ref: "#/components/schemas/Money", description: "The fee per use. Add it once to the order's price, for the first download"}
         sealed_required: {type: boolean, description: "The seller accepts only orders for a sealed delivery"}
         deposit: {type: boolean, description: "The price stays in escrow, and claims draw it down"}
     SealedOrder:

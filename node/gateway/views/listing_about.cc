@@ -1,10 +1,12 @@
 #include "node/gateway/views/listing_about.h"
 
 #include "contracts/access.h"
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/market/first_fee.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
+#include "contracts/odrl/odrl_usable.h"
+#include "contracts/rights/paid.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
@@ -30,7 +32,7 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
     const auto seller =
         contracts::load<wire::OrganisationRecord>(view, keys::organisation(listing.seller()))
             .value_or(wire::OrganisationRecord());
-    return {
+    boost::json::object about{
         {"title", to_json(entry.dataset().title())},
         {"description", to_json(entry.details().description())},
         {"seller_name", to_json(seller.name())},
@@ -43,9 +45,13 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
         {"deposit", sells_calls && listing.terms().has_price() &&
 
                         block.has(contracts::Change::kOneEscrow)},
-        {"fee_first", !sells_calls && block.has(contracts::Change::kOnePaid) &&
-                          contracts::fee_exceeds_price(listing.terms(), listing.terms().price())},
         {"has_service", view.get(keys::service(listing.seller())).has_value()}};
+    const auto fee = contracts::least_payment(listing.terms().constraints());
+    if (fee && !contracts::amount_of(*fee).is_zero() && block.has(contracts::Change::kOnePaid) &&
+        !sells_calls && !contracts::needs_agreement(listing.terms())) {
+        about["first_fee"] = to_json(*fee);
+    }
+    return about;
 }
 
 }  // namespace sanquan::node
