@@ -88,8 +88,15 @@ Code Board::try_before(const Move& move) {
 
 contracts::Access Board::access(const contracts::AccessQuestion& question,
                                 std::uint64_t at_ms) const {
-    return contracts::decide_access(world_.state(),
-                                    {chain(), Height{1}, TimeMs{at_ms}, setup_.rules}, question);
+    const ReadView& state = world_.state();
+    Overlay scratch(state);
+    if (question.key) {
+        wire::KeyRecord key;
+        key.set_organisation(question.asker);
+        scratch.put(keys::key(*question.key), encode(key));
+    }
+    return contracts::decide_access(scratch, {chain(), Height{1}, TimeMs{at_ms}, setup_.rules},
+                                    question);
 }
 
 std::vector<const google::protobuf::FieldDescriptor*> Board::fields_of(

@@ -40,7 +40,7 @@ class Board {
     Code try_move(const Move& move) { return try_line({move}).back(); }
     // Tries the move on the records as they were before the last move.
     Code try_before(const Move& move);
-    // What /v1/access would answer at that time.
+    // What /v1/access would answer at that time. A key in the question counts as the asker's.
     [[nodiscard]] contracts::Access access(const contracts::AccessQuestion& question,
                                            std::uint64_t at_ms) const;
 

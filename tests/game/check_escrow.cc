@@ -95,6 +95,7 @@ Check asset_without_data() {
         }
         contracts::AccessQuestion question;
         question.asker = sale.buyer();
+        question.key = "key-of-" + sale.buyer();
         question.asset = sale.asset();
         return board.access(question, board.now_ms()).code == Code::kAccessNotOpen
                    ? fill("% bought % and cannot download it.", {sale.buyer(), sale.asset()})

@@ -128,7 +128,7 @@ Check clock_runs_on() {
     return [lost_ms = std::map<std::string, std::uint64_t>()](
                const Board& board, const Move& move) mutable -> std::string {
         if (const auto order = order_entering(board, wire::SETTLED);
-            order && order->has_price() && !order->usage_grant().empty() &&
+            order && !is_unpaid(board, *order) && !order->usage_grant().empty() &&
             board.is_honest(order->buyer())) {
             lost_ms[order->id()] = 0;
         }
@@ -157,7 +157,8 @@ Check clock_runs_on() {
 Check complaint_costs_time() {
     return [](const Board& board, const Move&) -> std::string {
         const auto order = order_entering(board, wire::SETTLED);
-        if (!order || order->usage_grant().empty() || !board.is_honest(order->buyer())) {
+        if (!order || order->usage_grant().empty() || is_unpaid(board, *order) ||
+            !board.is_honest(order->buyer())) {
             return "";
         }
         const auto dispute = board.read<wire::DisputeRecord>(keys::dispute(order->id()));

@@ -21,7 +21,7 @@ bool is_honest_purchase(const Board& board, const wire::OrderRecord& order) {
 }
 
 bool is_honest_licence(const Board& board, const wire::OrderRecord& order) {
-    return is_honest_purchase(board, order) && !order.usage_grant().empty();
+    return is_honest_purchase(board, order) && board.listing(order.listing()).terms().has_price();
 }
 
 // Whether the party can end the order after the wait, while everybody else stays silent.

@@ -30,14 +30,20 @@ void constrain(Move& listing, const char* operand, const char* relation, std::ui
     constraint.set_unit(unit);
 }
 
-Trial::Answer list_and_order(Plot& plot, const Move& listing) {
+Trial::Answer list_and_order(Plot& plot, const Move& listing, std::uint64_t first_fee = 0) {
     if (listing.sender.empty()) {  // the seller got no right
         return {Code::kRoleRequired, ""};
     }
     const std::string id = plot.play(listing).subject;
     plot.play("EX: change_listing { listing: '%' change: APPROVE }", {id});
     const bool is_hostile = plot.board.is_honest(listing.sender) != plot.dice.one_in(4);
-    return plot.play(make_order(plot.board, is_hostile ? "US2" : "US", id));
+    Move order = make_order(plot.board, is_hostile ? "US2" : "US", id);
+    if (first_fee > 0) {
+        wire::Money& price = *order.operation.mutable_place_order()->mutable_price();
+        price.set_currency("CNY");
+        price.set_amount(Amount(fen(price.amount()) + first_fee).encode());
+    }
+    return plot.play(order);
 }
 
 bool deliver_order(Plot& plot, const std::string& id) {
@@ -92,7 +98,8 @@ bool buy_calls(Plot& plot) {
 bool buy_uses(Plot& plot) {
     Move listing = draft_listing(plot, plot.dice.number({0, 0, 100, 4'900}));
     constrain(listing, "payAmount", "eq", kUseFee, "CNY");
-    const std::string order = list_and_order(plot, listing).subject;
+    const bool adds_fee = plot.board.has_five_rules() && plot.dice.one_in(2);
+    const std::string order = list_and_order(plot, listing, adds_fee ? kUseFee : 0).subject;
     return complete_order(plot, order) &&
            plot.play(make_paid_use(plot.board, plot.board.order(order).usage_grant(), kUseFee));
 }
