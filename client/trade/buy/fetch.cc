@@ -68,11 +68,15 @@ Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code co
     return is_owner ? Code::kOwnerHasNoDownload : code;
 }
 
-// Prefers a way that spends no use: the open channel, an unmetered licence, or a download that has begun.
+// Prefers a way that spends no use: the open channel, ownership, an unmetered licence, or a download that has begun.
 Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
                                     const std::string& code) {
     const std::string asset = "asset=" + client::percent_encode(code);
-    SANQUAN_TRY_ASSIGN(Access best, load_access(buyer, file, asset));
+    // An owner's download must be signed, so the ledger offers it only for a key.
+    const SigningKey* key = buyer.ledger.member().key;
+    SANQUAN_TRY_ASSIGN(
+        Access best,
+        load_access(buyer, file, key == nullptr ? asset : asset + "&key=" + key->id().hex()));
     if (best.code == Code::kOk) {
         return best;
     }

@@ -1,4 +1,4 @@
-// Downloads a file that the user already has a right to: by an order, a licence or the open channel.
+// Downloads a file that the user already has a right to: by an order, a licence, ownership or the open channel.
 #pragma once
 
 #include <optional>
