@@ -1463,7 +1463,7 @@ paths:
         For the seller, also by its delivery key, and for the holder. It tries the delivery and a use out under the ledger's
         rules. A refusal is an answer too, with `allowed` false. The terms are absent with ACCESS_UNKNOWN and ACCESS_NOT_OPEN.
       parameters:
-        - {name: asset, in: query, description: "Alone, it asks about the open channel", schema: {type: string}}
+        - {name: asset, in: query, description: "Alone, it asks about the open channel. With `key`, it also asks whether the buyer of the asset may download it", schema: {type: string}}
         - {name: order, in: query, schema: {type: string}}
         - {name: grant, in: query, schema: {type: string}}
         - {name: use, in: query, description: "The reference of the record_use that pays for this download", schema: {type: string}}
