@@ -2,12 +2,13 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <string>
 #include <vector>
 
 #include "contracts/core/checks.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/portions.h"
-#include "contracts/rights/use_payment.h"
+#include "contracts/rights/before_4_payout.h"
 
 namespace sanquan::contracts {
 
@@ -15,7 +16,12 @@ void pay_sellers_before_4(Overlay& overlay, const Context& context,
                           const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
                           bool is_minority_bound) {
     if (asset.derived()) {
-        pay_price_of_derived(sale.asset(), sale.price(), context, overlay);
+        const Payout payout{sale.asset(), "", {std::string()}, sale.price()};
+        if (context.has(Change::kOwnShares)) {
+            make_payout(payout, context, overlay);
+        } else {
+            pay_with_pooled_share(payout, context, overlay);
+        }
         return;
     }
     if (!is_minority_bound || !context.has(Change::kMajorityDecides)) {

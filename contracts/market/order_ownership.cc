@@ -2,6 +2,8 @@
 // waits in the escrow of an order (ownership_orders.h).
 #include <algorithm>
 #include <cstdint>
+#include <set>
+#include <string>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -160,11 +162,14 @@ Outcome OrderOwnershipContract::apply(const Checked<Operation>& stage, Overlay& 
     *escrow.mutable_money() = order.price();
     store(overlay, keys::escrow(order.id()), escrow);
 
+    // Nothing that the buyer does may count as spoiling the sale.
+    std::set<std::string> sellers = context.signers;
+    sellers.erase(order.buyer());
     wire::OwnershipOrderRecord sale;
     *sale.mutable_split() = split_of_sale(overlay, context, sale_in(operation), operation.fees());
     sale.set_content(asset->content());
-    sale.set_sources(state_of_pledges(overlay, context, order.asset(), context.signers));
-    sale.mutable_signers()->Assign(context.signers.begin(), context.signers.end());
+    sale.set_sources(state_of_pledges(overlay, context, order.asset(), sellers));
+    sale.mutable_signers()->Assign(sellers.begin(), sellers.end());
     store(overlay, keys::order_sale(order.id()), sale);
     wire::ReferenceRecord reserved;
     reserved.set_subject(order.id());

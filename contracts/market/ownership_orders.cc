@@ -9,8 +9,6 @@
 #include "contracts/market/complaint_time.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_gate.h"
-#include "contracts/market/sealed_orders.h"
-#include "contracts/market/stranded_orders.h"
 #include "contracts/market/trade_ownership.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -23,13 +21,6 @@
 
 namespace sanquan::contracts {
 namespace {
-
-// Such a buyer could bring about a refusal itself, and then keep both the data and the money.
-bool can_stop_own_purchase(const ReadView& view, const Context& context,
-                           const wire::OrderRecord& order) {
-    return judges_asset(view, context, order.buyer(), order.asset()) ||
-           owners_with_sources(view, order.asset()).contains(order.buyer());
-}
 
 bool have_pledges_changed(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order) {
@@ -73,18 +64,14 @@ Bytes state_of_pledges(const ReadView& view, const Context& context, const std::
 
 Verdict may_pass_ownership(const ReadView& view, const Context& context,
                            const wire::OrderRecord& order) {
-    const bool is_delivered = order.status() != wire::FUNDED;
-    if (is_delivered && can_stop_own_purchase(view, context, order)) {
-        return kPass;
-    }
     const std::string& code = order.asset();
     // A buyer's program settles without asking, so its signature here would be no consent to a change.
     if (have_pledges_changed(view, context, order)) {
         return refuse(Code::kSaleChanged, {fact("asset", code)},
                       {fact("operation", "cancel_order")});
     }
-    // A key cannot be taken back, so no later stop leaves its seller unpaid.
-    if (is_delivered && find_seal(view, order.id())) {
+    // The sale was judged at its delivery, which cannot be taken back. As with a licence, the escrow deals with later stops.
+    if (order.status() != wire::FUNDED) {
         return kPass;
     }
     return may_sell(view, context, code, *peek_asset(view, code), "", order.buyer(),

@@ -1,13 +1,18 @@
 #include "contracts/rights/before_4_payout.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <map>
 #include <string>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/core/rules.h"
+#include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/dues.h"
+#include "contracts/rights/sources.h"
+#include "ledger/base/limits.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -55,7 +60,78 @@ void add_parts(std::map<std::string, Amount>& paid, Amount price,
     }
 }
 
+using Owners = google::protobuf::RepeatedPtrField<wire::OwnershipShare>;
+
+// Those who own the asset or a source of it and are no payee, in basis points of them all.
+Owners other_owners(const std::string& code, const std::set<std::string>& payees,
+                    const ReadView& view) {
+    auto shares = owners_with_sources(view, code);
+    for (const std::string& payee : payees) {
+        shares.erase(payee);
+    }
+    if (payees.contains("")) {
+        const wire::AssetRecord asset = load_asset(view, code);
+        for (const wire::OwnershipShare& owner : asset.owners()) {
+            shares.erase(owner.organisation());
+        }
+    }
+    std::uint64_t sum = 0;
+    for (const auto& [organisation, share] : shares) {
+        sum += share;
+    }
+    Owners owners;
+    auto left = kBasisPointsWhole;
+    for (const auto& [organisation, share] : shares) {
+        wire::OwnershipShare& owner = *owners.Add();
+        owner.set_organisation(organisation);
+        owner.set_basis_points(static_cast<std::uint32_t>(share * kBasisPointsWhole / sum));
+        left -= owner.basis_points();
+    }
+    if (left > 0 && !owners.empty()) {
+        owners[0].set_basis_points(owners[0].basis_points() + left);
+    }
+    return owners;
+}
+
+// What `others` get of a price. Rounded up: uses may cost a few fen each, and nothing of each would be nothing of all.
+Amount part_of(const Owners& others, Amount price, const Context& context, const ReadView& view) {
+    const auto least = parameter(view, context, Parameter::kOwnersShareMin);
+    return others.empty() ? Amount() : price.share_rounded_up(static_cast<std::uint32_t>(least));
+}
+
 }  // namespace
+
+// BOUND: one payment writes no more balances than this; a listing's split has room for fewer.
+Verdict check_other_owners(const std::string& code, const std::set<std::string>& payees,
+                           const ReadView& view) {
+    const auto others = static_cast<std::uint64_t>(other_owners(code, payees, view).size());
+    return others <= limits::kOwnersMax
+               ? kPass
+               : refuse(Code::kNoOwnerShare, {fact("other_owners", others)},
+                        {fact("at_most", std::uint64_t{limits::kOwnersMax})});
+}
+
+void pay_with_pooled_share(const Payout& payout, const Context& context, Overlay& overlay) {
+    const std::string& currency = payout.price.currency();
+    const std::string& code = payout.asset;
+    const std::set<std::string>& payees = payout.sellers;
+    const Owners others = other_owners(code, payees, overlay);
+    const Amount paid = amount_of(payout.price);
+    const Amount others_part = part_of(others, paid, context, overlay);
+    const Amount payees_part = *paid.minus(others_part);
+    for (const std::string& payee : payees) {
+        if (payee.empty()) {
+            credit_owners(overlay, load_asset(overlay, code).owners(),
+                          make_money(currency, payees_part));
+        } else {
+            credit(overlay, payee, currency, payees_part);
+        }
+    }
+    if (!others.empty()) {
+        const auto sum = others_part.times(payees.size());  // no more than is paid
+        credit_owners(overlay, others, make_money(currency, *sum));
+    }
+}
 
 Verdict check_payout_before_4(const Payout& payout, const std::vector<Stake>& stakes,
                               const Context& context, const ReadView& view) {

@@ -1,12 +1,20 @@
-// How rules versions 2 and 3 divide a payment without a listing. Pure.
+// How rules versions 1 to 3 divide a payment without a listing. Pure.
 #pragma once
 
+#include <set>
+#include <string>
 #include <vector>
 
 #include "contracts/rights/payout.h"
 
 namespace sanquan::contracts {
 
+// Under version 1, all owners who are no payee divide the network's least share: kNoOwnerShare if they are too many.
+Verdict check_other_owners(const std::string& code, const std::set<std::string>& payees,
+                           const ReadView& view);
+void pay_with_pooled_share(const Payout& payout, const Context& context, Overlay& overlay);
+
+// Versions 2 and 3.
 Verdict check_payout_before_4(const Payout& payout, const std::vector<Stake>& stakes,
                               const Context& context, const ReadView& view);
 

@@ -7,6 +7,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/odrl/odrl_usable.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/dues.h"
@@ -26,7 +27,7 @@ bool is_mostly_held(const google::protobuf::RepeatedPtrField<wire::OwnershipShar
     return 2 * held > kBasisPointsWhole;
 }
 
-// The signers of the grant who are still owners, and the seller if it is their company.
+// The signers of the grant who are still owners, and the seller if it is their company or has taken their place.
 std::set<std::string> majority_side(const ReadView& view, const Stake& stake,
                                     const std::string& seller) {
     std::set<std::string> side;
@@ -36,7 +37,8 @@ std::set<std::string> majority_side(const ReadView& view, const Stake& stake,
         }
     }
     const auto company = peek<wire::StakesRecord>(view, keys::stakes(seller));
-    if (company && is_mostly_held(company->owners(), side)) {
+    if ((company && is_mostly_held(company->owners(), side)) ||
+        is_mostly_held(stake.record->owners(), {seller})) {
         side.insert(seller);
     }
     return side;
@@ -89,7 +91,7 @@ bool undercuts(const wire::Money& price, const wire::Money& agreed) {
 }  // namespace
 
 Verdict require_pact_kept(const ReadView& view, const Context& context,
-                          const wire::GrantRight& grant) {
+                          const wire::GrantRight& grant, bool can_earn) {
     const auto asset = peek_asset(view, grant.asset());
     const bool is_unanimous =
         std::ranges::all_of(asset->owners(), [&](const wire::OwnershipShare& owner) {
@@ -104,6 +106,16 @@ Verdict require_pact_kept(const ReadView& view, const Context& context,
                            fact("signature_of", "every owner"),
                            fact("not_before", TimeMs{pact->until_ms()})};
     };
+    const bool lets_outsider_use =
+        std::ranges::count(grant.actions(), wire::USE) > 0 && share_of(*asset, grant.holder()) == 0;
+    if (lets_outsider_use &&
+        undercuts(least_payment(grant.constraints()).value_or(wire::Money()), pact->price_min())) {
+        return refuse(Code::kBelowLeastPrice, {fact("field", "constraints")},
+                      remedies(pact->price_min()));
+    }
+    if (!can_earn) {
+        return kPass;
+    }
     if (undercuts(grant.price_min(), pact->price_min())) {
         return refuse(Code::kBelowLeastPrice, {fact("field", "price_min")},
                       remedies(pact->price_min()));
@@ -120,7 +132,8 @@ Verdict require_pact_kept(const ReadView& view, const Context& context,
 void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,
                    wire::PromiseRecord& promise) {
     const auto asset = peek_asset(overlay, grant.asset());
-    if (asset->owners_size() == 1) {
+    // A sole owner that operates its own data may take on co-owners later.
+    if (asset->owners_size() == 1 && share_of(*asset, grant.holder()) == 0) {
         return;
     }
     for (const wire::OwnershipShare& owner : asset->owners()) {
@@ -133,7 +146,7 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
     const auto pact = running_pact(overlay, context, grant.asset(), *asset);
     if (promise.minority().empty()) {
         wire::PactRecord agreed;
-        agreed.mutable_owners()->Swap(promise.mutable_majority());
+        *agreed.mutable_owners() = promise.majority();
         agreed.set_owners_basis_points(grant.owners_basis_points());
         agreed.set_until_ms(grant.valid_until_ms());
         *agreed.mutable_price_min() = grant.price_min();
@@ -142,7 +155,8 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
         const bool states_terms =
             grant.owners_basis_points() != 0 || grant.has_price_min() || grant.has_call_price_min();
         // A signature under a short grant gives up no longer pact.
-        if (states_terms && (!pact || pact->until_ms() <= agreed.until_ms())) {
+        if (states_terms && asset->owners_size() > 1 &&
+            (!pact || pact->until_ms() <= agreed.until_ms())) {
             store(overlay, keys::pact(grant.asset()), agreed);
         }
         return;
@@ -153,7 +167,10 @@ void note_majority(Overlay& overlay, const Context& context, const wire::GrantRi
 }
 
 bool has_minority(const Stake& stake) {
-    return stake.promise && !stake.promise->minority().empty();
+    return stake.promise && !stake.promise->majority().empty() &&
+           std::ranges::any_of(stake.record->owners(), [&](const wire::OwnershipShare& owner) {
+               return std::ranges::count(stake.promise->majority(), owner.organisation()) == 0;
+           });
 }
 
 void level_minorities(wire::Split& split, const ReadView& view, const Context& context,

@@ -15,12 +15,13 @@ namespace sanquan::contracts {
 
 // For a grant that the owners make: kBelowLeastPrice, kBelowLeastCallPrice.
 Verdict require_pact_kept(const ReadView& view, const Context& context,
-                          const wire::GrantRight& grant);
+                          const wire::GrantRight& grant, bool can_earn);
 
-// For such a grant: enters in `promise` who was outvoted, or stores the pact if nobody was.
+// For such a grant: enters in `promise` who signed and who did not, and stores the pact if all did.
 void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,
                    wire::PromiseRecord& promise);
 
+// Whether one of today's owners did not sign the stake's grant.
 bool has_minority(const Stake& stake);
 
 // Moves to each minority what its majority would pay itself beyond its own part. `sold` is the asset that earns the payment.

@@ -85,7 +85,7 @@ void write_promise(const wire::GrantRight& grant, const std::string& id, const C
         *promise.mutable_call_price_min() = grant.call_price_min();
         promise.set_per_calls(std::max(grant.per_calls(), 1U));
     }
-    if (promise.has_call_price_min() || !promise.minority().empty()) {
+    if (promise.has_call_price_min() || !promise.majority().empty()) {
         promise.set_asset(grant.asset());
         promise.set_holder(grant.holder());
         store(overlay, keys::promise(id), promise);
@@ -157,8 +157,8 @@ Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& contex
         grant.per_calls() != 0) {
         SANQUAN_TRY_PASS(check_stated_terms(grant, context, view));
     }
-    if (context.has(Change::kOneSplit) && grant.parent().empty() && can_earn(grant)) {
-        SANQUAN_TRY_PASS(require_pact_kept(view, context, grant));
+    if (context.has(Change::kOneSplit) && grant.parent().empty()) {
+        SANQUAN_TRY_PASS(require_pact_kept(view, context, grant, can_earn(grant)));
     }
     // A delegate that may use the data is the operator's customer, whatever its right is called.
     const bool delegates_use = context.has(Change::kOneSplit) && !grant.parent().empty() &&

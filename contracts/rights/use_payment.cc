@@ -5,23 +5,19 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
-#include "contracts/core/rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/before_4_payout.h"
 #include "contracts/rights/bought.h"
 #include "contracts/rights/former_owners.h"
 #include "contracts/rights/payout.h"
-#include "contracts/rights/sources.h"
-#include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::contracts {
 
 namespace {
-
-using Owners = google::protobuf::RepeatedPtrField<wire::OwnershipShare>;
 
 bool asks_for_payment(const std::vector<GrantLink>& chain) {
     return std::any_of(chain.begin(), chain.end(), [](const GrantLink& link) {
@@ -107,53 +103,6 @@ Verdict check_sale(const wire::RecordUse& operation, const std::vector<GrantLink
     return tradable(view, context, grant.asset(), {operation.purpose()});
 }
 
-// Those who own the asset or a source of it and are no payee, in basis points of them all.
-Owners other_owners(const std::string& code, const std::set<std::string>& payees,
-                    const ReadView& view) {
-    auto shares = owners_with_sources(view, code);
-    for (const std::string& payee : payees) {
-        shares.erase(payee);
-    }
-    if (payees.contains(kOwners)) {
-        const wire::AssetRecord asset = load_asset(view, code);
-        for (const wire::OwnershipShare& owner : asset.owners()) {
-            shares.erase(owner.organisation());
-        }
-    }
-    std::uint64_t sum = 0;
-    for (const auto& [organisation, share] : shares) {
-        sum += share;
-    }
-    Owners owners;
-    auto left = kBasisPointsWhole;
-    for (const auto& [organisation, share] : shares) {
-        wire::OwnershipShare& owner = *owners.Add();
-        owner.set_organisation(organisation);
-        owner.set_basis_points(static_cast<std::uint32_t>(share * kBasisPointsWhole / sum));
-        left -= owner.basis_points();
-    }
-    if (left > 0 && !owners.empty()) {
-        owners[0].set_basis_points(owners[0].basis_points() + left);
-    }
-    return owners;
-}
-
-// What `others` get of a price. Rounded up: uses may cost a few fen each, and nothing of each would be nothing of all.
-Amount part_of(const Owners& others, Amount price, const Context& context, const ReadView& view) {
-    const auto least = parameter(view, context, Parameter::kOwnersShareMin);
-    return others.empty() ? Amount() : price.share_rounded_up(static_cast<std::uint32_t>(least));
-}
-
-// BOUND: one payment writes no more balances than this; a listing's split has room for fewer.
-Verdict check_other_owners(const std::string& code, const std::set<std::string>& payees,
-                           const ReadView& view) {
-    const auto others = static_cast<std::uint64_t>(other_owners(code, payees, view).size());
-    return others <= limits::kOwnersMax
-               ? kPass
-               : refuse(Code::kNoOwnerShare, {fact("other_owners", others)},
-                        {fact("at_most", std::uint64_t{limits::kOwnersMax})});
-}
-
 void set_paid(wire::UsageRecord& usage, const wire::Money& sum) {
     for (wire::Money& present : *usage.mutable_paid()) {
         if (present.currency() == sum.currency()) {
@@ -164,30 +113,6 @@ void set_paid(wire::UsageRecord& usage, const wire::Money& sum) {
     *usage.add_paid() = sum;
     std::sort(usage.mutable_paid()->begin(), usage.mutable_paid()->end(),
               [](const auto& a, const auto& b) { return a.currency() < b.currency(); });
-}
-
-// Rules version 1.
-void pay_with_pooled_share(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
-                           const Context& context, Overlay& overlay) {
-    const std::string& currency = operation.paid().currency();
-    const std::string& code = chain.front().record.asset();
-    const std::set<std::string> payees = payees_of(chain);
-    const Owners others = other_owners(code, payees, overlay);
-    const Amount paid = amount_of(operation.paid());
-    const Amount others_part = part_of(others, paid, context, overlay);
-    const Amount payees_part = *paid.minus(others_part);
-    for (const std::string& payee : payees) {
-        if (payee == kOwners) {
-            credit_owners(overlay, load_asset(overlay, code).owners(),
-                          make_money(currency, payees_part));
-        } else {
-            credit(overlay, payee, currency, payees_part);
-        }
-    }
-    if (!others.empty()) {
-        const auto sum = others_part.times(payees.size());  // no more than is paid
-        credit_owners(overlay, others, make_money(currency, *sum));
-    }
 }
 
 Verdict require_may_pay(const wire::Money& paid, const Context& context, const ReadView& view) {
@@ -312,21 +237,6 @@ Verdict check_price_of_derived(const std::string& code, const wire::Money& price
     return check_other_owners(code, {kOwners}, view);
 }
 
-void pay_price_of_derived(const std::string& code, const wire::Money& price, const Context& context,
-                          Overlay& overlay) {
-    if (context.has(Change::kOwnShares)) {
-        make_payout({code, "", {kOwners}, price}, context, overlay);
-        return;
-    }
-    const Owners others = other_owners(code, {kOwners}, overlay);
-    const Amount others_part = part_of(others, amount_of(price), context, overlay);
-    credit_owners(overlay, load_asset(overlay, code).owners(),
-                  make_money(price.currency(), *amount_of(price).minus(others_part)));
-    if (!others.empty()) {
-        credit_owners(overlay, others, make_money(price.currency(), others_part));
-    }
-}
-
 std::vector<Fact> pay(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
                       const Context& context, Overlay& overlay) {
     const std::string& currency = operation.paid().currency();
@@ -338,7 +248,7 @@ std::vector<Fact> pay(const wire::RecordUse& operation, const std::vector<GrantL
     set_paid(usage, make_money(currency, payment->sum));
     store(overlay, key, usage);
     if (!context.has(Change::kOwnShares)) {
-        pay_with_pooled_share(operation, chain, context, overlay);
+        pay_with_pooled_share(payout_of(operation.paid(), chain, overlay), context, overlay);
         return {};
     }
     Payout payout = payout_of(operation.paid(), chain, overlay);

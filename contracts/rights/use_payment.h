@@ -42,11 +42,9 @@ Payout payout_of(const wire::Money& each, const std::vector<GrantLink>& chain,
 void note_paid(wire::UsageRecord& usage, const wire::Money& paid);
 
 // The price of a derived asset that is sold whole goes to its owners, but for the part of those who own a
-// source of it alone. check_: kNoOwnerShare.
+// source of it alone: kNoOwnerShare.
 Verdict check_price_of_derived(const std::string& code, const wire::Money& price,
                                const Context& context, const ReadView& view);
-void pay_price_of_derived(const std::string& code, const wire::Money& price, const Context& context,
-                          Overlay& overlay);
 
 // Makes the payment that check_payment passed and notes it in the use record of the grant, which exists.
 // Returns the facts for the receipt.

@@ -1,7 +1,6 @@
 // While an order for an asset is open, its owners and content stay as they are, and the sellers add no burden without the
 // buyer. Offices keep their powers.
 #include <algorithm>
-#include <array>
 #include <set>
 #include <string>
 #include <string_view>
@@ -21,10 +20,6 @@
 
 namespace sanquan::contracts {
 namespace {
-
-// Each of these ends by itself or by a decision, for which the escrow waits.
-constexpr auto kPassingStops = std::to_array(
-    {Code::kAssetObjected, Code::kAssetSuspended, Code::kSubjectFrozen, Code::kPartyFrozen});
 
 Verdict refuse_reserved(std::string_view code) {
     return refuse(Code::kAssetReserved, {fact("asset", code)});
@@ -67,16 +62,13 @@ Verdict require_failed_sale(const Passage& passage, const wire::OrderRecord& ord
         context.time > refundable_after(view, context, order).value_or(context.time)) {
         return kPass;
     }
-    Verdict verdict = may_pass_ownership(view, context, order);
-    if (verdict.passed()) {
-        verdict = rehearse_sale(view, context, order);
-    }
-    if (verdict.passed()) {
+    if (may_pass_ownership(view, context, order).passed() &&
+        rehearse_sale(view, context, order).passed()) {
         return refuse(Code::kOrderStatus,
                       {fact("order.status", wire::OrderStatus_Name(order.status()))},
                       {fact("operation", "settle_order")});
     }
-    return std::ranges::count(kPassingStops, verdict.refusal().code) > 0 ? verdict : kPass;
+    return kPass;
 }
 
 Verdict guard_reserved_order(Passage& passage, const Written<wire::OrderRecord>& written) {
