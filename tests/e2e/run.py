@@ -32,6 +32,7 @@ import device_founding_cases
 import device_cases
 import disk_cases
 import epoch_cases
+import escrow_cases
 import fault_cases
 import first_week_cases
 import follower_cases
@@ -78,7 +79,7 @@ CASES = [*process_cases.CASES, *refusal_cases.CASES, *outcome_cases.CASES, *faul
          *import_cases.CASES, *sheet_cases.CASES, *trade_doubt_cases.CASES, *catalogue_import_cases.CASES, *inventory_cases.CASES, *search_cases.CASES, *statement_cases.CASES, *console_cases.CASES, *health_cases.CASES,
          *plan_cases.CASES, *device_founding_cases.CASES, *key_cases.CASES, *service_cases.CASES, *sell_cases.CASES, *serve_cases.CASES, *serve_call_cases.CASES, *s3_cases.CASES,
          *cli_cases.CASES, *parts_cases.CASES, *epoch_cases.CASES, *upgrade_cases.CASES, *query_cases.CASES, guarantee.guarantees,
-         *backup_cases.CASES, *scrub_cases.CASES, *prune_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *call_cases.CASES, *call_fault_cases.CASES, *sealed_cases.CASES, *sealed_kill_cases.CASES, *bench_cases.CASES, *suite_cases.CASES,
+         *backup_cases.CASES, *scrub_cases.CASES, *prune_cases.CASES, *buy_cases.CASES, *buy_fault_cases.CASES, *call_cases.CASES, *call_fault_cases.CASES, *sealed_cases.CASES, *sealed_kill_cases.CASES, escrow_cases.one_escrow, *bench_cases.CASES, *suite_cases.CASES,
          *device_cases.CASES, *disk_cases.CASES, *clock_cases.CASES, *crash_cases.CASES, *http_cases.CASES, policy_walk.policy]
 MOUNTING = (*fault_cases.MOUNTING, *http_cases.MOUNTING)
 
