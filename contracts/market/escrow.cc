@@ -87,21 +87,30 @@ void pay_from_deposit(Overlay& overlay, const Context& context, const wire::Orde
     }
 }
 
-// The price of the time that remains stays in escrow. A stop moves the term's end, so stopped time earns nothing.
+// The price of the time that remains at `until` stays in escrow. Stopped time earns nothing.
 Amount earned_by_time(const ReadView& view, const Context& context, const wire::OrderRecord& order,
-                      const wire::DepositRecord& deposit, const wire::MeterRecord& meter) {
+                      const wire::DepositRecord& deposit, TimeMs until) {
     const auto licence = licence_of_deposit(view, order);
-    const std::uint64_t ends = deposit_term_end(view, context, order).value;
-    std::uint64_t served = std::min({context.time.value, meter.until_ms(), ends});
+    std::uint64_t served = std::min(context.time, until).value;
     if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         served = std::min(served, complained_at(view, order).value);
     }
     if (licence->revoked_ms() != 0) {
         served = std::min(served, licence->revoked_ms());
     }
-    const Amount kept = fraction_of(amount_of(deposit.price()), ends - served,
-                                    licence->valid_until_ms() - licence->valid_from_ms());
+    const std::uint64_t from = std::min(served, licence->valid_from_ms());
+    const std::uint64_t stopped =
+        stopped_between(view, context, order.usage_grant(), *licence, {from, served});
+    const std::uint64_t term = licence->valid_until_ms() - licence->valid_from_ms();
+    const Amount kept = fraction_of(amount_of(deposit.price()),
+                                    term - std::min(term, served - from - stopped), term);
     return rest_of_deposit(deposit).minus(kept).value_or(Amount());
+}
+
+// Without the second case, a rival could shut everybody else out for a whole term at no cost.
+bool has_served(const ReadView& view, const wire::OrderRecord& order,
+                const wire::DepositRecord& deposit) {
+    return deposit.claimed() != 0 || licence_of_deposit(view, order)->exclusive();
 }
 
 // Money goes back only when the seller has had its time to claim the calls that it answered before they `ended`.
@@ -188,7 +197,7 @@ void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRec
     if (!meter.has_deposit() || meter.deposit().currency() == deposit.price().currency()) {
         const Amount earned =
             deposit.calls() == 0
-                ? earned_by_time(overlay, context, *order, deposit, meter)
+                ? earned_by_time(overlay, context, *order, deposit, TimeMs{meter.until_ms()})
                 : fraction_of(rest_of_deposit(deposit), calls, deposit.calls() - deposit.claimed());
         pay_from_deposit(overlay, context, *order, deposit, earned, facts);
     }
@@ -218,9 +227,7 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
         return {kBasisPointsWhole,
                 TimeMs{kUntilDecided}};  // an appeal can still restore the licence
     }
-    // Otherwise a rival could shut everybody else out for a whole term at no cost.
-    const bool has_served = deposit->claimed() != 0 || licence_of_deposit(view, order)->exclusive();
-    return !has_served
+    return !has_served(view, order, *deposit)
                ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
                : DepositFate{0, ends};
 }
@@ -240,9 +247,16 @@ Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::Ord
                        std::uint32_t refund_basis_points) {
     wire::DepositRecord deposit = *find_deposit(overlay, order.id());
     const std::string& currency = order.price().currency();
+    Outcome outcome{order.id(), {fact("asset", order.asset())}};
+    // A licence that was lost without a complaint is paid for the time that it had.
+    if (refund_basis_points != 0 && deposit.status() == wire::DEPOSIT_OPEN &&
+        deposit.calls() == 0 && has_served(overlay, order, deposit)) {
+        const Amount earned = earned_by_time(overlay, context, order, deposit,
+                                             licence_lost_at(overlay, context, order));
+        pay_from_deposit(overlay, context, order, deposit, earned, outcome.facts);
+    }
     const Amount rest = rest_of_deposit(deposit);
     const Amount kept = rest.share_rounded_up(kBasisPointsWhole - refund_basis_points);
-    Outcome outcome{order.id(), {fact("asset", order.asset())}};
     if (const Amount returned = *rest.minus(kept); !returned.is_zero()) {
         credit(overlay, order.buyer(), currency, returned);
         deposit.mutable_refunded()->set_amount(
