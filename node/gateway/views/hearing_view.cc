@@ -38,9 +38,9 @@ boost::json::object hearing_json(const ReadView& view, const contracts::Context&
         {"may_resolve", may_decide_alone(view, now, order).passed()}};
     if (now.has(contracts::Change::kStrandedOrdersRefunded)) {
         add_end("decision_deadline_ms", decision_deadline(view, now, order), hearing);
-        hearing["on_silence"] = result_of_silence(view, now, order);
     }
     if (now.has(contracts::Change::kBothSidesHeard)) {
+        hearing["on_silence"] = result_of_silence(view, now, order);
         hearing["referred"] = contracts::is_referred(view, order);
         hearing["may_refer"] = may_refer(view, now, order).passed();
         hearing["may_withdraw"] = reports::may_withdraw_complaint(view, now, order);
