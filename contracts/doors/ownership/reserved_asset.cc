@@ -123,8 +123,10 @@ Verdict guard_reserved_record(Passage& passage, const Written<wire::AssetRecord>
 }
 
 Verdict guard_reserved_grant(Passage& passage, const Written<wire::GrantRecord>& written) {
-    // The licence of an order was judged at its delivery.
-    if (written.before || !written.after->order().empty()) {
+    // The licence of an order was judged at its delivery. A grant that an appeal restores is new to the buyer.
+    const bool is_new =
+        !written.before || (written.before->revoked_ms() != 0 && written.after->revoked_ms() == 0);
+    if (!is_new || !written.after->order().empty()) {
         return kPass;
     }
     const wire::GrantRecord& grant = *written.after;
