@@ -208,7 +208,7 @@ def read_everything(api, market):
             f"/v1/market/listings?sector={cast.SECTOR}&status=LISTED", "/v1/market/orders",
             f"/v1/market/orders?asset={asset}&status=SETTLED", f"/v1/market/orders/{market.order}",
             f"/v1/market/listings/{market.listing}/purchase",
-            "/v1/meters", "/v1/shop", f"/v1/shop?asset={asset}", "/v1/assets?for_sale=true",
+            "/v1/meters", "/v1/deposits?ripe=true", "/v1/market/orders?details=true", "/v1/shop", f"/v1/shop?asset={asset}", "/v1/assets?for_sale=true",
             f"/v1/market/listings/{market.listing}", "/v1/nodes", "/v1/epochs", "/v1/drafts", "/v1/records?key=network",
             f"/v1/records?key=order/{market.order}", "/v1/records?key=parameter/", "/v1/organisations",
             "/v1/organisations?limit=2", f"/v1/organisations/{cast.BANK}",
