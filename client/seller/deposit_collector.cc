@@ -14,6 +14,8 @@ namespace {
 
 // The node looks through all open escrows for each round.
 constexpr std::chrono::minutes kDepositRoundPause{1};
+// A refusal stays on the ledger, and its cause, such as a freeze, lasts a while.
+constexpr std::chrono::hours kRefusedDepositPause{1};
 
 }  // namespace
 
@@ -38,6 +40,9 @@ void DepositCollector::run(const std::stop_token& stop) {
 }
 
 Status DepositCollector::collect(const std::stop_token& stop) {
+    std::erase_if(refused_, [](const auto& refusal) {
+        return std::chrono::steady_clock::now() > refusal.second + kRefusedDepositPause;
+    });
     std::string cursor;
     do {
         SANQUAN_TRY_ASSIGN(
@@ -57,6 +62,9 @@ Status DepositCollector::collect(const std::stop_token& stop) {
 }
 
 Status DepositCollector::settle(const std::string& order) {
+    if (refused_.contains(order)) {
+        return {};
+    }
     wire::Operation operation;
     operation.mutable_settle_deposit()->set_order(order);
     SANQUAN_TRY_ASSIGN(const auto transaction, ledger_.sign(std::move(operation)));
@@ -64,6 +72,7 @@ Status DepositCollector::settle(const std::string& order) {
     if (answer.accepted) {
         log_.record_order(OrderEvent::kDepositSettled, order);
     } else {
+        refused_[order] = std::chrono::steady_clock::now();
         log_.warn("",
                   {Code::kRefusedByLedger, "cannot settle the deposit of " + order +
                                                "; see `sanquan explain " + answer.id.hex() + "`"});

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <filesystem>
+#include <map>
 #include <stop_token>
 #include <string>
 #include <thread>
@@ -23,6 +24,7 @@ class DepositCollector {
     std::filesystem::path folder_;
     LedgerLink& ledger_;
     ServiceLog& log_;
+    std::map<std::string, SteadyTime> refused_;  // by order
     std::jthread thread_;
 };
 

@@ -274,6 +274,8 @@ def meter(cli):
     signature = Keys(cli.network).sign("X-METER", b"sanquan/meter-total/v1\0" + chain + f"{opened}\n500".encode())
     cli.run("right", "claim-meter", METER=opened, SIGNATURE=signature.hex())
     cli.run("right", "close-meter", METER=opened)
+    for step in ("complain", "refer-complaint", "withdraw-complaint"):
+        cli.run("trade", step, ORDER=bought)
 
 
 def sealed_order(cli):
@@ -313,6 +315,8 @@ def market(cli):
     cli.run("asset", "channel")
     cli.run("asset", "channel", CHANNEL_OPEN="CHANNEL_TRADE")
     cli.run("trade", "shares")
+    cli.run("org", "issue-money", **{"booking-1": "booking-sale"})
+    cli.run("trade", "cancel", **{"ORDER": cli.run("trade", "order-ownership")["subject"], "informatisation-authority": "sector-authority"})
     cli.run("trade", "ownership")
     cli.run("org", "revoke-role")
     return settlement
@@ -397,10 +401,10 @@ def printed_examples(bin_dir):
             listed = page[page.index("Subcommands:"):page.index("Example:")].splitlines()
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
-                                                                            "provenance", "revisions", "sale", "search")}, settlement)
-        # An order is cancelled when a deadline passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
+                                                                            "provenance", "revisions", "sale", "search", "deposits")}, settlement)
+        # A deposit is settled when its term has passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
         # key_cases.py recovers a node; first_week_cases.py renews a certificate.
-        left = {("trade", "cancel"), ("node", "admit"), ("node", "validators"), ("node", "recover"), ("node", "renew-certificate"),
+        left = {("trade", "settle-deposit"), ("node", "admit"), ("node", "validators"), ("node", "recover"), ("node", "renew-certificate"),
                 ("govern", "upgrade")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)
         network.agreed()

@@ -127,8 +127,7 @@ std::string already_bought_advice(const Context& context, const PurchaseFlags& f
     return context.say(
         "To get the file and the voucher of your order {0}, without paying again:\n    {1}\n  {2}",
         "取得本方订单 {0} 的文件和凭证（无需再次付款）：\n    {1}\n  {2}", visible(own.order),
-        own.listing.empty() ? buy_command(context, flags, own.order, "")
-                            : buy_command(context, flags, own.listing, own.reference),
+        buy_command(context, flags, own.listing, own.reference),
         again_advice(context, flags, own.order));
 }
 

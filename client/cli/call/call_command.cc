@@ -155,10 +155,21 @@ Status show_answer(const Context& context, const OneCallFlags& flags,
     return print_bytes(::isatty(STDOUT_FILENO) == 1 ? for_terminal(bytes) : bytes);
 }
 
-bool is_sellers_fault(Code code) {
+bool calls_for_complaint(Code code) {
     return code == Code::kCallFailed || code == Code::kApiNotServed ||
            code == Code::kSellerUnreachable || code == Code::kSellerAnswerInvalid ||
-           code == Code::kSellerKeyWrong;
+           code == Code::kSellerKeyWrong || code == Code::kNoService ||
+           code == Code::kMeterTooEarly || code == Code::kCallsDisputed;
+}
+
+Status with_deposit_advice(const Context& context, const OneCallFlags& flags, trade::Buyer& buyer,
+                           const Status& called) {
+    if (called || !calls_for_complaint(called.error().code)) {
+        return called;
+    }
+    const auto order = trade::load_call_order(buyer, flags.listing, flags.reference);
+    const std::string advice = order ? deposit_advice(context, *order, flags.as) : "";
+    return advice.empty() ? called : trade::with_advice(called.error(), advice);
 }
 
 Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
@@ -177,17 +188,10 @@ Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
     CallDialogue dialogue(context, flags);
     SANQUAN_TRY_ASSIGN(const auto caller, trade::Caller::open(buyer, flags, offer, dialogue));
     auto wait = std::make_unique<Wait>("waiting for the seller's answer", "正在等待卖方应答");
-    Status called = caller->call(request, [&](const trade::CallAnswer& answer) {
+    return caller->call(request, [&](const trade::CallAnswer& answer) {
         wait.reset();
         return show_answer(context, flags, request, answer);
     });
-    wait.reset();
-    if (called || !offer.becomes_deposit || !is_sellers_fault(called.error().code)) {
-        return called;
-    }
-    const auto order = trade::load_order(buyer, caller->meter()->order);
-    const std::string advice = order ? deposit_advice(context, *order, flags.as) : "";
-    return advice.empty() ? called : trade::with_advice(called.error(), advice);
 }
 
 Status run_complaint(const Context& context, const OneCallFlags& flags, trade::Buyer& buyer) {
@@ -253,8 +257,11 @@ void add_call_command(Subcommand& app, Context& context) {
     on_call(command, context, [&context, flags]() -> Status {
         SANQUAN_TRY_ASSIGN(trade::CallRequest request, make_request(context, *flags));
         return buy::run_as_buyer(context, *flags, [&](trade::Buyer& buyer) {
-            return flags->complaint.empty() ? run_call(context, *flags, buyer, request)
-                                            : run_complaint(context, *flags, buyer);
+            if (!flags->complaint.empty()) {
+                return run_complaint(context, *flags, buyer);
+            }
+            return with_deposit_advice(context, *flags, buyer,
+                                       run_call(context, *flags, buyer, request));
         });
     });
 }

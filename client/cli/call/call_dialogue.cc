@@ -89,10 +89,15 @@ Status CallDialogue::confirm_calls(const trade::Offer& offer, const TypedMoney& 
             context_,
             context_.say("The price stays in escrow, and the seller is paid as you call. Until the "
                          "licence ends, you "
-                         "can complain about the rest.\nOtherwise the seller then gets it, unless "
-                         "no call was ever claimed.",
-                         "价款作为预付款托管，随调用逐步付给卖方。许可届满前，本方可就余额投诉。\n"
-                         "未投诉的，届满后余额归卖方；卖方从未结算过调用的，全额退还。"));
+                         "can complain about the rest.",
+                         "价款作为预付款托管，随调用逐步付给卖方。许可届满前，本方可就余额投诉。"));
+        buy::tell(context_,
+                  offer.terms.exclusive()
+                      ? context_.say("Otherwise the seller then gets it, even if you never call.",
+                                     "未投诉的，即使从未调用，届满后余额也归卖方。")
+                      : context_.say(
+                            "Otherwise the seller then gets it, unless no call was ever claimed.",
+                            "未投诉的，届满后余额归卖方；卖方从未结算过调用的，全额退还。"));
     } else if (offer.terms.has_price()) {
         buy::tell(context_, context_.say("The licence is accepted and paid before the first call, "
                                          "which ends your right to complain.",

@@ -118,6 +118,10 @@ Status run_proxy(Context& context, ProxyFlags& flags, trade::Buyer& buyer) {
     SANQUAN_TRY_ASSIGN(flags.limit, buy::parse_money_flag(context, flags.limit_text));
     CallDialogue dialogue(context, flags);
     SANQUAN_TRY_ASSIGN(const auto caller, trade::Caller::open(buyer, flags, offer, dialogue));
+    if (offer.becomes_deposit) {
+        SANQUAN_TRY_ASSIGN(const auto order, trade::load_order(buyer, caller->meter()->order));
+        buy::tell(context, deposit_advice(context, order, flags.as));
+    }
     const Status served = serve_loopback(
         flags.port,
         [&](std::uint16_t port) {

@@ -88,7 +88,7 @@ std::string trade_details(const Context& context, const VerifiedTrade& trade) {
     if (trade.is_deposit) {
         text += context.say(
             "  paid   into a deposit, from which the seller is paid as it serves calls\n",
-            "  付款  已转为预存款，随调用逐步付给卖方\n");
+            "  付款  已转为预付款，随调用逐步付给卖方\n");
     }
     return text;
 }

@@ -28,6 +28,9 @@ class Purchase {
 
     Status run() {
         SANQUAN_TRY_ASSIGN(order_, options_.names_order() ? load_named_order() : obtain_order());
+        if (options_.sealed && !order_.is_sealed()) {
+            listener_.on_not_sealed(order_);
+        }
         const Status outcome = options_.complaint.empty() ? finish() : complain(options_.complaint);
         return outcome ? outcome : offer_complaint(outcome.error());
     }
@@ -85,16 +88,12 @@ class Purchase {
         SANQUAN_TRY_ASSIGN(Order order, load_order(buyer_, id));
         // The seller may have listed the asset anew since the order was placed.
         if (order.record.listing() != options_.listing) {
-            if (!options_.reference.empty() || order.buys_ownership() ||
-                order.record.asset() != offer_.terms.asset()) {
+            if (!options_.reference.empty() || order.record.asset() != offer_.terms.asset()) {
                 return buyer_.stop(Code::kReferenceUsed, BuyObstacle::kReferenceTaken, {id});
             }
             SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, order.record.listing()));
             has_shown_terms_ = false;
             listener_.on_other_listing(order);
-        }
-        if (options_.sealed && !order.is_sealed()) {
-            listener_.on_not_sealed(order);
         }
         return order;
     }

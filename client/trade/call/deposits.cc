@@ -14,30 +14,30 @@ Result<CallBudget> load_listing_budget(const Buyer& buyer, const std::string& li
     return load_budget(buyer, folder);
 }
 
-Result<Order> load_complained_order(Buyer& buyer, const CallComplaint& complaint) {
-    if (complaint.listing.starts_with("O-")) {
-        return load_order(buyer, complaint.listing);
+}  // namespace
+
+Result<Order> load_call_order(Buyer& buyer, const std::string& named, std::string reference) {
+    if (named.starts_with("O-")) {
+        return load_order(buyer, named);
     }
-    SANQUAN_TRY_ASSIGN(const CallBudget budget, load_listing_budget(buyer, complaint.listing));
-    std::string reference = complaint.reference.empty() ? budget.reference : complaint.reference;
+    SANQUAN_TRY_ASSIGN(const CallBudget budget, load_listing_budget(buyer, named));
+    reference = reference.empty() ? budget.reference : reference;
     if (reference.empty()) {
-        SANQUAN_TRY_ASSIGN(reference, choose_reference(buyer, complaint.listing));
+        SANQUAN_TRY_ASSIGN(reference, choose_reference(buyer, named));
     }
     SANQUAN_TRY_ASSIGN(const std::string id, find_order(buyer, reference));
     if (id.empty()) {
         return no_such_order(buyer.session, reference);
     }
     SANQUAN_TRY_ASSIGN(Order order, load_order(buyer, id));
-    if (order.record.listing() != complaint.listing) {
+    if (order.record.listing() != named) {
         return buyer.stop(Code::kReferenceUsed, BuyObstacle::kReferenceTaken, {id});
     }
     return order;
 }
 
-}  // namespace
-
 Result<Order> complain_about_calls(Buyer& buyer, const CallComplaint& complaint) {
-    SANQUAN_TRY_ASSIGN(Order order, load_complained_order(buyer, complaint));
+    SANQUAN_TRY_ASSIGN(Order order, load_call_order(buyer, complaint.listing, complaint.reference));
     SANQUAN_TRY_ASSIGN(const CallBudget budget, load_listing_budget(buyer, order.record.listing()));
     if (order.status() == wire::SETTLED && order.deposit != wire::DEPOSIT_OPEN &&
         !order.is_disputed()) {
@@ -58,7 +58,8 @@ Result<Order> take_back_deposit(Buyer& buyer, const std::string& id) {
     SANQUAN_TRY_ASSIGN(Order order, load_order(buyer, id));
     const auto is_owed = [&order] {
         return member_is_true(order.shown, "deposit.ripe") &&
-               member_number(order.shown, "deposit.refund_basis_points") > 0;
+               (order.is_disputed() ||
+                member_number(order.shown, "deposit.refund_basis_points") > 0);
     };
     if (!is_owed()) {
         return order;

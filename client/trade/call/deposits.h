@@ -7,9 +7,12 @@
 
 namespace sanquan::trade {
 
+// The order that is `named`, or the one with this reference on the named listing. No reference means the one in use.
+Result<Order> load_call_order(Buyer& buyer, const std::string& named, std::string reference);
+
 struct CallComplaint {
-    std::string listing;    // or the order itself
-    std::string reference;  // of the order; empty: the one that calls rest on
+    std::string listing;  // with the reference, as for load_call_order()
+    std::string reference;
     std::string reason;
 };
 
@@ -17,7 +20,7 @@ struct CallComplaint {
 // kOrderUnknown, kNoDeposit, or the ledger's refusal.
 Result<Order> complain_about_calls(Buyer& buyer, const CallComplaint& complaint);
 
-// Settles the order's deposit if that returns money now. The result is the order as it is then.
+// Settles the order's deposit if that returns money or lets calls go on. The result is the order as it is then.
 Result<Order> take_back_deposit(Buyer& buyer, const std::string& id);
 
 }  // namespace sanquan::trade

@@ -177,7 +177,7 @@ OperationEntry refer_complaint() {
         .sample = {"refer_complaint", kPlatform, "", kExample},
         .command = "refer-complaint",
         .about = "Take an undecided complaint to a stand-in; no deadline then decides against you",
-        .about_zh = "将未决投诉提请监管方处理；此后本方不因逾期无人裁定而败诉",
+        .about_zh = "将未决投诉提请监管方处理；此后本方不因逾期无人裁定而承担不利结果",
         .fields = {kOrder, kReason}};
 }
 
