@@ -65,11 +65,14 @@ void TradeLog::begin_transaction(std::uint32_t index, ByteView nonce) {
 
 void TradeLog::note(const wire::Operation& operation, const Context& context,
                     const Overlay& overlay, Overlay::Position start) {
+    if (&overlay != &overlay_) {
+        return;
+    }
     const bool is_sale = operation.has_trade_ownership();
     const auto claimed =
         operation.has_claim_meter() ? use_paid_by(operation.claim_meter(), overlay) : std::nullopt;
     const wire::RecordUse& use = claimed ? *claimed : operation.record_use();
-    if (&overlay != &overlay_ || (!is_sale && !use.has_paid())) {
+    if (!is_sale && !use.has_paid()) {
         return;
     }
     // The index of a drafted operation also counts its step (drafts.cc).

@@ -577,6 +577,7 @@ paths:
                   shares_content: {type: boolean, description: "the asset is a copy, or its owners consented to one"}
                   former_owner_may_object: {type: boolean}
                   carries_data: {type: boolean, description: "false: a `trade_ownership` pays at once and delivers nothing"}
+                  reserved: {type: boolean, description: "an open order buys it or a twin, so nobody else can"}
                   delivery_possible: {type: boolean, description: "an `order_ownership` can sell it with its data, under escrow"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1437,7 +1438,7 @@ paths:
                       type: object
                       required: [kind, command]
                       properties:
-                        kind: {type: string, examples: [complain, refer-complaint, withdraw-complaint, settle-deposit, appeal]}
+                        kind: {type: string, examples: [complain, refer-complaint, withdraw-complaint, settle, cancel, settle-deposit, appeal]}
                         command: {type: string}
                   hold:
                     title: PriceHold

@@ -41,6 +41,20 @@ bool may_settle_deposit(const ReadView& view, const contracts::Context& now,
     return would_be_done(view, now, operation);
 }
 
+bool may_settle_order(const ReadView& view, const contracts::Context& now,
+                      const wire::OrderRecord& order) {
+    wire::Operation operation;
+    operation.mutable_settle_order()->set_order(order.id());
+    return would_be_done(view, now, operation);
+}
+
+bool may_take_price_back(const ReadView& view, const contracts::Context& now,
+                         const wire::OrderRecord& order) {
+    wire::Operation operation;
+    operation.mutable_cancel_order()->set_order(order.id());
+    return now.sender == order.buyer() && order.has_price() && would_be_done(view, now, operation);
+}
+
 // An appeal is offered only to a side that has lost something.
 bool has_ruling_to_appeal(const ReadView& view, const contracts::Context& now,
                           const wire::OrderRecord& order) {
@@ -80,6 +94,8 @@ std::vector<Remedy> remedies_for(const ReadView& view, const contracts::Context&
     } else if (has_deposit || order.status() == wire::DELIVERED) {
         offer(may_complain(view, now, order), "complain", " --reason REASON --evidence DIGEST");
     }
+    offer(order.status() == wire::COMPLAINED && may_settle_order(view, now, order), "settle", "");
+    offer(order.status() != wire::SETTLED && may_take_price_back(view, now, order), "cancel", "");
     offer(has_deposit && may_settle_deposit(view, now, order), "settle-deposit", "");
     if (has_ruling_to_appeal(view, now, order)) {
         remedies.push_back({"appeal", "sanquan attest dispute-appeal --of order/" + order.id() +

@@ -23,7 +23,7 @@ Status AssetListings::read_journal(const StateSnapshot& state, const std::string
     const auto note = [&](const journal::Row& row) {
         if (row.kind == journal::Kind::kListing) {
             ids.insert(row.subject);
-        } else if (row.kind == journal::Kind::kOrder) {
+        } else if (row.kind == journal::Kind::kOrder && row.operation == "place_order") {
             if (const auto order =
                     contracts::peek<wire::OrderRecord>(*state.view, keys::order(row.subject))) {
                 ids.insert(order->listing());

@@ -9,6 +9,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/policy/trade_stops.h"
@@ -145,7 +146,13 @@ Standing standing_of(const AskedState& state, const wire::ListingRecord& listing
                                            ? steps::check_orderable(state, state.context, listing)
                                            : contracts::kPass;
     if (verdict.passed()) {
-        return {wire::ListingStatus_Name(status)};
+        // The steps treat the owners' consent to sealing apart, but without it no order passes.
+        const Code sealing =
+            status == wire::LISTED && contracts::is_sealed_only(state, listing.id())
+                ? contracts::decide_sealed_offer(state, state.context.block(), listing)
+                : Code::kOk;
+        return {sealing == Code::kOk ? wire::ListingStatus_Name(status) : "LISTING_BLOCKED",
+                sealing};
     }
     const Code reason = verdict.refusal().code;
     const bool is_frozen = reason == Code::kSubjectFrozen || reason == Code::kPartyFrozen;

@@ -4,7 +4,9 @@
 #include <cstdint>
 #include <set>
 
+#include "contracts/access.h"
 #include "contracts/core/records.h"
+#include "contracts/market/ownership_orders.h"
 #include "contracts/market/sale_terms.h"
 #include "contracts/market/seller_powers.h"
 #include "contracts/rights/asset_rules.h"
@@ -111,8 +113,13 @@ boost::json::object sale_json(const ReadView& view, const contracts::BlockContex
     body["revised"] = contracts::last_unseen_change(view, context, code, asset, nobody).value != 0;
     body["binding"] = block.has(contracts::Change::kSaleAsSigned);
     body["carries_data"] = false;
+    wire::CreateListing offered;
+    offered.set_asset(code);
+    const bool has_content = block.has(contracts::Change::kOneEscrow) && !asset.content().empty();
     body["delivery_possible"] =
-        block.has(contracts::Change::kOneEscrow) && !asset.content().empty();
+        has_content &&
+        contracts::decide_listed_file(view, block, offered) != Code::kAccessRawPublicData;
+    body["reserved"] = has_content && contracts::reserving_order(view, asset) != nullptr;
     body["former_owner_may_object"] = former_owner_may_object(view, code);
     body["shares_content"] = !contracts::copies_of(view, code).empty();
     add_remaining_rights(sold, context, code, body);

@@ -157,6 +157,9 @@ void read_record(const Message& terms, const ReadView& state, Row& row) {
     const std::string order = row.kind == Kind::kOrder ? row.subject : text_field(terms, "order");
     if (!order.empty()) {
         read_order(record_at<wire::OrderRecord>(state, keys::order(order)), row);
+        if (row.kind == Kind::kComplaint) {  // about a deposit, only its rest is at stake
+            set_money(row, record_at<wire::DisputeRecord>(state, keys::dispute(order)).price());
+        }
     } else if (row.kind == Kind::kListing) {
         const auto listing = record_at<wire::ListingRecord>(state, keys::listing(row.subject));
         row.asset = listing.terms().asset();
