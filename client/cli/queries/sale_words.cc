@@ -116,6 +116,11 @@ std::vector<std::string> burden_sentences(const Context& context, const boost::j
     add_dated_burdens(context, sale, list);
     add_right_burdens(context, sale, list);
     add_source_burdens(context, sale, list);
+    if (member_is_true(sale, "reserved")) {
+        list.emplace_back(context.say(
+            "a buyer has ordered the asset, so nobody else can buy it until that order ends",
+            "该资产已被订购，订单了结前他人不得购买"));
+    }
     if (member_is_true(sale, "shares_content")) {
         list.emplace_back(
             context.say("other assets may sell the same content", "其他资产也可出售相同内容"));

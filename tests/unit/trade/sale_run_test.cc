@@ -227,6 +227,20 @@ TEST_CASE_METHOD(SaleWorld, "required sealing outlasts new terms until it is und
     CHECK(sale.sealed.state == "OK");
 }
 
+TEST_CASE_METHOD(SaleWorld, "required sealing waits for every owner's consent", "[sell]") {
+    request.party.also = {"OW2"};
+    sell(first_terms({{"owner", "OW1:7000,OW2:3000"}, {"sealed", "yes"}, {"sealed-only", "yes"}}));
+    decide();
+    REQUIRE(sell().listed.has_value());
+    decide();
+    const Sale sale = sell();
+    CHECK(sale.signed_steps.empty());
+    CHECK_FALSE(sale.way.on_sale);
+    act("OW2",
+        "make_statement { form: 'sealed-consent' subject: 'asset/" + sale.file.asset + "' }");
+    CHECK(sell().way.on_sale);
+}
+
 TEST_CASE_METHOD(SaleWorld, "earlier rules refuse what they cannot keep", "[sell]") {
     request.party.has_rules_4 = false;
     for (const auto& choices :
