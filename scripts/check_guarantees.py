@@ -12,9 +12,9 @@ from typing import NamedTuple
 
 from gate_lib import finish, line_of, parse_root, read
 
-ENGLISH, CHINESE = "docs/GUARANTEES.md", "docs/GUARANTEES.zh.md"
+PAGES = ("docs/GUARANTEES", "docs/SAFEGUARDS")
 PLAYS = "tests/e2e/guarantees"
-NO_PROMISES = ("Guarantees", "Records made under earlier rules")
+NO_PROMISES = ("Guarantees", "Safeguards")
 LIMITS = ("*Limits:*", "*局限：*")
 _SECTION = re.compile(r"^#+ (?P<title>[^\n]*)\n(?P<text>.*?)(?=^#|\Z)", re.MULTILINE | re.DOTALL)
 _LINK = re.compile(r"\]\(([^)]+)\)")
@@ -59,7 +59,7 @@ def make_outline(section: Section) -> dict[str, object]:
 
 def check_step(english: list[Section], chinese: list[Section]) -> Iterator[str]:
     if len(english) != len(chinese):
-        yield f"{CHINESE}:1: has {len(chinese)} sections, but {ENGLISH} has {len(english)}"
+        yield f"{chinese[0].place}: has {len(chinese)} sections, but {english[0].place} has {len(english)}"
         return
     for original, translation in zip(english, chinese, strict=True):
         wanted = make_outline(original)
@@ -77,9 +77,11 @@ def check_names(sections: list[Section], plays: set[str]) -> Iterator[str]:
 
 def main() -> None:
     root = parse_root(__doc__).root
-    english, chinese = (list(load_sections(root, page)) for page in (ENGLISH, CHINESE))
-    problems = [*check_step(english, chinese), *check_names(english, load_plays(root))]
-    finish("guarantees", problems, f"{len(english)} sections")
+    problems: list[str] = []
+    for page in PAGES:
+        english, chinese = (list(load_sections(root, page + ending)) for ending in (".md", ".zh.md"))
+        problems += [*check_step(english, chinese), *check_names(english, load_plays(root))]
+    finish("guarantees", problems, f"{len(PAGES)} pages")
 
 
 if __name__ == "__main__":
