@@ -207,7 +207,10 @@ void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRec
 
 TimeMs deposit_term_end(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order) {
-    return TimeMs{paid_until(view, context, order.usage_grant(), *licence_of_deposit(view, order))};
+    // Otherwise a revocation during the gained time would end the term, and give the rest to the seller.
+    wire::GrantRecord licence = *licence_of_deposit(view, order);
+    licence.clear_revoked_ms();
+    return TimeMs{paid_until(view, context, order.usage_grant(), licence)};
 }
 
 DepositFate deposit_fate(const ReadView& view, const Context& context,
