@@ -10,8 +10,8 @@ namespace sanquan::game {
 namespace {
 
 // The text between each "*Limits:*" and the next heading, on one line and without emphasis.
-std::string read_limits() {
-    std::ifstream page(SANQUAN_SOURCE_DIR "/docs/GUARANTEES.md");
+std::string read_limits(const std::string& name) {
+    std::ifstream page(SANQUAN_SOURCE_DIR "/docs/" + name);
     std::string limits;
     bool is_limit = false;
     for (std::string word; page >> word;) {
@@ -34,7 +34,7 @@ std::string read_upgrades() {
 }  // namespace
 
 TEST_CASE("Every waiver is a sentence in the manual", "[game]") {
-    const std::string limits = read_limits();
+    const std::string limits = read_limits("GUARANTEES.md") + read_limits("SAFEGUARDS.md");
     const std::string upgrades = read_upgrades();
     for (const auto& [name, ground, sentence] : kWaivers) {
         INFO(name << ": " << sentence);
