@@ -114,6 +114,16 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
                      stops_of_licence(view, context, id, grant, purchase));
 }
 
+std::uint64_t stopped_between(const ReadView& view, const Context& context, std::string_view id,
+                              const wire::GrantRecord& licence, Span between) {
+    Spans spans = stops_of_licence(view, context, id, licence, purchase_of(view, licence));
+    for (Span& span : spans) {
+        span.until = std::min(span.until, between.until);
+    }
+    std::erase_if(spans, [](const Span& span) { return span.from >= span.until; });
+    return end_after(between, std::move(spans)) - between.until;
+}
+
 // No licence outlasts one that has the longest term and the latest end, and that every seller's stop reaches.
 std::uint64_t sold_until(const ReadView& view, const Context& context, std::string_view code,
                          const wire::GrantIndexRecord& index) {

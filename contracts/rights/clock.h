@@ -25,6 +25,10 @@ namespace sanquan::contracts {
 std::uint64_t paid_until(const ReadView& view, const Context& context, std::string_view id,
                          const wire::GrantRecord& grant);
 
+// For how long the paid licence's clock stood between two moments, in milliseconds.
+std::uint64_t stopped_between(const ReadView& view, const Context& context, std::string_view id,
+                              const wire::GrantRecord& licence, Span between);
+
 // Until when the asset's paid licences bind its owners.
 std::uint64_t sold_until(const ReadView& view, const Context& context, std::string_view code,
                          const wire::GrantIndexRecord& index);
