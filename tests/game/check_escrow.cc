@@ -79,7 +79,7 @@ Check paid_unseen() {
 }
 
 Check asset_without_data() {
-    return [](Board& board, const Move& move) -> std::string {
+    return [](const Board& board, const Move& move) -> std::string {
         const auto& sale = move.operation.trade_ownership();
         if (sale.asset().empty() || !board.is_honest(sale.buyer())) {
             return "";
@@ -87,11 +87,9 @@ Check asset_without_data() {
         if (share_of(board.asset(sale.asset()), {sale.buyer()}) != kBasisPointsWhole) {
             return fill("% paid for % and does not own it.", {sale.buyer(), sale.asset()});
         }
-        Trial trial(board);
         const auto was = board.read_before<wire::AssetRecord>(keys::asset(sale.asset()));
-        for (const auto& owner : was.owners()) {
-            trial.play("%: publish_service { address: 'files.example.org:443' tls_key: #t }",
-                       {owner.organisation()});
+        if (!board.setup().is_market || was.owners_size() > 1) {
+            return "";  // nobody serves files, or it is not known who has this one
         }
         contracts::AccessQuestion question;
         question.asker = sale.buyer();

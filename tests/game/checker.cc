@@ -140,7 +140,8 @@ Harms Checker::judge(const Move& move, Code answer) {
     if (answer != Code::kOk) {
         return harms;
     }
-    const Move deed = as_sale(deed_of(board_, move));
+    const Move deed =
+        move.sender.empty() ? make_wait(move.wait_ms) : as_sale(deed_of(board_, move));
     for (const auto& [name, check] : checks_) {
         if (std::string what = check(board_, deed); !what.empty()) {
             harms.push_back({name, cause_of(deed), std::move(what)});

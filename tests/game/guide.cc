@@ -35,6 +35,12 @@ Line make_opening(const Board& board) {
     line.push_back(make_move(
         "IA: grant_role { organisation: 'SP' role: SERVICE_PROVIDER provider_kind: VALUATION }",
         {}));
+    if (board.setup().is_market) {
+        for (const char* party : {"US", "US2", "OW1", "OW2", "PC"}) {
+            line.push_back(make_move(
+                "%: publish_service { address: 'files.example.org:443' tls_key: #t }", {party}));
+        }
+    }
     return line;
 }
 
