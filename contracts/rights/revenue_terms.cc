@@ -160,10 +160,7 @@ Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& contex
     if (context.has(Change::kOneSplit) && grant.parent().empty()) {
         SANQUAN_TRY_PASS(require_pact_kept(view, context, grant, can_earn(grant)));
     }
-    // A delegate that may use the data is the operator's customer, whatever its right is called.
-    const bool delegates_use = context.has(Change::kOneSplit) && !grant.parent().empty() &&
-                               std::ranges::count(grant.actions(), wire::USE) > 0;
-    if (grant.right() == wire::USAGE || delegates_use) {
+    if (grant.right() == wire::USAGE) {
         for (const Stake& stake : stakes_in(view, grant.asset(), grant.parent())) {
             SANQUAN_TRY_PASS(check_licence_price(grant, stake));
         }
