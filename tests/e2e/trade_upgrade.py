@@ -23,7 +23,7 @@ def expect_books(trade, paid, escrow):
     """The seller's balance, the market's turnover and the money in escrow agree. A statement closes only if it adds up."""
     def first_row(report, name):
         tables = trade.answer("informatisation-authority", "get", f"/v1/reports/{report}")["tables"]
-        return next(row for table in tables if table["name"] == name for row in table["rows"] if row["currency"] == "CNY")
+        return next(row for table in tables if table["name"] == name for row in table["rows"] if row.get("currency") == "CNY")
 
     money, market = first_row("money", "money"), first_row("market-day", "totals")
     expect(f"the seller has {paid} fen, which is the turnover: {market}", trade.balance(SELLER) == int(market["value"]) == paid)
@@ -67,7 +67,7 @@ def upgrade_while_trading(bin_dir, traders):
         call(trade, package, 1, "--reference", "deposit")
         trade.run(BUYER, "meters", "close")
         expect_books(trade, paid + 1 + PACKAGE // 4, escrow=PACKAGE * 3 // 4)
-        for row in trade.answer(BUYER, "get", "/v1/journal?kind=trade")["rows"]:
+        for row in trade.answer(BUYER, "get", "/v1/journal?kind=trade")["tables"][0]["rows"]:
             trade.run(BUYER, "prove", "trade", row["id"], "-o", f"{row['id']}.voucher")
         stop_and_verify(trade.network.nodes)
 
