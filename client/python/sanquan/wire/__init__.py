@@ -4,9 +4,11 @@ from .agreement import *  # noqa: F403
 from .calls import *  # noqa: F403
 from .common import *  # noqa: F403
 from .delivery import *  # noqa: F403
+from .escrow import *  # noqa: F403
 from .operations_party import *  # noqa: F403
 from .operations_asset import *  # noqa: F403
 from .operations_market import *  # noqa: F403
 from .operations_policy import *  # noqa: F403
 from .sealed import *  # noqa: F403
+from .split import *  # noqa: F403
 from .transaction import *  # noqa: F403

@@ -167,6 +167,7 @@ class AppealObjection(typing.TypedDict, total=False):
     objector: str
     reason: str
     evidence: bytes | str
+    product: str
 
 
 class CertifyAsset(typing.TypedDict, total=False):
@@ -225,11 +226,14 @@ class GrantRight(typing.TypedDict, total=False):
     constraints: list[Constraint]
     owners_basis_points: int
     price_min: Money
+    call_price_min: Money
+    per_calls: int
 
 
 class RevokeRight(typing.TypedDict, total=False):
     grant: str
     reason: str
+    evidence: bytes | str
 
 
 class RecordUse(typing.TypedDict, total=False):

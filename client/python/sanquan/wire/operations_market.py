@@ -52,6 +52,7 @@ class CreateListing(typing.TypedDict, total=False):
     purposes: list[str]
     acceptance_ms_max: int | str
     calls: CallOffer
+    sealed_only: bool
 
 
 ListingChange = typing.Literal[

@@ -15,6 +15,9 @@ from .calls import CloseMeter
 from .common import Signature
 from .delivery import AddDeliveryKey
 from .delivery import PublishService
+from .escrow import WithdrawComplaint
+from .escrow import ReferComplaint
+from .escrow import SettleDeposit
 from .operations_party import RegisterOrganisation
 from .operations_party import ClaimOrganisation
 from .operations_party import ConfirmOrganisation
@@ -85,6 +88,7 @@ from .operations_policy import DecideStop
 from .sealed import ConfirmCopy
 from .sealed import ReleaseKey
 from .sealed import ProveBadChunk
+from .split import OrderOwnership
 
 
 Mode = typing.Literal[
@@ -174,6 +178,7 @@ class Operation(typing.TypedDict, total=False):
     record_application: RecordApplication
     issue_voucher: IssueVoucher
     trade_ownership: TradeOwnership
+    order_ownership: OrderOwnership
     propose_agreement: ProposeAgreement
     sign_agreement: SignAgreement
     change_agreement: ChangeAgreement
@@ -192,6 +197,9 @@ class Operation(typing.TypedDict, total=False):
     confirm_copy: ConfirmCopy
     release_key: ReleaseKey
     prove_bad_chunk: ProveBadChunk
+    withdraw_complaint: WithdrawComplaint
+    refer_complaint: ReferComplaint
+    settle_deposit: SettleDeposit
     open_meter: OpenMeter
     claim_meter: ClaimMeter
     close_meter: CloseMeter
