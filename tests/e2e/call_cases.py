@@ -59,11 +59,11 @@ def meters(trade: Trade, *words: str) -> list[Json]:
     return [json.loads(line) for line in trade.run(BUYER, "--json", "meters", *words).stdout.splitlines()]
 
 
-def close_and_count(trade: Trade, before: int) -> int:
-    """Closes every meter, and returns the fen that went from the buyer to the seller."""
+def close_and_count(trade: Trade, before: int, in_escrow: int = 0) -> int:
+    """Closes every meter, and returns the fen that the buyer has spent. The seller has all but `in_escrow`."""
     meters(trade, "close")
     spent = before - trade.balance(BUYER)
-    expect(f"the seller has the {spent} fen that the buyer lacks", trade.balance(SELLER) == spent)
+    expect(f"the seller has the {spent} fen that the buyer lacks", trade.balance(SELLER) == spent - in_escrow)
     return spent
 
 
@@ -187,7 +187,7 @@ def call_limits(bin_dir: str) -> None:
         spending_limit(trade, sale["listing"])
         expect("32 calls are paid", close_and_count(trade, before) == 32)
         counted_package(trade, sell_api(trade, weather, "--price", "5.00:CNY", "--uses", "3", name="package")["listing"])
-        expect("and two packages", close_and_count(trade, before) == 1_032)
+        expect("and two packages, whose last two calls are unused", close_and_count(trade, before, in_escrow=334) == 1_032)
 
 
 def calls_until(proxy: Proxy, *codes: str) -> int:
