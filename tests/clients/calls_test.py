@@ -189,6 +189,21 @@ class Calls(unittest.TestCase):
             self.refused("CALL_LIMIT_REACHED", api.call, "rain")
         self.assertEqual(self.paid(), 500)
 
+    def test_the_rest_of_a_package_can_be_disputed(self):
+        with self.buyer.api(self.market.package, limit="5.00:CNY", reference="disputed") as api:
+            api.call("rain")
+        orders, order = self.buyer.orders, api.meter().order
+        deposit = orders.get(order).deposit
+        self.assertEqual((deposit.status, deposit.drawn.minor, deposit.rest.minor), ("OPEN", 166, 334))
+        self.assertEqual((deposit in self.seller.orders.deposits(), self.seller.orders.deposits(ripe=True)), (True, []))
+        self.assertTrue(sanquan.verify_trade(orders.voucher(order), self.buyer.chain.id).deposit)
+        self.assertEqual(orders.complain(order, reason="It is down.").complaint.on_silence, "BUYER_REFUNDED")
+        self.assertIsNone(self.seller.orders.refer_complaint(order, reason="It runs.").complaint.deadline)
+        self.buyer.acting_as("data-exchange").send({"resolve_complaint": {"order": order, "reason": "It answers."}})
+        self.assertEqual(orders.appeal(order, reason="Not to us.").complaint.stage, "APPEALED")
+        self.buyer.acting_as("informatisation-authority").send({"resolve_complaint": {"order": order, "refund": True, "reason": "Logs."}})
+        self.assertEqual((orders.settle_deposit(order).deposit.status, self.paid()), ("RETURNED", 166))
+
     def test_printed_example(self):
         script = "import sanquan\n" + examples("client/python/README.md", "py")
         done = subprocess.run([sys.executable, "-W", "always::ResourceWarning", "-c", script],

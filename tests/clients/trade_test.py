@@ -157,7 +157,8 @@ class Market(unittest.TestCase):
 
     def test_defaults_sorting_and_repeated_references(self):
         grant = self.seller.rights.grant(self.large.asset, holder=SELLER, right="OPERATION_MANAGEMENT", until="365d",
-                                         actions=["SUBLICENSE", "PRICE", "LIST"])
+                                         actions=["SUBLICENSE", "PRICE", "LIST"], call_price_min="1.00:CNY", per_calls=1000)
+        self.assertEqual(grant.raw["call_price_min"]["amount"], "100")
         self.assertEqual((grant.state, grant.actions), ("OK", ("LIST", "PRICE", "SUBLICENSE")))
         terms = {"grant": grant, "reference": "sorted", "purposes": ["research", "teaching"],
                  "split": [sanquan.Share("OWNER", SELLER, 9700), sanquan.Share("EXCHANGE_FEE", "data-exchange", 300)]}
@@ -204,6 +205,7 @@ class Market(unittest.TestCase):
         self.assertEqual((type(wrong), wrong.file.read_bytes(), self.to.exists()), (sanquan.WrongContent, b"wrong", False))
         self.assertEqual(self.buyer.orders.complain(wrong.order, reason="Wrong bytes.", evidence=wrong.received).status, "COMPLAINED")
         self.refused("ORDER_DISPUTED", self.buy, self.rain)
+        self.assertEqual(self.buyer.orders.withdraw_complaint(wrong.order).status, "DELIVERY_ACCEPTED")
 
     def test_a_sealed_order_goes_on_only_with_the_right_plain_file(self):
         self.market.run(BUYER, "buy", self.rain.id, "--sealed", "--inspect", "-o", self.folder / "first", "--reference", self.reference)
@@ -240,6 +242,24 @@ class Market(unittest.TestCase):
         again = self.buy(second)
         self.assertEqual((again.voucher.name, self.paid()), (f"data.bin.{again.order.id}.voucher", 2 * PRICE))
         self.refused("OWNER_HAS_NO_DOWNLOAD", self.seller.fetch, sale["asset"], to=self.to)
+
+    def test_an_asset_is_sold_with_its_file(self):
+        file = self.profile / "whole.csv"
+        file.write_text("sold outright")
+        asset = self.market.sell(file)["asset"]
+        offer = self.seller.ownership.offer(asset, buyer=BUYER, price="9.00:CNY", exchange="data-exchange")
+        self.refused("DRAFT_CONTENT", self.buyer.ownership.order, offer, asset=self.rain.asset, max_price="9.00:CNY")
+        self.refused("PRICE_ABOVE_LIMIT", self.buyer.ownership.order, offer, asset=asset, max_price="8.99:CNY")
+        order, again = (self.buyer.ownership.order(offer, asset=asset, max_price="9.00:CNY") for _ in range(2))
+        self.assertEqual((again, self.buy(order).trade.kind, self.paid()), (order, "sale", 900))
+        self.assertEqual(self.buyer.fetch(asset, to=self.folder / "again").file.read_text(), "sold outright")
+
+    def test_a_revoked_licence_is_appealed(self):
+        order = self.buy(self.rain).order
+        self.sector.rights.revoke(order.grant, reason="Misuse.", evidence=EVIDENCE)
+        [grant] = [one for one in self.buyer.rights.list(order.asset) if one.id == order.grant]
+        self.buyer.rights.appeal(grant.revocation, reason="We kept to the terms.")
+        self.refused("STOP_APPEALED", self.buyer.rights.appeal, grant.revocation, reason="Once more.")
 
     def test_a_listing_without_a_download_is_marked_and_not_ordered(self):
         next_week = date.today() + timedelta(days=7)
@@ -284,7 +304,7 @@ class Market(unittest.TestCase):
         self.refused("PRICE_ABOVE_LIMIT", self.buyer.fetch, order, to=to, max_price="4.99:CNY")
         self.assertRaises(Interrupted, self.buyer.fetch, order, to=to, progress=interrupt)
         use = json.loads((self.folder / "again.bin.part.json").read_text())["use"]
-        self.assertEqual((self.buyer.fetch(order.grant, to=to).use, to.read_bytes() == LARGE, self.paid()), (use, True, PRICE + 500))
+        self.assertEqual((self.buyer.fetch(order.grant, to=to).use, to.read_bytes() == LARGE, self.paid()), (use, True, PRICE + 2 * 500))
         self.buyer.fetch(order, to=self.folder / "last.bin")
         self.refused("USE_COUNT_EXCEEDED", self.buyer.fetch, order, to=self.folder / "more.bin")
         self.refused("ACCESS_UNKNOWN", self.secrecy.fetch, order, to=self.folder / "stranger.bin")

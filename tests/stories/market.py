@@ -32,7 +32,7 @@ def sell_all(trade, stories):
     batches = {}
     for story in stories:
         (trade.home(SELLER) / story.name).write_bytes(data_of(story))
-        options = ("--price", story.price, *["--sealed"] * story.is_sealed, *api * story.sells_calls)
+        options = ("--price", story.price, *story.options, *api * story.sells_calls)
         batches.setdefault(options, []).append(story.name)
 
     def sell():
@@ -51,7 +51,8 @@ def sell_all(trade, stories):
 
 
 def make_ware(trade, story, sale):
-    second = [trade.offer(sale, term=story.second_term)] if story.second_term else []
+    fee = ("--constraint", f"payAmount eq {story.second_fee} CNY") if story.second_fee else ()
+    second = [trade.offer(sale, *fee, term=story.second_term, free=bool(fee))] if story.second_term else []
     return Ware(sale["asset"], [sale["listing"], *second], data_of(story))
 
 

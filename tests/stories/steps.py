@@ -16,7 +16,8 @@ class Story:
     steps: list
     price: str = "500.00:CNY"
     second_term: str = ""  # the licence's term in a second listing, which has the number 1
-    is_sealed: bool = False
+    options: tuple = ()  # further ones of `sanquan sell`
+    second_fee: int = 0  # the second listing has no price, but this fee per use
     sells_calls: bool = False
     rows: int = 10_000
 

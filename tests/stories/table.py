@@ -2,6 +2,7 @@
 
 from line import Fault
 from steps import Buy, DeleteFile, LicenceEnds, Line, OrderIsLate, OrderPlaced, Story
+from trade_fixture import PRICE
 
 PAID = Buy("OK", "SETTLED", has_file=True)
 # A node takes a signed request from a clock that is up to a minute off.
@@ -43,6 +44,12 @@ STORIES = [
     Story("sealed", [
         Line(Fault.DOWN), Buy("SELLER_UNREACHABLE", "FUNDED", by_command=("--sealed", "--order-anyway")), Line(Fault.NONE),
         Buy("ORDER_SEALED", "FUNDED", names=("sanquan buy",), unless="cli"),
-        Buy("OK", "SETTLED", has_file=True, by_command=())], is_sealed=True),
+        Buy("OK", "SETTLED", has_file=True, by_command=())], options=("--sealed",)),
+    Story("sealed_only", [
+        Buy("SEALING_REQUIRED", names=("sanquan buy",), unless="cli"), Buy("OK", "SETTLED", has_file=True, by_command=())],
+        options=("--sealed-only",)),
+    Story("first_fee", [
+        Buy("PRICE_ABOVE_LIMIT", listing=1, max_price="499.99:CNY"), Buy("OK", "SETTLED", has_file=True, listing=1)],
+        second_term="30d", second_fee=PRICE),
     Story("calls", [Buy("ACCESS_CALLS_ONLY", names=("sanquan call", "client.api"))], sells_calls=True),
 ]

@@ -13,7 +13,7 @@ import { startStage } from './stage.mjs';
 const SELLER = 'X-PLATFORM-COMPANY';
 const RAIN = Buffer.from('Dali,2026-06-01,12.5\n'.repeat(150_000));
 const FILES = '**/sellers/*/v1/files/**';
-let stage, service, buyerId, buyer, rain, wind;
+let stage, service, buyerId, buyer, rain, wind, snow;
 
 const button = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
 const visit = (clerk, hash) => clerk.page.evaluate((to) => (location.hash = to), hash);
@@ -40,12 +40,19 @@ before(async () => {
   const constraints = [{ left_operand: 'count', operator: 'lteq', right_operand: ['2'] }];
   rain = await listed(owner, 'rain.csv', { en: 'Daily rainfall', zh: '逐日降雨量' }, { constraints });
   wind = await listed(owner, 'wind.exe', { en: 'Hourly wind', zh: '逐时风速' });
+  const fee = { left_operand: 'payAmount', operator: 'eq', right_operand: ['300'], unit: 'CNY' };
+  snow = await listed(
+    SELLER,
+    'snow.csv',
+    { en: 'Snow depth', zh: '积雪深度' },
+    { mode: 'AUTHORISE_MODE', price: null, split: [], constraints: [fee] },
+  );
   const folder = join(stage.profile, 'serve', SELLER);
   mkdirSync(folder, { recursive: true });
   writeFileSync(join(folder, 'rain.csv'), RAIN);
   const entry = ({ asset, salt }) =>
     `[[files]]\nasset = "${asset}"\npath = "rain.csv"\nsalt = "${salt.toString('hex')}"\n`;
-  writeFileSync(join(folder, 'files.toml'), [rain, wind].map(entry).join(''), { mode: 0o600 });
+  writeFileSync(join(folder, 'files.toml'), [rain, wind, snow].map(entry).join(''), { mode: 0o600 });
   const words = ['--profile', stage.profile, '--json', 'serve', '--as', SELLER];
   service = spawn(join(process.env.SANQUAN_BIN, 'sanquan'), words, { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(service.stdout, 'data');
@@ -159,6 +166,35 @@ test('a page from a node says that it cannot download, and both sides are warned
   await page.getByRole('button', { name: '验收并付款' }).click();
   await page.getByRole('dialog').locator('[type=file]').setInputFiles(fileOf('small.csv', 'six by'));
   await page.getByRole('dialog').getByText('与下单时登记的指纹不符').waitFor();
+});
+
+test('the first download pays its fee per use, and a sale of the asset waits for its delivery', async () => {
+  const { page } = buyer;
+  await page.unroute(FILES);
+  await visit(buyer, `#/product/${snow.listing}`);
+  await buyer.sees('¥3.00 / download');
+  assert((await downloaded(page, () => buyer.act('Buy'))).bytes.equals(RAIN));
+  await downloaded(page, () => buyer.act('Accept and pay'));
+  assert.equal(await balance(), 4700);
+
+  await visit(buyer, `#/asset/${snow.asset}`);
+  await buyer.act('Offer to buy ownership', { Price: '40' });
+  const seller = await openDesk(stage, SELLER);
+  await visit(seller, '#/money');
+  await seller.click('Agree to the sale');
+  await seller.sees('The price stays in escrow');
+  await stage.shot(seller.page, 'sale-signing');
+  await stage.sign(seller.page);
+  await buyer.desk('Orders');
+  await buyer.follow('Snow depth');
+  assert((await downloaded(page, () => buyer.click('Download the file'))).bytes.equals(RAIN));
+  const ownerNow = async () => (await stage.play('get', [`/v1/assets/${snow.asset}`])).asset.owners[0].organisation;
+  assert.equal(await ownerNow(), SELLER);
+  const voucher = await downloaded(page, () => buyer.act('Accept and pay'));
+  assert.match(String(voucher.bytes), /bought the ownership of “Snow depth”/);
+  await buyer.sees('The buyer became the owner');
+  await stage.shot(page, 'sale-settled');
+  assert.deepEqual([await ownerNow(), await balance()], [buyerId, 700]);
 });
 
 test('the console forwards only downloads, only for its own pages, and only to the published key', async () => {

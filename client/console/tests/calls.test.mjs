@@ -36,7 +36,7 @@ async function listed(title, changes) {
     dataset: { ...dataset, title, publisher: 'Lake Weather' },
   });
   const grant = await stage.play('operate', [owner, asset, SELLER]);
-  return { asset, content, listing: await stage.play('listing', [owner, asset, SELLER, grant], changes) };
+  return { asset, content, grant, listing: await stage.play('listing', [owner, asset, SELLER, grant], changes) };
 }
 
 async function clerkOf(id) {
@@ -94,21 +94,32 @@ test('the shop and the products say what is sold, and what a buyer does next', a
   assert.equal(command, `sanquan call ${api.listing} forecast --as ${buyerId} --limit 2.00:CNY`);
 });
 
-test('both parties see the usage, and closing returns the deposit', async () => {
-  const [order, key] = [await stage.play('order', [buyerId, api.listing], { price: null }), generateKey()];
+/** Settles an order of calls, opens a meter on these terms, and has the seller claim some of its calls. */
+async function call(order, terms, calls) {
+  const key = generateKey();
   await act(SELLER, 'deliver', { order, delivered: api.content });
+  if (!terms.deposit) await act(buyerId, 'accept_delivery', { order, received: api.content });
   await act(buyerId, 'settle_order', { order });
-  const terms = { order, calls: 5000, deposit: cny(1000), key: key.publicKey, until_ms: Date.now() + 3_600_000 };
-  const meter = await act(buyerId, 'open_meter', { reference: 'first', ...terms });
-  const { chain_id } = await stage.play('get', ['/v1/status']);
-  const total = [Buffer.from('sanquan/meter-total/v1\0'), Buffer.from(chain_id, 'hex'), Buffer.from(`${meter}\n1500`)];
-  await act(SELLER, 'claim_meter', {
-    meter,
-    calls: 1500,
-    total: 1500,
-    signature: toHex(key.sign(Buffer.concat(total))),
+  const meter = await act(buyerId, 'open_meter', {
+    reference: order,
+    order,
+    key: key.publicKey,
+    until_ms: Date.now() + 3_600_000,
+    ...terms,
   });
+  const { chain_id } = await stage.play('get', ['/v1/status']);
+  const total = [
+    Buffer.from('sanquan/meter-total/v1\0'),
+    Buffer.from(chain_id, 'hex'),
+    Buffer.from(`${meter}\n${calls}`),
+  ];
+  await act(SELLER, 'claim_meter', { meter, calls, total: calls, signature: toHex(key.sign(Buffer.concat(total))) });
+  return meter;
+}
 
+test('both parties see the usage, and closing returns the deposit', async () => {
+  const order = await stage.play('order', [buyerId, api.listing], { price: null });
+  await call(order, { calls: 5000, deposit: cny(1000) }, 1500);
   await read(buyer, `#/order/${order}`, 'order', '1,500', '¥3.00', '¥7.00', 'How to call');
   await buyer.click('Stop calling');
   assert.equal(await stage.sign(buyer.page), 'You stop calling Live weather.');
@@ -141,4 +152,50 @@ test('a sealed order tells how a cheat was proven, and offers only steps that pa
   await read(buyer, page, 'sealed-proven', 'Key released', 'Wrong content proven', '¥100.00 went back to the buyer');
   assert.deepEqual(await buttons(buyer), []);
   await read(seller, `#/asset/${file.asset}`, 'sealed-asset', 'proved that a delivery was wrong');
+});
+
+test('a package is a deposit, whose rest the buyer gets back after a referral and an appeal', async () => {
+  const constraints = [{ left_operand: 'count', operator: 'lteq', right_operand: ['10'] }];
+  const listing = await stage.play('listing', [owner, api.asset, SELLER, api.grant], {
+    constraints,
+    calls: { routes: ROUTES, window: 5 },
+  });
+  await read(buyer, `#/product/${listing}`, 'package', '¥100.00 waits in escrow');
+  const order = await stage.play('order', [buyerId, listing]);
+  await act(SELLER, 'close_meter', { meter: await call(order, { calls: 10 }, 3), all_claimed: true });
+  const before = await stage.play('balance', [buyerId]);
+  await read(buyer, '#/desk/orders', 'deposits', 'Next: Call, or complain');
+  await read(buyer, `#/order/${order}`, 'deposit', 'Calls claimed: 3 of 10', 'the ¥70.00 that is left');
+  await buyer.act('Complain', { Reason: 'It is slow.' });
+  await buyer.act('Withdraw the complaint');
+  await buyer.sees('Complaint withdrawn');
+  await buyer.act('Complain', { Reason: 'It is down.' });
+
+  await read(seller, '#/desk/waiting', 'refer', 'It is down.');
+  await seller.act('Take it to a supervisor', { Reason: 'It runs.' });
+  await read(buyer, `#/dispute/${order}`, 'referred', 'It runs.', 'The money waits for that decision');
+  await act('X-DATA-EXCHANGE', 'resolve_complaint', { order, refund: false, reason: 'It answers us.' });
+  await buyer.act('Appeal', { Reason: 'It does not answer us.' });
+  const supervisor = await clerkOf('X-INFORMATISATION-AUTHORITY');
+  await read(supervisor, `#/dispute/${order}`, 'appealed', 'Decided by one arbiter', 'It answers us.');
+  await supervisor.act('Refund the buyer', { Reason: 'The logs show it.' });
+  await buyer.act('Settle the deposit');
+  await read(buyer, `#/order/${order}`, 'returned', 'Deposit returned, and the licence ended');
+  assert.equal(await stage.play('balance', [buyerId]), before + 7000);
+});
+
+test('a seller requires sealed delivery, and the page then names the program that buys', async () => {
+  await seller.page.evaluate((hash) => (location.hash = hash), `#/sell/${file.asset}`);
+  await seller.act('Add another listing', { Price: '7', 'Sealed delivery': { option: 'sealed' } });
+  const { listings } = await stage.play('get', ['/v1/market/listings']);
+  const listing = listings.find(({ status }) => status === 'COMPLIANCE_CHECK').id;
+  await act('X-DATA-EXCHANGE', 'change_listing', { listing, change: 'APPROVE' });
+  await read(
+    buyer,
+    `#/product/${listing}`,
+    'sealed-only',
+    'Sealed delivery is required',
+    'The seller delivers only sealed',
+  );
+  assert.equal(await buyer.main.locator('[data-test=buy]').count(), 0);
 });

@@ -234,7 +234,7 @@ async function buysOwnership() {
   await visit(ferry, `#/asset/${waves}`);
   await ferry.act('Give a mandate to buy', { Highest: '300', Most: '600' });
   await turnOf(SELLER, `#/asset/${waves}`);
-  await office.act('Sell ownership', { Buyer: { party: BUYER }, Price: '400' });
+  await office.act('Sell ownership', { Buyer: { party: BUYER }, Price: '400', 'The file': { option: 'none' } });
   await visit(ferry, '#/money');
   await ferry.sees('¥600.00 left of ¥600.00');
   await ferry.sees('Sale of ownership');
@@ -245,6 +245,8 @@ async function buysOwnership() {
   await ferry.act('Revoke');
   assert.equal((await stage.play('get', [`/v1/assets/${waves}`])).asset.owners[0].organisation, BUYER);
   assert.equal(await balance(), 100_000);
+  await visit(ferry, `#/asset/${waves}`);
+  assert.equal(readFileSync(await stage.save(ferry.page, 'Download the file'), 'utf8'), 'Monday,0.4 m\n');
 }
 
 async function isRefunded() {

@@ -8,6 +8,7 @@ const ENDINGS = {
   INSUFFICIENT_FUNDS: /Your balance is \S+ short/,
   ACCESS_CALLS_ONLY: /Your own program makes the calls/,
   ORDER_SEALED: /A program on your computer handles this order/,
+  SEALING_REQUIRED: /The seller delivers only sealed/,
   WRONG_CONTENT: /This is not the registered file/,
   SELLER_UNREACHABLE: /The seller.s service does not answer/,
 };

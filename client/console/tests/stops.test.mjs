@@ -53,6 +53,12 @@ test('a stop shows with its appeal, keeps buyers away, and is decided at the des
   await customer.page.waitForURL(/#\/product\//);
   await customer.page.close();
 
+  const operator = await openDesk(stage, SELLER);
+  await visit(operator, `#/asset/${asset}`);
+  await operator.act('Appeal', { Reason: 'our customers wait' });
+  await operator.sees('appealed: our customers wait');
+  await operator.page.close();
+
   const first = await openDesk(stage, 'X-LEADING-GROUP-1');
   await first.sees('Decide the appeal against this stop.');
   await stage.shot(first.page, 'stop-waiting');
@@ -79,7 +85,7 @@ test('a copy, an officer that has yet to sign and a held price say what they wai
 
   const customer = await openDesk(stage, buyer);
   await customer.desk('Orders');
-  await customer.sees('the seller is paid');
+  await customer.sees('The money waits until the objection is decided');
   await stage.shot(customer.page, 'order-held');
   await visit(customer, `#/record/order/${order}`);
   await customer.sees('Silence counts as acceptance');
@@ -87,4 +93,27 @@ test('a copy, an officer that has yet to sign and a held price say what they wai
   await customer.sees('It gets no certificate');
   await customer.sees('must accept the post');
   await stage.shot(customer.page, 'asset-copy');
+});
+
+test('a buyer appeals against the revocation of its paid licence, and gets it back with the lost time', async () => {
+  const { content, listing } = await listedAsset();
+  const order = await stage.play('order', [buyer, listing]);
+  await act(SELLER, 'deliver', { order, delivered: content });
+  await act(buyer, 'accept_delivery', { order, received: content });
+  await act(buyer, 'settle_order', { order });
+  const grant = (await stage.play('get', [`/v1/market/orders/${order}`])).order.usage_grant;
+  await act('X-SECTOR-AUTHORITY', 'revoke_right', { grant, reason: 'misuse', evidence });
+
+  const customer = await openDesk(stage, buyer);
+  await customer.sees('An authority has revoked this');
+  await customer.desk('Licences');
+  await customer.sees('misuse');
+  await stage.shot(customer.page, 'licence-revoked');
+  await customer.act('Appeal', { Reason: 'we kept to the terms' });
+  await customer.sees('Under appeal');
+  const first = await openDesk(stage, 'X-LEADING-GROUP-1');
+  await first.act('End the stop', { Reason: 'no grounds', 'Also signed by': { party: 'X-LEADING-GROUP-2' } });
+  await (await openDesk(stage, 'X-LEADING-GROUP-2')).act('Read the draft');
+  await visit(customer, `#/order/${order}`);
+  await customer.sees(/Extended by .+ for stops/);
 });

@@ -87,7 +87,7 @@ class AsyncClient(LedgerClient):
         `progress` runs on the client's event loop, so it must not wait for this client.
         """
         async with Destination(to, self.chain, overwrite=overwrite, max_size=max_size) as destination:
-            buyer = Buyer(self._session, destination, progress, inspect=inspect)
+            buyer = Buyer(self._session, destination, progress)
             purchase = await buyer.receive(await buyer.order(id_of(listing), reference, purpose, max_price, deliver_within))
             return purchase if inspect else await buyer.close(purchase)
 

@@ -35,13 +35,7 @@ export type { Meter, RawMeter } from "./trade/meters.js";
 export { Money, type Price } from "./trade/money.js";
 export type { Order, OrderOptions, OrderStatus } from "./trade/orders.js";
 export type { OwnershipOffer } from "./trade/ownership.js";
-export {
-  firstFee,
-  firstUseReference,
-  orderOperation,
-  settlingOperations,
-  useOperation,
-} from "./trade/purchase_operations.js";
+export { orderOperation, orderPrice, settlingOperations, useOperation } from "./trade/purchase_operations.js";
 export type { Grant, GrantOptions } from "./trade/rights.js";
 export { grantOperation, nextSaleStep, offerOperation, stageOperation } from "./trade/sale_operations.js";
 export {

@@ -112,3 +112,22 @@ test("a package is bought once, and an abandoned meter gives its calls back", as
   await refused("CALL_LIMIT_REACHED", api.call("rain"));
   assert.deepEqual([(await api.close()).claimed, await paid()], [2, 500n]);
 });
+
+test("the rest of a package can be disputed", async () => {
+  const [paid, { orders }, reason] = [await purse(), buyer, "It is down."];
+  const api = await buyer.api(bundle, { limit: "5.00:CNY", reference: "disputed" });
+  await api.call("rain");
+  const { order } = await api.close();
+  const decide = async (office, refund) =>
+    (await openProfile(profile, office)).send([{ resolve_complaint: { order, refund, reason } }]);
+  const deposit = (await seller.orders.deposits()).find((one) => one.order === order);
+  assert.deepEqual([deposit.status, deposit.rest.minor, deposit.ripe], ["OPEN", 334n, false]);
+  assert.equal((await orders.complain(order, { reason })).complaint.onSilence, "BUYER_REFUNDED");
+  assert.deepEqual((await orders.withdrawComplaint(order)).remedies, ["complain"]);
+  await orders.complain(order, { reason });
+  assert.equal((await seller.orders.referComplaint(order, { reason })).complaint.onSilence, "DECISION_AWAITED");
+  await decide("data-exchange", false);
+  assert.equal((await orders.appeal(order, { reason })).complaint.stage, "APPEALED");
+  await decide("informatisation-authority", true);
+  assert.deepEqual([(await orders.settleDeposit(order)).deposit.status, await paid()], ["RETURNED", 166n]);
+});

@@ -281,6 +281,29 @@ test("a paid use is spent once for each download", async () => {
   await assert.rejects(buyer.fetch(order, { to, progress: interrupt }), /interrupted/);
   const [held, heard] = [statSync(`${to}.part`).size, []];
   await buyer.fetch(order.grant, { to, progress: (received) => heard.push(received) });
-  assert.deepEqual([heard[0] > held, readFileSync(to).equals(LARGE), await paid()], [true, true, PRICE + 500n]);
+  assert.deepEqual([heard[0] > held, readFileSync(to).equals(LARGE), await paid()], [true, true, PRICE + 1000n]);
   await assert.rejects(buyer.fetch(order, { to: join(folder, "more.bin") }), { code: "USE_COUNT_EXCEEDED" });
+});
+
+test("an asset is sold with its file", async () => {
+  const [{ folder, buy, paid }, { asset }] = [await scene(), await seller.sell(single, TERMS)];
+  const draft = await seller.ownership.offer(asset, {
+    buyer: buyer.identity.organisation,
+    price: "9.00:CNY",
+    exchange: EXCHANGE,
+  });
+  const order = (wish) => buyer.ownership.order(draft, { asset, maxPrice: "9.00:CNY", ...wish });
+  await assert.rejects(order({ asset: rain.asset }), { code: "DRAFT_CONTENT" });
+  await assert.rejects(order({ maxPrice: "8.99:CNY" }), { code: "PRICE_ABOVE_LIMIT" });
+  const { id } = await order();
+  assert.deepEqual([(await order()).id, (await buy(id)).trade.kind, await paid()], [id, "sale", 900n]);
+  assert.equal(readFileSync((await buyer.fetch(asset, { to: join(folder, "again") })).file, "utf8"), "bought once");
+});
+
+test("a revoked licence is appealed", async () => {
+  const { order } = await (await scene()).buy(rain);
+  await sector.rights.revoke(order.grant, { reason: "Misuse.", evidence });
+  const { revocation } = (await buyer.rights.list(rain.asset)).find(({ id }) => id === order.grant);
+  await buyer.rights.appeal(revocation, { reason: "We kept to the terms." });
+  await assert.rejects(buyer.rights.appeal(revocation, { reason: "Once more." }), { code: "STOP_APPEALED" });
 });

@@ -9,6 +9,7 @@ export type SaleTerms = Partial<Record<End, string>> & {
   content: string;
   grants: string;
   binding: boolean;
+  reserved?: boolean;
   delivery_possible?: boolean;
   open_deliveries?: boolean;
   sources_basis_points?: number;
@@ -31,6 +32,11 @@ export function burdensOf(terms: SaleTerms): string[] {
     stays('exclusive_until_ms', '独家授权', 'Exclusive rights'),
     stays('agreements_until_ms', '协议', 'Agreements'),
     stays('offered_until_ms', '挂牌', 'Listings'),
+    terms.reserved &&
+      t(
+        '该资产已被订购，订单了结前不能另行出售',
+        'A buyer has ordered the asset, and nobody else can buy it until that order ends',
+      ),
     terms.open_deliveries && t('尚有已交付而未结算的订单', 'Some delivered orders are not settled'),
     terms.sources_basis_points &&
       t(`来源数据的所有权人从每笔收入中分得 ${share}`, `The owners of its sources take ${share} of every price`),

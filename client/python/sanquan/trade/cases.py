@@ -113,7 +113,7 @@ class AsyncCases:
 
     async def _seen(self, case: Case, level: wire.Level | None = None) -> bytes:
         """The digest of ledger/model/asset_as_seen.h, computed here so that it covers what the caller was shown."""
-        if await self._session.rules() < _FIRST_SEEN_RULES:
+        if int((await self._client.get("/v1/status")).get("rules", 1)) < _FIRST_SEEN_RULES:
             return b""
         facts = {name: case.raw["asset"][name] for name in _SEEN_FIELDS} | {"level": level or case.level}
         parts = encode("AssetRecord", facts), encode("Dataset", case.raw["dataset"]), encode("Text", case.raw.get("description", {}))

@@ -9,7 +9,7 @@ from ..amounts import Price
 from ..codec import Json
 from ..errors import Refused, require
 from .destination import Destination
-from .listings import AsyncListings, fee_of
+from .listings import AsyncListings
 from .orders import AsyncOrders, check_price, own_purchase
 from .rights import AsyncRights
 from .service import Download, Progress, Source
@@ -39,7 +39,7 @@ class Fetcher:
 
     async def fetch(self, what: str, seller: str | None, purpose: str | None, max_price: Price | None) -> Fetched:
         access = await self._find(what)
-        require(access["code"] != _USE_NEEDED or access["grant"], _USE_NEEDED, f"the first download of {what} has a fee; `buy` pays it")
+        require(access["code"] != _USE_NEEDED or access["grant"], _USE_NEEDED, f"{what} has not paid for a download; settle it first")
         advice = _ADVICE.get(access["code"], "")
         require(access["code"] in ("OK", _USE_NEEDED), access["code"], f"{what} cannot be downloaded{advice}")
         source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, access["use"],
@@ -65,6 +65,8 @@ class Fetcher:
         # A way that spends no use comes first.
         best = await self._access(asset=what)
         if best["code"] != "OK":
+            if owned := await self._as_new_owner(what):
+                return owned
             for grant in await AsyncRights(self._session).list(what, holder=self._session.organisation, limit=_LICENCES_TRIED_MAX):
                 if grant.right != "USAGE":
                     continue
@@ -74,6 +76,11 @@ class Fetcher:
                 if not best.get("grant") or (access["code"] == _USE_NEEDED != best["code"]):
                     best = access
         return best | {"code": await self._deeper_refusal(what) or best["code"]} if best["code"] in _LACKS_LICENCE else best
+
+    async def _as_new_owner(self, asset: str) -> Json | None:
+        signer = await self._session.signer()
+        access = await self._access(asset=asset, key=signer.public_key.id) if signer else {}
+        return access if (access.get("code"), access.get("basis")) == ("OK", "OWNER") else None
 
     async def _deeper_refusal(self, asset: str) -> str | None:
         """A licence is not the answer for an asset that is stopped, or for its owner."""
@@ -108,9 +115,9 @@ class Fetcher:
         if not purpose and licence.get("order"):
             purpose = (await AsyncOrders(self._session).get(licence["order"])).purpose
         use: wire.RecordUse = {"grant": grant, "action": "USE", "count": 1, "purpose": purpose or ""}
-        if fee := fee_of(licence.get("constraints", [])):
-            use["paid"] = fee
         for limit in licence.get("constraints", []):
+            if limit["left_operand"] == "payAmount" and "paid" not in use:
+                use["paid"] = {"currency": limit["unit"], "amount": int(limit["right_operand"][0]) + (limit["operator"] == "gt")}
             if (limit["left_operand"], limit["operator"]) == ("purpose", "eq") and not use["purpose"]:
                 use["purpose"] = limit["right_operand"][0]
         return use

@@ -38,7 +38,15 @@ class Listing:
     raw: Json = field(repr=False, compare=False)
     calls: CallOffer | None = field(default=None, repr=False)  # the routes and their price, if `client.api` calls it
     sealed_only: bool = field(default=False, repr=False)  # only `sanquan buy` can order it
-    fee_per_use: Money | None = field(default=None, repr=False)
+    first_fee: Money | None = field(default=None, repr=False)  # a fee per use, which an order pays for its first download
+
+    @property
+    def order_price(self) -> Money | None:
+        """What an order moves into escrow: the price and the first fee."""
+        price, fee = self.price, self.first_fee
+        if price and fee and price.currency == fee.currency:
+            return Money(price.currency, price.minor + fee.minor, price.places)
+        return price or fee
 
 
 @dataclass(frozen=True)
@@ -48,14 +56,6 @@ class Share:
     part: wire.SplitPart
     organisation: str
     basis_points: int
-
-
-def fee_of(constraints: Sequence[Json]) -> wire.Money | None:
-    """The least that one use costs under these constraints."""
-    for limit in constraints:
-        if limit["left_operand"] == "payAmount":
-            return {"currency": limit["unit"], "amount": int(limit["right_operand"][0]) + (limit["operator"] == "gt")}
-    return None
 
 
 def _download_of(about: Json) -> str:
@@ -130,5 +130,5 @@ class AsyncListings:
             term=duration_of(terms["licence_term_ms"]), until=time_of(terms["valid_until_ms"]), actions=tuple(terms["actions"]),
             purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about.get("media_type", ""),
             content=about.get("content", ""), download=_download_of(about), raw=raw, sealed_only=about.get("sealed_required", False),
-            fee_per_use=await self._session.currencies.read_optional(fee_of(terms["constraints"])),
+            first_fee=await self._session.currencies.read_optional(about.get("first_fee")),
             calls=await read_call_offer(raw["calls"], self._session.currencies) if raw.get("calls") else None)

@@ -90,7 +90,7 @@ class AsyncOrders:
         order = await self.by_reference(used)
         if order is None:
             offer = listing if isinstance(listing, Listing) else await AsyncListings(self._session).get(listing)
-            await check_price(self._session, offer.price, max_price)
+            await check_price(self._session, offer.order_price, max_price)
             require(not offer.sealed_only, "SEALING_REQUIRED",
                     f"the seller delivers only sealed, and this package cannot open a copy; run `sanquan buy {offer.id} -o FILE`")
             order = await self._place(offer, used, purpose or only_purpose(offer.purposes), duration_ms(deliver_within))
@@ -168,8 +168,8 @@ class AsyncOrders:
         acceptance_ms = min(_ACCEPTANCE_MS, int(listing.raw.get("acceptance_ms_max", 0)) or _ACCEPTANCE_MS)
         terms: wire.PlaceOrder = {"client_reference": reference, "listing": listing.id, "purpose": purpose,
                                   "delivery_deadline_ms": deliver_by, "acceptance_deadline_ms": deliver_by + acceptance_ms}
-        if listing.price:
-            terms["price"] = listing.price.to_wire()
+        if price := listing.order_price:
+            terms["price"] = price.to_wire()
         try:
             return await self._load((await self._client.send({"place_order": terms})).subject)
         except Refused as refusal:

@@ -6,7 +6,7 @@ from datetime import datetime
 from .. import wire
 from ..amounts import Price
 from ..codec import encode
-from ..errors import SanquanError, require
+from ..errors import require
 from .orders import AsyncOrders, Order, check_price
 from .session import Session, segment
 from .values import Duration, end_ms
@@ -48,7 +48,10 @@ class AsyncOwnership:
             owners = sorted(set(draft["signers"]) - {buyer, *record["signed"]})
             require(not owners, "BAD_REQUEST", f"{', '.join(owners)} must sign {offer} first")
             content = self._client.chain.content_digest(encode("SubmitDraft", draft))
-            await self._client.send({"sign_draft": {"draft": offer, "content": content}})
-        if order := await AsyncOrders(self._session).by_reference(sale["client_reference"]):
-            return order
-        raise SanquanError("ORDER_UNKNOWN", f"you have signed {offer}, but it has made no order yet")
+            outcome = await self._client.send({"sign_draft": {"draft": offer, "content": content}})
+            await self._session.get_from(outcome.height, "/v1/market/orders", asset=asset)
+        # An open sale reserves its asset, so ours is the newest.
+        orders = AsyncOrders(self._session)
+        sales = [one for one in await orders.list(asset=asset) if one.buyer == buyer and not one.listing]
+        require(sales, "ORDER_UNKNOWN", f"you have signed {offer}, but it has made no order yet")
+        return await orders.get(max(sales, key=lambda one: one.placed))

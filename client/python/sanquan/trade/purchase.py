@@ -6,19 +6,15 @@ from dataclasses import dataclass, field
 from pathlib import Path
 
 from .. import wire
-from ..amounts import Money, Price
+from ..amounts import Price
 from ..errors import Refused, SanquanError, WrongContent, require
 from ..proof.trade import Trade, verify_trade
 from .destination import Destination, replace_file
-from .fetching import Fetcher
-from .listings import AsyncListings, Listing
+from .listings import AsyncListings
 from .orders import AsyncOrders, Order, check_price, default_reference
 from .service import Download, Progress, Source
 from .session import Session, segment
 from .values import Duration, HasId, time_of
-
-_FIRST_FEE_RULES = 4
-_LACKS_USE = ("ACCESS_USE_NEEDED", "USE_COUNT_EXCEEDED")
 
 
 @dataclass(frozen=True)
@@ -71,35 +67,24 @@ def settling_operations(order: Order) -> list[wire.Operation]:
     return operations
 
 
-async def _first_fee(session: Session, listing: Listing, price: Money | None) -> Money | None:
-    """What the first download costs beside the price. A price of at least the fee per use includes that download."""
-    fee = listing.fee_per_use
-    if not fee or (price.minor if price and price.currency == fee.currency else 0) >= fee.minor:
-        return None
-    return fee if await session.rules() >= _FIRST_FEE_RULES else None
-
-
 class Buyer:
-    def __init__(self, session: Session, destination: Destination, progress: Progress | None, *, inspect: bool = False) -> None:
+    def __init__(self, session: Session, destination: Destination, progress: Progress | None) -> None:
         self._session, self._destination, self._progress = session, destination, progress
-        self._orders, self._reference, self._inspect = AsyncOrders(session), "", inspect
-        self._max_price: Price | None = None
+        self._orders, self._reference = AsyncOrders(session), ""
 
     async def order(self, listing: str, reference: str | None, purpose: str | None, max_price: Price | None,
                     deliver_within: Duration) -> Order:
         """Pays only if the file can arrive."""
-        self._max_price = max_price
         if listing.startswith("O-"):
             return await self._orders.get(listing)
         offer: HasId | str = listing
         self._reference = reference or await default_reference(self._session, listing)
         if not await self._session.referenced("order", self._reference):
             offer = await AsyncListings(self._session).get(listing)
-            await check_price(self._session, offer.price, max_price)
+            await check_price(self._session, offer.order_price, max_price)
             require(not offer.calls, "ACCESS_CALLS_ONLY", f"{listing} sells calls and no file; use `client.api`")
             require(offer.download == "OK", offer.download,
                     f"{listing} gives no download; if its seller delivers in another way, use orders.create")
-            await self._agrees_to_fee(offer, offer.price)
             await self._destination.holds(offer.content)
             await self._download(Source(offer.seller, offer.asset, offer.content)).probe()
         return await self._orders.create(offer, reference=reference, purpose=purpose, max_price=max_price, deliver_within=deliver_within)
@@ -108,7 +93,7 @@ class Buyer:
         return await (self._receive_sealed(order) if order.raw.get("sealed") else self._receive_plain(order))
 
     async def close(self, purchase: Purchase) -> Purchase:
-        order = purchase.order if purchase.order.status == "SETTLED" else await self._settle(purchase.order)
+        order = purchase.order if purchase.order.status == "SETTLED" else await self._settle(purchase)
         voucher, file = await self._orders.voucher(order), self._voucher_file(order)
         replace_file(file, voucher)
         return Purchase(order, purchase.file, purchase.content, file, verify_trade(voucher, self._session.client.chain.id))
@@ -119,32 +104,11 @@ class Buyer:
             raise SanquanError("ACCESS_NO_CONTENT", f"the asset of order {order.id} has no registered file")
         # The seller records the delivery when we ask for the file.
         if not await self._destination.holds(order.content) or order.status == "FUNDED":
-            await self._get_file(order, order.content)
+            await self._download(Source(order.seller, order.asset, order.content, None if order.grant else order.id, order.grant)).run()
         content, order = order.content, await awaited_delivery(self._session, order)
         if order.status == "DELIVERED" and order.delivered != content:  # a network that is not strict takes any fingerprint
             raise WrongContent(content, order.delivered or "", self._destination.file, order.id)
         return Purchase(order, self._destination.file, content)
-
-    async def _agrees_to_fee(self, listing: Listing, price: Money | None) -> bool:
-        """False if the first download has no fee. Raises if the caller's wishes rule it out."""
-        if fee := await _first_fee(self._session, listing, price):
-            beside = price.minor if price and price.currency == fee.currency else 0
-            await check_price(self._session, Money(fee.currency, fee.minor + beside, fee.places), self._max_price)
-            require(not self._inspect, "ACCESS_USE_NEEDED", f"each download costs {fee} in advance, so leave `inspect` out")
-        return fee is not None
-
-    async def _get_file(self, order: Order, content: str) -> None:
-        try:
-            await self._download(Source(order.seller, order.asset, content, None if order.grant else order.id, order.grant)).run()
-        except SanquanError as error:
-            listings = AsyncListings(self._session)
-            if error.code not in _LACKS_USE or not await self._agrees_to_fee(await listings.get(order.listing), order.price):
-                raise
-            order = await awaited_delivery(self._session, order)
-            grant = order.grant or (await self._settle(order)).grant or ""
-            # Every program gives this use the same reference, so a repeated purchase never pays for it again.
-            self._destination.note |= {"grant": grant, "use": f"first-{order.id}"}
-            await Fetcher(self._session, self._destination, self._progress).fetch(grant, None, None, self._max_price)
 
     async def _receive_sealed(self, order: Order) -> Purchase:
         """This package can neither confirm a sealed copy nor prove it wrong.
@@ -176,8 +140,8 @@ class Buyer:
     def _download(self, source: Source) -> Download:
         return Download(self._session, source, self._destination, self._progress)
 
-    async def _settle(self, order: Order) -> Order:
-        client = self._session.client
+    async def _settle(self, purchase: Purchase) -> Order:
+        client, order = self._session.client, purchase.order
         # An objection may delay the settlement, and the acceptance still stands.
         outcome = await client.submit(await client.sign(await client.build(*settling_operations(order), atomic=False)))
         await self._session.get_from(outcome.height, f"/v1/market/orders/{segment(order.id)}")

@@ -50,9 +50,6 @@ class Session:
         require(self.client.organisation, "NO_SIGNING_KEY", 'this client is anonymous; use Client(profile, "ORGANISATION")')
         return self.client.organisation
 
-    async def rules(self) -> int:
-        return int((await self.client.get("/v1/status")).get("rules", 1))
-
     async def refusal(self, outcome: Outcome) -> Refused:
         return Refused(outcome, self.language, await self.currencies.places_in(outcome.results))
 

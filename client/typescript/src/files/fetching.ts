@@ -63,7 +63,7 @@ export class Fetcher {
   async fetch(what: string): Promise<Fetched> {
     const { code, seller, asset, fingerprint, grant, use, ...access } = await this.find(what);
     check(code === "OK" || code === USE_NEEDED, code, `${what} cannot be downloaded${adviceFor(code)}`);
-    check(code !== USE_NEEDED || grant, code, `the first download of ${what} has a fee; \`buy\` pays it`);
+    check(code !== USE_NEEDED || grant, code, `${what} has not paid for a download; settle it first`);
     const order = access.order && !grant ? await new Orders(this.session).get(access.order) : undefined;
     // The seller may have recorded another fingerprint than the one that was ordered.
     const content = order?.content ?? fingerprint;
@@ -95,6 +95,8 @@ export class Fetcher {
     // A way that spends no use comes first.
     let best = await this.access({ asset: what });
     if (best.code === "OK") return best;
+    const owned = await this.access({ asset: what, key: this.session.client.identity?.signers.at(0)?.id });
+    if (owned.code === "OK" && owned.basis === "OWNER") return owned;
     for (const { id, right } of await new Rights(this.session).list(what, {
       holder: organisation,
       limit: LICENCES_TRIED_MAX,

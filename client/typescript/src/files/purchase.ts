@@ -3,15 +3,13 @@ import { existsSync, readFileSync } from "node:fs";
 import { attempt, check, SanquanError, WrongContent } from "../error.js";
 import type { OrderRecord } from "../generated/decoded.js";
 import { type Trade, verifyTrade } from "../proof/trade.js";
-import { type Listing, Listings } from "../trade/listings.js";
-import { Money } from "../trade/money.js";
+import { Listings } from "../trade/listings.js";
 import { checkPrice, defaultReference, type Order, type OrderOptions, Orders } from "../trade/orders.js";
-import { firstFee, firstUseReference, settlingOperations } from "../trade/purchase_operations.js";
+import { settlingOperations } from "../trade/purchase_operations.js";
 import { hasCode, type Session } from "../trade/session.js";
 import { type Id, idOf, segment } from "../trade/values.js";
 import type { Destination, DownloadOptions } from "./destination.js";
 import { replaceFile } from "./disk.js";
-import { Fetcher } from "./fetching.js";
 import { Download } from "./service.js";
 
 export interface BuyOptions extends OrderOptions, DownloadOptions {
@@ -29,34 +27,23 @@ export interface Purchase {
   trade?: Trade;
 }
 
-/** False if the first download has no fee. Throws if the caller's wishes rule it out. */
-async function agreesToFee(session: Session, listing: Listing, options: BuyOptions, price?: Money): Promise<boolean> {
-  const fee = listing.feePerUse;
-  if (!fee || !firstFee({ ...listing.raw.terms, price: price?.toJSON() }, await session.rules())) return false;
-  const beside = price?.currency === fee.currency ? price.minor : 0n;
-  await checkPrice(session, new Money(fee.currency, fee.minor + beside, fee.places), options.maxPrice);
-  check(!options.inspect, "ACCESS_USE_NEEDED", `each download costs ${fee} in advance, so leave \`inspect\` out`);
-  return true;
-}
-
 /** Pays only if the file can arrive. */
 async function place(
   session: Session,
   destination: Destination,
   listing: Id,
   reference: string,
-  options: BuyOptions,
+  options: OrderOptions,
 ): Promise<Order> {
   if (!(await session.referenced("order", reference))) {
     const offer = await new Listings(session).get(listing);
-    await checkPrice(session, offer.price, options.maxPrice);
+    await checkPrice(session, offer.orderPrice, options.maxPrice);
     check(!offer.calls, "ACCESS_CALLS_ONLY", `${offer.id} sells calls and no file; use \`client.api\``);
     check(
       offer.download === "OK",
       offer.download,
       `${offer.id} gives no download; if its seller delivers in another way, use orders.create`,
     );
-    await agreesToFee(session, offer, options, offer.price);
     await destination.holds(offer.content);
     await new Download(session, offer, destination).probe();
   }
@@ -94,32 +81,12 @@ export async function awaitedDelivery(session: Session, id: string): Promise<Ord
   return new Orders(session).get(id);
 }
 
-async function getFile(session: Session, destination: Destination, order: Order, options: BuyOptions): Promise<void> {
-  const { id, seller, asset, content = "", grant } = order;
-  try {
-    await new Download(session, { seller, asset, content, ...(grant ? { grant } : { order: id }) }, destination).run();
-  } catch (error) {
-    if (!hasCode(error, "ACCESS_USE_NEEDED", "USE_COUNT_EXCEEDED")) throw error;
-    if (!(await agreesToFee(session, await new Listings(session).get(order.listing), options, order.price)))
-      throw error;
-    const delivered = await awaitedDelivery(session, id);
-    const licence = delivered.grant ?? (await settle(session, delivered)).grant ?? "";
-    destination.note = { ...destination.note, grant: licence, use: firstUseReference(id) };
-    await new Fetcher(session, destination, options).fetch(licence);
-  }
-}
-
-async function receive(
-  session: Session,
-  destination: Destination,
-  placed: Order,
-  options: BuyOptions,
-): Promise<Purchase> {
-  const running = await stillRunning(session, placed);
-  const { id, status, content } = running;
+async function receive(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
+  const { id, status, seller, asset, content, grant } = await stillRunning(session, placed);
   check(content, "ACCESS_NO_CONTENT", `the asset of order ${id} has no registered file`);
   // The seller records the delivery when we ask for the file.
-  if (!(await destination.holds(content)) || status === "FUNDED") await getFile(session, destination, running, options);
+  if (!(await destination.holds(content)) || status === "FUNDED")
+    await new Download(session, { seller, asset, content, ...(grant ? { grant } : { order: id }) }, destination).run();
   const order = await awaitedDelivery(session, id);
   // A network that is not strict takes any fingerprint.
   if (order.status === "DELIVERED" && order.delivered !== content)
@@ -135,15 +102,15 @@ async function receiveSealed(
   session: Session,
   destination: Destination,
   placed: Order,
-  options: BuyOptions,
+  reference: string,
 ): Promise<Purchase> {
   const order = await refundedIfLate(session, placed);
   const { id, status, listing, buyer } = order;
-  const what = options.reference ? [listing, "--reference", options.reference] : [id];
+  const what = reference ? [listing, "--reference", reference] : [id];
   const command = ["sanquan", "buy", ...what, "-o", destination.file, "--as", buyer];
   const advice = `order ${id} is sealed, and this package cannot open its copy; run \`${command.map(shellWord).join(" ")}\``;
   check(status !== "FUNDED" && status !== "COMPLAINED", "ORDER_SEALED", advice);
-  return receive(session, destination, order, options).catch((cause) => {
+  return receive(session, destination, order).catch((cause) => {
     if (status !== "DELIVERED" || !(cause instanceof SanquanError)) throw cause;
     throw new SanquanError(
       "ORDER_SEALED",
@@ -157,10 +124,10 @@ function shellWord(word: string): string {
   return /^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", `'"'"'`)}'`;
 }
 
-async function settle(session: Session, order: Order): Promise<Order> {
+async function settle(session: Session, { order, content }: Purchase): Promise<Order> {
   const { client } = session;
   // An objection may delay the settlement, and the acceptance still stands.
-  const transaction = await client.build(settlingOperations(order, order.content), { mode: "INDEPENDENT" });
+  const transaction = await client.build(settlingOperations(order, content), { mode: "INDEPENDENT" });
   const outcome = await client.submit(await transaction.sign(...(client.identity?.signers ?? [])), { wait: "final" });
   await session.getAfter(outcome, `/v1/market/orders/${segment(order.id)}`);
   const settled = await new Orders(session).get(order);
@@ -189,10 +156,10 @@ export async function buy(
     ? await new Orders(session).get(listing)
     : await place(session, destination, listing, reference, options);
   const purchase = placed.raw.sealed
-    ? await receiveSealed(session, destination, placed, { ...options, reference })
-    : await receive(session, destination, placed, options);
+    ? await receiveSealed(session, destination, placed, reference)
+    : await receive(session, destination, placed);
   if (options.inspect) return purchase;
-  const order = purchase.order.status === "SETTLED" ? purchase.order : await settle(session, purchase.order);
+  const order = purchase.order.status === "SETTLED" ? purchase.order : await settle(session, purchase);
   const [bytes, voucher] = [await new Orders(session).voucher(order), voucherFile(session, destination, order)];
   await replaceFile(voucher, bytes);
   return { ...purchase, order, voucher, trade: verifyTrade(bytes, session.client.chain.id).trade };

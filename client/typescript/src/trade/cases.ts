@@ -151,7 +151,7 @@ export class Cases {
 
   /** Computed here, so that it covers what the caller was shown. */
   private async seen({ raw }: Case, level = raw.asset.level): Promise<string | undefined> {
-    if ((await this.session.rules()) < FIRST_SEEN_RULES) return undefined;
+    if (Number((await this.session.client.status()).rules ?? 1) < FIRST_SEEN_RULES) return undefined;
     return assetAsSeen({ ...raw.asset, level }, raw.dataset, raw.description, this.session.client.chain);
   }
 

@@ -6,7 +6,7 @@ import type { Action, Constraint, ListingChange, SplitPart } from "../generated/
 import type { Outcome } from "../http/answers.js";
 import { type CallOffer, readCallOffer } from "./call_offer.js";
 import type { Money, Price } from "./money.js";
-import { feeOf } from "./purchase_operations.js";
+import { orderPrice } from "./purchase_operations.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
 
@@ -18,6 +18,7 @@ type About = {
   content?: string;
   download?: string;
   has_service?: boolean;
+  first_fee?: decoded.Money;
   sealed_required?: boolean;
 };
 type RawListing = decoded.ListingRecord & {
@@ -53,7 +54,10 @@ export interface Listing {
   calls?: CallOffer;
   /** Only `sanquan buy` can order it. */
   sealedOnly: boolean;
-  feePerUse?: Money;
+  /** A fee per use, which an order pays for its first download. */
+  firstFee?: Money;
+  /** What an order moves into escrow: the price and the first fee. */
+  orderPrice?: Money;
   raw: RawListing;
 }
 
@@ -172,7 +176,8 @@ export class Listings {
       download: download === "OK" && !about.has_service ? "NO_SERVICE" : download,
       calls: raw.calls && (await readCallOffer(this.session, raw.calls)),
       sealedOnly: about.sealed_required ?? false,
-      feePerUse: await this.session.optionalMoney(feeOf(terms.constraints)),
+      firstFee: await this.session.optionalMoney(about.first_fee),
+      orderPrice: await this.session.optionalMoney(orderPrice(terms.price, about.first_fee)),
       raw,
     };
   }

@@ -200,7 +200,7 @@ export class Orders {
   }
 
   private async place(listing: Listing, reference: string, options: OrderOptions): Promise<Order> {
-    await checkPrice(this.session, listing.price, options.maxPrice);
+    await checkPrice(this.session, listing.orderPrice, options.maxPrice);
     check(
       !listing.sealedOnly,
       "SEALING_REQUIRED",

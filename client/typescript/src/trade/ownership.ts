@@ -67,10 +67,15 @@ export class Ownership {
       const owners = draft.signers.filter((party) => party !== buyer && !signed.includes(party));
       check(owners.length === 0, "BAD_REQUEST", `${owners.join(", ")} must sign ${offer} first`);
       const content = hexDigest(contentHash(this.session.client.chain), encode("SubmitDraft", draft));
-      await this.session.send({ sign_draft: { draft: offer, content } });
+      const outcome = await this.session.send({ sign_draft: { draft: offer, content } });
+      await this.session.getAfter(outcome, "/v1/market/orders", { asset: sale.asset });
     }
-    const order = await new Orders(this.session).byReference(sale.client_reference);
-    check(order, "ORDER_UNKNOWN", `you have signed ${offer}, but it has made no order yet`);
-    return order;
+    // An open sale reserves its asset, so ours is the newest.
+    const orders = new Orders(this.session);
+    const [newest] = (await orders.list({ asset: sale.asset }))
+      .filter((one) => one.buyer === buyer && !one.listing)
+      .sort((a, b) => b.placed.getTime() - a.placed.getTime());
+    check(newest, "ORDER_UNKNOWN", `you have signed ${offer}, but it has made no order yet`);
+    return orders.get(newest);
   }
 }

@@ -42,10 +42,6 @@ export class Session {
     return text?.[this.client.language] || text?.en || text?.zh || "";
   }
 
-  async rules(): Promise<number> {
-    return Number((await this.client.status()).rules ?? 1);
-  }
-
   withEvidence({ reason, evidence }: Plea): Required<Plea> {
     return { reason, evidence: evidence ?? hexDigest(contentHash(this.client.chain), utf8(reason)) };
   }

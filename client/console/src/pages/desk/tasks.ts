@@ -79,6 +79,7 @@ export function taskActions(task: Task): Action[] {
     agree: () => answerAgreement(subject),
     breach: () => decideBreach(subject, flag('accused')),
     settle: () => [settle(subject)],
+    'settle-sale': () => [settle(subject)],
     refund: () => [cancel(subject)],
     objection: () => decisions.decideObjection(subject, flag('objector').replace(/^OBJECTOR$/, '')),
     appeal: () => [decisions.appeal(subject, flag('objector'))],

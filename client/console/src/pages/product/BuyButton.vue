@@ -73,8 +73,12 @@ const endedText = ({ status }: Order) =>
     : t('贵方上一笔订单的许可已终止。', 'The licence from your last order has ended.');
 
 function hint(): string {
-  const fee = purchase.value?.fee && money(purchase.value.fee);
-  if (fee) return t(`每次下载（含首次）须先支付 ${fee}。`, `Each download costs ${fee} in advance, the first one too.`);
+  const fee = purchase.value?.about.first_fee && money(purchase.value.about.first_fee);
+  if (fee)
+    return t(
+      `每次下载须付 ${fee}。首次下载的费用随订单托管，查看文件后再决定验收或投诉。`,
+      `Each download costs ${fee}. The first fee waits in escrow while you look at the file.`,
+    );
   if (downloads.value)
     return purchase.value?.listing.terms.price
       ? t(

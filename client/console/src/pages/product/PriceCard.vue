@@ -7,18 +7,19 @@ import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
 import { listingActions, proposePrice } from '../../shared/listings/actions';
+import type { About } from '../../shared/listings/offers';
 import PriceTag from '../../shared/listings/PriceTag.vue';
 import { isStopped, type Listing } from '../../shared/records/records';
 import BuyButton from './BuyButton.vue';
 
-const { listing } = defineProps<{ listing: Listing; manages: boolean }>();
+const { listing } = defineProps<{ listing: Listing; about: About; manages: boolean }>();
 const isOpen = computed(() => listing.effective_status === 'LISTED');
 </script>
 
 <template>
   <section class="card stack" :aria-label="t('价格', 'Price')">
     <div class="page-head">
-      <PriceTag :terms="{ ...listing.terms, calls: listing.calls }" large />
+      <PriceTag :terms="{ ...listing.terms, calls: listing.calls, about }" large />
       <span class="badge" :class="isOpen ? 'good' : isStopped(listing) ? 'bad' : 'warn'">{{
         isOpen ? t('在售', 'On sale') : word(listing.effective_status)
       }}</span>

@@ -40,7 +40,7 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
   <LoadState :of="loaded">
     <div v-if="product" class="split">
       <div class="stack side">
-        <PriceCard :listing="product.listing" :manages="manages" />
+        <PriceCard :listing="product.listing" :about="product.about" :manages="manages" />
         <PublicityChoice v-if="sells" :product="product" />
       </div>
       <div class="stack">

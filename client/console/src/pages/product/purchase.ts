@@ -1,6 +1,6 @@
 // What stands between a reader and a listing.
-import { firstFee, orderOperation } from '@sanquan/client';
-import { get, ledgerTime, status } from '../../frame';
+import { orderOperation, orderPrice } from '@sanquan/client';
+import { get, ledgerTime } from '../../frame';
 import { DAY_MS } from '../../shared/forms/form';
 import { loadHolding, type Holding } from '../../shared/listings/holding';
 import type { Listing, Money } from '../../shared/records/records';
@@ -10,10 +10,8 @@ const BUYING_ROLES = ['exchange-member', 'data-user'];
 
 export interface Purchase extends Holding {
   listing: Listing;
-  about: { content?: string; download?: string; has_service?: boolean; sealed_required?: boolean };
+  about: { content?: string; download?: string; has_service?: boolean; sealed_required?: boolean; first_fee?: Money };
   isMember: boolean;
-  /** What the first download costs beside the price. */
-  fee?: Money;
   /** What the balance lacks. */
   shortfall?: Money;
 }
@@ -26,17 +24,11 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
     get<{ balances: Record<string, string> }>(`/v1/balances/${party}`),
     get<{ roles: { role: string }[] }>(`/v1/organisations/${party}`),
   ]);
-  const fee = listing.calls ? undefined : firstFee(listing.terms, status.value?.rules ?? 1);
-  const price = listing.terms.price ?? fee;
-  const cost = [listing.terms.price, fee].reduce(
-    (sum, part) => sum + BigInt(part && part.currency === price?.currency ? part.amount : 0),
-    0n,
-  );
-  const lacking = price ? cost - BigInt(balances[price.currency] ?? 0) : 0n;
+  const price = orderPrice(listing.terms.price, about.first_fee);
+  const lacking = price ? BigInt(price.amount) - BigInt(balances[price.currency] ?? 0) : 0n;
   return {
     listing,
     about,
-    fee,
     ...holding,
     isMember: roles.some(({ role }) => BUYING_ROLES.includes(role)),
     shortfall: price && lacking > 0n ? { currency: price.currency, amount: String(lacking) } : undefined,
@@ -44,7 +36,7 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
 }
 
 /** A service delivers at once, whereas a person needs some days. */
-export function placeOrder({ listing, reference }: Purchase, purpose: string, downloads: boolean): object {
+export function placeOrder({ listing, about, reference }: Purchase, purpose: string, downloads: boolean): object {
   const deliverWithinMs = downloads ? HOUR_MS : 3 * DAY_MS;
-  return orderOperation(listing, { reference, purpose, nowMs: ledgerTime(), deliverWithinMs });
+  return orderOperation({ ...listing, about }, { reference, purpose, nowMs: ledgerTime(), deliverWithinMs });
 }

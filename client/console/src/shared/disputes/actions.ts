@@ -21,7 +21,7 @@ import {
 import { myId } from '../records/records';
 import { isUndecided, loadCase, outcomeText, sittingPanel, stageOf } from './dispute';
 import { refundFields, refundPreview } from './opinion';
-import { remedyActions } from './remedies';
+import { hasRemedy, remedyActions } from './remedies';
 
 const SEATS_MIN = 3;
 
@@ -133,7 +133,7 @@ function stageActions(found: Case, isOwner: boolean): Action[] {
     case 'FINAL':
       return mayPay ? [pay(t('执行裁定', 'Carry out the ruling'), ruling?.refund_basis_points === WHOLE)] : [];
     case 'DECIDED':
-      return isSide || (isOwner && ruling?.refund_basis_points)
+      return (found.remedies ? hasRemedy(found, 'appeal') : isSide || (isOwner && ruling?.refund_basis_points))
         ? [action(t('申诉', 'Appeal'), () => pleaForm('dispute-appeal', order.id, note))]
         : [];
     default:

@@ -6,7 +6,7 @@ import { download, errorText, explain, me, Problem, revision, t, text } from '..
 import { openHasher } from '../../frame/fingerprint';
 import { remember } from '../orders/notes';
 import { loadContact, loadOrderView } from '../orders/view';
-import { ownersSource, sourceOf, USE_NEEDED } from './entitlement';
+import { ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';
 import { probe, Transfer } from './transfer';
 
@@ -88,10 +88,7 @@ export async function fetchFile(order: string): Promise<void> {
   const show = (news: Partial<Arrival>) => void Object.assign(arrival, news);
   arrivals.set(order, arrival);
   try {
-    // The first request has the delivery recorded, and only then does the ledger ask for a fee per use.
-    await receive(order, stop.signal, show).catch((error) =>
-      error?.code === USE_NEEDED ? receive(order, stop.signal, show) : Promise.reject(error),
-    );
+    await receive(order, stop.signal, show);
   } catch (error) {
     const code = error instanceof Problem || error instanceof SanquanError ? error.code : '';
     if (code === 'USE_SPENT') remember('use', order);

@@ -1,11 +1,10 @@
 // What a download rests on: the order until it is settled, and then the licence, which may count or price each use.
-import { firstUseReference, settlingOperations, useOperation, type decoded, type Source } from '@sanquan/client';
+import { useOperation, type decoded, type Source } from '@sanquan/client';
 import { explain, get, transact } from '../../frame';
+import { credentials } from '../../frame/session';
 import { makeReference } from '../forms/form';
 import { recall, remember } from '../orders/notes';
 import { loadRecord, type Order } from '../records/records';
-
-export const USE_NEEDED = 'ACCESS_USE_NEEDED';
 
 export const accessCode = async (grant: string, use?: string) =>
   (await get<{ code: string }>('/v1/access', { grant, use })).code;
@@ -19,16 +18,10 @@ async function spendUse({ id, usage_grant: grant, purpose }: Order): Promise<str
   return receipt && reference;
 }
 
-/** A fee per use is paid under the licence, so an order whose first download has one must be settled first. */
-async function settledForFee(order: Order, content: string): Promise<Order | undefined> {
-  if (!(await transact(settlingOperations(order, content)))) return undefined;
-  remember('use', order.id, firstUseReference(order.id));
-  return loadRecord<Order>(`order/${order.id}`);
-}
-
 /** Where a new owner gets the file of its asset, if a former owner still serves it. */
 export async function ownersSource(asset: string): Promise<Source | undefined> {
-  const { code, basis, seller, fingerprint } = await get<Record<string, string>>('/v1/access', { asset });
+  const key = credentials.value?.signer?.id;
+  const { code, basis, seller, fingerprint } = await get<Record<string, string>>('/v1/access', { asset, key });
   return code === 'OK' && basis === 'OWNER' ? { seller, asset, content: fingerprint, isOwner: true } : undefined;
 }
 
@@ -40,16 +33,12 @@ export async function sourceOf(
 ): Promise<Source | undefined> {
   const { id, seller, asset, usage_grant: grant } = order;
   const file = { seller, asset, content };
-  if (!grant) {
-    if ((await get<{ code: string }>('/v1/access', { order: id })).code !== USE_NEEDED) return { ...file, order: id };
-    const settled = await settledForFee(order, content);
-    return settled && sourceOf(settled, content, beforePaying);
-  }
+  if (!grant) return { ...file, order: id };
   const earlier = recall('use', id);
   if (earlier && (await accessCode(grant, earlier)) === 'OK') return { ...file, grant, use: earlier };
   const code = await accessCode(grant);
   if (code === 'OK') return { ...file, grant };
-  if (code !== USE_NEEDED) throw new Error(explain(code));
+  if (code !== 'ACCESS_USE_NEEDED') throw new Error(explain(code));
   await beforePaying();
   const use = await spendUse(order);
   return use ? { ...file, grant, use } : undefined;

@@ -1,17 +1,19 @@
-<!-- What a licence costs and for how long, or what a call costs. -->
+<!-- What a licence costs and for how long, or what a call or a download costs. -->
 <script setup lang="ts">
 import type { decoded } from '@sanquan/client';
 import { computed } from 'vue';
 import { callPrice, duration, money, type Money, t } from '../../frame';
 
 const { terms } = defineProps<{
-  terms: { price?: Money; licence_term_ms: string; calls?: decoded.CallOffer };
+  terms: { price?: Money; licence_term_ms: string; calls?: decoded.CallOffer; about?: { first_fee?: Money } };
   large?: boolean;
 }>();
 const tag = computed(() => {
   const price = terms.price?.currency && money(terms.price);
-  if (!terms.calls?.price) return { sum: price || t('免费', 'Free'), per: duration(terms.licence_term_ms) };
-  const { sum, per } = callPrice(terms.calls.price, terms.calls.per_calls);
+  const fee = terms.about?.first_fee && { sum: money(terms.about.first_fee), per: t('次下载', 'download') };
+  const each = terms.calls?.price ? callPrice(terms.calls.price, terms.calls.per_calls) : fee;
+  if (!each) return { sum: price || t('免费', 'Free'), per: duration(terms.licence_term_ms) };
+  const { sum, per } = each;
   return { sum, per: per + (price ? t(`，另付许可费 ${price}`, `, plus ${price} once`) : '') };
 });
 </script>

@@ -10,6 +10,8 @@ export interface About {
   public: boolean;
   /** OK if a buyer may ask for sealed delivery. */
   sealed?: string;
+  /** A fee per use, which an order pays for its first download. */
+  first_fee?: Money;
   sealed_required?: boolean;
 }
 

@@ -1,9 +1,9 @@
 // Listings, haggling, and an order up to its acceptance.
-import { firstFee, type decoded } from '@sanquan/client';
+import type { decoded } from '@sanquan/client';
 import { callPriceText, money } from '../../format';
 import { t, text } from '../../language';
 import { sellsOwnership } from '../../refunds';
-import { hasRules4, status } from '../../state';
+import { hasRules4 } from '../../state';
 import { caseNotes } from './assets';
 import type { Deed, Wordings } from './deed';
 import { depositNote } from './escrow';
@@ -45,14 +45,6 @@ async function offerNotes(terms: decoded.CreateListing, read: Reading): Promise<
   ];
 }
 
-function firstFeeNote(terms: decoded.CreateListing, price?: decoded.Money): string | undefined {
-  const fee = terms.calls ? undefined : firstFee({ ...terms, price }, status.value?.rules ?? 1);
-  return (
-    fee &&
-    t(`每次下载（含首次）须先支付 ${money(fee)}`, `Each download costs ${money(fee)} in advance, the first one too`)
-  );
-}
-
 export const marketWordings = {
   create_listing: async (terms, read) => ({
     does: t('挂牌提供', 'offer ') + offerText(await read.title(terms.asset), terms),
@@ -92,18 +84,16 @@ export const marketWordings = {
     };
   },
   async place_order({ listing, price, purpose, delivery_deadline_ms, sealed_content }, read) {
-    const { seller, terms } = await read.listing(listing);
+    const { seller, terms, first_fee } = await read.listing(listing);
     const [who, use, due] = [
       await read.party(seller),
       useOf(await read.title(terms.asset), terms),
       when(delivery_deadline_ms),
     ];
-    const fee = firstFeeNote(terms, price);
-    const way = fee ? 'download' : 'call';
     const does = isPaid(price)
       ? t(`向${who}支付 ${money(price)}，购买${use}`, `pay ${money(price)} to ${who} for ${use}`)
-      : fee || isPaid(terms.calls?.price)
-        ? t(`向${who}订购${use}，按次计费`, `order ${use} from ${who}, paid by the ${way}`)
+      : isPaid(terms.calls?.price)
+        ? t(`向${who}订购${use}，按次计费`, `order ${use} from ${who}, paid by the call`)
         : t(`向${who}免费订购${use}`, `order ${use} from ${who}, free of charge`);
     const escrow = t(
       `款项先行托管，结算前不会付给卖方；到 ${due} 仍未交付的，可以退款`,
@@ -115,7 +105,11 @@ export const marketWordings = {
         isPaid(price) && escrow,
         callsNote(terms.calls),
         isPaid(price) && terms.calls && hasRules4() && depositNote(),
-        fee,
+        first_fee &&
+          t(
+            `每次下载须付 ${money(first_fee)}，首次下载的费用随订单支付`,
+            `Each download costs ${money(first_fee)}, and the order pays for the first`,
+          ),
         ...(sealed_content ? sealedNotes() : []),
         purposeNote(purpose),
         limitsNote(terms.constraints),

@@ -11,7 +11,7 @@ export interface AssetAnswer {
   dataset: { dataset: decoded.Dataset };
   details?: decoded.DatasetDetails;
 }
-export type Listing = decoded.ListingRecord & { terms: decoded.CreateListing };
+export type Listing = decoded.ListingRecord & { terms: decoded.CreateListing; first_fee?: decoded.Money };
 
 /** A record is out of reach, so nobody can say what a signature would mean. */
 export class Unreadable extends Error {
@@ -119,10 +119,14 @@ export class Reading {
 
   /** The ledger keeps a listing's calls and its demand for sealing apart from the other terms that its seller signed. */
   async listing(id: string): Promise<Listing> {
-    type Answer = { listing: Listing & { calls?: decoded.CallOffer }; about?: { sealed_required?: boolean } };
+    type Answer = {
+      listing: Listing & { calls?: decoded.CallOffer };
+      about?: { sealed_required?: boolean; first_fee?: decoded.Money };
+    };
     const { listing, about } = await this.get<Answer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
     return {
       ...listing,
+      first_fee: about?.first_fee,
       terms: { ...listing.terms, calls: listing.calls, sealed_only: about?.sealed_required ?? false },
     };
   }
