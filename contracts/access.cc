@@ -65,12 +65,14 @@ AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::
     terms.holder = grant.holder();
     terms.order = grant.order();
     terms.grant = id;
-    terms.fingerprint = grant.order().empty() ? load_asset(view, grant.asset()).content()
-                                              : find_order(view, grant.order()).record.delivered();
+    terms.fingerprint = grant.order().empty()
+                            ? load_asset(view, grant.asset()).content()
+                            : licensed_content(view, now, find_order(view, grant.order()).record);
     terms.until_ms = running_term(view, now, id).until;
     if (!grant.order().empty()) {
         terms.calls = find_call_offer(view, find_order(view, grant.order()).record.listing());
-        terms.seal = find_seal(view, grant.order());
+        const auto seal = find_seal(view, grant.order());
+        terms.seal = seal && seal->content() == terms.fingerprint ? seal : nullptr;
     }
     for (const GrantLink& link : counting_links(view, grant_chain(view, id))) {
         const Constraints& constraints = link.record.constraints();

@@ -4,6 +4,8 @@
 
 #include "contracts/core/records.h"
 #include "contracts/gate/gate.h"
+#include "contracts/policy/withdrawn_content.h"
+#include "contracts/rights/asset_records.h"
 #include "contracts/rights/bought.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/standing.h"
@@ -59,9 +61,9 @@ Verdict may_take(const ReadView& view, const Context& context, const std::vector
     if (order && taking.price && (is_call || giving.way == Way::kPricedUse)) {
         giving.listing = order->listing();
     }
-    if (order && !is_call) {
-        giving.content = order->delivered();  // a call is answered from the present content
-    }
+    // A call is answered from the present content.
+    const Bytes content = order && !is_call ? licensed_content(view, context, *order) : Bytes();
+    giving.content = content;
     if (taking.price) {
         giving.price = order ? &order->price() : &*taking.price;
     }
@@ -70,6 +72,22 @@ Verdict may_take(const ReadView& view, const Context& context, const std::vector
         view, context,
         giving.way == Way::kPaidUse ? licence : wire::GrantRecord::default_instance());
     return may_give(of_licensee, context, giving);
+}
+
+Bytes licensed_content(const ReadView& view, const Context& context,
+                       const wire::OrderRecord& order) {
+    const std::string& code = order.asset();
+    const Bytes& delivered = order.delivered();
+    const auto asset = peek_asset(view, code);
+    if (!context.has(Change::kOneClock) || order.status() != wire::SETTLED ||
+        delivered == asset->content()) {
+        return delivered;
+    }
+    const bool is_withdrawn =
+        require_not_withdrawn(view, context, code, delivered).refused() ||
+        (asset->derived() &&
+         require_sources_not_withdrawn(view, context, code, *asset, delivered).refused());
+    return is_withdrawn ? asset->content() : delivered;
 }
 
 }  // namespace sanquan::contracts

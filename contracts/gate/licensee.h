@@ -8,6 +8,7 @@
 
 #include "contracts/core/contract.h"
 #include "contracts/rights/grant_chain.h"
+#include "ledger/codec/state_market.pb.h"
 
 namespace sanquan::contracts {
 
@@ -26,5 +27,9 @@ struct Taking {
 // `chain` begins with the licence. The codes are those of may_give().
 Verdict may_take(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
                  const Taking& taking);
+
+// What was delivered. A withdrawal of consent bars those bytes for ever, so a settled licence then covers the cleaned content.
+Bytes licensed_content(const ReadView& view, const Context& context,
+                       const wire::OrderRecord& order);
 
 }  // namespace sanquan::contracts
