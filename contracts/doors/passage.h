@@ -10,6 +10,7 @@
 #include "contracts/core/contract.h"
 #include "contracts/doors/tables.h"
 #include "contracts/policy/rule_book.h"
+#include "contracts/rights/grant_chain.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts {
@@ -68,6 +69,14 @@ class Passage {
             answer = ask();
         }
         return *answer;
+    }
+
+    // The chain of a grant that the operation used. Several doors ask for it, and its constraints can be large.
+    const std::vector<GrantLink>& used_chain(std::string_view grant) {
+        if (used_chain_.empty() || used_chain_.front().id != grant) {
+            used_chain_ = grant_chain(overlay, grant);
+        }
+        return used_chain_;
     }
 
   private:
@@ -131,6 +140,7 @@ class Passage {
 
     Before before_;
     std::vector<ByteView> keys_;
+    std::vector<GrantLink> used_chain_;
     std::uint64_t tables_ = 0;
     std::uint64_t repeated_tables_ = 0;  // with more than one write
     // One door after another asks for the same asset or order. It is read again only if a door wrote meanwhile.

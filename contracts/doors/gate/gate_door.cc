@@ -55,7 +55,7 @@ Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
     if (usage.id != use.grant()) {
         return kPass;
     }
-    const auto chain = grant_chain(passage.overlay, use.grant());
+    const auto& chain = passage.used_chain(use.grant());
     Taking taking{.kind = Taking::Kind::kUse, .purpose = use.purpose()};
     if (use.has_paid() && chain.front().record.right() == wire::USAGE) {
         taking.price = per_payee(use, chain, passage.context).paid();
@@ -70,7 +70,7 @@ Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
         return kPass;
     }
     const wire::RecordUse calls = use_of(passage.overlay, *meter.after);
-    return may_take(passage.overlay, passage.context, grant_chain(passage.overlay, calls.grant()),
+    return may_take(passage.overlay, passage.context, passage.used_chain(calls.grant()),
                     {.kind = Taking::Kind::kCall,
                      .price = calls.has_paid() ? std::optional(calls.paid()) : std::nullopt,
                      .purpose = calls.purpose()});
