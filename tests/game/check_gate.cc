@@ -21,6 +21,22 @@ bool is_unpaid(const Board& board, const wire::OrderRecord& order) {
     return board.listing(order.listing()).terms().mode() == wire::AUTHORISE_MODE;
 }
 
+// Such an appeal pauses orders, and leaves every licence as it is.
+bool is_dismissal_appealed(const Board& board, const std::string& asset) {
+    return std::ranges::all_of(board.ids("objection/" + asset), [&](const std::string& objector) {
+        const auto objection = board.read<wire::ObjectionRecord>(keys::objection(asset, objector));
+        return objection.state() == wire::OBJECTION_DISMISSED ||
+               objection.appeal().against() == wire::OBJECTION_DISMISSED;
+    });
+}
+
+bool is_paused_by_appeal(const Board& board, const std::string& asset) {
+    return std::ranges::any_of(sources_of(board, asset, ""), [&](const auto& source) {
+        return board.asset(source.first).status() == wire::ASSET_OBJECTED &&
+               is_dismissal_appealed(board, source.first);
+    });
+}
+
 // The unpaid order under which the move buys calls or a use, if any.
 std::optional<wire::OrderRecord> order_of_new_sale(const Board& board, const Move& move) {
     const auto& use = move.operation.record_use();
@@ -50,6 +66,10 @@ Check stopped_data_sold() {
         const Code answer =
             order ? board.try_before(make_order(board, order->buyer(), order->listing()))
                   : Code::kOk;
+        if ((answer == Code::kAssetObjected || answer == Code::kParentGrantEnded) &&
+            is_paused_by_appeal(board, order->asset()) && board.waives(Waiver::kMinorityAppeal)) {
+            return "";
+        }
         return is_stop(answer) || answer == Code::kParentGrantEnded
                    ? fill("% was sold by the call or use, although an order gets %.",
                           {order->asset(), std::string(text(answer))})

@@ -55,6 +55,12 @@ class Shares {
                 granted_.emplace(id, move.operation.grant_right());
             }
         }
+        // The price of an asset belongs to those who owned the data when it was ordered.
+        if (move.operation.has_order_ownership()) {
+            const auto order = order_entering(board, wire::FUNDED);
+            ordered_[order->id()] = claims_on(
+                board, {order->asset(), "", order->buyer(), fen(order->price().amount())});
+        }
         // The price of a licence belongs to those who owned the data when it was delivered.
         if (const auto order = order_delivered(board, move)) {
             // Without escrow, an owner that buys pays and is paid in the same move.
@@ -79,8 +85,12 @@ class Shares {
         if (!sale.has_price()) {
             return "";
         }
-        Claims claims =
-            claims_on(board, {sale.asset(), "", sale.buyer(), fen(sale.price().amount())});
+        const std::uint64_t paid = fen(sale.price().amount());
+        const auto ordered = ordered_.find(move.subject);
+        Claims claims = ordered == ordered_.end()
+                            ? claims_on(board, {sale.asset(), "", sale.buyer(), paid})
+                            : ordered->second;
+        claims.refunded = claims.payment.price - paid;
         // The seller of a product gets what the shares of its sources leave.
         if (board.asset(sale.asset()).derived() && move.signers.contains(sale.seller()) &&
             board.waives(Waiver::kPromisedAway)) {
@@ -204,6 +214,7 @@ class Shares {
     }
 
     std::map<std::string, wire::GrantRight> granted_;
+    std::map<std::string, Claims> ordered_;
     std::map<std::string, Claims> delivered_;
 };
 

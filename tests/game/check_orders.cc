@@ -37,14 +37,14 @@ bool can_end(Board& board, const std::string& party, const wire::OrderRecord& or
 }
 
 // Whether the order waits only for the decision on a complaint or an objection.
-bool ends_once_decided(Board& board, const wire::OrderRecord& order) {
+bool ends_once_decided(Board& board, const std::string& party, const wire::OrderRecord& order) {
     if (!board.has_five_rules()) {
         return false;
     }
     Trial trial(board);
     trial.play(make_order_move(order.buyer(), "withdraw_complaint", order));
-    seek_remedy(trial, order.asset(), order.buyer());
-    return can_end(board, order.buyer(), order, kYearMs) && board.waives(Waiver::kUndecided);
+    seek_remedy(trial, order.asset(), party);
+    return can_end(board, party, order, kYearMs) && board.waives(Waiver::kUndecided);
 }
 
 // Whether an office has cancelled the asset, and only the decision on the appeal stands between the seller and its price.
@@ -138,7 +138,10 @@ Check seller_kept_waiting() {
     return [](Board& board, const Move& move) -> std::string {
         const auto order = order_entering(board, wire::DELIVERED);
         if (!order || !board.is_honest(order->seller()) ||
-            can_end(board, order->seller(), *order, kSellersPatienceMs)) {
+            can_end(board, order->seller(), *order, kSellersPatienceMs) ||
+            (move.operation.has_release_key() &&
+             board.asset(order->asset()).appeal_ends_ms() == 0 &&
+             ends_once_decided(board, order->seller(), *order))) {
             return "";
         }
         // An office may cancel the asset while the key of a sealed order is on its way.
@@ -162,7 +165,7 @@ Check money_stuck() {
                 continue;
             }
             if (!can_end(board, order.buyer(), order, kYearMs) &&
-                !ends_once_decided(board, order)) {
+                !ends_once_decided(board, order.buyer(), order)) {
                 return fill(
                     "A year later, % has neither a licence nor its money "
                     "from %.",

@@ -64,13 +64,16 @@ bool sell_to_operator(Plot& plot) {
 
 // The company makes a product under its franchise, gives the franchise up, and sells.
 bool surrender_franchise(Plot& plot) {
-    const std::string company = plot.operator_of(plot.target);
-    if (!plot.dice.one_in(3) || !award_franchise(plot, company)) {
+    const std::string source =
+        plot.dice.one_in(3) ? plot.play(plot.registration("OW1")).subject : "";
+    if (source.empty()) {
         return false;
     }
-    const std::string sector = sector_of(plot.target);
-    plot.play(make_operation_right(plot.board, owners_of(plot.board.asset(plot.target)),
-                                   plot.target, company));
+    plot.target = source;
+    plot.prepare(source);
+    const std::string company = plot.operator_of(source);
+    const std::string sector = sector_of(source);
+    award_franchise(plot, company);
     make_product(plot);
     plot.play("%: revoke_role { organisation: '%' role: PLATFORM_COMPANY sector: '%' reason: 'r' }",
               {company, company, sector});
