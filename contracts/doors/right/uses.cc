@@ -145,7 +145,7 @@ Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
         return kPass;
     }
     const wire::RecordUse stated = use_of(passage.overlay, *meter.after);
-    const auto chain = grant_chain(passage.overlay, stated.grant());
+    const auto& chain = passage.used_chain(stated.grant());
     const wire::GrantRecord& grant = chain.front().record;
     const Use use{stated, chain, grant,
                   is_paid(passage.overlay, passage.context, stated.grant(), grant)};
@@ -169,7 +169,7 @@ Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
     if (!paid && usage.id != stated.grant()) {
         return kPass;
     }
-    const auto chain = grant_chain(passage.overlay, usage.id);
+    const auto& chain = passage.used_chain(usage.id);
     const wire::GrantRecord& grant = chain.front().record;
     const Use use{stated, chain, grant, is_paid(passage.overlay, passage.context, usage.id, grant)};
     SANQUAN_TRY_PASS(check_delegates_price(passage.overlay, use));
