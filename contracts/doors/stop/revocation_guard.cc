@@ -52,8 +52,10 @@ Verdict record_revocation(Passage& passage, ByteView subject, wire::RevocationRe
 bool is_revoked_by_party(const Passage& passage, const wire::GrantRecord& grant) {
     const Context& context = passage.context;
     const wire::AssetRecord asset = load_asset(passage.overlay, grant.asset());
-    return context.signers.contains(grant.holder()) ||
-           (!grant.parent().empty() && grant.grantor() == context.sender) ||
+    // Products may rest on an operation right, and its holder cannot sign away their owners' appeal.
+    const bool is_given_up = context.signers.contains(grant.holder()) &&
+                             (grant.right() == wire::USAGE || share_of(asset, context.sender) > 0);
+    return is_given_up || (!grant.parent().empty() && grant.grantor() == context.sender) ||
            (share_of(asset, context.sender) > 0 &&
             require_blocking_share(passage.overlay, context, asset).passed());
 }
