@@ -223,7 +223,11 @@ Status fetch_into(FetchReport& report, Buyer& buyer, const FetchOptions& options
     bool is_funded = false;
     if (!what.order.empty()) {
         SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer, what.order));
-        access.content = order.content;  // not the digest that the seller claims to have delivered
+        // After a withdrawal of consent, the ledger names the cleaned content instead of the delivered one.
+        if (order.status() != wire::SETTLED || access.content == order.record.delivered()) {
+            access.content =
+                order.content;  // not the digest that the seller claims to have delivered
+        }
         is_funded = order.status() == wire::FUNDED;
     }
     SANQUAN_TRY_ASSIGN(const bool is_present, check_output(buyer, options, *file, access.content));
