@@ -114,6 +114,7 @@ void fill(FakeLedger& ledger, const std::string& auditor, const SigningKey& key)
     entries[keys::dataset(kAsset)] = encode(wire::DatasetRecord());
     wire::OrderRecord order;
     order.set_id("order-1");
+    order.set_listing("listing-0");
     order.set_asset(kAsset);
     entries[keys::order("order-1")] = encode(order);
     wire::MeterRecord meter;
