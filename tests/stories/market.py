@@ -51,7 +51,7 @@ def sell_all(trade, stories):
 
 
 def make_ware(trade, story, sale):
-    fee = ("--constraint", f"payAmount eq {story.second_fee} CNY") if story.second_fee else ()
+    fee = ("--constraint", f"payAmount:eq:{story.second_fee}") if story.second_fee else ()
     second = [trade.offer(sale, *fee, term=story.second_term, free=bool(fee))] if story.second_term else []
     return Ware(sale["asset"], [sale["listing"], *second], data_of(story))
 

@@ -17,7 +17,7 @@ class Story:
     price: str = "500.00:CNY"
     second_term: str = ""  # the licence's term in a second listing, which has the number 1
     options: tuple = ()  # further ones of `sanquan sell`
-    second_fee: int = 0  # the second listing has no price, but this fee per use
+    second_fee: str = ""  # the second listing has no price, but this fee per use
     sells_calls: bool = False
     rows: int = 10_000
 

@@ -2,7 +2,6 @@
 
 from line import Fault
 from steps import Buy, DeleteFile, LicenceEnds, Line, OrderIsLate, OrderPlaced, Story
-from trade_fixture import PRICE
 
 PAID = Buy("OK", "SETTLED", has_file=True)
 # A node takes a signed request from a clock that is up to a minute off.
@@ -50,6 +49,6 @@ STORIES = [
         options=("--sealed-only",)),
     Story("first_fee", [
         Buy("PRICE_ABOVE_LIMIT", listing=1, max_price="499.99:CNY"), Buy("OK", "SETTLED", has_file=True, listing=1)],
-        second_term="30d", second_fee=PRICE),
+        second_term="30d", second_fee="500.00:CNY"),
     Story("calls", [Buy("ACCESS_CALLS_ONLY", names=("sanquan call", "client.api"))], sells_calls=True),
 ]

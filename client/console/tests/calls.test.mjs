@@ -60,6 +60,7 @@ async function read(clerk, hash, name, ...texts) {
   for (const text of texts) await clerk.sees(text);
   await proofread(clerk, name, 'en');
   if (!LONG) return;
+  await page.getByText('Done. It is on the ledger.').waitFor({ state: 'detached' });
   const desk = page.viewportSize();
   await clerk.click('中文');
   await page.setViewportSize({ width: 390, height: 844 });

@@ -102,13 +102,19 @@ class Buyer:
         order = await still_running(self._session, order)
         if not order.content:
             raise SanquanError("ACCESS_NO_CONTENT", f"the asset of order {order.id} has no registered file")
+        content = await self._cleaned_content(order) or order.content
         # The seller records the delivery when we ask for the file.
-        if not await self._destination.holds(order.content) or order.status == "FUNDED":
-            await self._download(Source(order.seller, order.asset, order.content, None if order.grant else order.id, order.grant)).run()
-        content, order = order.content, await awaited_delivery(self._session, order)
+        if not await self._destination.holds(content) or order.status == "FUNDED":
+            await self._download(Source(order.seller, order.asset, content, None if order.grant else order.id, order.grant)).run()
+        order = await awaited_delivery(self._session, order)
         if order.status == "DELIVERED" and order.delivered != content:  # a network that is not strict takes any fingerprint
             raise WrongContent(content, order.delivered or "", self._destination.file, order.id)
         return Purchase(order, self._destination.file, content)
+
+    async def _cleaned_content(self, order: Order) -> str | None:
+        """After a withdrawal of consent, a licence covers the cleaned content instead of the delivered one."""
+        content = (await self._session.client.get("/v1/access", grant=order.grant)).get("fingerprint") if order.grant else None
+        return content if content != order.delivered else None
 
     async def _receive_sealed(self, order: Order) -> Purchase:
         """This package can neither confirm a sealed copy nor prove it wrong.

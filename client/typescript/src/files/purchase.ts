@@ -81,8 +81,15 @@ export async function awaitedDelivery(session: Session, id: string): Promise<Ord
   return new Orders(session).get(id);
 }
 
+/** After a withdrawal of consent, a licence covers the cleaned content instead of the delivered one. */
+async function cleanedContent(session: Session, { grant, delivered }: Order): Promise<string | undefined> {
+  const content = grant && (await session.get<{ fingerprint?: string }>("/v1/access", { grant })).fingerprint;
+  return content && content !== delivered ? content : undefined;
+}
+
 async function receive(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
-  const { id, status, seller, asset, content, grant } = await stillRunning(session, placed);
+  const { id, status, seller, asset, grant } = await stillRunning(session, placed);
+  const content = (await cleanedContent(session, placed)) ?? placed.content;
   check(content, "ACCESS_NO_CONTENT", `the asset of order ${id} has no registered file`);
   // The seller records the delivery when we ask for the file.
   if (!(await destination.holds(content)) || status === "FUNDED")

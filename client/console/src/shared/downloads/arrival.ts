@@ -6,7 +6,7 @@ import { download, errorText, explain, me, Problem, revision, t, text } from '..
 import { openHasher } from '../../frame/fingerprint';
 import { remember } from '../orders/notes';
 import { loadContact, loadOrderView } from '../orders/view';
-import { ownersSource, sourceOf } from './entitlement';
+import { cleanedContent, ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';
 import { probe, Transfer } from './transfer';
 
@@ -43,7 +43,8 @@ function discard(order: string): void {
 async function findSource(id: string): Promise<Source | undefined> {
   if (!id.startsWith('O-'))
     return (await ownersSource(id)) ?? Promise.reject(new Error(explain('OWNER_HAS_NO_DOWNLOAD')));
-  const { order, ordered_content: content } = await loadOrderView(id);
+  const { order, ordered_content } = await loadOrderView(id);
+  const content = (await cleanedContent(order)) ?? ordered_content;
   if (!content) throw new Error(explain('ACCESS_NO_CONTENT'));
   return sourceOf(order, content, () => probe(order.seller, order.asset, content));
 }

@@ -18,6 +18,12 @@ async function spendUse({ id, usage_grant: grant, purpose }: Order): Promise<str
   return receipt && reference;
 }
 
+/** After a withdrawal of consent, a licence covers the cleaned content instead of the delivered one. */
+export async function cleanedContent({ usage_grant: grant, delivered }: Order): Promise<string | undefined> {
+  const content = grant && (await get<{ fingerprint?: string }>('/v1/access', { grant })).fingerprint;
+  return content && content !== delivered ? content : undefined;
+}
+
 /** Where a new owner gets the file of its asset, if a former owner still serves it. */
 export async function ownersSource(asset: string): Promise<Source | undefined> {
   const key = credentials.value?.signer?.id;
