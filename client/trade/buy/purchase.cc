@@ -5,6 +5,8 @@
 #include <tuple>
 #include <utility>
 
+#include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
 #include "client/support/file_digest.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -138,6 +140,7 @@ class Purchase {
         if (status() == wire::SETTLED) {
             report_.was_settled = true;
             SANQUAN_TRY(keep_voucher());
+            SANQUAN_TRY(follow_cleaned_content());
             return obtain_file();
         }
         if (!has_shown_terms_ && status() != wire::DELIVERY_ACCEPTED) {
@@ -158,6 +161,23 @@ class Purchase {
             SANQUAN_TRY(advance_order(buyer_, order_, settling_operations(order_), wire::SETTLED));
         }
         return keep_voucher();
+    }
+
+    // After a withdrawal of consent, a licence gives the cleaned content in place of the delivered one.
+    Status follow_cleaned_content() {
+        SANQUAN_TRY_ASSIGN(IncomingFile * incoming, file());
+        SANQUAN_TRY_ASSIGN(const bool is_present, incoming->is_present(order_.content));
+        if (is_present) {
+            return {};
+        }
+        const auto access =
+            buyer_.ledger.get("/v1/access?order=" + client::percent_encode(order_.id()));
+        const Bytes content =
+            from_hex(access ? member_text(*access, "fingerprint") : "").value_or(Bytes());
+        if (!content.empty() && content != order_.record.delivered()) {
+            order_.content = content;
+        }
+        return {};
     }
 
     // A service records the delivery when it is asked, so a funded order downloads even if the file is here.

@@ -150,12 +150,13 @@ Result<std::uint64_t> MeterSupply::load_uses_left(const Order& order) {
                        buyer_.ledger.get("/v1/access?calls=1&order=" + client::percent_encode(id)));
     const bool is_counted = access.contains("uses_left");
     const std::uint64_t left = is_counted ? member_number(access, "uses_left") : kCallsOfMeterMax;
-    const bool has_expired = member_text(access, "code") == text(Code::kGrantExpired);
-    if (left > 0 && !has_expired) {
+    const Code code = find_code(member_text(access, "code")).value_or(Code::kBadAnswer);
+    const bool has_ended = code == Code::kGrantExpired || code == Code::kGrantRevoked;
+    if (left > 0 && !has_ended) {
         return left;
     }
-    return buyer_.stop(has_expired ? Code::kGrantExpired : Code::kUseCountExceeded,
-                       CallObstacle::kLicenceUsedUp, {id});
+    return buyer_.stop(has_ended ? code : Code::kUseCountExceeded, CallObstacle::kLicenceUsedUp,
+                       {id});
 }
 
 // All or nothing, so that a licence under which no meter can open is neither accepted nor paid.

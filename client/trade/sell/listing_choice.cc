@@ -171,6 +171,10 @@ Status choose_listing(Ledger& ledger, const std::optional<SaleListing>& named, S
         sale.listed = listing.terms;
         sale.is_public = listing.is_public;
         sale.sealed.state = listing.sealed;
+        // A listing that requires sealing sells nothing until every owner has consented.
+        if (listing.terms.sealed_only() && listing.sealed == text(Code::kSealedConsentMissing)) {
+            sale.way.on_sale = false;
+        }
     }
     return {};
 }

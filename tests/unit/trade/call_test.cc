@@ -253,6 +253,14 @@ TEST_CASE_METHOD(Calling, "call: the buyer settles a deposit only to get money b
     CHECK(ledger.done == (is_ripe && refund > 0 ? "settle_deposit" : ""));
 }
 
+TEST_CASE_METHOD(Calling, "call: a refunded licence leads to advice, and to no further meter") {
+    get_answers(1);
+    claim_all_and_close("M-1");
+    ledger.answers["/v1/access?calls=1&order=O-1"]["code"] = "GRANT_REVOKED";
+    CHECK(call() == "GRANT_REVOKED");
+    CHECK(user.call_obstacle == CallObstacle::kLicenceUsedUp);
+}
+
 }  // namespace
 
 }  // namespace sanquan::trade

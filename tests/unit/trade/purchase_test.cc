@@ -286,6 +286,17 @@ TEST_CASE_METHOD(Buying, "purchase: it finishes a named order, but only for its 
     CHECK(has_file());
 }
 
+TEST_CASE_METHOD(Buying, "purchase: a settled order gets the content that the ledger names now") {
+    REQUIRE(buy() == "OK");
+    seller.bytes = "cleaned";
+    ledger.answers["/v1/access?order=O-1"]["fingerprint"] = testing::content_of(seller.bytes).hex();
+    CHECK(buy() == "OK");
+    CHECK(has_file());
+    options.out = folder.path / "again";
+    CHECK(buy() == "OK");
+    CHECK(stored("again") == "cleaned");
+}
+
 }  // namespace
 
 }  // namespace sanquan::trade
