@@ -178,7 +178,7 @@ test('a package is a deposit, whose rest the buyer gets back after a referral an
   await act('X-DATA-EXCHANGE', 'resolve_complaint', { order, refund: false, reason: 'It answers us.' });
   await buyer.act('Appeal', { Reason: 'It does not answer us.' });
   const supervisor = await clerkOf('X-INFORMATISATION-AUTHORITY');
-  await read(supervisor, `#/dispute/${order}`, 'appealed', 'Decided by one arbiter', 'It answers us.');
+  await read(supervisor, `#/dispute/${order}`, 'appealed', 'It answers us.', '¥70.00 stays in the deposit');
   await supervisor.act('Refund the buyer', { Reason: 'The logs show it.' });
   await buyer.act('Settle the deposit');
   await read(buyer, `#/order/${order}`, 'returned', 'Deposit returned, and the licence ended');

@@ -40,6 +40,8 @@ export interface Outcome {
   back: Money;
   kept: Money;
   basisPoints: number;
+  /** What is kept stays in the deposit, instead of going to the seller. */
+  runsOn?: boolean;
 }
 
 /** The sum in dispute. After a partial refund, the order itself holds only what was paid. */
@@ -58,12 +60,18 @@ export function refundOf({ currency, amount }: Money, basisPoints: number): Outc
   };
 }
 
+/** What a ruling of so many basis points means in this case. */
+export const ruledIn = (found: Case, basisPoints: number): Outcome => ({
+  ...refundOf(priceOf(found), basisPoints),
+  runsOn: Boolean(found.deposit),
+});
+
 /** The order's state comes first, because the losing side may have agreed to another end than the panel's. */
 export function outcomeOf(found: Case): Outcome | undefined {
   const { order, ruling } = found;
   const price = priceOf(found);
   // Claims and further complaints change a deposit, so only its own record says where the money went.
-  if (found.deposit) return isDisputed(found) ? ruling && refundOf(price, ruling.refund_basis_points) : undefined;
+  if (found.deposit) return isDisputed(found) ? ruling && ruledIn(found, ruling.refund_basis_points) : undefined;
   if (!order.complaint) return undefined;
   if (order.status === 'REFUNDED') return refundOf(price, WHOLE);
   if (order.status !== 'COMPLAINED' && (order.price?.amount ?? '0') === price.amount) return refundOf(price, 0);

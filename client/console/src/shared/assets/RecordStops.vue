@@ -13,3 +13,9 @@ const found = useLoad(async () => me.value && get<{ stops: Stop[] }>('/v1/stops'
     <StopList :stops="found.data.stops" />
   </NoticeBar>
 </template>
+
+<style scoped>
+p + .notice {
+  margin-top: 10px;
+}
+</style>

@@ -2,7 +2,7 @@
 import type { wire } from '@sanquan/client';
 import { money, t } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
-import { priceOf, refundOf, WHOLE, type Case } from '../../frame/refunds';
+import { priceOf, ruledIn, WHOLE, type Case } from '../../frame/refunds';
 import {
   action,
   answersTo,
@@ -89,7 +89,7 @@ export function decideComplaint(order: string): Action[] {
     action(label, async () =>
       withReason(
         (reason) => ({ resolve_complaint: { order, reason, refund } }),
-        outcomeText(refundOf(priceOf(await loadCase(order)), refund ? WHOLE : 0)),
+        outcomeText(ruledIn(await loadCase(order), refund ? WHOLE : 0)),
       ),
     );
   return [decide(t('退款给买方', 'Refund the buyer'), true), decide(t('驳回投诉', 'Dismiss the complaint'), false)];

@@ -16,15 +16,19 @@ export const isUndecided = (found: Case) =>
 
 export const sittingPanel = ({ dispute }: Case) => (dispute?.appeal ? dispute.appeal_panel : dispute?.panel);
 
-export function outcomeText({ back, kept, basisPoints }: Outcome): string {
-  if (basisPoints === 0)
-    return t(`不予退款，卖方一方获得 ${money(kept)}。`, `Nothing is refunded. The seller’s side gets ${money(kept)}.`);
+export function outcomeText({ back, kept, basisPoints, runsOn }: Outcome): string {
   if (basisPoints === WHOLE)
     return t(`向买方全额退还 ${money(back)}。`, `The buyer gets ${money(back)} back, which is the whole sum.`);
-  return t(
-    `向买方退还 ${money(back)}（${percent(basisPoints)}），卖方一方获得 ${money(kept)}。`,
-    `The buyer gets ${money(back)} back (${percent(basisPoints)}). The seller’s side gets ${money(kept)}.`,
-  );
+  const refund = basisPoints
+    ? t(
+        `向买方退还 ${money(back)}（${percent(basisPoints)}），`,
+        `The buyer gets ${money(back)} back (${percent(basisPoints)}). `,
+      )
+    : t('不予退款，', 'Nothing is refunded. ');
+  const rest = runsOn
+    ? t(`${money(kept)} 留作预付款。`, `${money(kept)} stays in the deposit.`)
+    : t(`卖方一方获得 ${money(kept)}。`, `The seller’s side gets ${money(kept)}.`);
+  return refund + rest;
 }
 
 export const stageName = (stage: Stage) =>

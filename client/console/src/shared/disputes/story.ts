@@ -2,7 +2,7 @@
 import type { decoded } from '@sanquan/client';
 import { hasRules4, money, percent, t } from '../../frame';
 import { UNTIL_DECIDED } from '../../frame/fields';
-import { outcomeOf, priceOf, refundOf, type Case } from '../../frame/refunds';
+import { outcomeOf, ruledIn, type Case } from '../../frame/refunds';
 import type { Beat } from '../../frame/story';
 import { isUndecided, outcomeText, sittingPanel, stageOf } from './dispute';
 
@@ -75,7 +75,7 @@ export function withdrawal({ order, hearing_record: record }: Case): Beat | unde
 function loneDecision(found: Case, panel: decoded.Panel): CaseBeat {
   const [{ organisation: party, refund_basis_points }] = panel.seats;
   const plea = found.hearing_record?.[panel === found.dispute?.panel ? 'decision' : 'appeal_decision'];
-  const detail = outcomeText(refundOf(priceOf(found), refund_basis_points));
+  const detail = outcomeText(ruledIn(found, refund_basis_points));
   return {
     title: t('独任裁定', 'Decided by one arbiter'),
     party,
@@ -92,9 +92,9 @@ function panelBeats(found: Case, panel: decoded.Panel | undefined, hasRuled: boo
   const convened = filings.find(
     ({ terms }) => terms?.form === 'dispute-panel' && String(terms.addressees) === String(members),
   );
-  const inMoney = (basisPoints: number) => outcomeText(refundOf(priceOf(found), basisPoints));
+  const inMoney = (basisPoints: number) => outcomeText(ruledIn(found, basisPoints));
   const proposal = (basisPoints: number) => {
-    const [back, share] = [money(refundOf(priceOf(found), basisPoints).back), percent(basisPoints)];
+    const [back, share] = [money(ruledIn(found, basisPoints).back), percent(basisPoints)];
     return t(`主张退还 ${back}（${share}）。`, `It would refund ${back} (${share}).`);
   };
   const opinions = panel.seats

@@ -110,13 +110,16 @@ const OWN = new Map<string, Own>(
     'dispute-evidence': ({ about }) => t(`就${about}的争议提交证据`, `give evidence in the dispute about ${about}`),
     'dispute-appeal': ({ about }) => t(`对${about}的争议裁决提出申诉`, `appeal against the ruling on ${about}`),
     async 'dispute-opinion'({ read, terms, take }) {
-      const { title, buyer, seller, held: price } = await readOrder(terms.subject.replace('order/', ''), read);
+      const { found, title, buyer, seller, held: price } = await readOrder(terms.subject.replace('order/', ''), read);
       const share = price && take('refund_basis_points');
       if (!price || !/^(\d{1,4}|10000)$/.test(share ?? '')) return undefined;
       const { back, kept } = refundOf(price, Number(share));
+      const rest = found.deposit
+        ? t(`${money(kept)} 留作预付款`, `${money(kept)} stays in the deposit`)
+        : t(`${seller}获得 ${money(kept)}`, `${money(kept)} goes to ${seller}`);
       return t(
-        `认为${title}的价款应退还 ${percent(share)}：${buyer}收回 ${money(back)}，${seller}获得 ${money(kept)}`,
-        `find that ${percent(share)} of the price of ${title} should be refunded: ${money(back)} goes back to ${buyer}, and ${money(kept)} goes to ${seller}`,
+        `认为${title}的价款应退还 ${percent(share)}：${buyer}收回 ${money(back)}，${rest}`,
+        `find that ${percent(share)} of the price of ${title} should be refunded: ${money(back)} goes back to ${buyer}, and ${rest}`,
       );
     },
   } satisfies Record<string, Own>),
