@@ -25,7 +25,7 @@ const cli = (as, ...words) => sanquan(["--profile", profile, ...words, "--as", a
 
 const single = join(profile, "once.csv");
 writeFileSync(single, "bought once");
-await seller.sell(single, TERMS); // its public notice passes while other tests run
+const singleSale = await seller.sell(single, TERMS); // its public notice passes while other tests run
 const file = join(profile, 'large "雨量".bin');
 writeFileSync(file, LARGE);
 const firstAnswer = await seller.sell(file, TERMS);
@@ -286,7 +286,7 @@ test("a paid use is spent once for each download", async () => {
 });
 
 test("an asset is sold with its file", async () => {
-  const [{ folder, buy, paid }, { asset }] = [await scene(), await seller.sell(single, TERMS)];
+  const [{ folder, buy, paid }, { asset }] = [await scene(), singleSale];
   const draft = await seller.ownership.offer(asset, {
     buyer: buyer.identity.organisation,
     price: "9.00:CNY",

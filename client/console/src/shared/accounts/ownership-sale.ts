@@ -2,7 +2,7 @@
 import { get, parseMoney, t } from '../../frame';
 import type { SaleTerms } from '../../frame/burdens';
 import { action, makeReference, priceField, type Field, type Form } from '../forms/form';
-import { loadExchangeField } from '../listings/exchange';
+import { loadExchangeField } from '../forms/exchange';
 import { myId, type Asset } from '../records/records';
 
 async function deliveryFields(): Promise<Field[]> {

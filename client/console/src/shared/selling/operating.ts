@@ -15,7 +15,7 @@ import {
   reasonField,
 } from '../forms/form';
 import type { Action, Share } from '../forms/form';
-import { loadExchangeField } from '../listings/exchange';
+import { loadExchangeField } from '../forms/exchange';
 import { hasPublicListings, publicListing } from '../listings/publicity';
 import { myId, type Asset, type Grant } from '../records/records';
 import { loadChoices } from '../statements/fields';

@@ -1,6 +1,6 @@
 // The question which exchange a trade belongs to.
 import { t } from '../../frame';
-import type { Field } from '../forms/form';
+import type { Field } from './form';
 import { loadRecords } from '../records/records';
 
 export async function loadExchangeField(): Promise<Field> {
