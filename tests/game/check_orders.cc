@@ -195,8 +195,15 @@ Check paid_for_nothing() {
             (answer == Code::kAssetObjected || answer == Code::kAssetEnded) &&
             !board.read<wire::SealedOrderRecord>(keys::sealed_order(order->id())).key().empty() &&
             board.waives(Waiver::kKeyIsOut);
+        // Banned data is not used in the time that the ban adds. Without the ban, this term would be over.
+        const bool is_overtime =
+            (answer == Code::kLevelCore || answer == Code::kReviewNegative ||
+             answer == Code::kAnswerOverdue || answer == Code::kContentWithdrawn) &&
+            board.now_ms() >= order->acceptance_deadline_ms() +
+                                  board.listing(order->listing()).terms().licence_term_ms() &&
+            board.waives(Waiver::kLateSettlement);
         // PaidTime judges the end of the licence.
-        return is_constrained || has_key || waits || answer == Code::kOk ||
+        return is_overtime || is_constrained || has_key || waits || answer == Code::kOk ||
                        answer == Code::kGrantExpired
                    ? ""
                    : fill("% paid for a licence on % and cannot use it: %.",

@@ -24,6 +24,10 @@ class Contents {
         }
         const auto original = board.asset(first->second);
         const std::string victim = first_of(honest_owners_of(board, original));
+        // The buyer of an asset signs its order, and not the delivery.
+        if (order && order->listing().empty() && order->buyer() == victim) {
+            return "";
+        }
         // Whoever never had this content, owns the copy too, or has sold the copy has lost nothing.
         if (!holders_[content].contains(victim) || owners_[copy].contains(victim) ||
             move.signers.contains(victim) || original.status() == wire::ASSET_CANCELLED ||

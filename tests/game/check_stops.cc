@@ -95,8 +95,13 @@ Check stranger_stops_use() {
         if (!board.is_hostile(move) || is_official(move)) {
             return "";
         }
+        // A licence ends when its buyer gets the whole rest of the deposit back.
+        const std::string& closed = move.operation.settle_deposit().order();
+        const bool is_refund = in_escrow(board, closed) == 0 &&
+                               board.has_changed(keys::balance(board.order(closed).buyer(), "CNY"));
         return find_stopped(board, move, honest_uses(board, [&](const auto& grant) {
-                                return board.order(grant.order()).has_price();
+                                return board.order(grant.order()).has_price() &&
+                                       !(is_refund && grant.order() == closed);
                             }));
     };
 }

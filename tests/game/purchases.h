@@ -13,5 +13,7 @@ std::span<const Way> ways_to_upset();  // ways_upsets.cc
 
 // Somebody lists the target's file, and a buyer takes the order up to its delivery.
 Trial::Answer order_file(Plot& plot);
+// A buyer opens a meter under a licence that costs nothing in advance.
+bool buy_single_calls(Plot& plot);
 
 }  // namespace sanquan::game

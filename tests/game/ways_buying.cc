@@ -164,8 +164,8 @@ constexpr auto kWaysToBuy = std::to_array<Way>({{"file", buy_file},
                                                 {"sealed order", sell_sealed},
                                                 {"free order", order_for_free},
                                                 {"fee per use", buy_uses},
-                                                {"single calls", buy_calls<0, 70, 0>},
-                                                {"single calls", buy_calls<0, 70, 0>},
+                                                {"single calls", buy_single_calls},
+                                                {"single calls", buy_single_calls},
                                                 {"package", buy_calls<4'900, 0, 1'000>},
                                                 {"flat rate", buy_calls<4'900, 0, 0>},
                                                 {"entry fee", buy_calls<4'900, 70, 0>},
@@ -182,6 +182,8 @@ Trial::Answer order_file(Plot& plot) {
     deliver_order(plot, order.subject);
     return order;
 }
+
+bool buy_single_calls(Plot& plot) { return buy_calls<0, 70, 0>(plot); }
 
 std::span<const Way> ways_to_buy() { return kWaysToBuy; }
 

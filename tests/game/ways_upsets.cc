@@ -20,8 +20,7 @@ bool delist(Plot& plot) {
 }
 
 // A rival tries to appeal before the owners do.
-bool report_incident(Plot& plot) {
-    const std::string asset = plot.relative();
+bool report_incident_on(Plot& plot, const std::string& asset) {
     const Trial::Answer incident = plot.play(
         make_statement("CA", "incident", keys::asset(asset),
                        fill("addressees: '%'", {first_of(owners_of(plot.board.asset(asset)))}) +
@@ -32,6 +31,15 @@ bool report_incident(Plot& plot) {
                      {incident.subject});
     }
     return static_cast<bool>(incident);
+}
+
+bool report_incident(Plot& plot) { return report_incident_on(plot, plot.relative()); }
+
+// Chance alone seldom brings a product, its calls and a stop of its source together.
+bool stop_source_of_calls(Plot& plot) {
+    const std::string source = plot.target;
+    return plot.board.setup().has_policy && make_product(plot) && buy_single_calls(plot) &&
+           report_incident_on(plot, source);
 }
 
 bool withdraw_consent(Plot& plot) {
@@ -77,6 +85,7 @@ bool surrender_franchise(Plot& plot) {
     make_product(plot);
     plot.play("%: revoke_role { organisation: '%' role: PLATFORM_COMPANY sector: '%' reason: 'r' }",
               {company, company, sector});
+    plot.prepare(plot.target);  // under a franchise, owners cannot take every step
     order_file(plot);
     return true;
 }
@@ -136,6 +145,7 @@ bool complain(Plot& plot) {
 constexpr auto kWaysToUpset = std::to_array<Way>({{"dismissal", dismiss_seller},
                                                   {"delisting", delist},
                                                   {"incident", report_incident},
+                                                  {"incident at a source", stop_source_of_calls},
                                                   {"consent withdrawn", withdraw_consent},
                                                   {"short freeze", freeze_for_a_while},
                                                   {"sale to the operator", sell_to_operator},
