@@ -199,8 +199,7 @@ Verdict clock_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
     }
     const wire::AssetRecord& was = *asset.before;
     const wire::AssetRecord& is = *asset.after;
-    const bool has_other_ties =
-        was.content() != is.content() || (is.derived() && !have_same_owners(was, is));
+    const bool has_other_ties = was.content() != is.content() || !have_same_owners(was, is);
     const bool keeps_standing = is_certified(was.status()) && is_certified(is.status()) &&
                                 was.level() == is.level() && !has_other_ties &&
                                 was.certificate_until_ms() == is.certificate_until_ms();
