@@ -106,7 +106,14 @@ std::string Plot::right_on(const std::string& asset, const std::string& holder) 
              {dice.one_in(4) ? "true" : "false", dice.number({0, 0, 2'500, 4'500}),
               dice.one_in(5) ? "price_min " + cny(100) : ""});
     const std::string owners = has_majority ? hostile_owners_of(board, record) : owners_of(record);
-    return play(make_operation_right(board, owners, asset, holder, terms)).subject;
+    Move move = make_operation_right(board, owners, asset, holder, terms);
+    if (board.setup().is_market && record.derived()) {
+        // A right to a product must end before the rights to its sources.
+        const std::uint64_t shorter_ms = sources_of(board, asset, "").size() * 30 * kDayMs;
+        auto& grant = *move.operation.mutable_grant_right();
+        grant.set_valid_until_ms(grant.valid_until_ms() - shorter_ms);
+    }
+    return play(std::move(move)).subject;
 }
 
 std::string Plot::relative() {

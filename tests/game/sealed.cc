@@ -234,7 +234,8 @@ Check sealing_skipped() {
             required.insert(move.subject);
         }
         const std::string& listing = move.operation.place_order().listing();
-        return required.contains(listing) && seal_of(board, move.subject).content().empty()
+        return required.contains(listing) &&
+                       seal_of(board, order_entering(board, wire::FUNDED)->id()).content().empty()
                    ? fill("% requires sealing, and was ordered without it.", {listing})
                    : "";
     };
