@@ -79,7 +79,9 @@ DataStops data_stops_reaching(const ReadView& view, const Context& context, std:
     add_of_asset(code, Kinship::kSelf);
     add_of_content(asset->content(), code);
     if (!delivered.empty() && delivered != asset->content()) {
-        add_of_content(delivered, code);
+        // The gate refuses earlier content while any asset that has it is stopped.
+        const auto record = peek_data_stops(view, keys::content(delivered));
+        found.insert(found.end(), record->stops().begin(), record->stops().end());
     }
     for (const std::string& other : assets_tied_to(view, code)) {
         add_of_asset(other, Kinship::kSameContent);
