@@ -35,11 +35,12 @@ Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
         return {licence.granted_ms(), licence.valid_from_ms(), {}, std::move(sellers)};
     }
     const auto order = peek_existing<wire::OrderRecord>(view, keys::order(licence.order()));
-    if (const auto calls = peek<wire::CallOffer>(view, keys::call_offer(order->listing()));
-        calls && calls->has_price()) {
+    const auto calls = peek<wire::CallOffer>(view, keys::call_offer(order->listing()));
+    if (calls && calls->has_price()) {
         sellers.push_back(keys::listing(order->listing()));
     }
-    return {order->placed_ms(), term_start(licence, *order), order->delivered(),
+    // Calls are answered from the present content, so no stop of earlier content refuses them.
+    return {order->placed_ms(), term_start(licence, *order), calls ? Bytes() : order->delivered(),
             std::move(sellers)};
 }
 
