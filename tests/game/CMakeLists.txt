@@ -21,7 +21,7 @@ add_test(NAME game_harms_of_version_2
 # The harms that the five rules end.
 add_test(NAME game_harms_of_version_3
          COMMAND sanquan_game --rules 3 --seeds 1..400 --brief
-                 --expect stopped-data-sold --expect dismissed-seller-sells --expect ended-franchise-sells
+                 --expect stopped-data-sold:open_meter --expect dismissed-seller-sells --expect ended-franchise-sells
                  --expect free-order-binds --expect fee-never-paid --expect clock-runs-on
                  --expect complaint-costs-time --expect paid-unseen --expect asset-without-data
                  --expect majority-pays-itself --expect claim-skips-owner --expect silence-decides

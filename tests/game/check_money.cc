@@ -73,13 +73,15 @@ class Shares {
             order && !order->listing().empty()) {
             Claims& claims = delivered_[order->id()];
             claims.is_owners_price = false;
+            waive_for_seller(board, claims, order->seller());
             claims.refunded = claims.payment.price - fen(order->price().amount());
             return in_escrow(board, order->id()) > 0 ? "" : find_unmet(board, claims);
         }
         if (const auto& use = move.operation.record_use(); use.has_paid()) {
-            return find_unmet(
-                board, claims_on(board, {board.grant(use.grant()).asset(), use.grant(), move.sender,
-                                         fen(use.paid().amount())}));
+            Claims claims = claims_on(board, {board.grant(use.grant()).asset(), use.grant(),
+                                              move.sender, fen(use.paid().amount())});
+            waive_for_seller(board, claims, board.order(board.grant(use.grant()).order()).seller());
+            return find_unmet(board, claims);
         }
         const auto& sale = move.operation.trade_ownership();
         if (!sale.has_price()) {
@@ -91,10 +93,8 @@ class Shares {
                             ? claims_on(board, {sale.asset(), "", sale.buyer(), paid})
                             : ordered->second;
         claims.refunded = claims.payment.price - paid;
-        // The seller of a product gets what the shares of its sources leave.
-        if (board.asset(sale.asset()).derived() && move.signers.contains(sale.seller()) &&
-            board.waives(Waiver::kPromisedAway)) {
-            claims.of_owners[sale.seller()].default_points = 0;
+        if (move.signers.contains(sale.seller())) {
+            waive_for_seller(board, claims, sale.seller());
         }
         return find_unmet(board, claims);
     }
@@ -160,6 +160,15 @@ class Shares {
             waive_if_promised_away(claims, product.owners(0).organisation());
         }
         return claims;
+    }
+
+    // The seller of a product gets what is left by the shares that it has signed for.
+    static void waive_for_seller(const Board& board, Claims& claims, const std::string& seller) {
+        const auto own = claims.of_owners.find(seller);
+        if (own != claims.of_owners.end() && board.asset(claims.payment.asset).derived() &&
+            board.waives(Waiver::kPromisedAway)) {
+            own->second = {.least_price = own->second.least_price, .may_get_nothing = true};
+        }
     }
 
     // A product's only owner has accepted the shares of its sources. From a price of its own it gets
