@@ -5,10 +5,12 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
+#include "contracts/policy/trade_stops.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/content_keys.h"
+#include "ledger/model/stop_keys.h"
 
 namespace sanquan::contracts::content_door {
 namespace {
@@ -108,7 +110,20 @@ Verdict note_licensed(Passage& passage, const std::string& code) {
         return !is_licensed(passage.overlay, passage.context, twin) &&
                !has_more_content(passage.overlay, twin, {});
     };
-    licensed.erase(std::remove_if(licensed.begin(), licensed.end(), is_idle), licensed.end());
+    // A twin's stops reach the others through this list, so it stays for the time that their licences have gained.
+    // In a full list it stays only while an office's stop runs, because a seller could otherwise fill the list for good.
+    const bool is_full = licensed.size() >= kTiedAssetsMax;
+    const auto passes_stops_on = [&](const std::string& twin) {
+        return passage.context.has(Change::kOneClock) &&
+               exists(passage.overlay, keys::stop_watch(keys::asset(twin))) &&
+               (!is_full ||
+                !trade_stops_for_strangers(passage.overlay, passage.context, twin).empty());
+    };
+    licensed.erase(std::remove_if(licensed.begin(), licensed.end(),
+                                  [&](const std::string& twin) {
+                                      return is_idle(twin) && !passes_stops_on(twin);
+                                  }),
+                   licensed.end());
     if (licensed.size() >= kTiedAssetsMax) {
         return refuse(Code::kCopiesFull, {fact("asset", code)},
                       {fact("asset", licensed[0]), fact("at_most", std::uint64_t{kTiedAssetsMax})});
