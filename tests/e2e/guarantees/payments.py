@@ -58,7 +58,7 @@ def an_objection_holds_the_price(play):
 
     play.do(KA, "object_to_asset", asset=shop.asset, reason="taken from another", evidence=digest("tip"))
     play.refused("ASSET_OBJECTED", shop.seller, "settle_order", order=order)
-    expect("the order shows that the seller is paid after the term", then() == "SELLER_PAID")
+    expect("the order shows that the price waits for a decision", then() == "DECISION_AWAITED")
     play.do(SA, "resolve_objection", asset=shop.asset, objector=KA, upheld=True, reason="proven")
     play.do(shop.owner, "appeal_objection", asset=shop.asset, objector=KA, reason="mine", evidence=digest("deed"))
     play.refused("PRICE_HELD", shop.seller, "settle_order", order=order)

@@ -11,7 +11,7 @@ from openapi import Document
 from .orders import Shop
 from .play import EX, IA, KA, Play, cny, digest, later
 
-ROUTES_OF_SERVERS = {"/v1/access", "/v1/market/orders", "/v1/market/orders/{id}", "/v1/meters", "/v1/meters/{id}"}
+ROUTES_OF_SERVERS = {"/v1/access", "/v1/market/orders", "/v1/market/orders/{id}", "/v1/meters", "/v1/meters/{id}", "/v1/deposits"}
 
 
 class Server:
