@@ -56,7 +56,7 @@ thresholds are this project's choices.
 | status | rows | meaning |
 |---|---|---|
 {statuses}
-Each row links to a test that plays it through the command line on a running network with rules version 3. This test, which is
+Each row links to a test that plays it through the command line on a running network with the newest rules. This test, which is
 part of `./check --all`, performs the operations, provokes the refusals and reads the views that the row lists.
 To watch one row, or to create a network with the same rules:
 
