@@ -1,4 +1,6 @@
 // The door for content that changes or appears again. An asset without ties passes after one read.
+#include <tuple>
+
 #include "contracts/core/explain.h"
 #include "contracts/core/rows.h"
 #include "contracts/doors/content/guards.h"
@@ -33,6 +35,10 @@ Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& 
     }
     if (written.before) {
         return kPass;
+    }
+    // A stop reaches the other twins only through their list. A full list must not refuse an office's statement.
+    if (passage.context.has(Change::kOneGate) && binds_twins(passage.overlay, statement.asset())) {
+        std::ignore = note_licensed(passage, statement.asset());
     }
     if (form == "deletion-certificate") {
         return guard_deletion(passage, statement);
