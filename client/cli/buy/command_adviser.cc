@@ -78,8 +78,11 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
                                 "无法写入 {0}；请更换 --voucher", facts.subject);
         case trade::BuyObstacle::kNoLicence:
             return context_.say(
-                "{0} cannot be downloaded; `sanquan market search` finds a licence to buy",
-                "无法下载 {0}；可用 `sanquan market search` 查找在售的许可", facts.subject);
+                "{0} cannot be downloaded; `sanquan market search` finds a licence to buy. If an "
+                "office revoked yours, `sanquan waiting` shows how to appeal",
+                "无法下载 {0}；可用 `sanquan market search` "
+                "查找在售的许可。许可被主管部门撤销的，可用 `sanquan waiting` 查看如何申诉",
+                facts.subject);
         case trade::BuyObstacle::kUseSpent:
             return context_.say("To spend another use, delete {0} and run the command again.",
                                 "如需再消耗一次使用次数，请删除 {0} 后重新运行本命令。",

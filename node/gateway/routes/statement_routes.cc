@@ -142,9 +142,14 @@ Result<Answer> list_stops(const RouteContext& context, const Call& call,
     json::array stops;
     if (asked.has(contracts::Change::kStopsEnd)) {
         for (const contracts::Stop& stop : contracts::stops_on(*state.view, asked, *subject)) {
-            if (sees_stop(state, stop, *viewer)) {
-                json::object shown = stop_json(state, asked, stop, *viewer);
+            json::object shown = stop_json(state, asked, stop, *viewer);
+            const bool is_seen = sees_stop(state, stop, *viewer);
+            if (is_seen) {
                 add_open_appeals(context.ledger, state, asked, stop, *viewer, shown);
+            }
+            // A licensee needs the name of a stop to appeal it, although it may not read the reason.
+            const json::value* may_appeal = shown.if_contains("may_appeal");
+            if (is_seen || (may_appeal != nullptr && may_appeal->as_bool())) {
                 stops.push_back(std::move(shown));
             }
         }

@@ -122,8 +122,9 @@ Result<std::vector<Cell>> Account::book(const Row& row) {
     return line_of(id_of(row.place), row.place.height, row.time, kind_cell(row.kind), party,
                    unless_hidden(row.is_partial, counterparty_of(row, party)), row.asset,
                    unless_hidden(row.is_partial, row.subject),
-                   unless_hidden(row.hides_origin,
-                                 is_claim(row) ? row.reference + ": " + row.detail : row.reference),
+                   unless_hidden(row.hides_origin, is_claim(row) && !row.detail.empty()
+                                                       ? row.reference + ": " + row.detail
+                                                       : row.reference),
                    currency, moved.is_debit ? amount : Cell(), moved.is_debit ? Cell() : amount,
                    balance, row.transaction.hex());
 }

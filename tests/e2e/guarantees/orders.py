@@ -73,6 +73,9 @@ def paid_time(play):
     [licence] = [grant for grant in grants if grant["id"] == facts(settled)["usage_grant"]]
     gained = int(licence["effective_until_ms"]) - int(licence["grant"]["valid_until_ms"])
     expect(f"the licence gains the freeze's 200 s: {gained} ms", 100_000 < gained < 300_000)
+    stops = play.get(f"/v1/stops?subject=asset/{shop.asset}", shop.buyer)["stops"]
+    expect(f"the licensee finds the stop that it may appeal, without its reason: {stops}",
+           [(stop["may_appeal"], "reason" in stop) for stop in stops] == [(True, False)])
 
 
 def money_back(play):
