@@ -38,6 +38,11 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
     add("price", paint(context, 'b',
                        sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
                                                   : trade::price_words(context, offer.price)));
+    if (offer.listed_price) {
+        text += context.say("You agreed this price with the seller. The listed price is {0}.\n",
+                            "此价格由本方与卖方磋商议定，挂牌价为 {0}。\n",
+                            trade::price_words(context, *offer.listed_price));
+    }
     if (offer.first_fee) {
         text += context.say("The price includes the fee of {0} for the first download.\n",
                             "价格已含首次下载的使用费 {0}。\n",

@@ -133,6 +133,7 @@ Result<wire::PlaceOrder> make_order(Buyer& buyer, const OrderOptions& options, c
     wire::PlaceOrder order;
     order.set_client_reference(reference);
     order.set_listing(offer.id);
+    order.set_negotiation(offer.negotiation);
     SANQUAN_TRY_ASSIGN(*order.mutable_purpose(), choose_purpose(buyer, options, offer));
     if (options.sealed || offer.requires_sealing) {
         SANQUAN_TRY(check_sealed_offer(buyer, offer));

@@ -28,6 +28,9 @@ struct Offer {
     bool becomes_deposit = false;          // the price stays in escrow, and calls draw it down
     std::optional<wire::Money> first_fee;  // the fee per use that the order pays for its download
     wire::Money price;                     // of an order: the listed one and that fee
+    // With an agreed price (agreed_price.h), `terms`, `price` and `listing` hold that one instead.
+    std::optional<wire::Money> listed_price;
+    std::string negotiation;  // that a new order uses
     // As the API has them, for display.
     boost::json::object listing;
     boost::json::object about;

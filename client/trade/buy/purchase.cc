@@ -11,6 +11,7 @@
 #include "client/support/patience.h"
 #include "client/support/progress.h"
 #include "client/support/visible.h"
+#include "client/trade/buy/agreed_price.h"
 #include "client/trade/buy/voucher_file.h"
 #include "ledger/crypto/digest.h"
 
@@ -114,6 +115,7 @@ class Purchase {
         if (!options_.complaint.empty()) {
             return no_such_order(session_, reference());
         }
+        SANQUAN_TRY_ASSIGN(offer_, load_agreed_offer(buyer_, offer_));
         show_terms(options_.sealed || offer_.requires_sealing);
         SANQUAN_TRY(make_order(buyer_, options_, offer_, reference()));
         if (const Status checked = options_.order_anyway ? Status() : check_deliverable();
@@ -145,6 +147,7 @@ class Purchase {
         }
         if (!has_shown_terms_ && status() != wire::DELIVERY_ACCEPTED) {
             if (!order_.buys_ownership()) {
+                offer_ = offer_as_ordered(offer_, order_);
                 show_terms(order_.is_sealed());
             }
             listener_.on_continued(order_);

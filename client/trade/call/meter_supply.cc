@@ -6,6 +6,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
+#include "client/trade/buy/agreed_price.h"
 #include "ledger/model/meter_messages.h"
 #include "ledger/model/wire_keys.h"
 
@@ -64,17 +65,30 @@ Status MeterSupply::take_limit() {
     }
     for (const wire::Money& price : {offer_.terms.price(), calls_.price()}) {
         if (!amount_of(price).is_zero() && price.currency() != budget_.currency) {
+            SANQUAN_TRY_ASSIGN(const Offer agreed, load_agreed_offer(buyer_, offer_));
             return buyer_.stop(Code::kCallLimitNeeded, CallObstacle::kLimitNeeded,
-                               {price.currency(), &offer_});
+                               {price.currency(), &agreed});
         }
     }
+    return {};
+}
+
+// An order uses its negotiation up, so afterwards only the order tells what counts against the limit.
+Status MeterSupply::load_licence_offer(const std::string& reference) {
+    SANQUAN_TRY_ASSIGN(const std::string id, find_order(buyer_, reference));
+    if (id.empty()) {
+        SANQUAN_TRY_ASSIGN(licence_offer_, load_agreed_offer(buyer_, offer_));
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer_, id));
+    licence_offer_ = order.record.listing() == offer_.id ? offer_as_ordered(offer_, order) : offer_;
     return {};
 }
 
 // A licence is of no use unless the limit also leaves room for one call.
 Status MeterSupply::check_limit_covers(const std::string& reference, Amount paid) const {
     CallBudget after = budget_;
-    after.licences[reference] = amount_of(offer_.terms.price());
+    after.licences[reference] = amount_of(licence_offer_.terms.price());
     SANQUAN_TRY_ASSIGN(after.spent, after.spent.plus(paid));
     SANQUAN_TRY_ASSIGN(const Amount committed, after.committed());
     return committed <= after.limit && calls_for(after.left_after({})) > 0 ? Status()
@@ -84,7 +98,7 @@ Status MeterSupply::check_limit_covers(const std::string& reference, Amount paid
 Result<wire::PlaceOrder> MeterSupply::make_licence_order(const std::string& reference) {
     OrderOptions options;
     options.purpose = options_.purpose;
-    return make_order(buyer_, options, offer_, reference);
+    return make_order(buyer_, options, licence_offer_, reference);
 }
 
 Result<std::string> MeterSupply::order_licence(const std::string& reference) {
@@ -95,14 +109,14 @@ Result<std::string> MeterSupply::order_licence(const std::string& reference) {
 
 // ORDER: the price is in the budget before the order is placed, so that a kill cannot hide it from the limit.
 Status MeterSupply::agree(const std::string& reference, bool is_ordered) {
-    listener_.on_terms(offer_);
+    listener_.on_terms(licence_offer_);
     if (!is_ordered) {
         SANQUAN_TRY(make_licence_order(reference));
         SANQUAN_TRY(check_call_service(buyer_, offer_));
     }
-    SANQUAN_TRY(listener_.confirm_calls(offer_, {budget_.limit, budget_.currency}));
+    SANQUAN_TRY(listener_.confirm_calls(licence_offer_, {budget_.limit, budget_.currency}));
     budget_.reference = reference;
-    budget_.licences[reference] = amount_of(offer_.terms.price());
+    budget_.licences[reference] = amount_of(licence_offer_.terms.price());
     return save_budget(folder_, budget_);
 }
 
@@ -203,6 +217,7 @@ Status MeterSupply::open_next(const std::string& reference) {
             return buyer_.stop(Code::kCallWindowFull, CallObstacle::kWindowFull,
                                {.offer = &offer_});
         }
+        SANQUAN_TRY(load_licence_offer(reference));
         SANQUAN_TRY(check_limit_covers(reference, latest.paid));
         SANQUAN_TRY_ASSIGN(const Order order, obtain_order(reference));
         SANQUAN_TRY_ASSIGN(id, open_meter(order, budget_.left_after(latest.paid)));

@@ -72,6 +72,7 @@ class MeterSupply {
     [[nodiscard]] tl::unexpected<Error> limit_reached() const;
     [[nodiscard]] std::uint64_t calls_for(Amount money) const;
 
+    Status load_licence_offer(const std::string& reference);
     Result<wire::PlaceOrder> make_licence_order(const std::string& reference);
     Result<std::string> order_licence(const std::string& reference);
     Status agree(const std::string& reference, bool is_ordered);
@@ -90,6 +91,7 @@ class MeterSupply {
     CallWindow& window_;
     std::filesystem::path folder_;
     CallBudget budget_;
+    Offer licence_offer_;  // `offer_` at the price of the licence in hand
 };
 
 }  // namespace sanquan::trade

@@ -77,6 +77,19 @@ TEST_CASE_METHOD(Calling,
     CHECK(seller.signed_for() == answered + 1 + answered);
 }
 
+TEST_CASE_METHOD(Calling, "call: the agreed price counts against the limit, in later meters too") {
+    *ledger.terms.mutable_price() = fen(600);
+    ledger.conclude("N-1", fen(400));
+    chosen.limit = {Amount(500), "CNY"};
+    get_answers(1);
+    CHECK(amount_of(ledger.order().record.price()).to_string() == "400");
+    CHECK(ledger.negotiations.at("N-1").used());
+    claim_all_and_close(ledger.meters.begin()->first);
+    caller.reset();
+    get_answers(1);
+    CHECK(ledger.meters.size() == 2);
+}
+
 TEST_CASE_METHOD(Calling, "call: ending meter after meter earns a seller nothing more") {
     const unsigned answered = GENERATE(0U, 7U);
     get_answers(answered);

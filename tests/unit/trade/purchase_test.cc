@@ -21,6 +21,19 @@ TEST_CASE_METHOD(Buying, "purchase: it asks before it pays, and a second run pay
     CHECK(ledger.done.empty());
 }
 
+TEST_CASE_METHOD(Buying, "purchase: it pays the lowest agreed price that it may use") {
+    ledger.conclude("N-1", fen(450));
+    ledger.conclude("N-2", fen(400));
+    ledger.conclude("N-3", fen(1)).set_used(true);
+    ledger.conclude("N-4", fen(1)).set_state(wire::VERIFIED);
+    ledger.conclude("N-5", fen(1)).set_listing("L-2");
+    ledger.conclude("N-6", fen(1)).set_consumer("X-OTHER");
+    options.max_price = {Amount(400), "CNY"};
+    REQUIRE(buy() == "OK");
+    CHECK(amount_of(ledger.order().record.price()).to_string() == "400");
+    CHECK(ledger.negotiations.at("N-2").used());
+}
+
 TEST_CASE_METHOD(Buying, "purchase: an unfit offer is not ordered") {
     SECTION("paused") {
         ledger.listing["effective_status"] = "PAUSED";

@@ -52,12 +52,23 @@ class ScriptedLedger final : public Ledger {
     boost::json::object own{{"already_bought", false}, {"reference", "first"}};
     std::map<std::string, boost::json::object> answers;  // to other targets
     std::map<std::string, Order> orders;
+    std::map<std::string, wire::NegotiationRecord> negotiations;
     boost::json::object deposit;  // of every order
     std::map<std::string, ScriptedMeter> meters;
     std::map<std::string, Code> refusals;  // by the operation's name
     std::function<void(const wire::Operation&)> after = [](const auto&) {};
     bool loses_next_receipt = false;
     std::string done;  // the names of the accepted operations
+
+    wire::NegotiationRecord& conclude(const std::string& id, const wire::Money& price) {
+        wire::NegotiationRecord& record = negotiations[id];
+        record.set_id(id);
+        record.set_listing("L-1");
+        record.set_consumer(member_.id);
+        record.set_state(wire::FINALIZED);
+        *record.mutable_price() = price;
+        return record;
+    }
 
     Order& order() { return orders.at("O-" + std::to_string(orders.size())); }
     [[nodiscard]] const Member& member() const override { return member_; }
@@ -106,6 +117,13 @@ class ScriptedLedger final : public Ledger {
             about["content"] = to_hex(content);
             return last == "purchase" ? own : Object{{"listing", listing}, {"about", about}};
         }
+        if (target.ends_with("negotiation/")) {
+            boost::json::array records;
+            for (const auto& entry : negotiations) {
+                records.emplace_back(Object{{"record", to_json(entry.second)}});
+            }
+            return Object{{"records", records}};
+        }
         if (target.starts_with("/v1/services/")) {
             return Object{
                 {"service", Object{{"address", "127.0.0.1:1"}, {"tls_key", std::string(64, 'a')}}}};
@@ -142,6 +160,9 @@ class ScriptedLedger final : public Ledger {
         id = "O-" + std::to_string(orders.size() + 1);
         if (!subjects_.emplace(placed.client_reference(), id).second) {
             return Code::kReferenceUsed;
+        }
+        if (!placed.negotiation().empty()) {
+            negotiations.at(placed.negotiation()).set_used(true);
         }
         wire::OrderRecord& record = orders[id].record;
         record.set_id(id);
