@@ -124,7 +124,22 @@ def join_from_afar(offices: Offices) -> pathlib.Path:
     shows(offices.run("approve", str(file), "--as", "informatisation-authority"), "Already registered")
     shows(offices.run("approve", str(file), "--as", "data-exchange"), "Already a member")
     expect("it is a member", offices.answer("join", "lake-weather", folder=home)["member"])
+    name_by_alias(offices)
     return home
+
+
+def name_by_alias(offices: Offices) -> None:
+    """A profile finds an alias that it lacks in the register, unless two organisations fit."""
+    offices.network.agreed()
+    home = offices.network.directory / "namesake"
+    home.mkdir()
+    offices.run("join", "lake-port", "--name", "湖区气象", "--network", str(offices.network.root / "client.toml"), folder=home)
+    shows(offices.run("org", "show", "湖区气象", folder=home), CREDIT_CODE)
+    offices.run("approve", str(home / "lake-port.application.json"), "--as", "informatisation-authority", answers="y\n")
+    offices.network.agreed()
+    shows(offices.run("org", "show", "lake-port", folder=offices.network.directory / "applicant"), "X-LAKE-PORT")
+    shows(offices.run("org", "issue-money", "--to", "湖区气象", "--money", "1.00:CNY", "--reference", "namesake",
+                      "--as", "settlement-bank", code=2), "several organisations", CREDIT_CODE, "X-LAKE-PORT")
 
 
 def approve(bin_dir: str) -> None:

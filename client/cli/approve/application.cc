@@ -1,7 +1,6 @@
 #include "client/cli/approve/application.h"
 
 #include <boost/json/serialize.hpp>
-#include <cctype>
 #include <sstream>
 #include <string_view>
 #include <utility>
@@ -11,6 +10,7 @@
 #include "client/cli/shell/record_text.h"
 #include "client/import/catalogues/decode.h"
 #include "client/import/catalogues/loose_json.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
@@ -119,23 +119,6 @@ Result<Application> application_in(const Chain& chain, const json::object& file)
 }
 
 }  // namespace
-
-std::string alias_for_name(const std::string& name) {
-    std::string alias;
-    for (const char letter : name) {
-        const auto byte = static_cast<unsigned char>(letter);
-        if (byte >= 0x80 || std::isalnum(byte) != 0) {
-            alias.push_back(byte >= 0x80 ? letter : static_cast<char>(std::tolower(byte)));
-        } else if (!alias.empty() && alias.back() != '-') {
-            alias.push_back('-');
-        }
-    }
-    alias.erase(alias.find_last_not_of('-') + 1);
-    // SECURITY: an alias takes precedence over an id, so it must not look like one.
-    const bool is_usable = alias.size() <= limits::kNameBytesMax && check_utf8(alias) &&
-                           visible(alias) == alias && !check_organisation_id(alias);
-    return is_usable ? alias : std::string();
-}
 
 Result<std::string> signed_application(const Chain& chain, Application application,
                                        const SigningKey& key) {

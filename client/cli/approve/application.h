@@ -20,9 +20,6 @@ struct Application {
     wire::RegisterOrganisation organisation;
 };
 
-// A name as one word for a command line: "Lake Weather" is "lake-weather". Empty if the word could be taken for an id.
-std::string alias_for_name(const std::string& name);
-
 // The file's text. `key` becomes the organisation's only key.
 Result<std::string> signed_application(const Chain& chain, Application application,
                                        const SigningKey& key);

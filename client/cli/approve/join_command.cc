@@ -10,6 +10,7 @@
 #include "client/cli/queries/standing.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/key_choice.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
@@ -25,7 +26,6 @@
 namespace sanquan::cli {
 namespace {
 
-constexpr std::size_t kNameDigestDigits = 16;
 constexpr std::size_t kDivisionStart = 2;  // in a credit code
 constexpr std::size_t kDivisionDigits = 6;
 
@@ -102,10 +102,7 @@ Result<std::string> applicant_id(const Context& context, const client::Profile& 
     if (std::string known = profile.organisation_id(alias); known != alias) {
         return known;
     }
-    const std::string spelt = "X-" + in_capitals(alias);
-    const std::string digest = hash(HashAlgorithm::kSha256, {alias}).hex();
-    return check_organisation_id(spelt) ? spelt
-                                        : "X-N" + in_capitals(digest.substr(0, kNameDigestDigits));
+    return id_for_alias(alias);
 }
 
 // The smallest listed division around the one in the credit code; otherwise that of the informatisation authority.

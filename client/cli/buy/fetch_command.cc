@@ -5,6 +5,7 @@
 #include "client/cli/buy/purchase_text.h"
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/shell/command.h"
+#include "client/support/aliases.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/fetch.h"
@@ -52,8 +53,7 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     SANQUAN_TRY_ASSIGN(flags.max_price, parse_money_flag(context, flags.max_price_text));
     SANQUAN_TRY_ASSIGN(flags.pay, parse_money_flag(context, flags.pay_text));
     if (!flags.from.empty()) {
-        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-        flags.from = profile->organisation_id(flags.from);
+        SANQUAN_TRY_ASSIGN(flags.from, organisation_named(context, flags.from));
     }
     FetchDialogue dialogue(context, flags);
     const trade::FetchReport report = trade::fetch(buyer, flags, dialogue);

@@ -9,6 +9,7 @@
 
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/patience.h"
@@ -69,8 +70,8 @@ Result<std::string> parameter_value(Context& context, client::LedgerClient& ledg
         return period_value(context, ledger, name, text);
     }
     if (name == "party") {
-        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-        return known_id(ledger, "/v1/organisations/", profile->organisation_id(text));
+        SANQUAN_TRY_ASSIGN(const std::string party, organisation_named(context, text));
+        return known_id(ledger, "/v1/organisations/", party);
     }
     if (name == "asset") {
         return known_id(ledger, "/v1/assets/", text);

@@ -5,6 +5,7 @@
 
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/shell/input.h"
+#include "client/support/aliases.h"
 #include "client/support/directory.h"
 #include "ledger/base/rfc3339.h"
 
@@ -20,11 +21,12 @@ Result<json::value> parse_money(const Context& context, const std::string& text)
 }
 
 // One right operand as the ledger takes it. What is not understood stays as it is, for the ledger to judge.
-std::string ledger_operand(Context& context, const client::Profile& profile,
-                           const std::string& operand, const std::string& relation,
-                           const std::string& text) {
+Result<std::string> ledger_operand(Context& context, const std::string& operand,
+                                   const std::string& relation, const std::string& text) {
     if (operand == "recipient") {
-        return profile.organisation_id(text);
+        // A recipient is free text that each use must repeat, so the register is not asked.
+        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+        return profile->organisation_id(text);
     }
     if (operand == "spatial" && text != "CN") {
         return context.directory().region_code(text).value_or(text);
@@ -40,7 +42,7 @@ std::string ledger_operand(Context& context, const client::Profile& profile,
 }
 
 // "X-ORG:2500" as {organisation, basis_points}; "TAX:X-ORG:300" with its part.
-Result<json::value> parse_share(const client::Profile& profile, const std::string& text) {
+Result<json::value> parse_share(Context& context, const std::string& text) {
     json::object share;
     std::string rest = text;
     const auto last = rest.rfind(':');
@@ -54,13 +56,13 @@ Result<json::value> parse_share(const client::Profile& profile, const std::strin
         share["part"] = rest.substr(0, first);
         rest = rest.substr(first + 1);
     }
-    share["organisation"] = profile.organisation_id(rest);
+    SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, rest));
+    share["organisation"] = id;
     return json::value(std::move(share));
 }
 
 // "count:lteq:5", "purpose:isAnyOf:research,health", "payAmount:lteq:5.00:CNY"; a time may hold colons.
-Result<json::value> parse_constraint(Context& context, const client::Profile& profile,
-                                     const std::string& text) {
+Result<json::value> parse_constraint(Context& context, const std::string& text) {
     const auto first = text.find(':');
     const auto second = first == std::string::npos ? first : text.find(':', first + 1);
     if (second == std::string::npos) {
@@ -84,8 +86,10 @@ Result<json::value> parse_constraint(Context& context, const client::Profile& pr
     json::array values;
     for (std::size_t start = 0; start <= rest.size();) {
         const auto end = std::min(rest.find(',', start), rest.size());
-        values.emplace_back(
-            ledger_operand(context, profile, operand, relation, rest.substr(start, end - start)));
+        SANQUAN_TRY_ASSIGN(
+            const std::string value,
+            ledger_operand(context, operand, relation, rest.substr(start, end - start)));
+        values.emplace_back(value);
         start = end + 1;
     }
     constraint["right_operand"] = std::move(values);
@@ -120,8 +124,7 @@ Result<json::value> parse_leg(const Context& context, const std::string& text) {
     return json::value(std::move(leg));
 }
 
-Result<json::value> parse_value(Context& context, const client::Profile& profile,
-                                const FieldFlag& field, const std::string& text) {
+Result<json::value> parse_value(Context& context, const FieldFlag& field, const std::string& text) {
     const auto as_json = [](const std::string& code) { return json::value(json::string(code)); };
     switch (field.kind) {
         case FieldKind::kText:
@@ -133,7 +136,7 @@ Result<json::value> parse_value(Context& context, const client::Profile& profile
             return json::value(json::string(text));
         case FieldKind::kOrganisation:
         case FieldKind::kSigners:
-            return json::value(json::string(profile.organisation_id(text)));
+            return organisation_named(context, text).map(as_json);
         case FieldKind::kSector:
             return context.directory().sector_code(text).map(as_json);
         case FieldKind::kRegion:
@@ -151,9 +154,9 @@ Result<json::value> parse_value(Context& context, const client::Profile& profile
         case FieldKind::kLegs:
             return parse_leg(context, text);
         case FieldKind::kShares:
-            return parse_share(profile, text);
+            return parse_share(context, text);
         case FieldKind::kConstraints:
-            return parse_constraint(context, profile, text);
+            return parse_constraint(context, text);
     }
     return fail(Code::kInternal);
 }
@@ -191,7 +194,7 @@ Result<json::array> parse_values(Context& context, const client::Profile& profil
             list.insert(list.end(), operations.begin(), operations.end());
             continue;
         }
-        SANQUAN_TRY_ASSIGN(auto value, parse_value(context, profile, field, text));
+        SANQUAN_TRY_ASSIGN(auto value, parse_value(context, field, text));
         list.push_back(std::move(value));
     }
     if (field.kind == FieldKind::kSigners) {

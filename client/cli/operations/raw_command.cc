@@ -6,6 +6,7 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/input.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/aliases.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
 #include "client/support/wait_notice.h"
@@ -91,6 +92,7 @@ Status get(Context& context, const GetFlags& flags) {
 
 Status commit_bid(Context& context, const BidFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const std::string bidder, organisation_named(context, flags.bidder));
     const std::string salt = flags.salt.empty() ? to_hex(random_bytes(kDigestBytes)) : flags.salt;
     SANQUAN_TRY_ASSIGN(const auto price,
                        context.directory().parse_money(flags.amount + ':' + flags.currency));
@@ -101,8 +103,7 @@ Status commit_bid(Context& context, const BidFlags& flags) {
         {"proposal", flags.proposal},
         {"salt", salt}};
     SANQUAN_TRY(from_json(opening, reveal));
-    const Digest commitment =
-        bid_commitment(profile->chain, profile->organisation_id(flags.bidder), reveal);
+    const Digest commitment = bid_commitment(profile->chain, bidder, reveal);
     show(context, {{"commitment", commitment.hex()}, {"salt", salt}},
          context.say("commitment {0}\nsalt, to be kept until the reveal {1}\n",
                      "承诺值 {0}\n盐值（请保存至开标） {1}\n", commitment.hex(), salt));

@@ -6,6 +6,7 @@
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/aliases.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 #include "client/support/write_file.h"
@@ -162,7 +163,8 @@ Status send_operations(Context& context, std::vector<wire::Operation> operations
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     std::vector<std::string> signers = {profile->organisation_id(options.as)};
     for (const auto& organisation : options.also) {
-        signers.push_back(profile->organisation_id(organisation));
+        SANQUAN_TRY_ASSIGN(const std::string cosigner, organisation_named(context, organisation));
+        signers.push_back(cosigner);
     }
     client::TransactionBuilder builder(profile->chain, signers.front());
     for (const auto& organisation : signers) {

@@ -9,6 +9,7 @@
 
 #include "client/cli/queries/standing.h"
 #include "client/cli/shell/confirm.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -135,7 +136,7 @@ class AccountDecision {
     [[nodiscard]] bool holder_signs() const {
         return office_ == request_.signer() ||
                std::ranges::any_of(sending_.also, [&](const std::string& name) {
-                   return profile_.organisation_id(name) == request_.signer();
+                   return organisation_named(context_, name).value_or(name) == request_.signer();
                });
     }
 

@@ -11,6 +11,7 @@
 #include "client/cli/policy/notation.h"
 #include "client/cli/policy/rows.h"
 #include "client/cli/shell/command.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/file_digest.h"
 #include "client/support/reader.h"
@@ -59,7 +60,6 @@ Status fill_values(Context& context, const AttestFlags& flags, const wire::Form&
 
 Status fill_terms(Context& context, const AttestFlags& flags, const wire::Form& form,
                   wire::MakeStatement& terms) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     terms.set_form(flags.form);
     terms.set_answers(flags.answers);
     terms.set_negative(flags.negative);
@@ -70,7 +70,7 @@ Status fill_terms(Context& context, const AttestFlags& flags, const wire::Form& 
         terms.set_subject("network");
     }
     for (const std::string& addressee : flags.addressees) {
-        terms.add_addressees(profile->organisation_id(addressee));
+        SANQUAN_TRY_ASSIGN(*terms.add_addressees(), organisation_named(context, addressee));
     }
     if (!flags.until.empty()) {
         SANQUAN_TRY_ASSIGN(const auto until_ms, parse_time_ms(context, flags.until));

@@ -8,6 +8,7 @@
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/shell/command.h"
+#include "client/support/aliases.h"
 #include "client/support/directory.h"
 
 namespace sanquan::cli {
@@ -24,9 +25,9 @@ struct FranchiseFlags {
 
 Result<wire::RevokeRole> loss_of_franchise(Context& context, const FranchiseFlags& flags,
                                            const std::string& company) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const std::string company_id, organisation_named(context, company));
     wire::RevokeRole revocation;
-    revocation.set_organisation(profile->organisation_id(company));
+    revocation.set_organisation(company_id);
     revocation.set_role(wire::PLATFORM_COMPANY);
     SANQUAN_TRY_ASSIGN(*revocation.mutable_sector(), context.directory().sector_code(flags.sector));
     revocation.set_reason(flags.reason);

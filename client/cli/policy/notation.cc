@@ -6,6 +6,7 @@
 
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/aliases.h"
 #include "client/support/directory.h"
 #include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
@@ -45,6 +46,13 @@ Result<std::string> subject_key(Context& context, const std::string& typed,
     if (std::ranges::count(form.subjects(), "node") > 0) {
         return "node/" + typed;
     }
+    const auto named = organisation_named(context, typed);
+    if (named && check_organisation_id(*named)) {
+        return "organisation/" + *named;
+    }
+    if (!named && named.error().code == Code::kBadRequest) {
+        return tl::unexpected(named.error());
+    }
     return fail(
         Code::kBadRequest,
         context.say("{0}: give an asset code, an organisation, a sector, an id from a receipt, or "
@@ -82,8 +90,7 @@ Result<std::string> ledger_value(Context& context, const wire::FormField& field,
         return date_text({time_ms}, context.zone);
     }
     if (field.type() == wire::FIELD_ORGANISATION) {
-        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-        return profile->organisation_id(typed);
+        return organisation_named(context, typed);
     }
     if (field.type() == wire::FIELD_RECORD) {
         return subject_key(context, typed);

@@ -11,6 +11,7 @@
 #include "client/cli/policy/notation.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -43,10 +44,12 @@ std::string moment_text(const Context& context, std::uint64_t time_ms) {
 }
 
 Result<std::string> statements_target(Context& context, const StatementFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     std::string target = "/v1/statements?";
     for (const auto& [name, typed] : flags.filters) {
-        std::string value = name == "by" ? profile->organisation_id(typed) : typed;
+        std::string value = typed;
+        if (name == "by") {
+            SANQUAN_TRY_ASSIGN(value, organisation_named(context, typed));
+        }
         if (name == "subject") {
             SANQUAN_TRY_ASSIGN(value, subject_key(context, typed));
         }

@@ -12,6 +12,7 @@
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/write_file.h"
@@ -349,8 +350,7 @@ void add_rights_proof(Subcommand& prover, Context& context) {
         if (rights->holder.empty()) {
             return prove_all_rights(context, *rights);
         }
-        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-        const std::string holder = profile->organisation_id(rights->holder);
+        SANQUAN_TRY_ASSIGN(const std::string holder, organisation_named(context, rights->holder));
         const std::string key = "right/" + rights->first + "/" + holder;
         return prove(context, *rights, state_target(key, rights->at), is_of_key(key, rights->at));
     });

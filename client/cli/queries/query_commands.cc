@@ -12,6 +12,7 @@
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -124,11 +125,10 @@ Result<std::string> height_asked(Context& context, const QueryFlags& flags) {
 
 // A holder's grants are always complete. Of everybody's, people get the next page that is not empty.
 Status ask_rights(Context& context, const QueryFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const std::string holder, organisation_named(context, flags.holder));
     SANQUAN_TRY_ASSIGN(const std::string at, height_asked(context, flags));
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    const std::string question = query_part("holder=", profile->organisation_id(flags.holder)) +
-                                 query_part("at=", at) +
+    const std::string question = query_part("holder=", holder) + query_part("at=", at) +
                                  "asset=" + client::percent_encode(flags.first);
     json::object whole;
     json::array grants;
@@ -230,9 +230,11 @@ void add_query(Subcommand& app, Context& context, const Query& query,
         if (query.run != nullptr) {
             return query.run(context, *flags);
         }
-        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
         const bool takes_alias = std::string_view(query.argument) == "organisation";
-        const std::string id = takes_alias ? profile->organisation_id(flags->first) : flags->first;
+        std::string id = flags->first;
+        if (takes_alias) {
+            SANQUAN_TRY_ASSIGN(id, organisation_named(context, flags->first));
+        }
         const std::string target =
             fmt::format(fmt::runtime(query.target), client::percent_encode(id));
         return query.list == nullptr ? ask(context, flags->as, target)
@@ -272,23 +274,24 @@ void add_list(Subcommand& app, Context& context, const List& list) {
     command->footer(example_footer(
         context, std::string("sanquan ") + list.group + " " + list.name + " " + list.example));
     on_call(command, context, [&context, flags, list]() -> Status {
-        SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+        SANQUAN_TRY_ASSIGN(const std::string owner, organisation_named(context, flags->owner));
         SANQUAN_TRY_ASSIGN(const std::string sector,
                            context.directory().sector_code(flags->sector));
         SANQUAN_TRY_ASSIGN(const std::string at, height_asked(context, *flags));
         return ask_pages(context, *flags,
                          list.path + query_part("sector=", sector) + query_part("at=", at) +
-                             query_part("owner=", profile->organisation_id(flags->owner)),
+                             query_part("owner=", owner),
                          list.member);
     });
 }
 
 Status ask_sale(Context& context, const QueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(const std::string seller, organisation_named(context, flags.owner));
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     std::string target = "/v1/assets/" + client::percent_encode(flags.first) + "/sale";
     if (!flags.owner.empty() || !flags.basis_points.empty()) {
-        target += "?" + query_part("seller=", profile->organisation_id(flags.owner)) +
+        target += "?" + query_part("seller=", seller) +
                   query_part("buyer=", profile->organisation_id(flags.as)) +
                   "basis_points=" + client::percent_encode(flags.basis_points);
     }

@@ -7,6 +7,7 @@
 #include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
@@ -51,11 +52,10 @@ struct SearchFlags {
 };
 
 Result<std::string> search_target(Context& context, const SearchFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     auto filters = flags.filters;
     SANQUAN_TRY_ASSIGN(filters["sector"], context.directory().sector_code(filters["sector"]));
     SANQUAN_TRY_ASSIGN(filters["region"], context.directory().region_code(filters["region"]));
-    filters["owner"] = profile->organisation_id(filters["owner"]);
+    SANQUAN_TRY_ASSIGN(filters["owner"], organisation_named(context, filters["owner"]));
     std::string target = "/v1/assets?q=";
     for (const std::string& word : flags.words) {
         target += client::percent_encode(word + ' ');

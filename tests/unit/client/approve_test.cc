@@ -4,6 +4,7 @@
 
 #include "client/cli/approve/application.h"
 #include "client/cli/approve/decisions.h"
+#include "client/support/aliases.h"
 #include "ledger/model/asset_as_seen.h"
 #include "tests/support/catch.h"
 
