@@ -3,6 +3,7 @@
 import json
 import subprocess
 import time
+import zipfile
 from collections.abc import Iterator
 from contextlib import closing, contextmanager
 from http.client import HTTPSConnection
@@ -324,6 +325,26 @@ def waiting_and_freeze(market: Market) -> None:
     expect("an anonymous reader learns no cause", "FROZEN" not in json.dumps(market.way(sale["asset"], "")))
 
 
+def folders(market: Market) -> None:
+    for name in ("shore.shp", "shore.dbf", "Thumbs.db", "北岸/说明.txt"):
+        market.file(f"shore/{name}")
+    shore = str(market.network.directory / "shore")
+    told = market.run("sell", shore, "--title", "Shore", *TERMS, "--dry-run", "--as", OWNER)
+    expect(f"the litter and the option are named: {told}", "Thumbs.db is left out" in told and "--zip" in told)
+    asset = market.sell(shore, "--zip", *TERMS)["asset"]
+    expect("a later run remembers --zip", market.sell(shore + "/")["asset"] == asset)
+    (packed,) = market.network.root.rglob("shore.zip")
+    market.file("shore/shore.prj")
+    market.refused("NOT_AS_REGISTERED", asset, shore)
+    with zipfile.ZipFile(packed) as archive:
+        expect("the registered ZIP file stays whole",
+               archive.testzip() is None and archive.namelist() == ["shore.dbf", "shore.shp", "北岸/说明.txt"])
+    for number in range(260):
+        market.file(f"many/{number}.csv")
+    told = market.run("sell", str(market.network.directory / "many"), *TERMS, "--dry-run", "--as", PARTNER, code=3)
+    expect(f"the quota is foreseen: {told[-900:]}", "4 of 260" in told and "certifies" in told)
+
+
 def sell_variations(bin_dir: str) -> None:
     """Changed terms, operators, co-owners, and what the policy asks of special data."""
     with open_market(bin_dir) as market:
@@ -369,6 +390,7 @@ def sell_many(bin_dir: str) -> None:
             sales = json.loads(waiting.communicate(timeout=120)[0])["sales"]
         expect(f"--wait ends when all are open: {sales}", all(sale["on_sale"] for sale in sales))
         expect("each is listed once", [one["terms"]["price"]["amount"] for one in market.listings()] == ["1250"] * len(names))
+        folders(market)
 
 
 CASES = [sell, sell_variations, sell_many]

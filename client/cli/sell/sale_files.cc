@@ -11,6 +11,8 @@
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
+#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/sale_note.h"
 
 namespace sanquan::cli {
 namespace {
@@ -54,7 +56,11 @@ Result<std::vector<std::string>> files_in(const Context& context, const fs::path
         if (entry->path().filename().string().starts_with('.')) {
             continue;
         }
-        if (entry->is_regular_file(broken_link)) {
+        if (trade::is_litter(entry->path().filename().string())) {
+            std::cerr << context.say("{0} is left out as litter; to sell it, name it too\n",
+                                     "未包含系统或临时文件 {0}；如需出售，请一并指定\n",
+                                     visible(entry->path().string()));
+        } else if (entry->is_regular_file(broken_link)) {
             names.push_back(entry->path().string());
         } else {
             std::cerr << context.say("{0} is left out; to sell a subfolder, name it too\n",
@@ -67,6 +73,25 @@ Result<std::vector<std::string>> files_in(const Context& context, const fs::path
     }
     std::ranges::sort(names);
     return names;
+}
+
+Result<trade::Sale> sale_of_folder(const Context& context, const trade::SellingParty& party,
+                                   const std::string& name, const trade::SaleChoices& choices) {
+    SANQUAN_TRY_ASSIGN(const auto contents, trade::load_folder_contents(context, name));
+    for (const std::string& other : contents.left_out) {
+        std::cerr << context.say("{0} is left out; litter, hidden files and links are not packed\n",
+                                 "未包含 {0}；系统或临时文件、隐藏文件和链接不予打包\n",
+                                 visible((fs::path(name) / other).string()));
+    }
+    trade::Sale sale{name, {}, choices};
+    sale.packed_from = contents.folder;
+    SANQUAN_TRY_ASSIGN(sale.file.path, trade::pack_folder(context, party.folder, contents));
+    if (!context.json) {
+        std::cerr << context.say("{0} is packed as {1} (files: {2}).\n",
+                                 "{0} 已打包为 {1}（共 {2} 个文件）。\n", visible(name),
+                                 visible(sale.file.path.string()), contents.files.size());
+    }
+    return sale;
 }
 
 Status check_sales(const Context& context, const std::vector<trade::Sale>& sales) {
@@ -85,7 +110,9 @@ Status check_sales(const Context& context, const std::vector<trade::Sale>& sales
     for (const trade::Sale& sale : sales) {
         std::string identifier = sale.choice("asset") + sale.choice("identifier");
         if (identifier.empty()) {
-            identifier = fs::path(sale.name).filename().string();
+            identifier = (sale.packed_from.empty() ? fs::path(sale.name) : sale.file.path)
+                             .filename()
+                             .string();
         }
         if (!seen.insert(identifier).second) {
             return fail(
@@ -187,12 +214,24 @@ Result<trade::Sale> sale_of_row(const Context& context, const fs::path& folder,
 }  // namespace
 
 Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
+                                                const trade::SellingParty& party,
                                                 const std::vector<std::string>& names,
-                                                const trade::SaleChoices& choices) {
+                                                const trade::SaleChoices& choices, bool packs) {
     std::vector<trade::Sale> sales;
     for (const std::string& name : names) {
+        std::error_code absent;
+        const bool is_folder = fs::is_directory(name, absent);
+        if (packs && !is_folder) {
+            return fail(Code::kBadRequest,
+                        context.say("--zip needs a folder, and '{0}' is not one",
+                                    "--zip 只能用于目录，而 '{0}' 不是目录", name));
+        }
+        if (is_folder && (packs || trade::was_sold_packed(party, name))) {
+            SANQUAN_TRY_ASSIGN(sales.emplace_back(), sale_of_folder(context, party, name, choices));
+            continue;
+        }
         std::vector<std::string> files{name};
-        if (std::error_code absent; fs::is_directory(name, absent)) {
+        if (is_folder) {
             SANQUAN_TRY_ASSIGN(files, files_in(context, name));
         }
         for (const std::string& file : files) {
@@ -200,6 +239,14 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
         }
     }
     SANQUAN_TRY(check_sales(context, sales));
+    if (!packs && sales.size() > 1 && (choices.contains("title") || choices.contains("title-zh"))) {
+        std::cerr << context.say(
+            "These {0} files are sold separately, all under the same title.\n"
+            "To sell them as one dataset, name their folder and add --zip.\n",
+            "这 {0} 个文件将以同一名称分别出售。\n"
+            "如需作为一个数据集出售，请指定其所在目录并加 --zip。\n",
+            sales.size());
+    }
     return sales;
 }
 

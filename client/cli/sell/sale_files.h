@@ -9,10 +9,11 @@
 
 namespace sanquan::cli {
 
-// A folder stands for its visible files, without those of its subfolders.
+// A folder stands for its visible files, without those of its subfolders. It is one dataset instead if `packs`, or if it was before.
 Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
+                                                const trade::SellingParty& party,
                                                 const std::vector<std::string>& names,
-                                                const trade::SaleChoices& choices);
+                                                const trade::SaleChoices& choices, bool packs);
 
 // A cell overrides `choices`, and paths count from the table's folder. Any faulty row fails the whole table.
 Result<std::vector<trade::Sale>> sales_of_table(Context& context, const std::filesystem::path& file,

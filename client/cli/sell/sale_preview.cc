@@ -10,6 +10,7 @@
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/sale_quotas.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {
@@ -305,6 +306,11 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
                 (above.empty() ? "" : context.say("  (otherwise as above)", "  （其余同上）")) +
                 '\n' + lines_text(news);
         above = std::move(lines);
+    }
+    if (const auto held = std::ranges::count_if(sales, trade::waits_for_quota); held > 0) {
+        text += context.say(
+            "\nYour quota has no room for {0} of {1} files, so this run leaves them for later.\n",
+            "\n{1} 个文件中有 {0} 个超出贵方的配额，本次暂不提交。\n", held, sales.size());
     }
     return text;
 }

@@ -61,6 +61,31 @@ std::string ended_listing_text(const Context& context, const std::string& as,
     return text;
 }
 
+std::string short_grant_text(const Context& context, const trade::Sale& sale) {
+    return context.say(
+        "your grant ends too early for this --term. Choose a shorter one, or "
+        "ask the owners to run:\n  {0}",
+        "贵方所持授权不足以覆盖该 --term。请缩短期限，或请所有权人执行：\n  {0}",
+        "sanquan sell FILE" + flag_with("operator", sale.terms.seller) +
+            flag_with("term", sale.choice("term")));
+}
+
+std::string quota_remedy(const Context& context, trade::SaleConflict::Kind kind) {
+    if (kind == trade::SaleConflict::Kind::kTooManyUncertified) {
+        return context.say(
+            "Each asset that the sector's authority certifies frees a place. Then run this again. "
+            "Files that belong together need only one place: sell their folder with --zip.",
+            "行业主管部门每确权一项资产，即空出一个名额，届时请重新执行本命令。"
+            "同属一个数据集的文件可加 --zip 按目录出售，只占一个名额。");
+    }
+    return kind == trade::SaleConflict::Kind::kTooManyDrafts
+               ? context.say(
+                     "Each draft that the other owners sign frees a place. Then run this again.",
+                     "其他所有权人每签署一份待签文件，即空出一个名额，届时请重新执行本命令。")
+               : context.say("The same command continues after 00:00 UTC.",
+                             "北京时间 8:00 额度重置后，再次执行同一命令即可继续。");
+}
+
 std::string conflict_text(const Context& context, const std::string& as, const trade::Sale& sale,
                           const trade::SaleConflict& conflict) {
     using enum trade::SaleConflict::Kind;
@@ -87,6 +112,10 @@ std::string conflict_text(const Context& context, const std::string& as, const t
                 "or change it:\n  {2}",
                 "{0} 登记的 --{1} 与此不同。请去掉该选项，或先行变更：\n  {2}", asset, subject,
                 declaration_remedy(context, as, sale, subject));
+        case kTooManyUncertified:
+        case kTooManyDrafts:
+        case kDailyQuotaSpent:
+            return quota_remedy(context, conflict.kind);
         case kTermTooLong:
             return context.say(
                 "every licence of {0} must end before {1}; give a shorter --term or "
@@ -94,12 +123,7 @@ std::string conflict_text(const Context& context, const std::string& as, const t
                 "{0} 的各份许可均须在 {1} 之前届满；请缩短 --term 或提前 --until", asset,
                 time_text({sale.way.grant_until_ms}, context.zone));
         case kGrantTooShort:
-            return context.say(
-                "your grant ends too early for this --term. Choose a shorter one, or "
-                "ask the owners to run:\n  {0}",
-                "贵方所持授权不足以覆盖该 --term。请缩短期限，或请所有权人执行：\n  {0}",
-                "sanquan sell FILE" + flag_with("operator", sale.terms.seller) +
-                    flag_with("term", sale.choice("term")));
+            return short_grant_text(context, sale);
         case kOperatorsGrant:
             return context.say(
                 "the operator's grant has another --price, --call-price or --owners-share. Revoke "
@@ -135,6 +159,7 @@ std::string conflict_text(const Context& context, const std::string& as, const t
 
 std::string sale_command(const trade::Sale& sale) {
     return (sale.is_api() ? "sanquan sell --api " : "sanquan sell ") + shell_word(sale.name) +
+           (sale.packed_from.empty() ? "" : " --zip") +
            flag_with("listing", sale.choice("listing"));
 }
 

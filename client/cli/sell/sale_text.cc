@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <boost/json/array.hpp>
+#include <map>
 
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
@@ -149,17 +150,17 @@ std::string what_follows(Context& context, const trade::SellingParty& party,
 std::string sales_report(Context& context, const trade::SellingParty& party,
                          const std::vector<trade::Sale>& sales) {
     std::vector<std::pair<std::string, std::string>> groups;  // what follows, and for which files
+    std::map<std::string, std::size_t> places;
     for (const trade::Sale& sale : sales) {
         const std::string next = what_follows(context, party, sale, sales.size() > 1) +
                                  (sale.failure ? ""
                                                : sample_advice(context, party, sale) +
                                                      sealed_offer_advice(context, sale));
-        auto group =
-            std::ranges::find_if(groups, [&](const auto& one) { return one.first == next; });
-        if (group == groups.end()) {
-            group = groups.insert(group, {next, {}});
+        const auto [place, is_new] = places.emplace(next, groups.size());
+        if (is_new) {
+            groups.emplace_back(next, "");
         }
-        group->second += sale_heading(context, sale);
+        groups[place->second].second += sale_heading(context, sale);
     }
     std::string text;
     for (const auto& [next, headings] : groups) {

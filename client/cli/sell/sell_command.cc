@@ -29,6 +29,7 @@ struct SellFlags {
     std::string as;
     std::vector<std::string> also;
     std::map<std::string, std::vector<std::string>> choices;
+    bool packs = false;
     bool wait = false;
     bool yes = false;
     bool dry_run = false;
@@ -108,7 +109,8 @@ Status check_named_parties(Context& context, const trade::SaleChoices& choices) 
     return {};
 }
 
-Result<std::vector<trade::Sale>> named_sales(Context& context, const SellFlags& flags,
+Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::SellingParty& party,
+                                             const SellFlags& flags,
                                              const trade::SaleChoices& choices) {
     const std::array given{!flags.files.empty(), !flags.table.empty(), choices.contains("api")};
     if (std::ranges::count(given, true) != 1) {
@@ -121,7 +123,7 @@ Result<std::vector<trade::Sale>> named_sales(Context& context, const SellFlags& 
         return std::vector{std::move(sale)};
     }
     return flags.table.empty()
-               ? sales_of_files(context, flags.files, choices)
+               ? sales_of_files(context, party, flags.files, choices, flags.packs)
                : sales_of_table(context, flags.table, flags.encoding, flags.sheet, choices);
 }
 
@@ -150,7 +152,7 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
         choices["public"] = "yes";
     }
     SANQUAN_TRY(check_named_parties(context, choices));
-    return named_sales(context, flags, choices);
+    return named_sales(context, party, flags, choices);
 }
 
 class SaleScreen final : public trade::SaleListener {
@@ -242,6 +244,8 @@ Status sell_files(Context& context, const SellFlags& flags) {
 
 void add_sell_switches(Subcommand& command, SellFlags& flags) {
     command.add_options({
+        {"--zip", &flags.packs, "Sell a folder and its subfolders as one dataset, in a ZIP file",
+         "将目录及其子目录打包为 ZIP 文件，作为一个数据集出售"},
         {"--table", &flags.table, "CSV or .xlsx file with a row for each file",
          "CSV 或 .xlsx 表格，每行一个文件"},
         {"--sheet", &flags.sheet, "Its worksheet", "表格的工作表名称", only_with("--table")},
@@ -266,6 +270,7 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
         {"--yes", &flags.yes, "Do not ask before signing", "签署前不再确认"},
     });
     command.get_option("--allow-unsealed")->excludes("--sealed-only");
+    command.get_option("--zip")->excludes("--table")->excludes("--api");
 }
 
 }  // namespace

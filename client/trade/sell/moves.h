@@ -21,6 +21,11 @@ struct SaleMoves {
     std::optional<SaleConflict> conflict = {};  // instead of operations
 };
 
+struct SaleTurn {
+    Sale* sale;
+    SaleMoves moves;
+};
+
 // Empty while others must act. kBadRequest for a choice that is still missing.
 Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, const Sale& sale);
 

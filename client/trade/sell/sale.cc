@@ -32,6 +32,11 @@ Code code_of_conflict(SaleConflict::Kind kind) {
             return Code::kTermsFixed;
         case kListingNotShown:
             return Code::kListingStatus;
+        case kTooManyUncertified:
+        case kTooManyDrafts:
+            return Code::kTooManyOpen;
+        case kDailyQuotaSpent:
+            return Code::kDailyQuota;
     }
     return Code::kInternal;
 }

@@ -33,6 +33,7 @@ struct SellingParty {
     Chain chain = {};
     bool has_rules_4 =
         true;  // earlier rules know no required sealing, and no fee, tax or least price of a call
+    std::map<std::string, seller::ObjectStore> stores = {};  // read once, if a sale names one
 };
 
 // Empty fields were not chosen.
@@ -82,6 +83,9 @@ struct SaleConflict {
         kDraftLapsed,       // the co-owners did not sign `subject`
         kListingEnded,      // `subject`
         kListingNotShown,   // `subject` has taken the place of the one that the user saw
+        kTooManyUncertified,
+        kTooManyDrafts,
+        kDailyQuotaSpent,
     };
 
     Kind kind;
@@ -99,6 +103,7 @@ struct Sale {
     SaleTerms terms = {};
     wire::RegisterAsset registration = {};  // only the owners, unless the file may be new
     std::filesystem::path moved_from = {};
+    std::filesystem::path packed_from = {};  // the folder, if `file` is its ZIP file
     seller::ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
 
     SaleWay way = {};

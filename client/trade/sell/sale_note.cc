@@ -12,6 +12,7 @@
 #include "client/support/read_file.h"
 #include "client/support/write_file.h"
 #include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/packed_folder.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
 
@@ -29,6 +30,12 @@ std::filesystem::path note_path(const SellingParty& party, const seller::ServedF
     const Bytes place = file.path.string() + '\n' + file.store + '\n' + file.object;
     return party.folder / "sales" /
            (hash(HashAlgorithm::kSha256, {place}).hex().substr(0, kNoteNameDigits) + ".json");
+}
+
+// A ZIP file's path changes with its contents, so the note belongs to its folder.
+seller::ServedFile noted_place(const Sale& sale) {
+    return sale.packed_from.empty() ? sale.file
+                                    : seller::ServedFile{.asset = {}, .path = sale.packed_from};
 }
 
 Result<boost::json::object> load_sale_note(const std::filesystem::path& path) {
@@ -51,15 +58,16 @@ std::string size_text(const std::filesystem::path& file) {
 // A file that was renamed or moved is still the same asset.
 Result<boost::json::object> note_of_moved_file(const Session& session, const SellingParty& party,
                                                const LostFiles& lost, Sale& sale) {
-    const auto [first, last] = lost.equal_range(size_text(sale.file.path));
-    for (auto entry = first; entry != last; ++entry) {
-        const boost::json::object& note = entry->second;
-        const Bytes salt = from_hex(member_text(note, "salt")).value_or(Bytes());
+    const auto of_size = lost.find(size_text(sale.file.path));
+    if (of_size == lost.end()) {
+        return boost::json::object();
+    }
+    for (const auto& [salt, notes] : of_size->second) {
         SANQUAN_TRY_ASSIGN(const auto content, seller::load_file_fingerprint(session, party.folder,
                                                                              sale.file.path, salt));
-        if (content == member_text(note, "content")) {
-            sale.moved_from = member_text(note, "path");
-            return note;
+        if (const auto note = notes.find(content); note != notes.end()) {
+            sale.moved_from = member_text(note->second, "path");
+            return note->second;
         }
     }
     return boost::json::object();
@@ -78,6 +86,40 @@ void keep_own_terms(const boost::json::object& earlier, const Sale& sale,
     }
 }
 
+Status save_sale_note(const SellingParty& party, const Sale& sale) {
+    boost::json::object note;
+    for (const auto& [option, text] : sale.choices) {
+        note[option] = text;
+    }
+    note.erase("asset");
+    note.erase("listing");
+    // A later run must not renew a consent that was withdrawn.
+    note.erase("sample");
+    if (!sale.file.asset.empty()) {
+        note["asset"] = sale.file.asset;
+    }
+    note["path"] = noted_place(sale).path.string();
+    note["size"] = size_text(sale.file.path);
+    note["content"] = to_hex(sale.fingerprint);
+    const auto path = note_path(party, noted_place(sale));
+    const auto moved_note = note_path(party, {.asset = {}, .path = sale.moved_from});
+    SANQUAN_TRY_ASSIGN(const auto earlier, load_sale_note(path));
+    if (sale.file.asset.empty() && earlier.contains("salt") && !sale.stated.contains("salt") &&
+        member_text(earlier, "salt") != sale.choice("salt")) {
+        return fail(Code::kIo, sale.name + ": another run has just salted it; run this again");
+    }
+    if (sale.choices.contains("listing")) {
+        SANQUAN_TRY_ASSIGN(const auto own,
+                           load_sale_note(sale.moved_from.empty() ? path : moved_note));
+        keep_own_terms(own, sale, note);
+    }
+    SANQUAN_TRY(replace_file(path, boost::json::serialize(note) + '\n'));
+    if (std::error_code ignored; !sale.moved_from.empty()) {
+        std::filesystem::remove(moved_note, ignored);
+    }
+    return {};
+}
+
 }  // namespace
 
 LostFiles load_lost_files(const SellingParty& party) {
@@ -89,7 +131,8 @@ LostFiles load_lost_files(const SellingParty& party) {
         const std::string path = member_text(note, "path");
         if (std::error_code unknown;
             !path.empty() && !std::filesystem::exists(path, unknown) && !unknown) {
-            lost.emplace(member_text(note, "size"), note);
+            const Bytes salt = from_hex(member_text(note, "salt")).value_or(Bytes());
+            lost[member_text(note, "size")][salt].emplace(member_text(note, "content"), note);
         }
     }
     return lost;
@@ -97,7 +140,7 @@ LostFiles load_lost_files(const SellingParty& party) {
 
 Status recall_choices(const Session& session, const SellingParty& party, const LostFiles& lost,
                       Sale& sale) {
-    SANQUAN_TRY_ASSIGN(auto note, load_sale_note(note_path(party, sale.file)));
+    SANQUAN_TRY_ASSIGN(auto note, load_sale_note(note_path(party, noted_place(sale))));
     if (note.empty() && !sale.stated.contains("identifier") && !sale.stated.contains("asset")) {
         SANQUAN_TRY_ASSIGN(note, note_of_moved_file(session, party, lost, sale));
     }
@@ -132,51 +175,39 @@ bool states_listing_terms(const Sale& sale) {
                                [&](const char* option) { return sale.stated.contains(option); });
 }
 
-Status save_sale(const SellingParty& party, const Sale& sale) {
-    boost::json::object note;
-    for (const auto& [option, text] : sale.choices) {
-        note[option] = text;
-    }
-    note.erase("asset");
-    note.erase("listing");
-    // A later run must not renew a consent that was withdrawn.
-    note.erase("sample");
-    if (!sale.file.asset.empty()) {
-        note["asset"] = sale.file.asset;
-    }
-    note["path"] = sale.file.path.string();
-    note["size"] = size_text(sale.file.path);
-    note["content"] = to_hex(sale.fingerprint);
-    const auto path = note_path(party, sale.file);
-    const auto moved_note = note_path(party, {.asset = {}, .path = sale.moved_from});
-    // SECURITY: a note may hold a salt, so only its owner may enter the folder.
-    SANQUAN_TRY(make_private_folder(party.folder));
-    SANQUAN_TRY(make_private_folder(path.parent_path()));
-    SANQUAN_TRY_ASSIGN(const OpenFile lock, lock_file(path.parent_path() / "lock", /*wait=*/true));
-    SANQUAN_TRY_ASSIGN(const auto earlier, load_sale_note(path));
-    if (sale.file.asset.empty() && earlier.contains("salt") && !sale.stated.contains("salt") &&
-        member_text(earlier, "salt") != sale.choice("salt")) {
-        return fail(Code::kIo, sale.name + ": another run has just salted it; run this again");
-    }
-    if (sale.choices.contains("listing")) {
-        SANQUAN_TRY_ASSIGN(const auto own,
-                           load_sale_note(sale.moved_from.empty() ? path : moved_note));
-        keep_own_terms(own, sale, note);
-    }
-    SANQUAN_TRY(replace_file(path, boost::json::serialize(note) + '\n'));
-    if (std::error_code ignored; !sale.moved_from.empty()) {
-        std::filesystem::remove(moved_note, ignored);
-    }
-    const bool is_served_here = !sale.file.asset.empty() && sale.terms.seller == party.id;
-    if (is_served_here && !sale.sample.empty()) {
-        SANQUAN_TRY(seller::save_sample(party.folder, party.chain.content_hash(), sale.file.asset,
-                                        sale.sample));
-    }
-    if (!is_served_here) {
+bool was_sold_packed(const SellingParty& party, const std::filesystem::path& folder) {
+    std::error_code absent;
+    return std::filesystem::exists(
+        note_path(party, {.asset = {}, .path = full_folder_path(folder)}), absent);
+}
+
+Status save_sales(const SellingParty& party, const std::vector<const Sale*>& sales) {
+    if (sales.empty()) {
         return {};
     }
-    return sale.is_api() ? save_api(party, sale)
-                         : seller::add_served_files(party.folder, {sale.file});
+    // SECURITY: a note may hold a salt, so only its owner may enter the folder.
+    SANQUAN_TRY(make_private_folder(party.folder));
+    SANQUAN_TRY(make_private_folder(party.folder / "sales"));
+    SANQUAN_TRY_ASSIGN(const OpenFile lock,
+                       lock_file(party.folder / "sales" / "lock", /*wait=*/true));
+    std::vector<seller::ServedFile> files;
+    for (const Sale* sale : sales) {
+        SANQUAN_TRY(save_sale_note(party, *sale));
+        if (sale->file.asset.empty() || sale->terms.seller != party.id) {
+            continue;
+        }
+        if (!sale->sample.empty()) {
+            SANQUAN_TRY(seller::save_sample(party.folder, party.chain.content_hash(),
+                                            sale->file.asset, sale->sample));
+        }
+        if (sale->is_api()) {
+            SANQUAN_TRY(save_api(party, *sale));
+        } else {
+            files.push_back(sale->file);
+        }
+    }
+    // Each addition reads and writes the whole list.
+    return files.empty() ? Status() : seller::add_served_files(party.folder, files);
 }
 
 }  // namespace sanquan::trade

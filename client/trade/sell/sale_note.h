@@ -4,16 +4,19 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <filesystem>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "client/support/session.h"
 #include "client/trade/sell/sale.h"
 
 namespace sanquan::trade {
 
-// The notes about files that are no longer where they were, by their size in bytes.
-using LostFiles = std::multimap<std::string, boost::json::object>;
+using NotesByFingerprint = std::map<std::string, boost::json::object>;
+// The notes about files that are no longer where they were, by their size in bytes and then by their salt.
+using LostFiles = std::map<std::string, std::map<Bytes, NotesByFingerprint>>;
 LostFiles load_lost_files(const SellingParty& party);
 
 // Adds the choices of earlier runs to those that this run states. kCorrupt.
@@ -23,7 +26,10 @@ Status recall_choices(const Session& session, const SellingParty& party, const L
 // Whether this run states a choice that belongs to one listing, rather than to the asset.
 bool states_listing_terms(const Sale& sale);
 
-// Remembers the choices and the asset, and tells the delivery service about the file once it is registered.
-Status save_sale(const SellingParty& party, const Sale& sale);
+// Whether an earlier run sold this folder as one dataset.
+bool was_sold_packed(const SellingParty& party, const std::filesystem::path& folder);
+
+// Remembers the choices and the assets, and tells the delivery service about the files that are registered.
+Status save_sales(const SellingParty& party, const std::vector<const Sale*>& sales);
 
 }  // namespace sanquan::trade

@@ -10,6 +10,7 @@
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/sale_note.h"
+#include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_terms.h"
 #include "client/trade/sell/selling.h"
 
@@ -39,6 +40,7 @@ class SaleRun {
                 listener_.on_level_kept(sale);
             }
         }
+        SANQUAN_TRY(foresee_quotas(session_, party_, ledger_, sales_));
         if (request_.is_dry_run) {
             note_coming_failures();
             show();
@@ -57,6 +59,11 @@ class SaleRun {
 
   private:
     Status prepare() {
+        if (std::ranges::any_of(sales_,
+                                [](const Sale& sale) { return !sale.file.store.empty(); })) {
+            SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(party_.folder));
+            party_.stores = list.stores;
+        }
         const LostFiles lost = load_lost_files(party_);
         for (Sale& sale : sales_) {
             if (const Status prepared = prepare_sale(session_, ledger_, party_, lost, sale);
@@ -103,12 +110,15 @@ class SaleRun {
     }
 
     Status save() {
+        std::vector<const Sale*> changed;
         for (const Sale& sale : sales_) {
-            if (!sale.failure && saved_.emplace(&sale, sale.file.asset).second) {
-                SANQUAN_TRY(save_sale(party_, sale));
+            // A file that waits for a quota keeps its terms, so that the next run needs no options.
+            if ((!sale.failure || waits_for_quota(sale)) &&
+                saved_.emplace(&sale, sale.file.asset).second) {
+                changed.push_back(&sale);
             }
         }
-        return {};
+        return save_sales(party_, changed);
     }
 
     Status sign() {

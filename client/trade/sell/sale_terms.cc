@@ -201,7 +201,7 @@ Status take_fingerprint(const Session& session, const SellingParty& party, Sale&
         SANQUAN_TRY_ASSIGN(hex, seller::load_file_fingerprint(session, party.folder, sale.file.path,
                                                               sale.file.salt));
     } else {
-        SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(party.folder));
+        const seller::ServedFiles list{.files = {}, .stores = party.stores};
         if (!list.stores.contains(sale.file.store)) {
             return fail(
                 Code::kBadRequest,

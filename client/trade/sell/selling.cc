@@ -17,6 +17,7 @@
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/publicity.h"
+#include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_terms.h"
 #include "client/trade/sell/sealed_offer.h"
@@ -98,6 +99,8 @@ Status Selling::find_asset(Sale& sale) {
         const Code code = result_code(result);
         if (code == Code::kDuplicateDataset) {
             sale.file.asset = result_fact(result, "asset");
+        } else if (const auto conflict = quota_conflict(code, "register")) {
+            sale.stop_at(*conflict);
         } else if (code != Code::kOk && code != Code::kOwnerSignatureMissing) {
             sale.refusal = result;
             return fail(code);
@@ -194,10 +197,11 @@ Result<SaleMoves> Selling::moves_of(Sale& sale) {
     return moves;
 }
 
-Status Selling::send(std::span<Turn> turns) {
+Status Selling::send(std::span<SaleTurn> left, std::size_t count) {
+    const auto turns = left.first(count);
     Submission submission{.operations = {}, .mode = wire::ATOMIC, .wait = client::Stage::kSealed};
     std::vector<Sale*> sale_of_operation;
-    for (const Turn& turn : turns) {
+    for (const SaleTurn& turn : turns) {
         std::ranges::copy(turn.moves.co_owners, std::back_inserter(submission.cosigners));
         std::ranges::copy(turn.moves.operations, std::back_inserter(submission.operations));
         sale_of_operation.resize(submission.operations.size(), turn.sale);
@@ -218,12 +222,19 @@ Status Selling::send(std::span<Turn> turns) {
             overtaken_.emplace(&sale, code).second) {
             return look_again(turns);
         }
+        const auto refused = std::ranges::find(left, &sale, &SaleTurn::sale);
+        if (hold_back_turns(code, left.subspan(static_cast<std::size_t>(refused - left.begin())))) {
+            return {};
+        }
+        for (const SaleTurn& turn : turns) {
+            sent_alone_.insert(turn.sale);
+        }
         sale.refusal = results.back();
         sale.failure = Error{code, {}};
         return {};
     }
     auto result = results.begin();
-    for (const Turn& turn : turns) {
+    for (const SaleTurn& turn : turns) {
         for (const std::string& step : turn.moves.steps) {
             note_signed(step, member_text(*result++, "subject"), *turn.sale);
         }
@@ -231,8 +242,25 @@ Status Selling::send(std::span<Turn> turns) {
     return look_again(turns);
 }
 
-Status Selling::look_again(std::span<Turn> turns) {
-    for (const Turn& turn : turns) {
+Status Selling::send_round(std::span<SaleTurn> left, Progress& progress) {
+    const auto may_join = [&](const SaleTurn& turn) {
+        return !turn.sale->failure && !sent_alone_.contains(turn.sale);
+    };
+    while (!left.empty()) {
+        std::size_t count = 1;
+        while (count < std::min(kSalesPerTransaction, left.size()) && may_join(left.front()) &&
+               may_join(left[count])) {
+            ++count;
+        }
+        progress.update(visible(left.front().sale->name));
+        SANQUAN_TRY(left.front().sale->failure ? Status() : send(left, count));
+        left = left.subspan(count);
+    }
+    return {};
+}
+
+Status Selling::look_again(std::span<SaleTurn> turns) {
+    for (const SaleTurn& turn : turns) {
         SANQUAN_TRY(note_failure(*turn.sale, look_at(*turn.sale)));
     }
     return {};
@@ -243,7 +271,7 @@ Status Selling::advance(std::vector<Sale>& sales) {
     constexpr std::size_t kSignedStepsMax = 24;
     Progress progress(session_, session_.say("signing", "正在签署"));
     while (true) {
-        std::vector<Turn> turns;
+        std::vector<SaleTurn> turns;
         for (Sale& sale : sales) {
             auto moves = sale.failure ? Result<SaleMoves>() : moves_of(sale);
             if (!moves || sale.signed_steps.size() > kSignedStepsMax) {
@@ -256,11 +284,7 @@ Status Selling::advance(std::vector<Sale>& sales) {
         if (turns.empty()) {
             return {};
         }
-        for (std::size_t at = 0; at < turns.size(); at += kSalesPerTransaction) {
-            progress.update(visible(turns[at].sale->name));
-            SANQUAN_TRY(send(
-                std::span(turns).subspan(at, std::min(kSalesPerTransaction, turns.size() - at))));
-        }
+        SANQUAN_TRY(send_round(turns, progress));
     }
 }
 

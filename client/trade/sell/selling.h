@@ -6,6 +6,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/support/progress.h"
 #include "client/support/time_source.h"
 #include "client/trade/ledger.h"
 #include "client/trade/sell/moves.h"
@@ -24,24 +25,22 @@ class Selling {
     Status advance(std::vector<Sale>& sales);
 
   private:
-    struct Turn {
-        Sale* sale;
-        SaleMoves moves;
-    };
-
     Status find_asset(Sale& sale);
     Result<boost::json::object> load_steps(const Sale& sale);
     Status read_way(Sale& sale);
     Status look_at(Sale& sale);
-    Status look_again(std::span<Turn> turns);
+    Status look_again(std::span<SaleTurn> turns);
     Result<SaleMoves> moves_of(Sale& sale);
-    Status send(std::span<Turn> turns);
+    // Sends the first `count` of the turns that are left as one transaction.
+    Status send(std::span<SaleTurn> left, std::size_t count);
+    Status send_round(std::span<SaleTurn> left, Progress& progress);
 
     Session& session_;
     const SellingParty& party_;
     Ledger& ledger_;
     TimeSource& time_;
     bool has_sent_ = false;
+    std::set<const Sale*> sent_alone_;  // their batch was refused, and each of them may be too
     std::set<std::pair<const Sale*, Code>> overtaken_;  // each may happen once
 };
 

@@ -291,8 +291,9 @@ Result<json::object> SaleWorld::get(const std::string& target) {
 
 Result<json::object> SaleWorld::post(const std::string& /*target*/, const json::object& body) {
     Submission trial;
-    SANQUAN_TRY(from_json(member_objects(as_received(body), "operations").at(0),
-                          trial.operations.emplace_back()));
+    for (const auto& operation : member_objects(as_received(body), "operations")) {
+        SANQUAN_TRY(from_json(operation, trial.operations.emplace_back()));
+    }
     return run_atomically(trial, /*is_trial=*/true).answer;
 }
 

@@ -26,6 +26,7 @@ class SaleWorld : public Ledger, public SaleListener, public TimeSource {
 
     // What a first sale needs: CNY 500.00 for 90 days, unless `choices` says otherwise.
     static SaleChoices first_terms(SaleChoices choices = {});
+    [[nodiscard]] const Session& session() const { return context_; }
     std::string write_file(const std::string& name, const std::string& content) const;
 
     Result<SaleOutcome> try_sell(const SaleChoices& choices);
