@@ -6,11 +6,13 @@
 #include <iostream>
 #include <iterator>
 #include <memory>
+#include <sstream>
 #include <utility>
 
 #include "client/cli/sell/sale_files.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/confirm.h"
+#include "client/support/aliases.h"
 #include "client/support/signing_keys.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/api_sale.h"
@@ -97,6 +99,27 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "该服务证书的签发机构（默认用系统信任的机构）"},
 });
 
+// The sale's note keeps the id of whoever the profile does not know, so that a later namesake cannot take its place.
+Status look_up_parties(Context& context, trade::SaleChoices& choices) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    for (const char* option : {"operator", "exchange", "tax", "owner"}) {
+        const auto named = choices.find(option);
+        if (named == choices.end()) {
+            continue;
+        }
+        std::istringstream entries(std::exchange(named->second, {}));
+        for (std::string entry; std::getline(entries >> std::ws, entry, ',');) {
+            const std::string name = entry.substr(0, entry.find(':'));
+            SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, name));
+            if (id != profile->organisation_id(name)) {
+                entry.replace(0, name.size(), id);
+            }
+            named->second.append(named->second.empty() ? "" : ",").append(entry);
+        }
+    }
+    return {};
+}
+
 // A mistyped name would otherwise show only after the registration.
 Status check_named_parties(Context& context, const trade::SaleChoices& choices) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
@@ -151,6 +174,7 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
     if (flags.is_public) {
         choices["public"] = "yes";
     }
+    SANQUAN_TRY(look_up_parties(context, choices));
     SANQUAN_TRY(check_named_parties(context, choices));
     return named_sales(context, party, flags, choices);
 }
