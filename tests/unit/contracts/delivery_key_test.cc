@@ -85,7 +85,8 @@ TEST_CASE("a delivery key signs no other operation", "[contracts][delivery_key]"
                                           sanquan::testing::key_of("server").id().view(), 1,
                                           duo.block().time, duo.state);
         CHECK((key ? Code::kOk : key.error().code) ==
-              (other.has_deliver() || other.has_release_key() || other.has_claim_meter()
+              (other.has_deliver() || other.has_release_key() || other.has_claim_meter() ||
+                       other.has_settle_deposit()
                    ? Code::kOk
                    : Code::kDeliveryKeyOnly));
     }
