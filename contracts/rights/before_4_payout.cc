@@ -80,6 +80,9 @@ Owners other_owners(const std::string& code, const std::set<std::string>& payees
         sum += share;
     }
     Owners owners;
+    if (sum == 0) {
+        return owners;
+    }
     auto left = kBasisPointsWhole;
     for (const auto& [organisation, share] : shares) {
         wire::OwnershipShare& owner = *owners.Add();

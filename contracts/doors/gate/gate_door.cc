@@ -17,6 +17,7 @@
 #include "contracts/rights/content_claims.h"
 #include "contracts/rights/use_chain.h"
 #include "contracts/rights/use_payment.h"
+#include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
 
 namespace sanquan::contracts {
