@@ -305,7 +305,7 @@ GATES = {
         ("script without suffix", planted("planted_entry", "#!/bin/bash\ncd $x\n"), ["planted_entry", "SC2164"]),
     ]),
     "guarantees": (["python3", "scripts/check_guarantees.py"], [
-        ("listed limit in one language", planted("docs/GUARANTEES.zh.md", "- 植入。\n", True), ["the limits differ"]),
+        ("listed limit in one language", reworded("docs/SAFEGUARDS.zh.md", "\n- ", "\n- 植入。\n- "), ["the limits differ"]),
         ("sentence of limits in one language", reworded("docs/GUARANTEES.md", "*Limits:* ", "*Limits:* Planted. "), ["the limits differ"]),
         ("paragraph in one language", planted("docs/GUARANTEES.md", "\nWait [77 days](README.md).\n", True),
          ["the paragraphs differ", "the figures differ", "the links differ"]),
