@@ -26,8 +26,8 @@ def first_fee(trade, sale):
 def whole_asset(trade, asset):
     expect("the preview warns", "carries no data" in trade.run(BUYER, "asset", "sale", asset).stdout)
     signed = trade.network.directory / "sale.tx"
-    trade.run(SELLER, "trade", "order-ownership", "--asset", asset, "--seller", SELLER, "--buyer", trade.id_of(BUYER), "--price",
-              "9,000.00:CNY",
+    trade.run(SELLER, "trade", "order-ownership", "--asset", asset, "--seller", SELLER, "--buyer", trade.id_of(BUYER),
+              "--price", "9,000.00:CNY",
               "--exchange", "data-exchange", "--reference", "whole", "--also", trade.id_of(BUYER), "--out", signed)
     trade.run(BUYER, "cosign", signed)
     before = trade.balance(SELLER)
@@ -64,8 +64,8 @@ def failing_package(trade, listing):
     trade.refused("CALLS_DISPUTED", BUYER, "call", listing, "rain")
     expect("the deposit is listed", order in trade.run(BUYER, "meters").stdout and order in trade.run(SELLER, "trade", "deposits").stdout)
     signed = trade.network.directory / "refund.tx"
-    trade.run("data-exchange", "trade", "resolve-complaint", "--order", order, "--refund", "--reason", "it fails", "--also",
-              trade.id_of(SELLER), "--out", signed)
+    trade.run("data-exchange", "trade", "resolve-complaint", "--order", order, "--refund", "--reason", "it fails",
+              "--also", trade.id_of(SELLER), "--out", signed)
     trade.run(SELLER, "cosign", signed)
     trade.run(SELLER, "submit", signed)
     expect("only the answered call is paid", trade.balance(BUYER) == before - 1_000)
