@@ -115,6 +115,11 @@ def steps_of_call(trade: Trade, weather: WeatherService, name: str) -> dict[str,
             "answer": lambda: len(weather.requests) > seen}
 
 
+def rest_of_deposits(trade: Trade) -> int:
+    """The fen of the entry fees that the seller has not earned yet."""
+    return sum(int(json.loads(line)["rest"]["amount"]) for line in trade.run(BUYER, "--json", "trade", "deposits").stdout.splitlines())
+
+
 def killed_calls(bin_dir: str) -> None:
     """kill -9 of buyer, service or node at every step: each licence and each answer is paid exactly once."""
     # With a window of one, a single answer that the buyer failed to count would stop every later call.
@@ -138,9 +143,9 @@ def killed_calls(bin_dir: str) -> None:
             expect("every retry gets the same answer", trade.run(BUYER, *call).stdout == trade.run(BUYER, *call).stdout)
             trade.run(BUYER, "call", listing, "rain")
             wait_for(f"{victim} killed {delay} s into {step}: a licence and two calls are paid",
-                     lambda paid=102 * number: trade.balance(SELLER) == paid)
+                     lambda paid=102 * number: trade.balance(SELLER) + rest_of_deposits(trade) == paid)
         calls = cut_calls(trade, weather, listing)
-        expect("no more is paid in the end", close_and_count(trade, before) == 102 * len(rounds) + calls)
+        expect("no more is paid in the end", close_and_count(trade, before, rest_of_deposits(trade)) == 102 * len(rounds) + calls)
         node = trade.network.validators[0]
         node.stop()
         code, output = node.verify_data()
