@@ -11,6 +11,7 @@
 #include "contracts/core/block_context.h"
 #include "ledger/base/error.h"
 #include "ledger/codec/calls.pb.h"
+#include "ledger/codec/edition.pb.h"
 #include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
@@ -31,6 +32,7 @@ struct AccessQuestion {
     bool is_for_calls = false;  // asks about an order of calls instead of a file
     std::string meter = {};     // asks about its calls, instead of an order or a grant
     bool is_sealed = false;     // asks about an order's sealed copy instead of its file
+    std::uint32_t edition = 0;  // asks about this edition instead of what was delivered
 };
 
 enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample, kMeter, kOwner };
@@ -43,6 +45,7 @@ struct AccessTerms {
     std::string order;
     std::string grant;
     Bytes fingerprint;
+    std::uint32_t edition = 0;  // that has this fingerprint; 0 if the asset has no editions on record
     bool must_deliver = false;  // the order is funded, and its delivery is not recorded yet
     bool is_metered = false;    // each download spends a use
     bool is_paid_by_use = false;
@@ -63,6 +66,11 @@ struct Access {
 // A missing use is reported last, so kAccessUseNeeded and kUseCountExceeded mean that nothing else stands in the way.
 Access decide_access(const ReadView& view, const BlockContext& block,
                      const AccessQuestion& question);
+
+// What keeps everybody from downloading this edition, or kOk. After kEditionStopped and kContentWithdrawn, a server may
+// delete its copy.
+Code decide_edition(const ReadView& view, const BlockContext& block,
+                    const wire::EditionRecord& edition);
 
 // What would keep every buyer of this listing from downloading the file, or kOk. An order's own question may find more.
 Code decide_listed_file(const ReadView& view, const BlockContext& block,

@@ -49,6 +49,7 @@ Column column_of(const Giving& giving, const wire::AssetRecord& asset) {
             return kHeldData;
         case Way::kSample:
         case Way::kOpenChannel:
+        case Way::kEdition:
             return kPublication;
         case Way::kSale:
             return kOwnership;

@@ -41,6 +41,7 @@ enum class Way : std::uint8_t {
     kOwnersDownload,  // by the buyer of the asset
     kSample,
     kOpenChannel,
+    kEdition,         // the owners or their publisher add one to a series
     kSale,            // of the asset or of shares in it
     kOperatingRight,  // lets an operator prepare the data
     kCount,
@@ -51,7 +52,7 @@ enum class Reason : std::uint8_t {
     kSellerFrozen,
     kListingBarred,  // frozen or revoked
     kAssetStopped,   // frozen, suspended, objected to, cancelled or without a certificate
-    kVerdict,        // core data or a negative review, also of a source or of the same content
+    kVerdict,        // core data, a negative review or a stopped edition, also of a source or of the same content
     kSourceStopped,  // frozen, suspended, objected to or cancelled by an office
     kSourceEnded,    // the source, its grant or the franchise of that grant
     kNotCleared,     // a grading, stage, review or officer is missing

@@ -4,7 +4,8 @@
 //  2. A file can be inspected at its delivery. Its price is paid out when the buyer accepts, or has let its time to complain pass.
 //  3. Calls can be inspected only one by one, so their price stays in escrow as a deposit. Claims draw it down: a package by
 //     its calls, and a flat rate or an entry fee by time.
-//  4. The buyer can complain about the rest of a deposit until the licence's term ends. Calls pause meanwhile.
+//     A subscription's price is such a deposit too. It is released month by month, as long as editions come.
+//  4. The buyer can complain about the rest of a deposit until the licence's term ends. Calls and new editions pause meanwhile.
 //  5. Without a complaint the rest then goes to the seller and the other payees, unless no call was ever claimed.
 //     It also goes back if the licence is revoked, or an office ends the asset, before the term is over.
 //     An exclusive licence serves its holder even without a call.
@@ -13,9 +14,11 @@
 #pragma once
 
 #include <cstdint>
+#include <string>
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "ledger/base/amount.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/state_market.pb.h"
 
@@ -30,6 +33,17 @@ void open_deposit(Overlay& overlay, const Context& context, const wire::OrderRec
 // Pays for `calls` newly claimed calls of the meter, if its order has a deposit, and adds the receipt's facts.
 void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRecord& meter,
                   std::uint64_t calls, std::vector<Fact>& facts);
+
+// What SettleDeposit would release now for the months that a subscription has run; zero for any other order.
+Amount months_due(const ReadView& view, const Context& context, const wire::OrderRecord& order);
+Outcome release_months(Overlay& overlay, const Context& context, const wire::OrderRecord& order);
+
+// What the payee will still get from the order's deposit if all goes well; zero without one.
+Amount part_in_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                       const std::string& payee);
+// Pays it that much of this part early, for a refund that it makes.
+void advance_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                          const std::string& payee, Amount amount, std::vector<Fact>& facts);
 
 // When the licence of a settled order ends, with the time that it has gained. kUntilDecided during a stop without an end.
 TimeMs deposit_term_end(const ReadView& view, const Context& context,

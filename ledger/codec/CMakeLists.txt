@@ -10,6 +10,8 @@ sanquan_protobuf(
   delivery.proto
   sealed.proto
   escrow.proto
+  edition.proto
+  holding.proto
   operations_policy.proto
   split.proto
   state_policy.proto

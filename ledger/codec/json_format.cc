@@ -32,6 +32,7 @@ constexpr std::string_view kShownOnlyWhenSet[] = {
     "sanquan.wire.AppealObjection.product",
     "sanquan.wire.CreateListing.sealed_only",
     "sanquan.wire.GrantRight.per_calls",
+    "sanquan.wire.PlaceOrder.renews",
     "sanquan.wire.RevokeRight.evidence",
 };
 

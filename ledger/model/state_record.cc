@@ -38,7 +38,9 @@ struct RecordType {
 
 constexpr RecordType kTypes[] = {
 #define SANQUAN_TABLE(Name, word, Record, since) {word, &make<wire::Record>, since},
+#include "ledger/codec/edition.pb.h"
 #include "ledger/codec/escrow.pb.h"
+#include "ledger/codec/holding.pb.h"
 #include "ledger/model/tables.def"
 #undef SANQUAN_TABLE
 };

@@ -56,6 +56,12 @@ bool if_no_grant(const wire::Operation& operation) {
 // if it changes the source
 bool if_source(const wire::Operation& operation) { return operation.amend_asset().has_source(); }
 
+// An edition passes the gate.
+// if it describes an edition
+bool if_edition(const wire::Operation& operation) {
+    return operation.record_collection().has_edition();
+}
+
 // The listing becomes open to orders, for which its asset must be tradable.
 // if it approves or resumes the listing
 bool if_opening(const wire::Operation& operation) {
