@@ -90,6 +90,9 @@ Result<HttpRequest> try_make_download_request(const ChainId& chain, const Downlo
             separator = "&";
         }
     }
+    if (download.edition != 0) {
+        request.target.append(separator).append("edition=" + std::to_string(download.edition));
+    }
     std::string range;
     if (download.range) {
         range.append(kRangeUnit).append(std::to_string(download.range->first)).append("-");
@@ -138,11 +141,19 @@ Result<Download> parse_download(const DownloadText& text) {
     SANQUAN_TRY_ASSIGN(download.asset, decode_download_name(take_until(rest, "?")));
     while (!rest.empty()) {
         std::string_view value = take_until(rest, "&");
-        const auto* known = std::ranges::find(kDownloadParameters, take_until(value, "="),
-                                              &DownloadParameter::first);
+        const std::string_view name = take_until(value, "=");
+        if (name == "edition" && download.edition == 0) {
+            download.edition = parse_whole<std::uint32_t>(value).value_or(0);
+            if (download.edition == 0) {
+                return fail(Code::kBadRequest, "editions are numbered from 1");
+            }
+            continue;
+        }
+        const auto* known = std::ranges::find(kDownloadParameters, name, &DownloadParameter::first);
         if (known == kDownloadParameters.end() || !(download.*known->second).empty()) {
-            return fail(Code::kBadRequest,
-                        "the parameters are order, grant, use, sealed and calls, once each");
+            return fail(
+                Code::kBadRequest,
+                "the parameters are order, grant, use, sealed, calls and edition, once each");
         }
         SANQUAN_TRY_ASSIGN(download.*known->second, decode_download_name(value));
     }

@@ -1,6 +1,6 @@
 // The signed request for a file: buyers make it, and `sanquan serve` reads it. docs/DELIVERY.md describes the protocol.
 //
-// grammar: GET /v1/files/ASSET [?order=ORDER | ?grant=GRANT] [&use=REFERENCE] [&sealed=true] [&calls=1]
+// grammar: GET /v1/files/ASSET [?order=ORDER | ?grant=GRANT] [&use=REFERENCE] [&sealed=true] [&calls=1] [&edition=N]
 //          Authorization: Sanquan-Download key=HEX(encoded public key), ts=MILLISECONDS, nonce=HEX(16 bytes), signature=HEX
 //          signed = domain_message("download", chain, "GET" LF SELLER LF TARGET LF RANGE LF TS LF NONCE)
 // Stateless; any thread.
@@ -39,6 +39,8 @@ struct Download {
     std::optional<ByteRange> range;
     std::string sealed = {};  // "true" asks for the order's sealed copy
     std::string calls = {};   // "1" asks only for the delivery of an order of calls
+    std::uint32_t edition =
+        0;  // 0: what the order delivers. An older service answers any other with kBadRequest
 };
 
 // The target and the headers, with a fresh nonce. Without a key, the request is unsigned.

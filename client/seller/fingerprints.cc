@@ -59,6 +59,15 @@ std::optional<std::string> load_known_fingerprint(const std::filesystem::path& f
     return is_whole && version == facts.version ? std::optional(fingerprint) : std::nullopt;
 }
 
+void remember_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                          const SourceFacts& facts, ByteView salt, const std::string& fingerprint) {
+    // A note that is lost or cut short only costs the time to hash the file again, so it is not synced.
+    const auto note = fingerprint_note(folder, algorithm, facts, salt);
+    if (make_private_folder(folder) && make_private_folder(note.parent_path())) {
+        std::ofstream(note) << facts.version + '\n' + fingerprint + '\n';
+    }
+}
+
 Result<std::string> load_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
                                      Source& source, ByteView salt,
                                      const std::function<bool(std::uint64_t)>& go_on) {
@@ -66,11 +75,7 @@ Result<std::string> load_fingerprint(const std::filesystem::path& folder, HashAl
         return *std::move(known);
     }
     SANQUAN_TRY_ASSIGN(auto fingerprint, hash_source(algorithm, source, salt, go_on));
-    // A note that is lost or cut short only costs the time to hash the file again, so it is not synced.
-    const auto note = fingerprint_note(folder, algorithm, source.facts(), salt);
-    if (make_private_folder(folder) && make_private_folder(note.parent_path())) {
-        std::ofstream(note) << source.facts().version + '\n' + fingerprint + '\n';
-    }
+    remember_fingerprint(folder, algorithm, source.facts(), salt, fingerprint);
     return fingerprint;
 }
 

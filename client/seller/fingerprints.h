@@ -21,6 +21,10 @@ std::optional<std::string> load_known_fingerprint(const std::filesystem::path& f
                                                   HashAlgorithm algorithm, const SourceFacts& facts,
                                                   ByteView salt);
 
+// For a version that the caller has hashed itself.
+void remember_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                          const SourceFacts& facts, ByteView salt, const std::string& fingerprint);
+
 // The known fingerprint, or a new one that is then remembered. `go_on` hears the bytes read so far, and may stop the work.
 Result<std::string> load_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
                                      Source& source, ByteView salt,
