@@ -5,6 +5,7 @@
 #include <utility>
 #include <vector>
 
+#include "contracts/assets/edition_log.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
@@ -12,6 +13,7 @@
 #include "contracts/gate/gate.h"
 #include "contracts/gate/licensee.h"
 #include "contracts/market/first_fee.h"
+#include "contracts/market/included_editions.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/meter_split.h"
 #include "contracts/market/meters.h"
@@ -31,6 +33,7 @@
 #include "contracts/rights/content_ties.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/earlier_content.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/rights_query.h"
 #include "contracts/rights/use_chain.h"
@@ -292,7 +295,9 @@ Verdict try_order(const AccessTerms& terms, const Taking& taking, const Context&
     if (find_listing(scratch, order.listing()).record.status() == wire::LISTING_REVOKED) {
         return refuse(Code::kListingStatus);
     }
-    const wire::GrantRight licence = settlement_terms(scratch, order, now.time);
+    wire::GrantRight licence = settlement_terms(scratch, order, now.time);
+    licence.set_valid_from_ms(
+        std::min(licence.valid_from_ms(), now.time.value));  // an exclusive renewal
     return try_use(write_grant({licence, order.seller(), 0, order.id()}, now, scratch), taking, now,
                    scratch);
 }
@@ -336,7 +341,9 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
     const bool has_paid_fee = terms.basis == AccessBasis::kOrder
                                   ? exists(view, keys::first_fee(terms.order))
                                   : terms.is_paid_by_use && recorded.passed();
-    const Taking taking{has_paid_fee ? Taking::Kind::kDownloadOfPaidUse : Taking::Kind::kDownload};
+    const Taking taking{
+        .kind = has_paid_fee ? Taking::Kind::kDownloadOfPaidUse : Taking::Kind::kDownload,
+        .content = terms.fingerprint};
     Overlay scratch(view);
     if (has_paid_fee && terms.basis == AccessBasis::kGrant && now.has(Change::kOnePaid)) {
         overlook_sellers_revocation(terms.grant, now, scratch);
@@ -407,7 +414,11 @@ Verdict may_publish_before_4(const ReadView& view, const Context& now, const Acc
 Verdict check_open_file(const ReadView& view, const Context& now, const AccessTerms& terms,
                         const std::string& server, Way way) {
     SANQUAN_TRY_PASS(require_active(view, now, server));
-    SANQUAN_TRY_PASS(now.has(Change::kOneGate) ? may_give(view, now, {way, terms.asset, server})
+    SANQUAN_TRY_PASS(now.has(Change::kOneGate) ? may_give(view, now,
+                                                          {.way = way,
+                                                           .asset = terms.asset,
+                                                           .seller = server,
+                                                           .content = terms.fingerprint})
                                                : may_publish_before_4(view, now, terms));
     return terms.fingerprint.empty() ? refuse(Code::kAccessNoContent) : kPass;
 }
@@ -454,6 +465,35 @@ Verdict judge_sample(const ReadView& view, const Context& now, const AccessQuest
     return kPass;
 }
 
+IncludedEditions editions_under(const ReadView& view, const Context& now,
+                                const AccessTerms& terms) {
+    if (terms.basis == AccessBasis::kGrant) {
+        return IncludedEditions::of_grant(view, terms.grant);
+    }
+    return IncludedEditions::all(terms.basis == AccessBasis::kOpen ? now.time : TimeMs{});
+}
+
+// Turns the terms to the edition that is asked for. Before its settlement, an order gives only what it delivers.
+Verdict choose_edition(const ReadView& view, const Context& now, std::uint32_t number,
+                       AccessTerms& terms) {
+    if (number == 0) {
+        terms.edition = edition_with(view, terms.asset, terms.fingerprint);
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(require_edition(view, terms.asset, number));
+    const wire::EditionRecord edition = *find_edition(view, terms.asset, number);
+    terms.edition = number;
+    if (terms.basis == AccessBasis::kOrder &&
+        peek_order(view, terms.order).record->status() != wire::SETTLED) {
+        return edition.content() == terms.fingerprint ? kPass : refuse(Code::kEditionNotIncluded);
+    }
+    if (edition.content() != terms.fingerprint) {
+        terms.fingerprint = edition.content();
+        terms.seal = nullptr;
+    }
+    return editions_under(view, now, terms).check(view, edition);
+}
+
 // The owner asks with a key of its own, and a server with the key that signed the request.
 // SECURITY: a server sends the file to anybody if a question without a key is allowed, so that one is only about the open channel.
 Verdict judge_owners_file(const ReadView& view, const Context& now, const AccessQuestion& question,
@@ -473,6 +513,7 @@ Verdict judge_owners_file(const ReadView& view, const Context& now, const Access
     terms.basis = AccessBasis::kOwner;
     terms.seller = *server;
     terms.holder = owner;
+    SANQUAN_TRY_PASS(choose_edition(view, now, question.edition, terms));
     SANQUAN_TRY_PASS(check_new_owner(view, now, terms));
     return require_servable(view, now, terms);
 }
@@ -493,14 +534,15 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
             return judge_owners_file(view, now, question, access);
         }
         access.terms = terms_of_open_channel(view, question.asset);
+        SANQUAN_TRY_PASS(choose_edition(view, now, question.edition, *access.terms));
         return check_open_file(view, now, *access.terms, question.asker, Way::kOpenChannel);
     }
     // SECURITY: somebody else's order looks like one that does not exist.
-    const auto terms = terms_of_licence(view, now, question);
+    std::optional<AccessTerms>& terms = access.terms = terms_of_licence(view, now, question);
     if (!terms || !may_ask_about(question, *terms)) {
+        terms.reset();
         return refuse(Code::kAccessUnknown);
     }
-    access.terms = terms;
     if (question.key && (!access.signer || access.signer->organisation() != terms->holder)) {
         return refuse(Code::kAccessWrongKey);
     }
@@ -511,6 +553,7 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     if (terms->calls) {
         return refuse(Code::kAccessCallsOnly);
     }
+    SANQUAN_TRY_PASS(choose_edition(view, now, question.edition, *terms));
     if (question.is_sealed && !terms->seal) {
         return refuse(Code::kOrderNotSealed);
     }
@@ -537,6 +580,25 @@ Verdict check_listed_file(const ReadView& view, const Context& now,
 Code decide_listed_file(const ReadView& view, const BlockContext& block,
                         const wire::CreateListing& listing) {
     const Verdict verdict = check_listed_file(view, question_context(block), listing);
+    return verdict.refused() ? verdict.refusal().code : Code::kOk;
+}
+
+Code decide_edition(const ReadView& view, const BlockContext& block,
+                    const wire::EditionRecord& edition) {
+    const Context now = question_context(block);
+    const std::string nobody;
+    Verdict verdict = IncludedEditions::all(TimeMs{}).check(view, edition);
+    if (verdict.passed() && now.has(Change::kOneGate)) {
+        // A withdrawal of consent bars these bytes for ever, so it is named before any stop that may end.
+        verdict = require_not_withdrawn(view, now, edition.asset(), edition.content());
+    }
+    if (verdict.passed() && now.has(Change::kOneGate)) {
+        verdict = may_give(view, now,
+                           {.way = Way::kPaidDownload,
+                            .asset = edition.asset(),
+                            .seller = nobody,
+                            .content = edition.content()});
+    }
     return verdict.refused() ? verdict.refusal().code : Code::kOk;
 }
 

@@ -10,6 +10,7 @@
 #include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
@@ -93,6 +94,20 @@ Status check_place(const Transaction& transaction, const BlockContext& block,
     return check_window(transaction, block, parent);
 }
 
+// Whether the body only publishes editions, of series whose owners have allowed that to the organisation's server.
+bool may_server_publish(const wire::TransactionBody& body, ByteView organisation,
+                        const ReadView& view) {
+    const auto is_allowed = [&](const wire::Operation& operation) {
+        const std::string& code = operation.record_collection().asset();
+        const auto series = series_of(view, code);
+        const wire::Publisher* publisher = find_publisher(view, code, *series, organisation);
+        return operation.record_collection().has_edition() && publisher != nullptr &&
+               publisher->by_server();
+    };
+    return body.cosigners().empty() && body.sender() == organisation &&
+           std::ranges::all_of(body.operations(), is_allowed);
+}
+
 }  // namespace
 
 Result<SigningKeyRecord> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
@@ -108,7 +123,8 @@ Result<SigningKeyRecord> find_signing_key(const wire::TransactionBody& body, Byt
     }
     SANQUAN_TRY(check_live(*record, key_id, time));
     // SECURITY: the one guard of a delivery key. Since it signs alone, it adds to no threshold.
-    if (signatures != 1 || !may_delivery_key_sign(body, record->organisation())) {
+    if (signatures != 1 || !(may_delivery_key_sign(body, record->organisation()) ||
+                             may_server_publish(body, record->organisation(), view))) {
         return fail(Code::kDeliveryKeyOnly,
                     "key " + to_hex(key_id) + " of " + record->organisation());
     }

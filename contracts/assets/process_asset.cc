@@ -4,8 +4,12 @@
 // party to the asset; other steps by the sender itself or by a provider. New content is a material
 // change: what was reviewed before is reviewed again.
 #include <algorithm>
+#include <cstdint>
+#include <utility>
+#include <vector>
 
 #include "contracts/assets/dataset_revisions.h"
+#include "contracts/assets/edition_log.h"
 #include "contracts/assets/record_verdicts.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -15,6 +19,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/earlier_content.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/offers.h"
 #include "contracts/rights/revision.h"
 #include "contracts/rights/sources.h"
@@ -171,6 +176,37 @@ Verdict check_stage(const wire::ProcessAsset& operation, const wire::AssetRecord
     return kPass;
 }
 
+// A processing can correct only the present content.
+Verdict check_correction(const wire::ProcessAsset& operation, const wire::AssetRecord& asset,
+                         const ReadView& view) {
+    if (!operation.has_edition()) {
+        return kPass;
+    }
+    const std::string& code = operation.asset();
+    const std::uint32_t known = edition_with(view, code, asset.content());
+    const std::uint64_t present = known == 0 ? series_of(view, code)->editions() + 1 : known;
+    if (operation.steps().rbegin()->output() == asset.content()) {
+        return refuse(Code::kEditionExists, {fact("edition", present)});
+    }
+    const std::uint64_t replaces = operation.edition().replaces();
+    return replaces == 0 || replaces == present
+               ? kPass
+               : refuse(Code::kEditionStatus, {fact("replaces", replaces)},
+                        {fact("replaces", present)});
+}
+
+// Call it while the asset still has the content that is corrected.
+std::vector<Fact> record_correction(const wire::ProcessAsset& operation, const Context& context,
+                                    Overlay& overlay) {
+    if (!operation.has_edition()) {
+        return {};
+    }
+    EditionLog log(overlay, context, operation.asset());
+    wire::EditionNote note = operation.edition();
+    note.set_replaces(log.present_content().number());
+    return edition_facts(log.add_processed(operation.steps().rbegin()->output(), note));
+}
+
 }  // namespace
 
 Verdict ProcessAssetContract::preflight(const Operation& operation, const Context& /*context*/) {
@@ -183,7 +219,7 @@ Verdict ProcessAssetContract::preflight(const Operation& operation, const Contex
     for (const wire::ProcessingStep& step : operation.steps()) {
         SANQUAN_TRY_PASS(check_step_shape(step));
     }
-    return kPass;
+    return check_edition_note(operation.edition());
 }
 
 Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
@@ -198,6 +234,7 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
     const wire::AssetRecord asset = load_asset(view, operation.asset());
     SANQUAN_TRY_PASS(check_stage(operation, asset));
     SANQUAN_TRY_PASS(check_chain(operation, asset));
+    SANQUAN_TRY_PASS(check_correction(operation, asset, view));
     SANQUAN_TRY_PASS(check_output_not_banned(operation, asset, context, view));
     for (const wire::ProcessingStep& step : operation.steps()) {
         SANQUAN_TRY_PASS(check_operator(step, asset, context, view));
@@ -208,6 +245,7 @@ Verdict ProcessAssetContract::check(const Preflighted<Operation>& stage, const R
 Outcome ProcessAssetContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const Operation& operation = stage.operation;
     wire::AssetRecord asset = load_asset_now(overlay, stage.context, operation.asset());
+    std::vector<Fact> facts = record_correction(operation, stage.context, overlay);
     note_revision(overlay, stage.context, operation.asset());
     // A copy could otherwise shed the verdicts on its content by one trivial step.
     inherit_verdicts(overlay, stage.context, operation.asset(), asset);
@@ -225,10 +263,9 @@ Outcome ProcessAssetContract::apply(const Checked<Operation>& stage, Overlay& ov
     record.set_operator_(stage.context.sender);
     record.set_time_ms(stage.context.time.value);
     store(overlay, keys::processing(operation.asset(), asset.processings()), record);
-    return flag_same_content(
-        overlay, stage.context,
-        {operation.asset(),
-         {fact("stage", name_of(asset.stage())), hex_fact("content", asset.content())}});
+    facts.insert(facts.begin(),
+                 {fact("stage", name_of(asset.stage())), hex_fact("content", asset.content())});
+    return flag_same_content(overlay, stage.context, {operation.asset(), std::move(facts)});
 }
 
 }  // namespace sanquan::contracts

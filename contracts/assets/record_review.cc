@@ -4,6 +4,7 @@
 #include <array>
 
 #include "contracts/assets/record_verdicts.h"
+#include "contracts/assets/series_reviews.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -181,6 +182,7 @@ Outcome RecordReviewContract::apply(const Checked<Operation>& stage, Overlay& ov
         is_reviewer(operation, stage.context, overlay)) {
         record_content_review(overlay, stage.context, operation);
     }
+    note_series_review(overlay, stage.context, operation);
     return {operation.asset(),
             {fact("review", name_of(operation.kind())),
              fact("passed", operation.passed() ? "yes" : "no")}};

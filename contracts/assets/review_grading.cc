@@ -2,6 +2,7 @@
 // other reviews. Below what a secrecy or cyber-security authority has set goes only such a one.
 #include "contracts/assets/office_limits.h"
 #include "contracts/assets/record_verdicts.h"
+#include "contracts/assets/series_reviews.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -90,6 +91,7 @@ Outcome ReviewGradingContract::apply(const Checked<Operation>& stage, Overlay& o
     } else {
         record_verdicts(overlay, stage.context, operation.asset());
     }
+    note_series_grading(overlay, stage.context, operation.asset());
     return {operation.asset(),
             {fact("level", name_of(asset.level())), fact("level_before", name_of(before))}};
 }

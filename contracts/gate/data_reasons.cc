@@ -16,8 +16,10 @@
 #include "contracts/rights/content_claims.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/data_stops.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/standing.h"
 #include "ledger/model/content_keys.h"
+#include "ledger/model/edition_keys.h"
 #include "ledger/model/stop_keys.h"
 
 namespace sanquan::contracts::gate {
@@ -68,6 +70,20 @@ Verdict check_consent_to(const Question& question, ByteView digest) {
     return require_not_withdrawn(question.view, question.context, code, digest);
 }
 
+// A series outlives the stop of its first edition, so its own stop counts only where that edition is given.
+Verdict check_edition(const Question& question) {
+    const Giving& giving = question.giving;
+    if (!giving.content.empty() && giving.way != Way::kEdition) {
+        return require_released(question.view, giving.asset, giving.content);
+    }
+    const auto stop = peek<wire::EditionLinkRecord>(
+        question.view,
+        keys::content_stopped(giving.content.empty() ? question.asset.content() : giving.content));
+    return stop && (stop->asset() != giving.asset || !giving.content.empty())
+               ? refuse(Code::kEditionStopped, {fact("asset", giving.asset)})
+               : kPass;
+}
+
 }  // namespace
 
 Question make_question(const ReadView& view, const Context& context, const Giving& giving,
@@ -97,6 +113,7 @@ Verdict check_verdicts(const Question& question) {
     SANQUAN_TRY_PASS(below_core(code, question.asset));
     SANQUAN_TRY_PASS(no_negative_review(code, question.asset));
     SANQUAN_TRY_PASS(no_inherited_ban(question.view, question.context, code, question.asset));
+    SANQUAN_TRY_PASS(check_edition(question));
     return gives_other_content(question)
                ? digest_not_banned(question.view, question.context, Bytes(question.giving.content))
                : kPass;

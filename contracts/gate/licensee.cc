@@ -7,6 +7,7 @@
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/bought.h"
+#include "contracts/rights/earlier_content.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/standing.h"
 #include "contracts/rights/use_chain.h"
@@ -61,8 +62,10 @@ Verdict may_take(const ReadView& view, const Context& context, const std::vector
     if (order && taking.price && (is_call || giving.way == Way::kPricedUse)) {
         giving.listing = order->listing();
     }
-    // A call is answered from the present content.
-    const Bytes content = order && !is_call ? licensed_content(view, context, *order) : Bytes();
+    // A call is answered from the present content, and the use of a series is of no edition in particular.
+    const bool is_of_delivery =
+        order && !is_call && taking.content.empty() && ordered_edition(view, *order) == 0;
+    const Bytes content = is_of_delivery ? licensed_content(view, context, *order) : taking.content;
     giving.content = content;
     if (taking.price) {
         giving.price = order ? &order->price() : &*taking.price;

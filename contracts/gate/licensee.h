@@ -22,6 +22,7 @@ struct Taking {
     Kind kind = Kind::kUse;
     std::optional<wire::Money> price = {};  // of one use or call, for one payee
     std::string purpose = {};
+    Bytes content = {};  // of a download; empty for what the order delivered
 };
 
 // `chain` begins with the licence. The codes are those of may_give().

@@ -4,6 +4,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/plans.h"
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_rules.h"
@@ -119,6 +120,9 @@ Outcome ChangeListingContract::apply(const Checked<Operation>& stage, Overlay& o
     Outcome outcome{listing.id(), {{"status", wire::ListingStatus_Name(listing.status())}}};
     if (is_refusal) {
         outcome.facts.push_back(fact("reason", operation.reason()));
+    }
+    if (operation.change() == wire::APPROVE) {
+        retire_predecessor(overlay, listing, outcome);
     }
     return outcome;
 }

@@ -14,6 +14,7 @@
 #include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/market/plans.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
@@ -194,6 +195,7 @@ Verdict CreateListingContract::preflight(const Operation& operation, const Conte
     }
     SANQUAN_TRY_PASS(check_constraints(operation.constraints()));
     SANQUAN_TRY_PASS(check_sealed_only(operation, context));
+    SANQUAN_TRY_PASS(preflight_plan(operation));
     return check_call_offer(operation);
 }
 
@@ -222,6 +224,7 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
             require_least_call_price(view, listing, operation.calls(), operation.price()));
     }
     SANQUAN_TRY_PASS(check_owners_allow_exchange(view, context, operation));
+    SANQUAN_TRY_PASS(check_plan(view, context, operation));
     return require_new(view, keys::listing(make_id("L", context)));
 }
 
@@ -238,6 +241,7 @@ Outcome CreateListingContract::apply(const Checked<Operation>& stage, Overlay& o
     store_listing_split(overlay, stage.context, listing);
     store_sealed_only(overlay, listing);
     store_call_offer(overlay, listing);
+    store_plan(overlay, listing);
     store(overlay, keys::listing(listing.id()), listing);
     note_offer(overlay, stage.context, operation.asset(), listing.seller(),
                TimeMs{operation.valid_until_ms()});

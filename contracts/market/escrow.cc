@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 #include <string>
+#include <vector>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -10,7 +11,10 @@
 #include "contracts/core/rules.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
+#include "contracts/market/holding.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/plans.h"
+#include "contracts/market/refunds.h"
 #include "contracts/market/stranded_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/deposit_records.h"
@@ -18,6 +22,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/clock.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/revocations.h"
 #include "contracts/rights/split.h"
 #include "contracts/rights/stops.h"
@@ -87,9 +92,10 @@ void pay_from_deposit(Overlay& overlay, const Context& context, const wire::Orde
     }
 }
 
-// The price of the time that remains at `until` stays in escrow. Stopped time earns nothing.
+// The price of the time that remains at `until` stays in escrow. Stopped time earns nothing, and neither does
+// a step that has not ended, or the time before a renewal's own term.
 Amount earned_by_time(const ReadView& view, const Context& context, const wire::OrderRecord& order,
-                      const wire::DepositRecord& deposit, TimeMs until) {
+                      const wire::DepositRecord& deposit, TimeMs until, std::uint64_t step_ms = 1) {
     const auto licence = licence_of_deposit(view, order);
     std::uint64_t served = std::min(context.time, until).value;
     if (deposit.status() == wire::DEPOSIT_DISPUTED) {
@@ -101,16 +107,54 @@ Amount earned_by_time(const ReadView& view, const Context& context, const wire::
     const std::uint64_t from = std::min(served, licence->valid_from_ms());
     const std::uint64_t stopped =
         stopped_between(view, context, order.usage_grant(), *licence, {from, served});
-    const std::uint64_t term = licence->valid_until_ms() - licence->valid_from_ms();
+    const std::uint64_t begins =
+        std::max(licence->valid_from_ms(), holding_record(view, order.id())->begins_ms());
+    const std::uint64_t term = licence->valid_until_ms() - begins;
+    const std::uint64_t run = served - from - stopped;
+    const std::uint64_t used = run - std::min(run, begins - licence->valid_from_ms());
     const Amount kept = fraction_of(amount_of(deposit.price()),
-                                    term - std::min(term, served - from - stopped), term);
+                                    term - std::min(term, used - (used % step_ms)), term);
     return rest_of_deposit(deposit).minus(kept).value_or(Amount());
 }
 
-// Without the second case, a rival could shut everybody else out for a whole term at no cost.
+bool is_subscription(const ReadView& view, const wire::OrderRecord& order) {
+    return plan_of(view, order.listing())->plan().subscription();
+}
+
+// Without the exclusive case, a rival could shut everybody else out for a whole term at no cost. Without the last, a buyer
+// could make all its calls under a renewal, and have the first term back.
 bool has_served(const ReadView& view, const wire::OrderRecord& order,
                 const wire::DepositRecord& deposit) {
-    return deposit.claimed() != 0 || licence_of_deposit(view, order)->exclusive();
+    if (deposit.claimed() != 0 || licence_of_deposit(view, order)->exclusive() ||
+        is_subscription(view, order)) {
+        return true;
+    }
+    const std::string renewal = deposit.calls() == 0 ? renewal_of(view, order.id()) : "";
+    return !renewal.empty() && peek_order(view, renewal).record->status() == wire::SETTLED;
+}
+
+Amount months_due_of(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                     const wire::DepositRecord& deposit) {
+    if (!is_running(deposit.status()) || !is_subscription(view, order)) {
+        return {};
+    }
+    const TimeMs due = next_edition_due(*series_of(view, order.asset()));
+    return earned_by_time(view, context, order, deposit, due.value == 0 ? context.time : due,
+                          parameter(view, context, Parameter::kSubscriptionMonthMs));
+}
+
+// What each share of the deposit will still get if nothing more goes back to the buyer.
+std::vector<Amount> outstanding_parts(const ReadView& view, const Context& context,
+                                      const wire::OrderRecord& order,
+                                      const wire::DepositRecord& deposit) {
+    const Amount total = *amount_of(deposit.price()).minus(amount_of(deposit.refunded()));
+    std::vector<Amount> parts;
+    for (const wire::SettlementPart& due : parts_of_order(view, context, order, total)) {
+        const Bytes& paid = deposit.paid(static_cast<int>(parts.size())).amount();
+        parts.push_back(
+            Amount::decode(due.amount())->minus(*Amount::decode(paid)).value_or(Amount()));
+    }
+    return parts;
 }
 
 // Money goes back only when the seller has had its time to claim the calls that it answered before they `ended`.
@@ -163,7 +207,7 @@ void end_refunded_licence(Overlay& overlay, const Context& context,
 
 bool becomes_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
     return context.has(Change::kOneEscrow) && order.has_price() &&
-           find_call_offer(view, order.listing()) != nullptr;
+           (find_call_offer(view, order.listing()) != nullptr || is_subscription(view, order));
 }
 
 void open_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order) {
@@ -203,6 +247,57 @@ void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRec
     }
     deposit.set_claimed(deposit.claimed() + std::min(calls, UINT64_MAX - deposit.claimed()));
     store_deposit(overlay, meter.order(), deposit, context.time);
+}
+
+Amount months_due(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    const auto deposit = find_deposit(view, order.id());
+    return deposit ? months_due_of(view, context, order, *deposit) : Amount();
+}
+
+Outcome release_months(Overlay& overlay, const Context& context, const wire::OrderRecord& order) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    Outcome outcome{order.id(), {fact("asset", order.asset())}};
+    pay_from_deposit(overlay, context, order, deposit,
+                     months_due_of(overlay, context, order, deposit), outcome.facts);
+    store_deposit(overlay, order.id(), deposit, context.time);
+    outcome.facts.insert(outcome.facts.begin(),
+                         fact("status", wire::DepositStatus_Name(deposit.status())));
+    return outcome;
+}
+
+Amount part_in_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                       const std::string& payee) {
+    const auto deposit = find_deposit(view, order.id());
+    if (!deposit || !is_running(deposit->status())) {
+        return {};
+    }
+    const std::vector<Amount> parts = outstanding_parts(view, context, order, *deposit);
+    Amount sum;
+    for (int i = 0; i < deposit->paid_size(); ++i) {
+        if (deposit->paid(i).organisation() == payee) {
+            sum = *sum.plus(parts[static_cast<std::size_t>(i)]);
+        }
+    }
+    return sum;
+}
+
+void advance_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                          const std::string& payee, Amount amount, std::vector<Fact>& facts) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    const std::vector<Amount> parts = outstanding_parts(overlay, context, order, deposit);
+    const std::string& currency = order.price().currency();
+    facts.push_back(fact("drawn", price_text(make_money(currency, amount))));
+    deposit.mutable_drawn()->set_amount(amount_of(deposit.drawn()).plus(amount)->encode());
+    credit(overlay, payee, currency, amount);
+    for (int i = 0; i < deposit.paid_size(); ++i) {
+        wire::SettlementPart& paid = *deposit.mutable_paid(i);
+        if (paid.organisation() == payee) {
+            const Amount part = std::min(amount, parts[static_cast<std::size_t>(i)]);
+            paid.set_amount(Amount::decode(paid.amount())->plus(part)->encode());
+            amount = *amount.minus(part);
+        }
+    }
+    store_deposit(overlay, order.id(), deposit, context.time);
 }
 
 TimeMs deposit_term_end(const ReadView& view, const Context& context,
@@ -257,10 +352,17 @@ Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::Ord
         const Amount earned = earned_by_time(overlay, context, order, deposit,
                                              licence_lost_at(overlay, context, order));
         pay_from_deposit(overlay, context, order, deposit, earned, outcome.facts);
+    } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        pay_from_deposit(overlay, context, order, deposit,
+                         months_due_of(overlay, context, order, deposit), outcome.facts);
     }
     const Amount rest = rest_of_deposit(deposit);
     const Amount kept = rest.share_rounded_up(kBasisPointsWhole - refund_basis_points);
-    if (const Amount returned = *rest.minus(kept); !returned.is_zero()) {
+    // What the seller has refunded from its own balance is not returned a second time.
+    const Amount returned = std::min(*rest.minus(kept), refundable(overlay, order));
+    pay_from_deposit(overlay, context, order, deposit, *rest.minus(kept)->minus(returned),
+                     outcome.facts);
+    if (!returned.is_zero()) {
         credit(overlay, order.buyer(), currency, returned);
         deposit.mutable_refunded()->set_amount(
             amount_of(deposit.refunded()).plus(returned)->encode());

@@ -22,7 +22,7 @@ Verdict may_list(const ReadView& view, const Context& context, const wire::Creat
 }
 
 Verdict may_order(const ReadView& view, const Context& context, const wire::ListingRecord& listing,
-                  const wire::PlaceOrder& order) {
+                  const wire::PlaceOrder& order, ByteView content) {
     if (!context.has(Change::kOneGate)) {
         return may_order_before_4(view, context, listing, order.purpose());
     }
@@ -34,6 +34,7 @@ Verdict may_order(const ReadView& view, const Context& context, const wire::List
                                .party = context.sender,
                                .grant = terms.grant(),
                                .listing = listing.id(),
+                               .content = content,
                                .price = &order.price(),
                                .purposes = purposes_of(terms, order.purpose())}));
     return terms.split().empty() ? kPass

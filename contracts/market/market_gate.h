@@ -15,7 +15,7 @@ Verdict may_list(const ReadView& view, const Context& context, const wire::Creat
 
 // The sender is the buyer. The listing's split must also still name every owner.
 Verdict may_order(const ReadView& view, const Context& context, const wire::ListingRecord& listing,
-                  const wire::PlaceOrder& order);
+                  const wire::PlaceOrder& order, ByteView content = {});
 
 // A delivery, or the confirmation of a sealed copy. `content` is empty for the asset's present one.
 Verdict may_hand_over(const ReadView& view, const Context& context, const wire::OrderRecord& order,

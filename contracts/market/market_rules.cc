@@ -9,8 +9,10 @@
 #include "contracts/core/records.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
+#include "contracts/market/holding.h"
 #include "contracts/market/market_gate.h"
 #include "contracts/market/ownership_orders.h"
+#include "contracts/market/plans.h"
 #include "contracts/money/balances.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_rules.h"
@@ -22,6 +24,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -34,6 +37,14 @@ Verdict require_party(const Context& context, Code code, const std::string& want
     return context.sender == wanted
                ? kPass
                : refuse(code, {fact("sender", context.sender)}, {fact("sender", part)});
+}
+
+wire::GrantRight licence_from(const ReadView& view, const wire::OrderRecord& order, TimeMs time) {
+    wire::GrantRight licence = usage_terms(*listing_of(view, order), order.buyer(), time);
+    if (const auto place = peek<wire::HoldingRecord>(view, keys::holding(order.id()))) {
+        follow_on(licence, *place);
+    }
+    return licence;
 }
 
 }  // namespace
@@ -147,9 +158,11 @@ Verdict require_before(std::string_view name, TimeMs deadline, TimeMs time) {
 Verdict require_open(const ReadView& view, const Context& context,
                      const wire::ListingRecord& listing) {
     if (listing.status() != wire::LISTED) {
+        const std::string successor = latest_successor(view, listing.id());
         return refuse(Code::kListingStatus,
                       {fact("listing.status", wire::ListingStatus_Name(listing.status()))},
-                      {fact("listing.status", "LISTED")});
+                      {successor == listing.id() ? fact("listing.status", "LISTED")
+                                                 : fact("listing", successor)});
     }
     if (context.time.value >= listing.terms().valid_until_ms()) {
         return refuse(Code::kListingEnded, {fact("block_time", context.time)},
@@ -225,15 +238,13 @@ wire::GrantRight usage_terms(const wire::ListingRecord& listing, const std::stri
 }
 
 wire::GrantRight promised_licence(const ReadView& view, const wire::OrderRecord& order) {
-    return usage_terms(*listing_of(view, order), order.buyer(),
-                       TimeMs{order.acceptance_deadline_ms()});
+    return licence_from(view, order, TimeMs{order.acceptance_deadline_ms()});
 }
 
 wire::GrantRight settlement_terms(const ReadView& view, const wire::OrderRecord& order,
                                   TimeMs time) {
     const std::uint64_t until = promised_licence(view, order).valid_until_ms();
-    wire::GrantRight terms = usage_terms(*listing_of(view, order), order.buyer(),
-                                         TimeMs{std::min(time.value, until - 1)});
+    wire::GrantRight terms = licence_from(view, order, TimeMs{std::min(time.value, until - 1)});
     terms.set_valid_until_ms(std::min(terms.valid_until_ms(), until));
     return terms;
 }
@@ -267,7 +278,8 @@ Verdict may_deliver(const ReadView& view, const Context& context, const wire::Or
     }
     SANQUAN_TRY_PASS(require_binding(view, context, order));
     const auto licence = promised_licence(view, order);
-    SANQUAN_TRY_PASS(check_grant({licence, order.seller(), 0, order.id()}, context, view));
+    const TimeMs begins{licence.exclusive() ? holding_record(view, order.id())->begins_ms() : 0};
+    SANQUAN_TRY_PASS(check_grant({licence, order.seller(), 0, order.id(), begins}, context, view));
     if (listing->terms().split_size() != 0) {
         SANQUAN_TRY_PASS(check_owners_paid(view, context, listing->terms(), order.seller()));
         // Shares may have changed hands since the order.

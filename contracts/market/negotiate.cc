@@ -4,6 +4,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/private_offers.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 
@@ -30,12 +31,14 @@ constexpr NegotiationEdge kNegotiationEdges[] = {
     {wire::VERIFIED, wire::CONCLUDE, NegotiationSide::kProvider, wire::FINALIZED},
 };
 
-std::optional<wire::NegotiationState> next_state(const wire::NegotiationRecord& negotiation,
+std::optional<wire::NegotiationState> next_state(const ReadView& view,
+                                                 const wire::NegotiationRecord& negotiation,
                                                  wire::NegotiationMessage message,
                                                  NegotiationSide side) {
     if (message == wire::TERMINATE) {
-        const bool open =
-            negotiation.state() != wire::FINALIZED && negotiation.state() != wire::TERMINATED;
+        const bool open = negotiation.state() == wire::FINALIZED
+                              ? !negotiation.used() && find_private_offer(view, negotiation.id())
+                              : negotiation.state() != wire::TERMINATED;
         return open ? std::optional(wire::TERMINATED) : std::nullopt;
     }
     for (const NegotiationEdge& edge : kNegotiationEdges) {
@@ -106,7 +109,7 @@ Verdict NegotiateContract::check(const Preflighted<Operation>& stage, const Read
         return refuse(Code::kNegotiationStep, {{"sender", stage.context.sender}},
                       {{"sender", "the negotiation's consumer or provider"}});
     }
-    if (!next_state(*negotiation, operation.message(),
+    if (!next_state(view, *negotiation, operation.message(),
                     consumer ? NegotiationSide::kConsumer : NegotiationSide::kProvider)) {
         return refuse(Code::kNegotiationStep,
                       {{"negotiation.state", wire::NegotiationState_Name(negotiation->state())},
@@ -138,7 +141,7 @@ Outcome NegotiateContract::apply(const Checked<Operation>& stage, Overlay& overl
         const NegotiationSide side = stage.context.sender == negotiation.consumer()
                                          ? NegotiationSide::kConsumer
                                          : NegotiationSide::kProvider;
-        negotiation.set_state(*next_state(negotiation, operation.message(), side));
+        negotiation.set_state(*next_state(overlay, negotiation, operation.message(), side));
     }
     if (operation.has_price()) {
         *negotiation.mutable_price() = operation.price();

@@ -8,14 +8,17 @@
 #include "contracts/core/rules.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/first_fee.h"
+#include "contracts/market/holding.h"
 #include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/order_terms.h"
+#include "contracts/market/private_offers.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/market/sealed_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/offers.h"
 #include "contracts/rights/paid.h"
@@ -53,6 +56,7 @@ Verdict check_agreed_price(const wire::PlaceOrder& operation, const wire::Listin
             negotiation->listing() != operation.listing()) {
             return refuse(Code::kNegotiationOpen, {{"negotiation", operation.negotiation()}});
         }
+        SANQUAN_TRY_PASS(require_offer_open(view, context, operation.negotiation()));
         agreed = negotiation->price();
     }
     if (!same_price(operation.price(), agreed) &&
@@ -80,6 +84,25 @@ Verdict check_purpose(const wire::PlaceOrder& operation, const wire::ListingReco
                       {{"purpose", offered.Get(0)}});
     }
     return kPass;
+}
+
+// Empty unless the order is of a series.
+Bytes content_of_edition(const ReadView& view, const wire::ListingRecord& listing,
+                         const wire::HoldingRecord& place) {
+    return place.edition() == 0
+               ? Bytes()
+               : find_edition(view, listing.terms().asset(), place.edition())->content();
+}
+
+// The licence must be grantable until the last moment at which the order may settle.
+Verdict check_ordered_licence(const Preflighted<wire::PlaceOrder>& stage,
+                              const wire::ListingRecord& listing, const wire::HoldingRecord& place,
+                              const std::string& id, const ReadView& view) {
+    wire::GrantRight terms = usage_terms(listing, stage.context.sender,
+                                         TimeMs{stage.operation.acceptance_deadline_ms()});
+    follow_on(terms, place);
+    const TimeMs begins{terms.exclusive() ? place.begins_ms() : 0};
+    return check_grant({terms, listing.seller(), 0, id, begins}, stage.context, view);
 }
 
 }  // namespace
@@ -128,15 +151,15 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
         peek_asset(view, listing.terms().asset())->access() == wire::NON_PUBLIC) {
         return refuse(Code::kRestrictedPublication, {fact("asset.access", "NON_PUBLIC")});
     }
-    SANQUAN_TRY_PASS(may_order(view, context, listing, operation));
+    SANQUAN_TRY_PASS(check_holding(view, context, listing, operation));
+    const wire::HoldingRecord place = place_in_holding(view, context, listing, operation);
+    SANQUAN_TRY_PASS(
+        may_order(view, context, listing, operation, content_of_edition(view, listing, place)));
     SANQUAN_TRY_PASS(check_agreed_price(operation, listing, view, context));
     SANQUAN_TRY_PASS(
         check_fair_split(view, context, listing.terms(), listing.seller(), operation.price()));
-    // The licence must be grantable until the last moment at which the order may settle.
-    const auto terms =
-        usage_terms(listing, context.sender, TimeMs{operation.acceptance_deadline_ms()});
     const std::string id = make_id("O", context);
-    SANQUAN_TRY_PASS(check_grant({terms, listing.seller(), 0, id}, context, view));
+    SANQUAN_TRY_PASS(check_ordered_licence(stage, listing, place, id, view));
     if (operation.has_price()) {
         SANQUAN_TRY_PASS(require_funds(view, context.sender, operation.price()));
     }
@@ -180,6 +203,7 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
         hold_negotiation(overlay, stage.context, order.id(), operation.negotiation());
     }
     store(overlay, keys::order(order.id()), order);
+    join_holding(overlay, order, place_in_holding(overlay, stage.context, *listing, operation));
     if (!operation.sealed_content().empty()) {
         seal_order(overlay, order, operation.sealed_content());
     }

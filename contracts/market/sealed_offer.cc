@@ -9,6 +9,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/market/first_fee.h"
+#include "contracts/market/plans.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_records.h"
@@ -123,6 +124,10 @@ Verdict check_sealed_offer(const ReadView& view, const Context& context,
     if (!is_offered || find_call_offer(view, listing.id())) {
         return refuse(Code::kSealedNotOffered, {fact("listing", listing.id())},
                       {fact("form", kSealedOfferForm)});
+    }
+    // Only the first of its editions would be sealed.
+    if (plan_of(view, listing.id())->plan().subscription()) {
+        return refuse(Code::kSealedNotAllowed, {fact("subscription", "yes")});
     }
     // The key would open the file before any use is paid.
     if (context.has(Change::kOnePaid) &&

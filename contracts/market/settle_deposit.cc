@@ -22,13 +22,17 @@ Verdict SettleDepositContract::check(const Preflighted<Operation>& stage, const 
     if (!is_running(deposit_status(view, order.id()))) {
         return refuse(Code::kNoDeposit, {fact("order", order.id())});
     }
-    return require_after(context, deposit_fate(view, context, order).after);
+    return months_due(view, context, order).is_zero()
+               ? require_after(context, deposit_fate(view, context, order).after)
+               : kPass;
 }
 
 Outcome SettleDepositContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto order = peek_order(overlay, stage.operation.order()).record;
-    return settle_deposit(overlay, stage.context, *order,
-                          deposit_fate(overlay, stage.context, *order).refund_basis_points);
+    const DepositFate fate = deposit_fate(overlay, stage.context, *order);
+    return stage.context.time > fate.after
+               ? settle_deposit(overlay, stage.context, *order, fate.refund_basis_points)
+               : release_months(overlay, stage.context, *order);
 }
 
 }  // namespace sanquan::contracts

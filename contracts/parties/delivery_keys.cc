@@ -12,9 +12,9 @@ namespace {
 
 // SECURITY: all that a broken-into server can sign. A further step must neither spend the organisation's money nor give its
 // rights away. Once rules version 3 is released, only an operation of a later version may join, or old blocks would be judged anew.
-constexpr auto kDeliverySteps =
-    std::to_array({wire::Operation::kDeliver, wire::Operation::kReleaseKey,
-                   wire::Operation::kClaimMeter, wire::Operation::kSettleDeposit});
+constexpr auto kDeliverySteps = std::to_array(
+    {wire::Operation::kDeliver, wire::Operation::kReleaseKey, wire::Operation::kClaimMeter,
+     wire::Operation::kSettleDeposit, wire::Operation::kReportDelivery});
 
 bool is_delivery_step(const wire::Operation& operation) {
     // A server closes only the meters that its organisation sells.

@@ -10,6 +10,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/sources.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/edition_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -211,6 +212,9 @@ Verdict verdicts_allow_use(const ReadView& view, const Context& context,
 }
 
 Verdict digest_not_banned(const ReadView& view, const Context& context, const Bytes& digest) {
+    if (exists(view, keys::content_stopped(digest))) {
+        return refuse(Code::kEditionStopped, {hex_fact("content", digest)});
+    }
     wire::AssetRecord data;
     data.set_content(digest);
     SANQUAN_TRY_PASS(content_not_stopped(view, context, kNewcomer, data));

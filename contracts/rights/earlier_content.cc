@@ -6,8 +6,12 @@
 
 #include "contracts/core/records.h"
 #include "contracts/rights/content_claims.h"
+#include "ledger/codec/edition.pb.h"
+#include "ledger/codec/holding.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/content_keys.h"
+#include "ledger/model/edition_keys.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -32,8 +36,17 @@ bool precedes_order(const ReadView& view, const wire::ProcessingRecord& processi
 
 }  // namespace
 
+std::uint32_t ordered_edition(const ReadView& view, const wire::OrderRecord& order) {
+    const auto place = peek<wire::HoldingRecord>(view, keys::holding(order.id()));
+    return place ? place->edition() : 0;
+}
+
 Bytes ordered_content(const ReadView& view, const wire::OrderRecord& order,
                       const wire::AssetRecord& asset) {
+    if (const std::uint32_t edition = ordered_edition(view, order); edition != 0) {
+        return peek_existing<wire::EditionRecord>(view, keys::edition(order.asset(), edition))
+            ->content();
+    }
     Bytes content = asset.content();
     for (std::uint32_t back = 0; back < asset.processings(); ++back) {
         const std::uint32_t number = asset.processings() - back;

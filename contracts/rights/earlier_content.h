@@ -1,6 +1,7 @@
 // Content that an asset had before it was processed. Pure.
 #pragma once
 
+#include <cstdint>
 #include <string_view>
 
 #include "contracts/core/contract.h"
@@ -9,7 +10,10 @@
 
 namespace sanquan::contracts {
 
-// The asset's content when the order was placed. It is empty if too many processings have followed.
+// The edition that was newest when an order of a series was placed; 0 for any other order.
+std::uint32_t ordered_edition(const ReadView& view, const wire::OrderRecord& order);
+
+// That edition's content, or else the asset's when the order was placed. It is empty if too many processings have followed.
 Bytes ordered_content(const ReadView& view, const wire::OrderRecord& order,
                       const wire::AssetRecord& asset);
 

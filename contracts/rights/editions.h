@@ -27,6 +27,10 @@ Shared<wire::SeriesRecord> series_of(const ReadView& view, std::string_view code
 // The highest number; 0 for an asset without content. The asset exists, here and below.
 std::uint32_t edition_count(const ReadView& view, std::string_view code);
 
+// The asset's present content, as an edition that has no record yet.
+wire::EditionRecord present_content_as_edition(const ReadView& view, std::string_view code,
+                                               std::uint32_t number);
+
 // Edition 1 is made up from the registration while it has no record.
 std::optional<wire::EditionRecord> find_edition(const ReadView& view, std::string_view code,
                                                 std::uint32_t number);
@@ -41,11 +45,14 @@ std::uint32_t newest_on_sale(const ReadView& view, std::string_view code);
 // kEditionWaiting.
 Verdict require_released(const ReadView& view, std::string_view code, ByteView content);
 
+// Whether the dataset is declared to be real-time data.
+bool is_live_data(const ReadView& view, std::string_view code);
+
 // The digest of what the offices approve of a series.
 Bytes series_description(const ReadView& view, const Context& context, std::string_view code);
 
 struct SeriesApproval {
-    bool is_live = false;      // the dataset is declared to be real-time data
+    bool is_live = false;
     bool is_graded = false;    // since its description last changed
     bool is_reviewed = false;  // by the secrecy authority, likewise
 
@@ -64,6 +71,9 @@ std::vector<wire::Role> edition_reviewers(const ReadView& view, const Context& c
 
 // The next edition is late after this moment, which allows half a period of delay. 0 when no frequency is promised.
 TimeMs next_edition_due(const wire::SeriesRecord& series);
+
+// Whether the asset still has the owners who named the series' publishers.
+bool has_same_owners(const ReadView& view, std::string_view code, const wire::SeriesRecord& series);
 
 // Null unless the present owners have named the organisation.
 const wire::Publisher* find_publisher(const ReadView& view, std::string_view code,

@@ -446,7 +446,7 @@ Verdict check_grant(const GrantRequest& request, const Context& context, const R
     SANQUAN_TRY_PASS(check_deliveries(terms, view));
     const TimeMs begins = request.order.empty()
                               ? std::max(context.time, TimeMs{terms.valid_from_ms()})
-                              : context.time;
+                              : std::max(context.time, request.not_before);
     SANQUAN_TRY_PASS(check_exclusive_clash(terms, begins, context, view));
     return require_new_grant(context, view, request.ordinal);
 }

@@ -17,6 +17,7 @@ struct GrantRequest {
     // Whose settlement makes the grant, at any moment from now to the end of `terms`; empty when none does.
     // The market has judged the order.
     std::string_view order = {};
+    TimeMs not_before = {};  // an exclusive renewal shuts nobody out until the running licence ends
 };
 
 // Shape alone: right, actions strictly ascending and of the right, term, constraints supported.

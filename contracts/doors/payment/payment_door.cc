@@ -32,11 +32,13 @@ Verdict pass_payment_door(Passage& passage) {
         }));
     SANQUAN_TRY_PASS(passage.each<tables::Deposit>(
         [&](Passage& same, const Written<wire::DepositRecord>& deposit) -> Verdict {
-            has_order_moved = has_order_moved || (deposit.before && deposit.before->status() !=
-                                                                        deposit.after->status());
+            has_order_moved =
+                has_order_moved ||
+                (deposit.before && (deposit.before->status() != deposit.after->status() ||
+                                    same.operation.has_settle_deposit()));
             return payment::enter_draw_in_agreement(same, deposit);
         }));
-    // An order and its deposit take each of their steps once. A meter pays for each call once, and closes once.
+    // An order and its deposit take each of their steps once, and release each month once. A meter pays for each call once, and closes once.
     return has_order_moved || has_meter_moved ? kPass : payment::require_paid_once(passage);
 }
 

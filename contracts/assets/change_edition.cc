@@ -1,0 +1,220 @@
+// ChangeEdition: an office approves or stops one edition, its seller withdraws it, or an owner appeals the stop.
+#include <algorithm>
+#include <cstdint>
+#include <string>
+
+#include "contracts/assets/edition_log.h"
+#include "contracts/assets/freeze.h"
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/operations.h"
+#include "contracts/core/records.h"
+#include "contracts/policy/stand_ins.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/editions.h"
+#include "ledger/base/limits.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/edition_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: the appeals that one series can have open.
+constexpr int kAppealedEditionsMax = 64;
+
+Verdict wrong_edition_status(const wire::EditionRecord& edition) {
+    return refuse(Code::kEditionStatus, edition_facts(edition));
+}
+
+bool owns_edition(const ReadView& view, const Context& context,
+                  const wire::EditionRecord& edition) {
+    return share_of(*peek_asset(view, edition.asset()), context.sender) > 0;
+}
+
+bool is_awaited_office(const ReadView& view, const Context& context,
+                       const wire::EditionRecord& edition, int office) {
+    const auto role = static_cast<wire::Role>(office);
+    return holds_role(view, context, context.sender, role,
+                      role == wire::SECTOR_AUTHORITY ? sector_of(edition.asset()) : ByteView());
+}
+
+// Nobody hears the appeal against its own stop.
+bool hears_edition_appeal(const ReadView& view, const Context& context,
+                          const wire::EditionRecord& edition) {
+    return context.sender != edition.stop().by() && !owns_edition(view, context, edition) &&
+           holds_role(view, context, context.sender, wire::LEADING_GROUP);
+}
+
+bool replaces_silent_offices(const ReadView& view, const Context& context,
+                             const wire::EditionRecord& edition) {
+    return stands_in(view, context, "secrecy-review", TimeMs{edition.recorded_ms()},
+                     sector_of(edition.asset()));
+}
+
+// A one-off file is stopped as an asset, which gives its licensees their time back, and is withdrawn by delisting it.
+bool is_whole_asset(const ReadView& view, const wire::EditionRecord& edition) {
+    return !is_live_data(view, edition.asset()) &&
+           edition.content() == peek_asset(view, edition.asset())->content();
+}
+
+Verdict check_edition_approval(const ReadView& view, const Context& context,
+                               const wire::EditionRecord& edition) {
+    if (edition.status() == wire::EDITION_STOPPED) {
+        const bool lifts_its_own =
+            context.sender == edition.stop().by() && edition.stop().upheld_by().empty() &&
+            require_freezer(view, context, keys::asset(edition.asset())).passed();
+        return lifts_its_own || hears_edition_appeal(view, context, edition)
+                   ? kPass
+                   : refuse(Code::kNotReviewAuthority, {fact("sender", context.sender)},
+                            {fact("role", keys::word(wire::LEADING_GROUP))});
+    }
+    if (edition.awaits().empty() || edition.withdrawn_ms() != 0) {
+        return wrong_edition_status(edition);
+    }
+    const bool is_awaited = std::ranges::any_of(edition.awaits(), [&](int office) {
+        return is_awaited_office(view, context, edition, office);
+    });
+    return !owns_edition(view, context, edition) &&
+                   (is_awaited || replaces_silent_offices(view, context, edition))
+               ? kPass
+               : refuse(Code::kNotReviewAuthority, {fact("sender", context.sender)},
+                        {fact("role", keys::word(edition.awaits(0)))});
+}
+
+Verdict check_edition_stop(const ReadView& view, const Context& context,
+                           const wire::EditionRecord& edition) {
+    const wire::EditionStop& stop = edition.stop();
+    if (stop.appealed_ms() != 0 && stop.upheld_by().empty()) {
+        return hears_edition_appeal(view, context, edition)
+                   ? kPass
+                   : refuse(Code::kNotReviewAuthority, {fact("sender", context.sender)},
+                            {fact("role", keys::word(wire::LEADING_GROUP))});
+    }
+    SANQUAN_TRY_PASS(require_freezer(view, context, keys::asset(edition.asset())));
+    if (is_whole_asset(view, edition) ||
+        (edition.status() == wire::EDITION_WAITING && edition.awaits().empty())) {
+        return refuse(Code::kEditionStatus, edition_facts(edition),
+                      {fact("operation", "record_review")});
+    }
+    return exists(view, keys::content_stopped(edition.content()))
+               ? refuse(Code::kEditionStopped, {hex_fact("content", edition.content())})
+               : kPass;
+}
+
+Verdict check_edition_withdrawal(const ReadView& view, const Context& context,
+                                 const wire::EditionRecord& edition) {
+    SANQUAN_TRY_PASS(require_publisher(view, context, edition.asset()));
+    if (is_whole_asset(view, edition)) {
+        return refuse(Code::kEditionStatus, edition_facts(edition),
+                      {fact("operation", "change_listing")});
+    }
+    return edition.withdrawn_ms() == 0 ? kPass : wrong_edition_status(edition);
+}
+
+Verdict check_edition_appeal(const ReadView& view, const Context& context,
+                             const wire::EditionRecord& edition) {
+    if (!owns_edition(view, context, edition)) {
+        return refuse(Code::kNotOwner,
+                      {fact("organisation", context.sender), fact("asset", edition.asset())});
+    }
+    if (edition.status() != wire::EDITION_STOPPED || edition.stop().appealed_ms() != 0) {
+        return wrong_edition_status(edition);
+    }
+    return series_of(view, edition.asset())->appealed_size() < kAppealedEditionsMax
+               ? kPass
+               : refuse(Code::kEditionsWaiting, {fact("asset", edition.asset())});
+}
+
+// An office speaks for itself. The leading group, and whoever stands in, speaks for all.
+void approve_edition(EditionLog& log, Overlay& overlay, const Context& context,
+                     wire::EditionRecord& edition) {
+    const bool is_lifted = edition.status() == wire::EDITION_STOPPED;
+    const bool speaks_for_all = is_lifted ? hears_edition_appeal(overlay, context, edition)
+                                          : replaces_silent_offices(overlay, context, edition);
+    if (is_lifted) {
+        overlay.erase(keys::content_stopped(edition.content()));
+        edition.clear_stop();
+        edition.set_status(wire::EDITION_WAITING);
+    }
+    auto& awaits = *edition.mutable_awaits();
+    const auto has_spoken = [&](int office) {
+        return speaks_for_all || is_awaited_office(overlay, context, edition, office);
+    };
+    awaits.erase(std::remove_if(awaits.begin(), awaits.end(), has_spoken), awaits.end());
+    if (awaits.empty()) {
+        log.publish(edition);
+    } else {
+        log.revise(edition);
+    }
+}
+
+void stop_edition(Overlay& overlay, const Context& context, const std::string& reason,
+                  wire::EditionRecord& edition) {
+    wire::EditionStop& stop = *edition.mutable_stop();
+    if (edition.status() == wire::EDITION_STOPPED) {
+        stop.set_upheld_by(context.sender);
+        return;
+    }
+    edition.set_status(wire::EDITION_STOPPED);
+    stop.set_by(context.sender);
+    stop.set_reason(reason);
+    stop.set_time_ms(context.time.value);
+    wire::EditionLinkRecord bar;
+    bar.set_asset(edition.asset());
+    bar.set_edition(edition.number());
+    store(overlay, keys::content_stopped(edition.content()), bar);
+}
+
+}  // namespace
+
+Verdict ChangeEditionContract::preflight(const Operation& operation, const Context& /*context*/) {
+    if (operation.change() < wire::APPROVE_EDITION || operation.change() > wire::APPEAL_EDITION) {
+        return refuse(Code::kBadChoice, {fact("field", "change")});
+    }
+    return operation.change() == wire::APPROVE_EDITION
+               ? check_optional_name("reason", operation.reason(), limits::kNameBytesMax)
+               : check_reason(operation.reason());
+}
+
+Verdict ChangeEditionContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
+    const auto& [operation, context] = stage;
+    SANQUAN_TRY_PASS(require_asset(view, operation.asset()));
+    SANQUAN_TRY_PASS(require_edition(view, operation.asset(), operation.edition()));
+    const wire::EditionRecord edition = *find_edition(view, operation.asset(), operation.edition());
+    if (operation.change() == wire::APPROVE_EDITION) {
+        return check_edition_approval(view, context, edition);
+    }
+    if (operation.change() == wire::STOP_EDITION) {
+        return check_edition_stop(view, context, edition);
+    }
+    return operation.change() == wire::WITHDRAW_EDITION
+               ? check_edition_withdrawal(view, context, edition)
+               : check_edition_appeal(view, context, edition);
+}
+
+Outcome ChangeEditionContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
+    const auto& [operation, context] = stage;
+    EditionLog log(overlay, context, operation.asset());
+    wire::EditionRecord edition =
+        log.series().editions() == 0
+            ? log.present_content()
+            : *find_edition(overlay, operation.asset(), operation.edition());
+    if (operation.change() == wire::APPROVE_EDITION) {
+        approve_edition(log, overlay, context, edition);
+        return {operation.asset(), edition_facts(edition)};
+    }
+    if (operation.change() == wire::STOP_EDITION) {
+        stop_edition(overlay, context, operation.reason(), edition);
+    } else if (operation.change() == wire::WITHDRAW_EDITION) {
+        edition.set_withdrawn_ms(context.time.value);
+        edition.set_withdrawal(operation.reason());
+    } else {
+        edition.mutable_stop()->set_appeal(operation.reason());
+        edition.mutable_stop()->set_appealed_ms(context.time.value);
+    }
+    log.revise(edition);
+    return {operation.asset(), edition_facts(edition)};
+}
+
+}  // namespace sanquan::contracts

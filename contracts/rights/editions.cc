@@ -1,0 +1,183 @@
+#include "contracts/rights/editions.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/content_ties.h"
+#include "contracts/rights/content_verdicts.h"
+#include "ledger/model/edition_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: an order looks back over this many editions for one that is on sale.
+constexpr std::uint32_t kEditionsBackMax = 64;
+
+// Nobody can publish to the second, however often the dataset says that it changes.
+constexpr std::uint64_t kLeastDelayMs = 60'000;
+
+bool is_on_sale(const ReadView& view, const wire::EditionRecord& edition) {
+    return edition.status() == wire::EDITION_PUBLISHED && edition.withdrawn_ms() == 0 &&
+           !exists(view, keys::content_stopped(edition.content()));
+}
+
+// Data of unknown class has the duties of public data.
+bool is_sensitive(const ReadView& view, const Context& context, std::string_view code) {
+    const wire::AssetRecord asset = with_all_verdicts(view, context, code, load_asset(view, code));
+    return asset.source_class() != wire::ENTERPRISE_DATA || asset.level() > wire::GENERAL ||
+           is_also_public_data(view, context, std::string(code));
+}
+
+}  // namespace
+
+Shared<wire::SeriesRecord> series_of(const ReadView& view, std::string_view code) {
+    return or_blank(peek<wire::SeriesRecord>(view, keys::series(code)));
+}
+
+std::uint32_t edition_count(const ReadView& view, std::string_view code) {
+    const std::uint32_t recorded = series_of(view, code)->editions();
+    return recorded != 0 || peek_asset(view, code)->content().empty() ? recorded : 1;
+}
+
+wire::EditionRecord present_content_as_edition(const ReadView& view, std::string_view code,
+                                               std::uint32_t number) {
+    const auto asset = peek_asset(view, code);
+    wire::EditionRecord edition;
+    edition.set_asset(std::string(code));
+    edition.set_number(number);
+    edition.set_original(number);
+    edition.set_content(asset->content());
+    edition.set_status(wire::EDITION_PUBLISHED);
+    edition.set_recorded_ms(content_since(view, code, *asset));
+    edition.set_published_ms(edition.recorded_ms());
+    return edition;
+}
+
+std::optional<wire::EditionRecord> find_edition(const ReadView& view, std::string_view code,
+                                                std::uint32_t number) {
+    auto edition = load<wire::EditionRecord>(view, keys::edition(code, number));
+    if (!edition && number == 1 && edition_count(view, code) == 1) {
+        return present_content_as_edition(view, code, 1);
+    }
+    return edition;
+}
+
+std::uint32_t edition_with(const ReadView& view, std::string_view code, ByteView content) {
+    const auto link = peek<wire::EditionLinkRecord>(view, keys::edition_of(code, content));
+    return link ? link->edition() : 0;
+}
+
+std::uint32_t newest_on_sale(const ReadView& view, std::string_view code) {
+    const std::uint32_t newest = series_of(view, code)->newest();
+    for (std::uint32_t number = newest; number > 0 && newest - number < kEditionsBackMax;
+         --number) {
+        auto edition = peek_existing<wire::EditionRecord>(view, keys::edition(code, number));
+        if (edition->original() != number) {
+            continue;
+        }
+        if (edition->latest() != 0) {
+            edition =
+                peek_existing<wire::EditionRecord>(view, keys::edition(code, edition->latest()));
+        }
+        if (is_on_sale(view, *edition)) {
+            return edition->number();
+        }
+    }
+    return 0;
+}
+
+Verdict require_released(const ReadView& view, std::string_view code, ByteView content) {
+    if (exists(view, keys::content_stopped(content))) {
+        return refuse(Code::kEditionStopped, {hex_fact("content", content)});
+    }
+    const auto link = peek<wire::EditionLinkRecord>(view, keys::edition_of(code, content));
+    return link && link->held()
+               ? refuse(Code::kEditionWaiting,
+                        {fact("asset", code), fact("edition", std::uint64_t{link->edition()})})
+               : kPass;
+}
+
+Bytes series_description(const ReadView& view, const Context& context, std::string_view code) {
+    const auto record = peek_existing<wire::DatasetRecord>(view, keys::dataset(code));
+    const auto more = or_blank(peek<wire::DatasetDetailsRecord>(view, keys::dataset_details(code)));
+    wire::Dataset described;
+    described.set_description(record->dataset().description());
+    described.set_accrual_periodicity(record->dataset().accrual_periodicity());
+    *described.mutable_title() = more->details().description();  // one message to hash
+    return Bytes(hash(context.chain.content_hash(), {encode(described)}).view());
+}
+
+bool is_live_data(const ReadView& view, std::string_view code) {
+    return peek_existing<wire::DatasetRecord>(view, keys::dataset(code))->dataset().real_time();
+}
+
+SeriesApproval approval_of_series(const ReadView& view, const Context& context,
+                                  std::string_view code) {
+    if (!is_live_data(view, code)) {
+        return {};
+    }
+    const auto series = series_of(view, code);
+    const Bytes description = series_description(view, context, code);
+    return {.is_live = true,
+            .is_graded = series->graded_as() == description,
+            .is_reviewed = series->reviewed_as() == description};
+}
+
+Verdict require_approved_series(const ReadView& view, const Context& context,
+                                std::string_view code) {
+    const SeriesApproval approval = approval_of_series(view, context, code);
+    if (!approval.is_live) {
+        return refuse(Code::kNotLiveData, {fact("asset", code), fact("real_time", "no")},
+                      {fact("operation", "revise_dataset")});
+    }
+    return approval.is_complete()
+               ? kPass
+               : refuse(
+                     Code::kSeriesNotApproved, {fact("asset", code)},
+                     {fact("operation", approval.is_graded ? "record_review" : "review_grading")});
+}
+
+std::vector<wire::Role> edition_reviewers(const ReadView& view, const Context& context,
+                                          std::string_view code) {
+    const auto series = series_of(view, code);
+    std::vector<wire::Role> offices;
+    for (const int role : series->reviewers()) {
+        offices.push_back(static_cast<wire::Role>(role));
+    }
+    if (std::ranges::count(offices, wire::SECRECY_AUTHORITY) == 0 && !series->default_waived() &&
+        is_sensitive(view, context, code)) {
+        offices.push_back(wire::SECRECY_AUTHORITY);
+    }
+    std::ranges::sort(offices);
+    return offices;
+}
+
+TimeMs next_edition_due(const wire::SeriesRecord& series) {
+    const std::uint64_t period = series.period_ms();
+    return TimeMs{period == 0 ? 0
+                              : series.last_ms() + period + std::max(period / 2, kLeastDelayMs)};
+}
+
+const wire::Publisher* find_publisher(const ReadView& view, std::string_view code,
+                                      const wire::SeriesRecord& series,
+                                      std::string_view organisation) {
+    const auto named =
+        std::ranges::find(series.publishers(), organisation, &wire::Publisher::organisation);
+    return named != series.publishers().end() && has_same_owners(view, code, series) ? &*named
+                                                                                     : nullptr;
+}
+
+bool has_same_owners(const ReadView& view, std::string_view code,
+                     const wire::SeriesRecord& series) {
+    const auto encoded = [](const wire::OwnershipShare& share) { return encode(share); };
+    return std::ranges::equal(series.allowed_by(), peek_asset(view, code)->owners(), {}, encoded,
+                              encoded);
+}
+
+}  // namespace sanquan::contracts
