@@ -37,12 +37,12 @@ info:
       Everything else needs a TLS client certificate whose key the ledger has registered, or a signed challenge
       (security scheme `challenge`). When the certificate expires, the connection ends: any path then answers 401
       (CLIENT_CERTIFICATE_EXPIRED), and event streams are closed.
-    * A delivery key reads /v1/access and the orders that its organisation sells. On every other path it is anonymous.
+    * A delivery key reads /v1/access, editions, and the assets, orders, deposits, meters and customers that its organisation
+      has as a seller. On every other path it is anonymous.
     * Prices and parties of trades are shown to those whom the record names, to the asset's owners and sector authority, to
       the informatisation authority and to auditors. A batch is shown operation by operation: who signed it sees all of it,
       everybody else what is theirs.
-    * Records have the fields of the messages in ledger/codec/state_party.proto, ledger/codec/state_asset.proto and
-      ledger/codec/state_market.proto. A list is read from one state; a page may be short, the cursor decides.
+    * Records have the fields of the messages in the .proto files of ledger/codec. A list is read from one state; a page may be short, the cursor decides.
 servers:
   - url: https://127.0.0.1:20001
     description: the client address in node.toml
@@ -359,6 +359,7 @@ paths:
                   details: {$ref: "#/components/schemas/DatasetDetails"}
                   gone: {type: boolean, description: "True when its catalogue no longer lists the dataset"}
                   revisions: {type: integer, description: "How often the dataset was revised; absent for never"}
+                  series: {$ref: "#/components/schemas/Series", description: "For live data, and for an asset with editions on record"}
                   last_revision: {$ref: "#/components/schemas/DatasetRevision"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -418,6 +419,97 @@ paths:
                 required: [revisions, stamp]
                 properties:
                   revisions: {type: array, items: {$ref: "#/components/schemas/DatasetRevision"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/editions:
+    get:
+      operationId: listEditions
+      tags: [assets]
+      summary: The asset's editions, and whether they come as promised
+      description: For whoever may read the asset, also by a delivery key. The cost depends only on the size of the page.
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {name: after, in: query, description: "Begins after this edition", schema: {type: integer, minimum: 0}}
+        - {name: newest, in: query, description: "Lists the newest first; not with `after`", schema: {type: boolean}}
+        - {name: before, in: query, description: "With `newest`, begins before this edition", schema: {type: integer, minimum: 0}}
+        - {$ref: "#/components/parameters/Limit"}
+        - {$ref: "#/components/parameters/AskedGrant"}
+        - {$ref: "#/components/parameters/AskedOrder"}
+      responses:
+        "200":
+          description: A page of editions
+          content:
+            application/json:
+              schema:
+                title: EditionPage
+                type: object
+                required: [asset, count, series, editions, stamp]
+                properties:
+                  asset: {type: string}
+                  count: {type: integer, description: "The highest number"}
+                  series: {$ref: "#/components/schemas/Series"}
+                  editions: {type: array, items: {$ref: "#/components/schemas/Edition"}}
+                  next_after: {type: integer, description: "Absent on the last page, and with `newest`"}
+                  next_before: {type: integer, description: "With `newest`; absent on the last page"}
+                  undeliverable: {$ref: "#/components/schemas/UndeliverableRecord", description: "If the caller's own server has reported that"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/editions/{number}:
+    get:
+      operationId: getEdition
+      tags: [assets]
+      summary: One edition
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {name: number, in: path, required: true, schema: {type: integer, minimum: 1}}
+        - {$ref: "#/components/parameters/AskedGrant"}
+        - {$ref: "#/components/parameters/AskedOrder"}
+      responses:
+        "200":
+          description: The edition
+          content:
+            application/json:
+              schema:
+                title: EditionAnswer
+                type: object
+                required: [edition, stamp]
+                properties:
+                  edition: {$ref: "#/components/schemas/Edition"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/customers:
+    get:
+      operationId: listCustomers
+      tags: [market]
+      summary: Who has a running licence for the asset
+      description: Its owners, its authority and auditors see all customers. Any other caller, and every delivery key, sees only those of its own organisation.
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of customers
+          content:
+            application/json:
+              schema:
+                title: CustomerPage
+                type: object
+                required: [customers, stamp]
+                properties:
+                  customers: {type: array, items: {$ref: "#/components/schemas/Customer"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1235,6 +1327,7 @@ paths:
         - {$ref: "#/components/parameters/At"}
         - {$ref: "#/components/parameters/Zone"}
         - {name: sector, in: query, schema: {type: string}}
+        - {name: asset, in: query, schema: {type: string}}
         - {name: status, in: query, schema: {type: string, examples: [LISTED]}}
         - {name: q, in: query, description: "Words that must all occur in the asset's entry, as in /v1/assets. Implies `details`; not with `at`", schema: {type: string}}
         - {name: open, in: query, description: "Only listings that can be ordered now; not with `at`", schema: {type: boolean}}
@@ -1307,6 +1400,18 @@ paths:
                   order: {type: string, description: "Empty for a new order, and for a licence that came without one"}
                   listing: {type: string, description: "Of that order"}
                   grant: {type: string}
+                  agreed:
+                    description: The lowest price that a negotiation or a private offer gives the caller for this listing, or null
+                    oneOf:
+                      - title: AgreedPrice
+                        type: object
+                        required: [negotiation, price]
+                        properties:
+                          negotiation: {type: string}
+                          price: {$ref: "#/components/schemas/Money"}
+                          until_ms: {$ref: "#/components/schemas/Number64", description: "The end of a private offer"}
+                      - {type: "null"}
+                  successor: {type: string, description: "The listing that has taken this one's place"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1320,7 +1425,7 @@ paths:
       summary: The orders that the caller is a party of, or whose asset it owns or regulates; all of them for auditors
       parameters:
         - {name: delivered, in: query, description: the delivered digest, schema: {$ref: "#/components/schemas/Hex32"}}
-        - {name: details, in: query, description: "adds `deposit` and `sale` to the orders that have them", schema: {type: boolean}}
+        - {name: details, in: query, description: "adds `deposit`, `sale`, `holding`, `refund` and `refundable` to the orders that have them", schema: {type: boolean}}
         - {name: asset, in: query, schema: {type: string}}
         - {name: status, in: query, schema: {type: string, examples: [SETTLED]}}
         - {$ref: "#/components/parameters/Cursor"}
@@ -1335,7 +1440,7 @@ paths:
                 type: object
                 required: [orders, stamp]
                 properties:
-                  orders: {type: array, items: {$ref: "#/components/schemas/OrderRecord"}, description: "With `details`, each also has the `deposit` or `sale` of OrderAnswer"}
+                  orders: {type: array, items: {$ref: "#/components/schemas/OrderRecord"}, description: "With `details`, each also has those members of OrderAnswer"}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1391,7 +1496,7 @@ paths:
                 properties:
                   order: {$ref: "#/components/schemas/OrderRecord"}
                   sealed: {$ref: "#/components/schemas/SealedOrder"}
-                  ordered_content: {$ref: "#/components/schemas/Hex", description: "The asset's fingerprint when the order was placed"}
+                  ordered_content: {$ref: "#/components/schemas/Hex", description: "The asset's fingerprint when the order was placed; of a series, that of the newest edition on sale then"}
                   dispute: {$ref: "#/components/schemas/DisputeRecord"}
                   dispute_status: {type: string, enum: [OPENED, PANEL, DECIDED, APPEALED, FINAL, CLOSED]}
                   ruling:
@@ -1419,6 +1524,9 @@ paths:
                   hearing_record: {$ref: "#/components/schemas/HearingRecord"}
                   deposit: {$ref: "#/components/schemas/Deposit"}
                   sale: {$ref: "#/components/schemas/OwnershipOrderRecord", description: "Present if the order buys the whole asset"}
+                  holding: {$ref: "#/components/schemas/HoldingRecord", description: "Of a renewal, a renewed order and an order of a series"}
+                  refund: {$ref: "#/components/schemas/RefundRecord", description: "What the seller has given back of its own accord"}
+                  refundable: {$ref: "#/components/schemas/Money", description: "Of a settled order, from rules version 4: what the seller can still give back"}
                   licence:
                     title: OrderedLicence
                     description: Of a settled order, from rules version 4
@@ -1455,6 +1563,32 @@ paths:
         "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/holdings:
+    get:
+      operationId: listHoldings
+      tags: [market]
+      summary: The caller's licences and packages, one holding for each asset
+      parameters:
+        - {name: asset, in: query, schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: A page of holdings, those that have ended too
+          content:
+            application/json:
+              schema:
+                title: HoldingPage
+                type: object
+                required: [holdings, stamp]
+                properties:
+                  holdings: {type: array, items: {$ref: "#/components/schemas/Holding"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/access:
     get:
       operationId: getAccess
@@ -1467,6 +1601,7 @@ paths:
         - {name: asset, in: query, description: "Alone, it asks about the open channel. With `key`, it also asks whether the buyer of the asset may download it", schema: {type: string}}
         - {name: order, in: query, schema: {type: string}}
         - {name: grant, in: query, schema: {type: string}}
+        - {name: edition, in: query, description: "Asks about this edition instead of what was delivered; not with `sample`, `calls` or `meter`", schema: {type: integer, minimum: 1}}
         - {name: use, in: query, description: "The reference of the record_use that pays for this download", schema: {type: string}}
         - {name: key, in: query, description: "The id of the key that signed the download request", schema: {type: string}}
         - {name: meter, in: query, description: "Asks whether a call on this meter may be answered", schema: {type: string}}
@@ -1501,6 +1636,7 @@ paths:
                   order: {type: string}
                   grant: {type: string}
                   fingerprint: {$ref: "#/components/schemas/Hex"}
+                  edition: {type: integer, description: "That has this fingerprint; absent if the asset has no editions on record"}
                   deliver: {type: boolean, description: "The delivery must be recorded before the first byte"}
                   metered: {type: boolean, description: "Each download spends a use"}
                   paid_by_use: {type: boolean}
@@ -1520,7 +1656,7 @@ paths:
       summary: The open and disputed deposits of the orders that the caller may read; for a delivery key, as seller
       parameters:
         - {name: asset, in: query, schema: {type: string}}
-        - {name: ripe, in: query, description: "only those that can be settled now", schema: {type: boolean}}
+        - {name: ripe, in: query, description: "only those that are ripe, or have something due", schema: {type: boolean}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:
@@ -1623,6 +1759,34 @@ paths:
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/services/{organisation}/assets:
+    get:
+      operationId: listServedAssets
+      tags: [market]
+      summary: What an organisation's server has to deliver; for that organisation and its delivery keys
+      parameters:
+        - {name: organisation, in: path, required: true, schema: {type: string}}
+        - {name: asset, in: query, schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: One row for each of its listings, in any state
+          content:
+            application/json:
+              schema:
+                title: ServedAssetPage
+                type: object
+                required: [rules, assets, stamp]
+                properties:
+                  rules: {type: integer, description: "The rules version in force"}
+                  assets: {type: array, items: {$ref: "#/components/schemas/ServedAsset"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
   /v1/organisations:
     get:
@@ -2424,6 +2588,8 @@ components:
     Format: {name: format, in: query, description: "Overrides Accept; `words` is CSV for people", schema: {type: string, enum: [json, csv, words]}}
     Lang: {name: lang, in: query, description: "Overrides Accept-Language", schema: {type: string, enum: [en, zh]}}
     AssetCode: {name: code, in: path, required: true, schema: {type: string, pattern: "^[0-9]{6}[A-Z][0-9]{2}[0-9]{8}[0-9A-Z]$"}}
+    AskedGrant: {name: grant, in: query, description: "Adds `included` to each edition. For the parties of the grant; for a delivery key, as seller", schema: {type: string}}
+    AskedOrder: {name: order, in: query, description: "The same for an order, instead of `grant`", schema: {type: string}}
     Height: {name: height, in: path, required: true, schema: {$ref: "#/components/schemas/Number64"}}
   responses:
     Problem:
@@ -2593,6 +2759,9 @@ components:
         operation: {$ref: "#/components/schemas/Operation"}
         needs: {type: array, items: {type: string}, description: "fields of the operation that its signer fills in"}
         listing_record: {$ref: "#/components/schemas/ListingRecord"}
+        plan: {$ref: "#/components/schemas/Plan", description: "Of that listing"}
+        replaced_record: {$ref: "#/components/schemas/ListingRecord", description: "The listing whose place it takes"}
+        edition_record: {$ref: "#/components/schemas/EditionRecord", description: "The edition that this step lets out"}
         refusal:
           type: object
           required: [code]
@@ -2628,6 +2797,8 @@ components:
         dataset: {$ref: "#/components/schemas/Dataset"}
         description: {$ref: "#/components/schemas/Text"}
         listing_record: {$ref: "#/components/schemas/ListingRecord"}
+        plan: {$ref: "#/components/schemas/Plan", description: "Of that listing"}
+        series: {$ref: "#/components/schemas/Series", description: "in an office's case"}
         seen: {$ref: "#/components/schemas/Hex32", description: "for the field seen of an office's decision"}
         stamp: {$ref: "#/components/schemas/Stamp"}
     ReceiptSummary:
@@ -2693,6 +2864,8 @@ components:
         rule_version: {type: integer}
         subject: {type: string}
         sender: {type: string}
+        edition: {type: integer, description: "The edition that the operation recorded or changed"}
+        edition_change: {$ref: "#/components/schemas/EditionChange"}
         details: {$ref: "#/components/schemas/Operation"}
         facts: {type: array, items: {$ref: "#/components/schemas/Fact"}}
         would_pass: {type: array, items: {$ref: "#/components/schemas/Fact"}}
@@ -2886,6 +3059,7 @@ components:
       properties:
         key: {type: string}
         record: {type: object, additionalProperties: true, description: "The key decides the schema: OrderRecord for order/ID, and so on"}
+        offer_until_ms: {$ref: "#/components/schemas/Number64", description: "Of a negotiation that is a private offer, its end"}
         words:
           type: object
           description: Of a proposal, who proposes what, and why
@@ -2919,7 +3093,7 @@ components:
           properties:
             key_id: {$ref: "#/components/schemas/Hex"}
     Deposit:
-      description: "The price of an order for calls, which claims draw down. A time is absent while it depends on a decision"
+      description: "The price of an order for calls, which claims draw down, or of a subscription, which is released month by month. A time is absent while it depends on a decision"
       allOf:
         - {$ref: "#/components/schemas/DepositRecord"}
         - type: object
@@ -2928,11 +3102,89 @@ components:
             order: {type: string}
             asset: {type: string}
             listing: {type: string}
+            subscription: {type: boolean}
+            due: {$ref: "#/components/schemas/Money", description: "What `settle_deposit` would release now for the months that a subscription has run"}
             rest: {$ref: "#/components/schemas/Money", description: "What is still in escrow. The members below are absent once it is 0"}
             term_ends_ms: {$ref: "#/components/schemas/Number64"}
             settle_after_ms: {$ref: "#/components/schemas/Number64"}
             refund_basis_points: {type: integer, description: "The part of the rest that then goes back, unless somebody acts first"}
-            ripe: {type: boolean, description: "`settle_deposit` would pass now"}
+            ripe: {type: boolean, description: "`settle_deposit` would settle the rest now"}
+    Series:
+      description: An asset's editions as a whole (docs/QUERIES.md)
+      type: object
+      required: [live, approved, graded, reviewed, frequency, period_ms, editions, newest, on_sale, last_ms, due_ms, overdue, on_time, late, revisions, waiting, reviewers, publishers]
+      properties:
+        live: {type: boolean, description: "The dataset is declared to be real-time data"}
+        approved: {type: boolean, description: "It is live, graded and reviewed"}
+        graded: {type: boolean, description: "Since its description last changed"}
+        reviewed: {type: boolean, description: "By the secrecy authority, since its description last changed"}
+        frequency: {type: string, description: "As described now; empty if none is", examples: [R/P1D]}
+        period_ms: {$ref: "#/components/schemas/Number64", description: "The approved time between editions; 0 without a promise"}
+        editions: {type: integer, description: "The highest number"}
+        newest: {type: integer, description: "The highest published edition that corrects none"}
+        on_sale: {type: integer, description: "What a new order is delivered; 0 if nothing is on sale"}
+        last_ms: {$ref: "#/components/schemas/Number64", description: "When the latest edition that corrects none came, or the series was approved"}
+        due_ms: {$ref: "#/components/schemas/Number64", description: "The next edition is late after this time; 0 without a promise"}
+        overdue: {type: boolean}
+        on_time: {type: integer}
+        late: {type: integer}
+        revisions: {type: integer, description: "Rises whenever a recorded edition changes its status"}
+        waiting: {type: array, items: {type: integer}, description: "The editions that wait for an office"}
+        reviewers: {type: array, items: {$ref: "#/components/schemas/Role"}, description: "The offices that must see the next edition"}
+        publishers: {type: array, items: {$ref: "#/components/schemas/Publisher"}, description: "Whom the present owners allow to publish"}
+    Edition:
+      allOf:
+        - {$ref: "#/components/schemas/EditionRecord"}
+        - type: object
+          required: [state]
+          properties:
+            state: {type: string, description: "OK, or the code that keeps everybody from downloading it", examples: [OK, EDITION_WAITING, EDITION_STOPPED, CONTENT_WITHDRAWN]}
+            included: {type: string, description: "With `grant` or `order`: OK, or the code that says why the licence does not include it. Only /v1/access says whether the licence is in force"}
+    Holding:
+      description: "One customer's licences and packages for one asset. An end that waits for an office's decision is 18446744073709551615"
+      type: object
+      required: [asset, title, until_ms, running, renews, listing, subscription, licences]
+      properties:
+        asset: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "When the last licence ends"}
+        running: {type: boolean, description: "A licence has neither ended nor been used up"}
+        uses_left: {$ref: "#/components/schemas/Number64", description: "If all running licences count uses"}
+        renews: {type: string, description: "The order that a renewal names; empty if there is none"}
+        listing: {type: string, description: "That order's listing, or its successor"}
+        subscription: {type: boolean, description: "The latest order bought a subscription"}
+        licences: {type: array, items: {$ref: "#/components/schemas/HeldLicence"}, description: "Oldest first"}
+    HeldLicence:
+      type: object
+      required: [grant, order, listing, from_ms, until_ms]
+      properties:
+        grant: {type: string}
+        order: {type: string, description: "Empty, like `listing`, for a licence that was granted directly"}
+        listing: {type: string}
+        plan: {$ref: "#/components/schemas/Plan"}
+        from_ms: {$ref: "#/components/schemas/Number64"}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        uses_left: {$ref: "#/components/schemas/Number64"}
+    Customer:
+      description: A holder, with its running licence that ends last
+      type: object
+      required: [holder, until_ms, order, listing]
+      properties:
+        holder: {type: string}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        order: {type: string, description: "Empty, like `listing`, for a licence that was granted directly"}
+        listing: {type: string}
+    ServedAsset:
+      type: object
+      required: [asset, listing, listed, sold, content, edition]
+      properties:
+        asset: {type: string}
+        listing: {type: string}
+        listed: {type: boolean, description: "The listing sells a file, and can be ordered now"}
+        sold: {type: boolean, description: "The asset has had a licensee, or has an open delivery"}
+        content: {$ref: "#/components/schemas/Hex", description: "What a new order would be delivered; empty if there is nothing"}
+        edition: {type: integer, description: "Its number; 0 without editions on record"}
+        undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
     Meter:
       description: "A buyer's deposit for calls (docs/DELIVERY.md)"
       allOf:
@@ -2971,7 +3223,13 @@ components:
         has_service: {type: boolean, description: "The seller has published a service to download from"}
         first_fee: {$ref: "#/components/schemas/Money", description: "The fee per use. Add it once to the order's price, for the first download"}
         sealed_required: {type: boolean, description: "The seller accepts only orders for a sealed delivery"}
-        deposit: {type: boolean, description: "The price stays in escrow, and claims draw it down"}
+        deposit: {type: boolean, description: "The price stays in escrow, and claims or a subscription's months draw it down"}
+        plan: {$ref: "#/components/schemas/Plan"}
+        successor: {type: string, description: "The listing that has taken this one's place, through all changes"}
+        series: {$ref: "#/components/schemas/Series", description: "For live data, and for an asset with editions on record"}
+        undeliverable: {$ref: "#/components/schemas/UndeliverableRecord", description: "The seller's server says that it cannot deliver"}
+        trial_used: {type: boolean, description: "Of a trial, for members: the caller has had its trial of the asset"}
+        customers: {type: integer, description: "For the seller, on a single listing: how many organisations have a running licence for the asset from it"}
     SealedOrder:
       description: Present for a sealed order. A cancelled order keeps its last step
       type: object
@@ -3112,6 +3370,7 @@ components:
         order: {type: string}
         usage_grant: {type: string}
         deposit_status: {$ref: "#/components/schemas/DepositStatus", description: "If the price became a deposit; `paid` then shows what was drawn so far"}
+        refund: {$ref: "#/components/schemas/RefundRecord", description: "What the seller has given back since"}
         paid: {type: array, items: {$ref: "#/components/schemas/SettlementPart"}}
     Trade:
       type: object
@@ -3466,6 +3725,13 @@ components:
         change: {$ref: "#/components/schemas/AssetStatusChange"}
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex", description: "32 bytes or empty; see the parameter asset.cancel_needs_evidence"}
+    ChangeEdition:
+      type: object
+      properties:
+        asset: {type: string}
+        edition: {type: integer, format: int64, minimum: 0}
+        change: {$ref: "#/components/schemas/EditionChange"}
+        reason: {type: string, description: "mandatory, except with APPROVE_EDITION"}
     ChangeListing:
       type: object
       properties:
@@ -3479,6 +3745,13 @@ components:
       properties:
         node: {type: string}
         address: {type: string, description: "host:port; empty: it dials the others"}
+    ChangeSeries:
+      type: object
+      properties:
+        asset: {type: string}
+        change: {$ref: "#/components/schemas/SeriesChange"}
+        publisher: {type: string, description: "with the last two changes"}
+        by_server: {type: boolean, description: "with ALLOW_PUBLISHER: its delivery keys may publish too"}
     Channel:
       type: string
       description: "CHANNEL_TRADE: 交易: no restriction; every asset begins here · CHANNEL_EXCHANGE: 交换: for other data or for free, never for money · CHANNEL_SHARE: 共享: for free, between authorised bodies · CHANNEL_OPEN: 开放: for free, and never exclusively"
@@ -3661,6 +3934,7 @@ components:
         acceptance_ms_max: {$ref: "#/components/schemas/Number64", description: "longest time from delivery to acceptance; 0: what the rules allow"}
         calls: {$ref: "#/components/schemas/CallOffer", description: "present when the licence is for calls instead of a file"}
         sealed_only: {type: boolean, description: "every order must ask for a sealed delivery"}
+        plan: {$ref: "#/components/schemas/Plan"}
     CurrencyRecord:
       type: object
       description: "\"currency/<code>\""
@@ -3787,7 +4061,7 @@ components:
         keys: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "ids of the keys that are not revoked, in order of registration"}
     DepositRecord:
       type: object
-      description: "\"deposit/<order>\": the price of a settled order for calls. \"escrow/<order>\" holds what is neither drawn nor refunded."
+      description: "\"deposit/<order>\": the price of a settled order for calls, or of a subscription. \"escrow/<order>\" holds what is neither drawn nor refunded."
       required: [buyer, seller, exchange, status, paid, calls, claimed, open_meters, closed_ms]
       properties:
         buyer: {type: string}
@@ -3871,6 +4145,68 @@ components:
     DraftStatus:
       type: string
       enum: [DRAFT_STATUS_UNSPECIFIED, DRAFT_OPEN, DRAFT_DONE, DRAFT_CANCELLED]
+    EditionChange:
+      type: string
+      description: "APPROVE_EDITION: an office lets a waiting edition out, or lifts a stop · STOP_EDITION: an office refuses a waiting edition, stops a published one, or upholds a stop on appeal · WITHDRAW_EDITION: its seller takes it off sale; whoever has paid for it keeps it · APPEAL_EDITION: an owner takes a stop to the leading group"
+      enum: [EDITION_CHANGE_UNSPECIFIED, APPROVE_EDITION, STOP_EDITION, WITHDRAW_EDITION, APPEAL_EDITION]
+    EditionLinkRecord:
+      type: object
+      description: "\"edition-of/<asset>/<content>\": the latest edition with this content. \"digest-stopped/<content>\": the edition whose stop bars this content, whichever asset has it."
+      required: [asset, edition, held]
+      properties:
+        asset: {type: string}
+        edition: {type: integer, format: int64, minimum: 0}
+        held: {type: boolean, description: "no office has let this content out yet"}
+    EditionNote:
+      type: object
+      description: "What a publisher says about an edition (edition.proto)."
+      properties:
+        size: {$ref: "#/components/schemas/Number64", description: "of the file, in bytes"}
+        date: {type: string, description: "that the data is about: ISO 8601, from a year down to a second; empty: the day of the block"}
+        note: {type: string}
+        replaces: {type: integer, format: int64, minimum: 0, description: "the edition that it corrects; 0 if it adds to the earlier ones"}
+        name: {type: string, description: "of the file, without a folder; optional"}
+    EditionRecord:
+      type: object
+      description: "\"edition/<asset>/<number>\". The registered content is edition 1, whose record is written when it is first needed."
+      required: [asset, number, content, size, date, note, name, status, replaces, original, replaced_by, latest, publisher, recorded_ms, published_ms, replaced_ms, withdrawn_ms, withdrawal, late, awaits]
+      properties:
+        asset: {type: string}
+        number: {type: integer, format: int64, minimum: 0}
+        content: {$ref: "#/components/schemas/Hex"}
+        size: {$ref: "#/components/schemas/Number64", description: "in bytes; 0 if nobody stated it"}
+        date: {type: string, description: "that the data is about"}
+        note: {type: string}
+        name: {type: string, description: "of the file"}
+        status: {$ref: "#/components/schemas/EditionStatus"}
+        replaces: {type: integer, format: int64, minimum: 0, description: "0 if it adds to the earlier ones"}
+        original: {type: integer, format: int64, minimum: 0, description: "the edition that it corrects, through all corrections; its own number if it adds"}
+        replaced_by: {type: integer, format: int64, minimum: 0, description: "the next published correction"}
+        latest: {type: integer, format: int64, minimum: 0, description: "of an original: its newest published correction"}
+        publisher: {type: string}
+        recorded_ms: {$ref: "#/components/schemas/Number64"}
+        published_ms: {$ref: "#/components/schemas/Number64", description: "0 until the offices have let it out"}
+        replaced_ms: {$ref: "#/components/schemas/Number64"}
+        withdrawn_ms: {$ref: "#/components/schemas/Number64"}
+        withdrawal: {type: string, description: "the seller's reason"}
+        late: {type: boolean}
+        awaits: {type: array, items: {$ref: "#/components/schemas/Role"}, description: "the offices that must still see it; empty for one that waits for the asset's reviews"}
+        stop: {$ref: "#/components/schemas/EditionStop"}
+    EditionStatus:
+      type: string
+      description: "EDITION_WAITING: for an office"
+      enum: [EDITION_STATUS_UNSPECIFIED, EDITION_WAITING, EDITION_PUBLISHED, EDITION_STOPPED]
+    EditionStop:
+      type: object
+      description: "An office's stop of an edition, and the appeal against it."
+      required: [by, reason, time_ms, appeal, appealed_ms, upheld_by]
+      properties:
+        by: {type: string}
+        reason: {type: string}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        appeal: {type: string, description: "the owner's reason"}
+        appealed_ms: {$ref: "#/components/schemas/Number64"}
+        upheld_by: {type: string, description: "a member of the leading group, whose word is final"}
     EndStatement:
       type: object
       properties:
@@ -4182,6 +4518,18 @@ components:
       required: [grants]
       properties:
         grants: {type: array, items: {type: string}, description: "Newest last; when the list is full, revoked and ended ones leave it (grant/<id> stays), and a licence that is settled while it is full of live ones does not join it."}
+    HoldingRecord:
+      type: object
+      description: "\"holding/<order>\": the order's place in its buyer's holding. Exists for a renewal, a renewed order and an order of a series."
+      required: [buyer, seller, exchange, edition, renews, begins_ms, renewed_by]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        exchange: {type: string}
+        edition: {type: integer, format: int64, minimum: 0, description: "the newest on sale when the order was placed, which its delivery hands over"}
+        renews: {type: string, description: "the order whose licence it continues"}
+        begins_ms: {$ref: "#/components/schemas/Number64", description: "of a renewal: when that licence ends, and the paid term begins"}
+        renewed_by: {type: string, description: "the latest order that continues this one"}
     HoldsRecord:
       type: object
       description: "holds/<asset>: the objections that can hold the price of its orders in escrow."
@@ -4275,6 +4623,15 @@ components:
         to: {type: string, description: "the party that paid"}
         money: {$ref: "#/components/schemas/Money"}
         reason: {type: string}
+    MakePrivateOffer:
+      type: object
+      description: "A seller offers one buyer a listing for less. It is recorded as a FINALIZED negotiation, which the seller can TERMINATE until it is used."
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        listing: {type: string}
+        buyer: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
     MakeStatement:
       type: object
       properties:
@@ -4621,6 +4978,11 @@ components:
         withdraw_complaint: {$ref: "#/components/schemas/WithdrawComplaint"}
         refer_complaint: {$ref: "#/components/schemas/ReferComplaint"}
         settle_deposit: {$ref: "#/components/schemas/SettleDeposit"}
+        change_edition: {$ref: "#/components/schemas/ChangeEdition"}
+        change_series: {$ref: "#/components/schemas/ChangeSeries"}
+        report_delivery: {$ref: "#/components/schemas/ReportDelivery"}
+        make_private_offer: {$ref: "#/components/schemas/MakePrivateOffer"}
+        refund_order: {$ref: "#/components/schemas/RefundOrder"}
         open_meter: {$ref: "#/components/schemas/OpenMeter"}
         claim_meter: {$ref: "#/components/schemas/ClaimMeter"}
         close_meter: {$ref: "#/components/schemas/CloseMeter"}
@@ -4778,6 +5140,23 @@ components:
         acceptance_deadline_ms: {$ref: "#/components/schemas/Number64"}
         purpose: {type: string}
         sealed_content: {$ref: "#/components/schemas/Hex", description: "asks for a sealed delivery of this digest: the asset's content or a recorded batch"}
+        renews: {type: string, description: "the buyer's settled order whose licence this one continues"}
+    Plan:
+      type: object
+      description: "Which of a product's offers a listing is, and which editions its licence includes."
+      properties:
+        name: {type: string, description: "such as \"month\""}
+        subscription: {type: boolean, description: "the licence includes the editions that appear during its term"}
+        history_ms: {$ref: "#/components/schemas/Number64", description: "it also includes those that appeared this long before the order; the largest number means all"}
+        trial: {type: boolean, description: "each buyer gets one trial of the asset"}
+        replaces: {type: string, description: "a listing of the same seller and asset, which stays on sale until this one is approved"}
+    PlanRecord:
+      type: object
+      description: "\"plan/<listing>\": exists when the listing has a plan or a successor."
+      required: [successor]
+      properties:
+        plan: {$ref: "#/components/schemas/Plan"}
+        successor: {type: string}
     Plea:
       type: object
       description: "What one side says in a dispute."
@@ -4797,12 +5176,21 @@ components:
         grantor_bound: {type: boolean, description: "whoever passed this right on"}
         sellers: {type: array, items: {type: string}, description: "the latest sellers of such products, newest last"}
         spared: {type: boolean, description: "the grant was revoked, and still serves the products that rest on it"}
+    PrivateOfferRecord:
+      type: object
+      description: "\"private-offer/<negotiation>\""
+      required: [buyer, seller, valid_until_ms]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        valid_until_ms: {$ref: "#/components/schemas/Number64"}
     ProcessAsset:
       type: object
       properties:
         asset: {type: string}
         grant: {type: string, description: "live grant with PROCESS, held by the sender"}
         steps: {type: array, items: {$ref: "#/components/schemas/ProcessingStep"}}
+        edition: {$ref: "#/components/schemas/EditionNote", description: "present when the output corrects the content, so that licensees get it too"}
     ProcessingKind:
       type: string
       description: "STEP_DECRYPTION: 解密 · STEP_DESENSITISING: 脱敏 · STEP_CLEANING: 清洗 · STEP_ANNOTATION: 标注 · STEP_LABELLING: 标签 · STEP_TRANSFORMATION: 加工"
@@ -4891,6 +5279,12 @@ components:
       properties:
         address: {type: string, description: "host:port, reached by https"}
         tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the server's SubjectPublicKeyInfo"}
+    Publisher:
+      type: object
+      required: [organisation, by_server]
+      properties:
+        organisation: {type: string}
+        by_server: {type: boolean}
     QuotaRecord:
       type: object
       description: "quota/<organisation>: the records that its transactions added on the last day on which they added any."
@@ -4914,10 +5308,11 @@ components:
         published: {type: boolean}
     RecordCollection:
       type: object
-      description: "A batch of live data (Dataset.real_time) that may be delivered."
+      description: "A batch of live data (Dataset.real_time) that may be delivered. From rules version 4 on, it is the series' next edition."
       properties:
         asset: {type: string}
         content: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the batch"}
+        edition: {$ref: "#/components/schemas/EditionNote", description: "with the registered content and before any other edition, it describes edition 1"}
     RecordReview:
       type: object
       properties:
@@ -4958,6 +5353,25 @@ components:
       required: [subject]
       properties:
         subject: {type: string}
+    RefundOrder:
+      type: object
+      description: "The seller gives back a part of a settled order's price, or all of it. The licence runs on. Another payee that cosigns bears its own part of the sum."
+      properties:
+        reference: {type: string, description: "unique per sender"}
+        order: {type: string}
+        money: {$ref: "#/components/schemas/Money"}
+        reason: {type: string}
+    RefundRecord:
+      type: object
+      description: "\"refund/<order>\": what the seller has given back of its own accord."
+      required: [buyer, seller, exchange, borne, refunded_ms]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        exchange: {type: string}
+        refunded: {$ref: "#/components/schemas/Money"}
+        borne: {type: array, items: {$ref: "#/components/schemas/SettlementPart"}, description: "one for each payer, without a part; sums to `refunded`"}
+        refunded_ms: {$ref: "#/components/schemas/Number64", description: "the latest time"}
     RegionRecord:
       type: object
       description: "\"region/<code>\""
@@ -5006,6 +5420,13 @@ components:
       properties:
         node: {type: string}
         vote_key: {$ref: "#/components/schemas/KeyRegistration"}
+    ReportDelivery:
+      type: object
+      description: "A seller's server says that it cannot deliver what the asset's listings offer, or that it can again."
+      properties:
+        asset: {type: string}
+        failing: {type: boolean}
+        edition: {type: integer, format: int64, minimum: 0, description: "one that is missing, if the asset has editions"}
     ReportReadiness:
       type: object
       description: "That one's own node is up and has executed the chain to this point: needed before it may become a validator."
@@ -5271,6 +5692,30 @@ components:
       required: [former_owners]
       properties:
         former_owners: {type: array, items: {type: string}, description: "oldest first"}
+    SeriesChange:
+      type: string
+      description: "REVIEW_EACH_EDITION: an office demands to see each edition first · REVIEW_NO_EDITION: it gives that up · ALLOW_PUBLISHER: the owners let an organisation publish alone"
+      enum: [SERIES_CHANGE_UNSPECIFIED, REVIEW_EACH_EDITION, REVIEW_NO_EDITION, ALLOW_PUBLISHER, FORBID_PUBLISHER]
+    SeriesRecord:
+      type: object
+      description: "\"series/<asset>\": exists once the asset has an edition's record, or an office has reviewed it as live data."
+      required: [editions, newest, graded_as, reviewed_as, period_ms, last_ms, on_time, late, reviewers, default_waived, waiting, appealed, publishers, allowed_by, revisions]
+      properties:
+        editions: {type: integer, format: int64, minimum: 0, description: "edition/<asset>/<1..n> exist"}
+        newest: {type: integer, format: int64, minimum: 0, description: "the highest published edition that corrects none"}
+        graded_as: {$ref: "#/components/schemas/Hex", description: "What the two offices approved: digests of the described fields and the frequency."}
+        reviewed_as: {$ref: "#/components/schemas/Hex"}
+        period_ms: {$ref: "#/components/schemas/Number64", description: "the promised time between editions; 0 without a promise"}
+        last_ms: {$ref: "#/components/schemas/Number64", description: "when the latest edition that corrects none was recorded, or the series was approved"}
+        on_time: {type: integer, format: int64, minimum: 0}
+        late: {type: integer, format: int64, minimum: 0}
+        reviewers: {type: array, items: {$ref: "#/components/schemas/Role"}, description: "offices that demand to see each edition"}
+        default_waived: {type: boolean, description: "the secrecy authority need not see personal, important or public data"}
+        waiting: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "editions that wait for an office, ascending"}
+        appealed: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "stops that wait for the leading group"}
+        publishers: {type: array, items: {$ref: "#/components/schemas/Publisher"}}
+        allowed_by: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "the owners who named them; other owners are not bound"}
+        revisions: {type: integer, format: int64, minimum: 0, description: "counts the changes to editions that were already recorded, so that followers know when to look back"}
     ServiceRecord:
       type: object
       description: "\"service/<organisation>\""
@@ -5311,7 +5756,7 @@ components:
         nodes: {type: array, items: {type: string}}
     SettleDeposit:
       type: object
-      description: "Carries out the result of a complaint about a deposit, or pays out its rest after the term. The rules say who gets what."
+      description: "Carries out the result of a complaint about a deposit, releases the months that a subscription has run, or pays out the rest after the term. The rules say who gets what."
       properties:
         order: {type: string}
     SettleOrder:
@@ -5601,6 +6046,13 @@ components:
       required: [entered_by]
       properties:
         entered_by: {type: string}
+    UndeliverableRecord:
+      type: object
+      description: "\"undeliverable/<asset>/<seller>\": exists while the seller's server says so."
+      required: [since_ms, edition]
+      properties:
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        edition: {type: integer, format: int64, minimum: 0}
     UpgradeRules:
       type: object
       description: "Adopts the next rules version (docs/COMPATIBILITY.md). It replaces an upgrade that is enacted but not yet in force."
@@ -5720,6 +6172,11 @@ components:
         withdraw_complaint: {oneOf: [{$ref: "#/components/schemas/WithdrawComplaint"}, {type: "null"}]}
         refer_complaint: {oneOf: [{$ref: "#/components/schemas/ReferComplaint"}, {type: "null"}]}
         settle_deposit: {oneOf: [{$ref: "#/components/schemas/SettleDeposit"}, {type: "null"}]}
+        change_edition: {oneOf: [{$ref: "#/components/schemas/ChangeEdition"}, {type: "null"}]}
+        change_series: {oneOf: [{$ref: "#/components/schemas/ChangeSeries"}, {type: "null"}]}
+        report_delivery: {oneOf: [{$ref: "#/components/schemas/ReportDelivery"}, {type: "null"}]}
+        make_private_offer: {oneOf: [{$ref: "#/components/schemas/MakePrivateOffer"}, {type: "null"}]}
+        refund_order: {oneOf: [{$ref: "#/components/schemas/RefundOrder"}, {type: "null"}]}
         open_meter: {oneOf: [{$ref: "#/components/schemas/OpenMeter"}, {type: "null"}]}
         claim_meter: {oneOf: [{$ref: "#/components/schemas/ClaimMeter"}, {type: "null"}]}
         close_meter: {oneOf: [{$ref: "#/components/schemas/CloseMeter"}, {type: "null"}]}

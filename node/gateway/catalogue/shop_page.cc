@@ -106,7 +106,7 @@ Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question,
 // SECURITY: an offer names neither the split nor a customer, whom a constraint could name.
 std::optional<json::object> offer_json(const StateSnapshot& state, const Chain& chain,
                                        const std::string& id, const MaybeViewer& viewer,
-                                       EffectiveStatus& effective) {
+                                       TimeMs clock, EffectiveStatus& effective) {
     const auto listing = contracts::load<wire::ListingRecord>(*state.view, keys::listing(id));
     if (!listing || (!viewer && !is_public_listing(state, *listing))) {
         return std::nullopt;
@@ -123,7 +123,7 @@ std::optional<json::object> offer_json(const StateSnapshot& state, const Chain& 
                        {"sector", listing->sector()},
                        {"licence_term_ms", std::to_string(terms.licence_term_ms())},
                        {"exclusive", terms.exclusive()},
-                       {"about", listing_about(state, chain, *listing)}};
+                       {"about", listing_about(state, chain, *listing, viewer, clock)}};
     if (terms.has_price()) {
         offer["price"] = to_json(terms.price());
     }
@@ -150,7 +150,7 @@ Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Ca
         }
         ++read;
         cursor = std::to_string(time) + '_' + id;
-        if (auto offer = offer_json(state, ledger.chain(), id, viewer, effective)) {
+        if (auto offer = offer_json(state, ledger.chain(), id, viewer, call.received, effective)) {
             offers.emplace_back(*std::move(offer));
         }
     }

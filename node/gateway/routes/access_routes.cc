@@ -1,5 +1,4 @@
 // What a seller's server and its buyers ask: where the server is, and whether it may send a file.
-#include <algorithm>
 #include <boost/json/object.hpp>
 
 #include "contracts/access.h"
@@ -7,11 +6,13 @@
 #include "contracts/core/records.h"
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/meter_view.h"
+#include "node/gateway/views/present_time.h"
 #include "node/gateway/views/sealed_view.h"
 
 namespace sanquan::node {
@@ -59,6 +60,14 @@ Result<contracts::AccessQuestion> read_access_question(const Call& call, const V
         }
         question.is_sealed = true;
     }
+    if (const auto text = call.parameter("edition")) {
+        question.edition = parse_whole<std::uint32_t>(*text).value_or(0);
+        if (question.edition == 0 || question.is_sample || question.is_for_calls ||
+            !question.meter.empty()) {
+            return fail(Code::kBadRequest,
+                        "edition: write a number from 1 on, without sample, calls or meter");
+        }
+    }
     if (const auto text = call.parameter("key")) {
         const auto id = KeyId::parse(*text);
         if (!id) {
@@ -93,6 +102,9 @@ void add_access_terms(const contracts::AccessTerms& terms, json::object& body) {
     body["order"] = terms.order;
     body["grant"] = terms.grant;
     body["fingerprint"] = to_hex(terms.fingerprint);
+    if (terms.edition != 0) {
+        body["edition"] = terms.edition;
+    }
     body["deliver"] = terms.must_deliver;
     body["metered"] = terms.is_metered;
     body["paid_by_use"] = terms.is_paid_by_use;
@@ -106,16 +118,10 @@ void add_access_terms(const contracts::AccessTerms& terms, json::object& body) {
     }
 }
 
-// An idle ledger's newest block is old, and a licence must end on time all the same.
-TimeMs present_time(const StateSnapshot& state, const Call& call) {
-    return TimeMs{std::max(state.time.value + 1, call.received.value)};
-}
-
 Result<Answer> show_access(const RouteContext& context, const Call& call, const Viewer& viewer) {
     SANQUAN_TRY_ASSIGN(const auto question, read_access_question(call, viewer));
     const StateSnapshot state = context.ledger.state();
-    const auto block = contracts::block_on(*state.view, context.ledger.chain(), state.height.next(),
-                                           present_time(state, call));
+    const auto block = present_block(state, context.ledger.chain(), call);
     const contracts::Access access = contracts::decide_access(*state.view, block, question);
     json::object body;
     body["allowed"] = access.code == Code::kOk;
@@ -167,11 +173,12 @@ Result<Answer> show_service(const RouteContext& context, const Call& call) {
 }  // namespace
 
 void add_access_routes(Router& router, const RouteContextPtr& context) {
-    router.add("GET", "/v1/access",
-               {"asset", "order", "grant", "use", "key", "meter", "calls", "sample", "sealed"},
-               member_read(context, [context](const Call& call, const Viewer& viewer) {
-                   return show_access(*context, call, viewer);
-               }));
+    router.add(
+        "GET", "/v1/access",
+        {"asset", "order", "grant", "use", "key", "meter", "calls", "sample", "sealed", "edition"},
+        member_read(context, [context](const Call& call, const Viewer& viewer) {
+            return show_access(*context, call, viewer);
+        }));
     router.add("GET", "/v1/services/{organisation}", {},
                public_read(context, [context](const Call& call, const MaybeViewer&) {
                    return show_service(*context, call);

@@ -1,4 +1,5 @@
 // The catalogue, one asset, its history and where it comes from.
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
 
@@ -24,10 +25,12 @@
 #include "node/gateway/views/lineage.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/payments.h"
+#include "node/gateway/views/present_time.h"
 #include "node/gateway/views/receipt_json.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/revision_view.h"
 #include "node/gateway/views/sale_view.h"
+#include "node/gateway/views/series_view.h"
 #include "node/gateway/views/transaction_view.h"
 
 namespace sanquan::node {
@@ -95,16 +98,6 @@ Result<Answer> list_assets(const RouteContext& context, const Call& call,
     return answer;
 }
 
-// The asset, when the caller may read it at all.
-Result<wire::AssetRecord> readable_asset(const StateSnapshot& state, const std::string& code,
-                                         const MaybeViewer& viewer) {
-    SANQUAN_TRY_ASSIGN(auto asset, load_asset(state, code));
-    if (!may_list(asset, viewer)) {
-        return fail(Code::kAuthenticationRequired, "this asset is not open");
-    }
-    return asset;
-}
-
 Result<Answer> show_asset(const RouteContext& context, const Call& call,
                           const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
@@ -131,6 +124,7 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
     body["dataset"] = dataset ? json::value(to_json(*dataset)) : json::value(json::object());
     add_dataset_details(state, code, viewer, body);
+    add_series(*state.view, present_block(state, context.ledger.chain(), call), code, body);
     add_copies(state, context.ledger.chain(), code, asset, viewer, body);
     return json_answer(stamp_of(state), std::move(body));
 }
@@ -141,6 +135,24 @@ Result<Answer> show_revisions(const RouteContext& context, const Call& call,
     SANQUAN_TRY(readable_asset(state, call.value("code"), viewer));
     SANQUAN_TRY_ASSIGN(Page page, read_revisions(state, call.value("code"), call, viewer));
     return page_answer("revisions", std::move(page));
+}
+
+// The edition that the operation recorded or changed. Whoever may read the asset may read its editions.
+void add_edition_number(const HistoryEntry& found, json::object& entry) {
+    const wire::Operation& operation = found.operation();
+    const auto result = found.outcome();
+    if (!result || result->code() != 0) {
+        return;
+    }
+    if (operation.has_change_edition()) {
+        entry["edition"] = operation.change_edition().edition();
+        entry["edition_change"] = wire::EditionChange_Name(operation.change_edition().change());
+    } else if (operation.has_record_collection() || operation.has_process_asset()) {
+        const auto fact = std::ranges::find(result->facts(), "edition", &wire::Fact::name);
+        if (fact != result->facts().end()) {
+            entry["edition"] = parse_whole<std::uint32_t>(fact->value()).value_or(0);
+        }
+    }
 }
 
 // One operation, as far as the viewer may see it.
@@ -161,6 +173,7 @@ json::object entry_json(const HistoryEntry& found, bool in_full) {
             entry[member.key()] = std::move(member.value());
         }
     }
+    add_edition_number(found, entry);
     if (in_full) {
         entry["sender"] = found.transaction->body.sender();
         entry["details"] = std::move(operation);

@@ -19,6 +19,7 @@
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/hearing_view.h"
+#include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/open_end.h"
@@ -121,17 +122,10 @@ Result<Answer> list_records(const RouteContext& context, const Call& call,
     return answer;
 }
 
-Result<bool> read_switch(const Call& call, const std::string& name) {
-    const std::string value = call.parameter(name).value_or("false");
-    if (value != "true" && value != "false") {
-        return fail(Code::kBadRequest, name + ": write true or false");
-    }
-    return value == "true";
-}
-
 Result<Answer> list_listings(const RouteContext& context, const Call& call,
                              const MaybeViewer& viewer) {
     const auto sector = call.parameter("sector");
+    const auto asset = call.parameter("asset");
     const bool has_words = call.parameter("q").has_value();
     SANQUAN_TRY_ASSIGN(const bool only_open, read_switch(call, "open"));
     SANQUAN_TRY_ASSIGN(const bool has_details, read_switch(call, "details"));
@@ -144,6 +138,7 @@ Result<Answer> list_listings(const RouteContext& context, const Call& call,
     }
     const auto fits = [&](const wire::ListingRecord& listing) {
         return (!sector || listing.sector() == *sector) &&
+               (!asset || listing.terms().asset() == *asset) &&
                (!only_open || listing.status() == wire::LISTED) &&
                (!has_words || std::ranges::binary_search(found.codes, listing.terms().asset()));
     };
@@ -153,7 +148,8 @@ Result<Answer> list_listings(const RouteContext& context, const Call& call,
             return Shown();
         }
         if (has_words || has_details) {
-            shown.as_object()["about"] = listing_about(state, context.ledger.chain(), listing);
+            shown.as_object()["about"] =
+                listing_about(state, context.ledger.chain(), listing, viewer, call.received);
         }
         return Shown(std::move(shown));
     };
@@ -209,7 +205,8 @@ Result<Answer> list_deposits(const RouteContext& context, const Call& call, cons
             return Shown();
         }
         json::object shown = deposit_json(*state.view, next_block(state, context, call), *order);
-        return only_ripe && !shown.at("ripe").as_bool() ? Shown() : Shown(std::move(shown));
+        const bool can_settle = shown.at("ripe").as_bool() || shown.at("due").at("amount") != "0";
+        return only_ripe && !can_settle ? Shown() : Shown(std::move(shown));
     };
     SANQUAN_TRY_ASSIGN(auto page, read_page(context.ledger, call, "escrow/", given_id('O'),
                                             is_readable, show_one));
@@ -273,8 +270,11 @@ Result<Answer> show_listing(const RouteContext& context, const Call& call,
     EffectiveStatus effective(context.ledger.chain(), viewer);
     json::object body;
     body["listing"] = show(state, state, listing, viewer, effective);
-    body["about"] = listing_about(state, context.ledger.chain(), listing);
+    body["about"] = listing_about(state, context.ledger.chain(), listing, viewer, call.received);
     const contracts::Context now = next_block(state, context, call);
+    if (viewer && viewer->organisation == listing.seller()) {
+        body["about"].as_object()["customers"] = count_customers(context.ledger, now, listing);
+    }
     if (now.has(contracts::Change::kPeriodsKept) && listing.terms().has_price()) {
         body["acceptance_ms_min"] =
             std::to_string(parameter(*state.view, now, contracts::Parameter::kAcceptanceMsMin));
@@ -306,7 +306,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
     router.add(
         {"GET",
          "/v1/market/listings",
-         {"q", "open", "details", "sector", "status", "at", "zone", "cursor", "limit"},
+         {"q", "open", "details", "sector", "asset", "status", "at", "zone", "cursor", "limit"},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
              return list_listings(*context, call, viewer);
          })});
@@ -318,8 +318,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
                 "/v1/market/listings/{id}/purchase",
                 {},
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
-                    return show_own_purchase(context->ledger, call.value("id"),
-                                             viewer.organisation);
+                    return show_own_purchase(context->ledger, call, viewer.organisation);
                 })});
     router.add({"GET",
                 "/v1/market/orders",

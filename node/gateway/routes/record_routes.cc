@@ -7,6 +7,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/agreed_price.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
@@ -26,6 +27,9 @@ Result<json::value> record_json(const Chain& chain, const StateSnapshot& state, 
     json::object shown{{"key", key}, {"record", to_json(*record)}};
     if (key.starts_with("grant/")) {
         add_revenue_terms(state, shape_of(key).id, viewer, shown);
+    }
+    if (key.starts_with("negotiation/")) {
+        add_offer_end(*state.view, shape_of(key).id, shown);
     }
     if (const auto* agreement = dynamic_cast<const wire::AgreementRecord*>(record.get())) {
         shown["effective_status"] =

@@ -154,12 +154,15 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_block_routes(*router, context);
     add_proof_routes(*router, context);
     add_asset_routes(*router, context);
+    add_edition_routes(*router, context);
+    add_holding_routes(*router, context);
     add_step_routes(*router, context);
     add_catalogue_routes(*router, context);
     add_meter_routes(*router, context);
     add_party_routes(*router, context);
     add_market_routes(*router, context);
     add_access_routes(*router, context);
+    add_served_routes(*router, context);
     add_membership_routes(*router, context);
     add_journal_routes(*router, context);
     add_record_routes(*router, context);

@@ -1,6 +1,5 @@
 #include "node/gateway/routes/step_routes.h"
 
-#include <algorithm>
 #include <boost/json/object.hpp>
 #include <memory>
 #include <set>
@@ -8,6 +7,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/market/plans.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/as_seen.h"
@@ -22,7 +22,10 @@
 #include "ledger/state/read_cache.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/asset_listings.h"
+#include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/present_time.h"
+#include "node/gateway/views/series_view.h"
 #include "node/gateway/views/steps_view.h"
 #include "node/reports/steps/seller_choice.h"
 
@@ -95,9 +98,7 @@ class StepReader {
           view_(*state.view),
           viewer_(viewer),
           reader_(viewer ? viewer->organisation : ""),
-          // An idle ledger makes few blocks, so the next one will carry the time of the clock.
-          block_(contracts::block_on(view_, context.ledger.chain(), state.height.next(),
-                                     TimeMs{std::max(state.time.value + 1, call.received.value)})),
+          block_(present_block(state, context.ledger.chain(), call)),
           listings_(context.ledger, context.indexes->history()) {}
 
     Result<json::object> way(const std::string& code, OfficeIds offices,
@@ -147,7 +148,7 @@ class StepReader {
     }
 
     json::object listings_case(const std::string& id) {
-        auto listing = contracts::load<wire::ListingRecord>(view_, keys::listing(id));
+        const auto listing = contracts::load<wire::ListingRecord>(view_, keys::listing(id));
         if (!listing || listing->status() != wire::COMPLIANCE_CHECK) {
             return {};
         }
@@ -155,15 +156,18 @@ class StepReader {
         const steps::Question asked = question(listing->terms().asset(), only_reader);
         json::object shown = office_case(asked, steps::approval_steps(asked, *listing));
         if (!shown.empty()) {
-            // Calls and sealing have records of their own, and the exchange must see what it approves.
-            if (const auto calls = contracts::find_call_offer(view_, id)) {
-                *listing->mutable_terms()->mutable_calls() = *calls;
-            }
-            listing->mutable_terms()->set_sealed_only(contracts::is_sealed_only(view_, id));
             shown["seller"] = listing->seller();
             shown["listing"] = id;
-            shown["listing_record"] = to_json(*listing);
-            shown["steps"].at(0).as_object()["listing_record"] = to_json(*listing);
+            shown["listing_record"] = whole_listing_json(*listing);
+            json::object& step = shown["steps"].at(0).as_object();
+            step["listing_record"] = shown.at("listing_record");
+            // Released programs decode the record strictly, so the plan stands beside it.
+            add_plan(view_, id, shown);
+            add_plan(view_, id, step);
+            if (const auto replaced = contracts::load<wire::ListingRecord>(
+                    view_, keys::listing(contracts::plan_of(view_, id)->plan().replaces()))) {
+                step["replaced_record"] = whole_listing_json(*replaced);
+            }
         }
         return shown;
     }
@@ -174,6 +178,15 @@ class StepReader {
     [[nodiscard]] double work() const { return static_cast<double>(ways_) / kWaysPerToken; }
 
   private:
+    // Calls and sealing have records of their own, and the exchange must see what it approves.
+    [[nodiscard]] json::object whole_listing_json(wire::ListingRecord listing) const {
+        if (const auto calls = contracts::find_call_offer(view_, listing.id())) {
+            *listing.mutable_terms()->mutable_calls() = *calls;
+        }
+        listing.mutable_terms()->set_sealed_only(contracts::is_sealed_only(view_, listing.id()));
+        return to_json(listing);
+    }
+
     [[nodiscard]] bool operates(const std::string& code) const {
         return viewer_ &&
                steps::operates(view_, contracts::question_context(block_), code, reader_);
@@ -204,6 +217,7 @@ class StepReader {
                 view_, keys::dataset_details(asked.asset))) {
             shown["description"] = to_json(more->details().description());
         }
+        add_series(view_, block_, asked.asset, shown);
         return shown;
     }
 
@@ -221,10 +235,7 @@ Result<Answer> show_steps(const RouteContext& context, const OfficeIds& offices,
                           const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
     const StateSnapshot state = context.ledger.state();
-    SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
-    if (!may_list(asset, viewer)) {
-        return fail(Code::kAuthenticationRequired, "this asset is not open");
-    }
+    SANQUAN_TRY(readable_asset(state, code, viewer));
     SANQUAN_TRY_ASSIGN(const auto intent, read_intent(call, *state.view));
     StepReader reader(context, call, state, viewer);
     SANQUAN_TRY_ASSIGN(json::object body, reader.way(code, offices, intent));

@@ -40,6 +40,15 @@ bool may_list(const wire::AssetRecord& asset, const MaybeViewer& viewer) {
     return viewer.has_value() || asset.access() == wire::PUBLIC;
 }
 
+Result<wire::AssetRecord> readable_asset(const StateSnapshot& state, const std::string& code,
+                                         const MaybeViewer& viewer) {
+    SANQUAN_TRY_ASSIGN(auto asset, load_asset(state, code));
+    if (!may_list(asset, viewer)) {
+        return fail(Code::kAuthenticationRequired, "this asset is not open");
+    }
+    return asset;
+}
+
 IsReadable listable_assets(const MaybeViewer& viewer) {
     if (viewer) {
         return is_public_record;

@@ -24,7 +24,11 @@ bool sees_any_asset(const StateSnapshot& state, const std::set<std::string>& sub
 // An open asset is everybody's to read; another one any registered organisation's.
 bool may_list(const wire::AssetRecord& asset, const MaybeViewer& viewer);
 
-// The same, for a list of the records under "asset/".
+// The asset, if the viewer may list it; kAuthenticationRequired, and the codes of load_asset.
+Result<wire::AssetRecord> readable_asset(const StateSnapshot& state, const std::string& code,
+                                         const MaybeViewer& viewer);
+
+// As may_list, for a list of the records under "asset/".
 IsReadable listable_assets(const MaybeViewer& viewer);
 
 }  // namespace sanquan::node

@@ -4,6 +4,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/editions.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/state_range.h"
 
@@ -34,6 +35,13 @@ Status AssetListings::read_journal(const StateSnapshot& state, const std::string
     };
     journal::Filter filter{.to = state.height, .asset = code, .descending = true};
     SANQUAN_TRY(journal_.walk(filter, note));
+    // A series buries its own listings under its editions, and a quiet one has no orders that name them.
+    if (rows == kListingRowsMax && contracts::series_of(*state.view, code)->editions() > 1) {
+        journal::Filter only_listings = filter;
+        only_listings.kinds = {journal::Kind::kListing};
+        rows = 0;
+        SANQUAN_TRY(journal_.walk(only_listings, note));
+    }
     // Anybody can bury a listing under refused operations that name its asset, but not the asset's first rows.
     filter.descending = false;
     return rows == kListingRowsMax ? journal_.walk(filter, note) : Status();

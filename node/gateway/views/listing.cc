@@ -68,6 +68,14 @@ Result<std::size_t> read_limit(const Call& call) {
     return limit;
 }
 
+Result<bool> read_switch(const Call& call, const std::string& name) {
+    const std::string value = call.parameter(name).value_or("false");
+    if (value != "true" && value != "false") {
+        return fail(Code::kBadRequest, name + ": write true or false");
+    }
+    return value == "true";
+}
+
 CursorShape given_id(char letter) {
     return [letter](const std::string& cursor) {
         return cursor.size() == 2 + kGivenIdDigits && cursor[0] == letter && cursor[1] == '-' &&
@@ -103,8 +111,7 @@ Result<Page> read_page(const LedgerService& ledger, const Call& call, const std:
     return page;
 }
 
-Answer page_answer(const std::string& name, Page page) {
-    boost::json::object body;
+Answer page_answer(const std::string& name, Page page, boost::json::object body) {
     body[name] = std::move(page.items);
     if (!page.next_cursor.empty()) {
         body["next_cursor"] = page.next_cursor;

@@ -5,6 +5,7 @@
 #include <google/protobuf/generated_enum_reflection.h>
 
 #include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
 #include <functional>
 #include <optional>
 #include <string>
@@ -25,6 +26,9 @@ struct Page {
 
 // ?limit=, 1 to 500, 100 when absent; kBadRequest.
 Result<std::size_t> read_limit(const Call& call);
+
+// ?name=true or false, which is the default; kBadRequest.
+Result<bool> read_switch(const Call& call, const std::string& name);
 
 // ?status= as a value of the enumeration `Status`, if it is given; kBadRequest.
 template <typename Status>
@@ -58,7 +62,7 @@ Result<Page> read_page(const LedgerService& ledger, const Call& call, const std:
                        const CursorShape& shape, const IsReadable& is_readable,
                        const ShowRecord& show);
 
-// {name: items, next_cursor, stamp}.
-Answer page_answer(const std::string& name, Page page);
+// {name: items, next_cursor, stamp}, beside what `body` holds.
+Answer page_answer(const std::string& name, Page page, boost::json::object body = {});
 
 }  // namespace sanquan::node

@@ -1,8 +1,12 @@
 #include "node/gateway/views/listing_about.h"
 
+#include <algorithm>
+#include <string>
+
 #include "contracts/access.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/market/plans.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
@@ -11,6 +15,8 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/state_keys.h"
+#include "node/gateway/views/holding_view.h"
+#include "node/gateway/views/series_view.h"
 #include "node/index/catalogue_entry.h"
 #include "node/reports/public_listing.h"
 
@@ -22,9 +28,11 @@ bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& li
 }
 
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
-                                  const wire::ListingRecord& listing) {
+                                  const wire::ListingRecord& listing, const MaybeViewer& viewer,
+                                  TimeMs clock) {
     const ReadView& view = *state.view;
     const auto block = contracts::block_on(view, chain, state.height.next(), state.time);
+    const auto plan = contracts::plan_of(view, listing.id());
     const bool sells_calls = static_cast<bool>(contracts::find_call_offer(view, listing.id()));
     const Code download = sells_calls ? Code::kAccessCallsOnly
                                       : contracts::decide_listed_file(view, block, listing.terms());
@@ -42,14 +50,22 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
         {"download", text(download)},
         {"sealed", text(contracts::decide_sealed_offer(view, block, listing))},
         {"sealed_required", contracts::is_sealed_only(view, listing.id())},
-        {"deposit", sells_calls && listing.terms().has_price() &&
-
+        {"deposit", (sells_calls || plan->plan().subscription()) && listing.terms().has_price() &&
                         block.has(contracts::Change::kOneEscrow)},
         {"has_service", view.get(keys::service(listing.seller())).has_value()}};
     const auto fee = contracts::least_payment(listing.terms().constraints());
     if (fee && !contracts::amount_of(*fee).is_zero() && block.has(contracts::Change::kOnePaid) &&
         !sells_calls && !contracts::needs_agreement(listing.terms())) {
         about["first_fee"] = to_json(*fee);
+    }
+    const std::string& code = listing.terms().asset();
+    add_plan(view, listing.id(), about);
+    add_successor(view, listing.id(), about);
+    add_series(view, contracts::block_on(view, chain, block.height, std::max(state.time, clock)),
+               code, about);
+    add_undeliverable(view, code, listing.seller(), about);
+    if (viewer && plan->plan().trial()) {
+        about["trial_used"] = contracts::has_had_trial(view, code, viewer->organisation);
     }
     return about;
 }

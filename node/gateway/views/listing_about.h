@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 
 #include "ledger/codec/state_market.pb.h"
+#include "node/gateway/views/viewer.h"
 #include "node/ledger_service.h"
 
 namespace sanquan::node {
@@ -12,8 +13,9 @@ namespace sanquan::node {
 bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& listing);
 
 // The asset's title, description, format and fingerprint, the seller's name, whether the file can be downloaded,
-// and whether the listing is public.
+// whether the listing is public, and its plan, series and successor. `clock` says whether an edition is overdue.
 boost::json::object listing_about(const StateSnapshot& state, const Chain& chain,
-                                  const wire::ListingRecord& listing);
+                                  const wire::ListingRecord& listing,
+                                  const MaybeViewer& viewer = {}, TimeMs clock = {});
 
 }  // namespace sanquan::node

@@ -8,13 +8,17 @@
 #include "contracts/core/records.h"
 #include "contracts/market/complaint_time.h"
 #include "contracts/market/escrow.h"
+#include "contracts/market/plans.h"
 #include "contracts/market/price_hold.h"
+#include "contracts/market/refunds.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/earlier_content.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/rights_query.h"
+#include "ledger/codec/holding.pb.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/split.pb.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/split_keys.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/hearing_view.h"
@@ -69,7 +73,11 @@ json::object deposit_json(const ReadView& view, const contracts::Context& now,
     shown["listing"] = order.listing();
     shown["rest"] = to_json(
         contracts::make_money(order.price().currency(), contracts::rest_of_deposit(*deposit)));
-    if (contracts::is_running(deposit->status())) {
+    shown["subscription"] = contracts::plan_of(view, order.listing())->plan().subscription();
+    const bool is_running = contracts::is_running(deposit->status());
+    shown["due"] = to_json(contracts::make_money(
+        order.price().currency(), is_running ? contracts::months_due(view, now, order) : Amount()));
+    if (is_running) {
         const contracts::DepositFate fate = deposit_fate(view, now, order);
         add_end("term_ends_ms", deposit_term_end(view, now, order), shown);
         add_end("settle_after_ms", fate.after, shown);
@@ -87,6 +95,16 @@ void add_order_details(const ReadView& view, const contracts::Context& now,
     if (const auto sale =
             contracts::peek<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()))) {
         body["sale"] = to_json(*sale);
+    }
+    if (const auto place = contracts::peek<wire::HoldingRecord>(view, keys::holding(order.id()))) {
+        body["holding"] = to_json(*place);
+    }
+    if (const auto refund = contracts::peek<wire::RefundRecord>(view, keys::refund(order.id()))) {
+        body["refund"] = to_json(*refund);
+    }
+    if (order.status() == wire::SETTLED && now.has(contracts::Change::kOneEscrow)) {
+        body["refundable"] = to_json(
+            contracts::make_money(order.price().currency(), contracts::refundable(view, order)));
     }
 }
 

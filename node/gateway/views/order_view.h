@@ -12,7 +12,7 @@ namespace sanquan::node {
 boost::json::object deposit_json(const ReadView& view, const contracts::Context& now,
                                  const wire::OrderRecord& order);
 
-// Adds `deposit` or `sale`, if the order has one.
+// Adds `deposit`, `sale`, `holding` and `refund`, if the order has them, and `refundable` once it is settled.
 void add_order_details(const ReadView& view, const contracts::Context& now,
                        const wire::OrderRecord& order, boost::json::object& body);
 

@@ -14,6 +14,8 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/http/problem.h"
+#include "node/gateway/views/agreed_price.h"
+#include "node/gateway/views/holding_view.h"
 #include "node/index/state_range.h"
 
 namespace sanquan::node {
@@ -120,8 +122,11 @@ class Holdings {
 
 }  // namespace
 
-Result<Answer> show_own_purchase(const LedgerService& ledger, const std::string& listing,
+Result<Answer> show_own_purchase(const LedgerService& ledger, const Call& call,
                                  const std::string& buyer) {
+    const std::string& listing = call.value("id");
+    // The price is read first. An order that uses it meanwhile then shows among the purchases.
+    SANQUAN_TRY_ASSIGN(boost::json::value agreed, find_agreed_price(ledger, call, listing, buyer));
     const Bytes prefix = keys::reference(buyer, "order", "");
     const auto [state, references] = read_range(ledger, prefix, {}, kOwnOrdersMax + 1);
     const auto offer = contracts::load<wire::ListingRecord>(*state.view, keys::listing(listing));
@@ -140,7 +145,10 @@ Result<Answer> show_own_purchase(const LedgerService& ledger, const std::string&
         }
     }
     holdings.add_licences(buyer);
-    return json_answer(stamp_of(state), holdings.decide(buyer));
+    boost::json::object body = holdings.decide(buyer);
+    body["agreed"] = std::move(agreed);
+    add_successor(*state.view, listing, body);
+    return json_answer(stamp_of(state), std::move(body));
 }
 
 }  // namespace sanquan::node

@@ -10,8 +10,9 @@
 
 namespace sanquan::node {
 
-// The answer of /v1/market/listings/{id}/purchase. kNotFound; kMissingField if the buyer has too many orders to look through.
-Result<Answer> show_own_purchase(const LedgerService& ledger, const std::string& listing,
+// The answer of /v1/market/listings/{id}/purchase. kNotFound; what find_agreed_price returns;
+// kMissingField if the buyer has too many orders to look through.
+Result<Answer> show_own_purchase(const LedgerService& ledger, const Call& call,
                                  const std::string& buyer);
 
 }  // namespace sanquan::node

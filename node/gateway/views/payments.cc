@@ -2,11 +2,14 @@
 
 #include <boost/json/object.hpp>
 
+#include "contracts/core/records.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
+#include "ledger/codec/holding.pb.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/subjects.h"
 
@@ -73,6 +76,10 @@ Result<std::optional<json::object>> payment(const LedgerService& ledger, const H
                 paid.push_back(to_json(part));
             }
             shown["paid"] = std::move(paid);
+            if (const auto refund = contracts::peek<wire::RefundRecord>(
+                    *ledger.state().view, keys::refund(order->id()))) {
+                shown["refund"] = to_json(*refund);
+            }
             return std::optional(std::move(shown));
         }
     }

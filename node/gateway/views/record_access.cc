@@ -24,6 +24,9 @@ constexpr std::string_view kPublic[] = {
     "tender",       "unconfirmed",  "former-periods", "acceptance", "stakes",        "rule",
     "rule-index",   "delivery-key", "delivery-keys",  "service",    "sealing"};
 
+constexpr std::string_view kBesideOrder[] = {"order-sale", "deposit", "first-fee", "holding",
+                                             "refund"};
+
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.
 Status may_read_asset(const StateSnapshot& state, const Bytes& key, const std::string& code,
@@ -96,7 +99,10 @@ Bytes main_record_of(const Bytes& key, const KeyShape& shape) {
     if (shape.type == "revenue-promise") {
         return keys::revenue(shape.id);
     }
-    return shape.type == "order-sale" || shape.type == "deposit" || shape.type == "first-fee"
+    if (shape.type == "private-offer") {
+        return keys::negotiation(shape.id);
+    }
+    return std::ranges::find(kBesideOrder, shape.type) != std::end(kBesideOrder)
                ? keys::order(shape.id)
                : Bytes();
 }
@@ -126,15 +132,17 @@ bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& v
 }
 
 bool is_catalogue_entry(const KeyShape& shape) {
-    return shape.type == "asset" || shape.type == "dataset" || shape.type == "dataset-details";
+    return shape.type == "asset" || shape.type == "dataset" || shape.type == "dataset-details" ||
+           shape.type == "edition" || shape.type == "series";
 }
 
 bool reads_any_value(const StateSnapshot& state, const KeyShape& shape, const MaybeViewer& viewer) {
     if (std::find(std::begin(kPublic), std::end(kPublic), shape.type) != std::end(kPublic)) {
         return true;
     }
+    // A plan names nobody, and a buyer must be able to prove which editions it was offered.
     return viewer &&
-           (is_catalogue_entry(shape) ||
+           (is_catalogue_entry(shape) || shape.type == "plan" ||
             std::ranges::find(shape.parties, viewer->organisation) != shape.parties.end() ||
             oversees(state, shape, *viewer));
 }

@@ -17,7 +17,7 @@ bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& v
 // Whether the viewer may read the key's record whatever it holds or held: by the key and the viewer's roles alone.
 bool reads_any_value(const StateSnapshot& state, const KeyShape& shape, const MaybeViewer& viewer);
 
-// Whether the key belongs to an asset's entry in the catalogue, which the asset's access level opens or closes.
+// Whether the key belongs to an asset's entry in the catalogue or to its editions, which the asset's access level opens or closes.
 bool is_catalogue_entry(const KeyShape& shape);
 
 // Judged by `state`, the present one. For a value of the past, ask past_access.h as well. kAuthenticationRequired, kForbidden.

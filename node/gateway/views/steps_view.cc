@@ -1,10 +1,16 @@
 #include "node/gateway/views/steps_view.h"
 
+#include <algorithm>
 #include <array>
+#include <cstdint>
+#include <string>
 #include <string_view>
 
 #include "contracts/core/records.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/plans.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/editions.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/fact_money.h"
 #include "ledger/model/form_words.h"
@@ -79,6 +85,42 @@ json::object step_sentence(const steps::Question& question, const steps::Step& s
     return in_two_languages("The asset cannot be sold now.", "该资产目前不能出售。");
 }
 
+// The edition that an office decides on by this step; 0 if there is none.
+std::uint32_t edition_under_review(const steps::Question& question, const steps::Step& step) {
+    if (step.operation.has_change_edition()) {
+        return step.operation.change_edition().edition();
+    }
+    if (step.kind != steps::Kind::kSecrecyReview) {
+        return 0;
+    }
+    // The review of changed content lets the correction of a one-off file out.
+    const auto asset = contracts::peek_asset(question.state, question.asset);
+    const std::uint32_t number =
+        contracts::edition_with(question.state, question.asset, asset->content());
+    const auto edition = contracts::find_edition(question.state, question.asset, number);
+    return edition && edition->status() == wire::EDITION_WAITING ? number : 0;
+}
+
+// Adds the records that an office must see to decide the step, which saves it a request for each case.
+void add_evidence(const steps::Question& question, const steps::Step& step, json::object& shown) {
+    const ReadView& state = question.state;
+    std::uint32_t edition = step.operation.change_edition().edition();
+    if (step.kind == steps::Kind::kSecrecyReview) {
+        const std::uint32_t present = contracts::edition_with(
+            state, question.asset, contracts::peek_asset(state, question.asset)->content());
+        const auto series = contracts::series_of(state, question.asset);
+        edition = std::ranges::count(series->waiting(), present) > 0 ? present : 0;
+    }
+    if (edition != 0) {
+        shown["edition_record"] = to_json(*contracts::find_edition(state, question.asset, edition));
+    }
+    const std::string replaced =
+        contracts::plan_of(state, step.operation.change_listing().listing())->plan().replaces();
+    if (step.kind == steps::Kind::kApprove && !replaced.empty()) {
+        shown["replaced_record"] = to_json(*contracts::peek_listing(state, replaced).record);
+    }
+}
+
 json::object step_json(const steps::Question& question, const steps::Step& step) {
     const StepWords& words = kStepWords.at(static_cast<std::size_t>(step.kind));
     google::protobuf::RepeatedPtrField<std::string> roles(step.roles.begin(), step.roles.end());
@@ -103,6 +145,13 @@ json::object step_json(const steps::Question& question, const steps::Step& step)
     if (step.operation.kind_case() != wire::Operation::KIND_NOT_SET) {
         shown["operation"] = to_json(step.operation);
         shown["needs"] = json::array(step.needs.begin(), step.needs.end());
+    }
+    if (const auto edition = contracts::find_edition(question.state, question.asset,
+                                                     edition_under_review(question, step))) {
+        shown["edition_record"] = to_json(*edition);
+    }
+    if (std::ranges::count(step.by, question.reader) > 0) {
+        add_evidence(question, step, shown);
     }
     // SECURITY: members learn the code, as from `blocked_by`. Facts may name secret grants and statements.
     if (step.refusal && !question.reader.empty()) {

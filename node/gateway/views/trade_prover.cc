@@ -4,6 +4,7 @@
 
 #include "contracts/core/records.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/payment_keys.h"
 #include "ledger/proof/merkle.h"
 #include "ledger/proof/merkle_path.h"
@@ -70,6 +71,19 @@ Result<Bytes> TradeProver::prove_match(journal::Filter filter,
         return found.size() < 2;
     }));
     if (found.empty()) {
+        filter.kinds = {Kind::kRefund};
+        std::string refunded;
+        SANQUAN_TRY(ReferencedJournal(visible_, index_).walk(filter, [&](const journal::Row& row) {
+            if (is_wanted(row) && contracts::exists(*now_.view, keys::refund(row.subject))) {
+                refunded = row.subject;
+            }
+            return refunded.empty();
+        }));
+        if (!refunded.empty()) {
+            return fail(Code::kUnsupported,
+                        "a refund has a record of its own; run: sanquan prove state " +
+                            keys::refund(refunded));
+        }
         return fail(Code::kNotFound,
                     "no such trade is visible to you; list your trades: sanquan trades");
     }

@@ -2,6 +2,7 @@
 
 #include <google/protobuf/descriptor.h>
 
+#include <algorithm>
 #include <vector>
 
 #include "ledger/base/limits.h"
@@ -9,6 +10,7 @@
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/delivery_keys.h"
 
 namespace sanquan::node {
@@ -94,6 +96,15 @@ bool knows_delivery_keys(std::string_view path) {
     const auto is_list_or_item = [path](std::string_view list) {
         return path == list || path.substr(0, path.rfind('/')) == list;
     };
+    constexpr std::string_view kAssets = "/v1/assets/";
+    if (path.starts_with(kAssets)) {
+        const std::string_view part =
+            path.substr(std::min(path.size(), kAssets.size() + kAssetCodeBytes));
+        return part == "/customers" || part == "/editions" || part.starts_with("/editions/");
+    }
+    if (path.starts_with("/v1/services/")) {
+        return path.ends_with("/assets");
+    }
     return path == "/v1/access" || path == "/v1/deposits" || is_list_or_item("/v1/market/orders") ||
            is_list_or_item("/v1/meters");
 }

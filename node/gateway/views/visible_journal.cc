@@ -126,9 +126,10 @@ Status VisibleJournal::walk(const journal::Filter& filter, const journal::Visito
         if (!sees_deal && row.movement_of(reader) == nullptr) {
             return true;
         }
-        // A draft is its parties' alone, and the records of orders and negotiations leave out the sender's reference.
-        const bool is_request =
-            row.kind == journal::Kind::kOrder || row.kind == journal::Kind::kNegotiation;
+        // A draft is its parties' alone, and the records of orders, negotiations and refunds leave out the sender's reference.
+        const bool is_request = row.kind == journal::Kind::kOrder ||
+                                row.kind == journal::Kind::kNegotiation ||
+                                row.operation == "refund_order";
         const bool hides_origin = (row.place.step > 0 && !row.names(reader)) ||
                                   (is_request && row.sender != reader && !oversees(row.asset));
         const bool hides_split = !sees_deal || has_private_split(row);

@@ -109,6 +109,7 @@ void fill(FakeLedger& ledger, const std::string& auditor, const SigningKey& key)
     entries[keys::organisation(auditor)] = encode(organisation);
     wire::AssetRecord asset;
     asset.set_access(wire::PUBLIC);
+    asset.set_content(Bytes(kDigestBytes, 'c'));
     asset.add_owners()->set_organisation("X-OWNER");
     entries[keys::asset(kAsset)] = encode(asset);
     entries[keys::dataset(kAsset)] = encode(wire::DatasetRecord());
@@ -149,6 +150,14 @@ Asked target_of(const std::string& path, const std::string& id) {
          {"/v1/assets/" + asset + "/history?limit=7", "/v1/assets/x/history"}},
         {"/v1/assets/{code}/revisions",
          {"/v1/assets/" + asset + "/revisions", "/v1/assets/x/revisions"}},
+        {"/v1/assets/{code}/editions",
+         {"/v1/assets/" + asset + "/editions", "/v1/assets/" + asset + "/editions?after=x"}},
+        {"/v1/assets/{code}/editions/{number}",
+         {"/v1/assets/" + asset + "/editions/1", "/v1/assets/" + asset + "/editions/2"}},
+        {"/v1/assets/{code}/customers",
+         {"/v1/assets/" + asset + "/customers", "/v1/assets/x/customers"}},
+        {"/v1/services/{organisation}/assets",
+         {"/v1/services/X-AUDITOR/assets", "/v1/services/X-OWNER/assets"}},
         {"/v1/assets/{code}/steps", {"/v1/assets/" + asset + "/steps", "/v1/assets//steps"}},
         {"/v1/assets/{code}/sale", {"/v1/assets/" + asset + "/sale", "/v1/assets//sale"}},
         {"/v1/assets/{code}/provenance",

@@ -1,0 +1,143 @@
+// What an organisation holds, and who holds licences for an asset. Both lists walk the records right/<asset>/<holder>.
+#include <boost/json/object.hpp>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "contracts/rights/rights_query.h"
+#include "ledger/model/asset_code.h"
+#include "ledger/model/organisation_id.h"
+#include "ledger/model/state_keys.h"
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/holding_view.h"
+#include "node/gateway/views/listing.h"
+#include "node/gateway/views/present_time.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+using ShownHolder = std::optional<json::value>;
+
+// Each of them reads all of a holder's licences.
+constexpr double kHoldingsPerToken = 10;
+
+Answer holders_answer(const std::string& name, Page page) {
+    const double work = static_cast<double>(page.scanned) / kHoldingsPerToken;
+    Answer answer = page_answer(name, std::move(page));
+    answer.work = work;
+    return answer;
+}
+
+ShownHolder own_holding(const StateSnapshot& state, const RouteContext& context, const Call& call,
+                        const std::string& asset, const Viewer& viewer) {
+    const auto block = present_block(state, context.ledger.chain(), call);
+    auto shown =
+        holding_json(*state.view, contracts::question_context(block), asset, viewer.organisation);
+    return shown ? ShownHolder(*std::move(shown)) : ShownHolder();
+}
+
+Result<Answer> show_holding(const RouteContext& context, const Call& call, const std::string& asset,
+                            const Viewer& viewer) {
+    SANQUAN_TRY(read_limit(call));
+    if (call.parameter("cursor")) {
+        return tl::unexpected(bad_cursor());
+    }
+    const StateSnapshot state = context.ledger.state();
+    SANQUAN_TRY(load_asset(state, asset));
+    Page page{stamp_of(state), {}, {}, 1};
+    if (ShownHolder shown = own_holding(state, context, call, asset, viewer)) {
+        page.items.push_back(*std::move(shown));
+    }
+    return holders_answer("holdings", std::move(page));
+}
+
+Result<Answer> list_holdings(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const std::string ending = '/' + viewer.organisation;
+    const auto is_own = [&](const std::string& rest) {
+        return rest.size() == kAssetCodeBytes + ending.size() && rest.ends_with(ending);
+    };
+    SANQUAN_TRY_ASSIGN(auto page, read_page(
+                                      context.ledger, call, "right/", is_own,
+                                      [&](const StateSnapshot&, const std::string& rest,
+                                          const Bytes&) { return is_own(rest); },
+                                      [&](const StateSnapshot& state, const std::string& rest,
+                                          const Bytes&) -> Result<ShownHolder> {
+                                          return own_holding(state, context, call,
+                                                             rest.substr(0, kAssetCodeBytes),
+                                                             viewer);
+                                      }));
+    return holders_answer("holdings", std::move(page));
+}
+
+Result<Answer> list_customers(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const std::string& code = call.value("code");
+    std::string seller = viewer.organisation;
+    {
+        const StateSnapshot state = context.ledger.state();
+        SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
+        if (!viewer.only_delivers && sees_asset(state, code, asset, viewer)) {
+            seller.clear();
+        }
+    }
+    const auto licence_of = [&](const StateSnapshot& state, const std::string& holder) {
+        const auto block = present_block(state, context.ledger.chain(), call);
+        return running_licence(*state.view, contracts::question_context(block), code, holder,
+                               seller);
+    };
+    // SECURITY: a cursor names a holder, so another seller's customers must not count as read.
+    const auto is_readable = [&](const StateSnapshot& state, const std::string& holder,
+                                 const Bytes&) {
+        return seller.empty() || licence_of(state, holder).has_value();
+    };
+    const auto show = [&](const StateSnapshot& state, const std::string& holder,
+                          const Bytes&) -> Result<ShownHolder> {
+        const auto licence = licence_of(state, holder);
+        if (!licence) {
+            return ShownHolder();
+        }
+        return ShownHolder(json::object{{"holder", holder},
+                                        {"until_ms", std::to_string(licence->until_ms)},
+                                        {"order", licence->order},
+                                        {"listing", licence->listing}});
+    };
+    const auto is_holder = [](const std::string& cursor) {
+        return check_organisation_id(cursor).has_value();
+    };
+    SANQUAN_TRY_ASSIGN(auto page, read_page(context.ledger, call, keys::right(code, ""), is_holder,
+                                            is_readable, show));
+    return holders_answer("customers", std::move(page));
+}
+
+}  // namespace
+
+void add_holding_routes(Router& router, const RouteContextPtr& context) {
+    router.add(
+        {"GET",
+         "/v1/holdings",
+         {"asset", "cursor", "limit"},
+         [one = member_read(context,
+                            [context](const Call& call, const Viewer& viewer) {
+                                return show_holding(*context, call, call.query.at("asset"), viewer);
+                            }),
+          list = member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+              return list_holdings(*context, call, viewer);
+          })](Call call, const Reply& reply) {
+             // Followers ask about one asset often, and must not queue behind long lists.
+             if (call.parameter("asset")) {
+                 reply(one(call));
+             } else {
+                 list(std::move(call), reply);
+             }
+         }});
+    router.add({"GET",
+                "/v1/assets/{code}/customers",
+                {"cursor", "limit"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return list_customers(*context, call, viewer);
+                })});
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,52 @@
+#include "node/gateway/views/agreed_price.h"
+
+#include <optional>
+
+#include "contracts/core/checks.h"
+#include "contracts/market/private_offers.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/codec/state_market.pb.h"
+#include "node/gateway/views/present_time.h"
+#include "node/gateway/views/readable_records.h"
+
+namespace sanquan::node {
+
+void add_offer_end(const ReadView& view, const std::string& negotiation,
+                   boost::json::object& shown) {
+    if (const auto offer = contracts::find_private_offer(view, negotiation)) {
+        shown["offer_until_ms"] = std::to_string(offer->valid_until_ms());
+    }
+}
+
+Result<boost::json::value> find_agreed_price(const LedgerService& ledger, const Call& call,
+                                             const std::string& listing, const std::string& buyer) {
+    wire::NegotiationRecord read;
+    ReadableRecords own(ledger, call, "negotiation/",
+                        [&](const StateSnapshot&, const std::string&, const Bytes& value) {
+                            return read.ParseFromString(value) && read.consumer() == buyer;
+                        });
+    const TimeMs now = present_time(own.state(), call);
+    std::optional<Amount> lowest;
+    boost::json::value agreed;
+    while (true) {
+        SANQUAN_TRY_ASSIGN(const auto record, own.next());
+        if (!record) {
+            return agreed;
+        }
+        if (read.listing() != listing || read.state() != wire::FINALIZED || read.used()) {
+            continue;
+        }
+        const auto offer = contracts::find_private_offer(*own.state().view, read.id());
+        const Amount price = contracts::amount_of(read.price());
+        if ((offer && now.value >= offer->valid_until_ms()) || (lowest && *lowest <= price)) {
+            continue;
+        }
+        lowest = price;
+        agreed = boost::json::object{{"negotiation", read.id()}, {"price", to_json(read.price())}};
+        if (offer) {
+            agreed.as_object()["until_ms"] = std::to_string(offer->valid_until_ms());
+        }
+    }
+}
+
+}  // namespace sanquan::node

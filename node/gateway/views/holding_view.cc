@@ -1,0 +1,127 @@
+#include "node/gateway/views/holding_view.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <utility>
+
+#include "contracts/core/records.h"
+#include "contracts/market/plans.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/state_keys.h"
+#include "node/index/catalogue_entry.h"
+#include "node/index/state_range.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+// BOUND: of one asset, present and former ones.
+constexpr std::size_t kCountedHoldersMax = 5'000;
+
+// A renewal that has yet to begin counts too, because it is paid for.
+bool is_running_licence(const contracts::HeldLicence& licence, TimeMs now) {
+    return now.value < licence.until_ms && licence.uses_left != 0U;
+}
+
+void add_uses_left(const std::optional<std::uint64_t>& uses_left, json::object& shown) {
+    if (uses_left) {
+        shown["uses_left"] = std::to_string(*uses_left);
+    }
+}
+
+json::object held_licence_json(const ReadView& view, const contracts::HeldLicence& licence) {
+    json::object shown{{"grant", licence.grant},
+                       {"order", licence.order},
+                       {"listing", licence.listing},
+                       {"from_ms", std::to_string(licence.from_ms)},
+                       {"until_ms", std::to_string(licence.until_ms)}};
+    add_plan(view, licence.listing, shown);
+    add_uses_left(licence.uses_left, shown);
+    return shown;
+}
+
+bool was_given_by(const ReadView& view, const contracts::HeldLicence& licence,
+                  const std::string& seller) {
+    if (!licence.order.empty()) {
+        return contracts::peek<wire::OrderRecord>(view, keys::order(licence.order))->seller() ==
+               seller;
+    }
+    return contracts::peek<wire::GrantRecord>(view, keys::grant(licence.grant))->grantor() ==
+           seller;
+}
+
+}  // namespace
+
+void add_plan(const ReadView& view, const std::string& listing, json::object& shown) {
+    if (const auto record = contracts::plan_of(view, listing); record->has_plan()) {
+        shown["plan"] = to_json(record->plan());
+    }
+}
+
+void add_successor(const ReadView& view, const std::string& listing, json::object& shown) {
+    if (const std::string successor = contracts::latest_successor(view, listing);
+        successor != listing) {
+        shown["successor"] = successor;
+    }
+}
+
+std::optional<json::object> holding_json(const ReadView& view, const contracts::Context& now,
+                                         const std::string& asset, const std::string& holder) {
+    const contracts::Holding holding = contracts::holding_of(view, now, asset, holder);
+    if (holding.licences.empty()) {
+        return std::nullopt;
+    }
+    json::array licences;
+    bool is_running = false;
+    for (const contracts::HeldLicence& licence : holding.licences) {
+        licences.emplace_back(held_licence_json(view, licence));
+        is_running = is_running || is_running_licence(licence, now.time);
+    }
+    const auto latest =
+        std::find_if(holding.licences.rbegin(), holding.licences.rend(),
+                     [](const contracts::HeldLicence& licence) { return !licence.order.empty(); });
+    json::object shown{
+        {"asset", asset},
+        {"title", to_json(load_entry(view, asset).dataset().title())},
+        {"until_ms", std::to_string(holding.until_ms)},
+        {"running", is_running},
+        {"renews", holding.renews},
+        {"listing", holding.listing},
+        {"subscription", latest != holding.licences.rend() &&
+                             contracts::plan_of(view, latest->listing)->plan().subscription()}};
+    add_uses_left(holding.uses_left, shown);
+    shown["licences"] = std::move(licences);
+    return shown;
+}
+
+std::optional<contracts::HeldLicence> running_licence(const ReadView& view,
+                                                      const contracts::Context& now,
+                                                      const std::string& asset,
+                                                      const std::string& holder,
+                                                      const std::string& seller) {
+    std::optional<contracts::HeldLicence> last;
+    contracts::Holding holding = contracts::holding_of(view, now, asset, holder);
+    for (contracts::HeldLicence& licence : holding.licences) {
+        if (is_running_licence(licence, now.time) &&
+            (!last || licence.until_ms >= last->until_ms) &&
+            (seller.empty() || was_given_by(view, licence, seller))) {
+            last = std::move(licence);
+        }
+    }
+    return last;
+}
+
+std::size_t count_customers(const LedgerService& ledger, const contracts::Context& now,
+                            const wire::ListingRecord& listing) {
+    const std::string& asset = listing.terms().asset();
+    const Bytes prefix = keys::right(asset, "");
+    const StateRange range = read_range(ledger, prefix, {}, kCountedHoldersMax);
+    return static_cast<std::size_t>(std::ranges::count_if(range.records, [&](const auto& record) {
+        return running_licence(*range.state.view, now, asset, record.first.substr(prefix.size()),
+                               listing.seller())
+            .has_value();
+    }));
+}
+
+}  // namespace sanquan::node
