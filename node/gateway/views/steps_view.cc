@@ -1,14 +1,10 @@
 #include "node/gateway/views/steps_view.h"
 
-#include <algorithm>
 #include <array>
 #include <cstdint>
-#include <string>
 #include <string_view>
 
 #include "contracts/core/records.h"
-#include "contracts/market/market_rules.h"
-#include "contracts/market/plans.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions.h"
 #include "ledger/codec/json_format.h"
@@ -101,26 +97,6 @@ std::uint32_t edition_under_review(const steps::Question& question, const steps:
     return edition && edition->status() == wire::EDITION_WAITING ? number : 0;
 }
 
-// Adds the records that an office must see to decide the step, which saves it a request for each case.
-void add_evidence(const steps::Question& question, const steps::Step& step, json::object& shown) {
-    const ReadView& state = question.state;
-    std::uint32_t edition = step.operation.change_edition().edition();
-    if (step.kind == steps::Kind::kSecrecyReview) {
-        const std::uint32_t present = contracts::edition_with(
-            state, question.asset, contracts::peek_asset(state, question.asset)->content());
-        const auto series = contracts::series_of(state, question.asset);
-        edition = std::ranges::count(series->waiting(), present) > 0 ? present : 0;
-    }
-    if (edition != 0) {
-        shown["edition_record"] = to_json(*contracts::find_edition(state, question.asset, edition));
-    }
-    const std::string replaced =
-        contracts::plan_of(state, step.operation.change_listing().listing())->plan().replaces();
-    if (step.kind == steps::Kind::kApprove && !replaced.empty()) {
-        shown["replaced_record"] = to_json(*contracts::peek_listing(state, replaced).record);
-    }
-}
-
 json::object step_json(const steps::Question& question, const steps::Step& step) {
     const StepWords& words = kStepWords.at(static_cast<std::size_t>(step.kind));
     google::protobuf::RepeatedPtrField<std::string> roles(step.roles.begin(), step.roles.end());
@@ -149,9 +125,6 @@ json::object step_json(const steps::Question& question, const steps::Step& step)
     if (const auto edition = contracts::find_edition(question.state, question.asset,
                                                      edition_under_review(question, step))) {
         shown["edition_record"] = to_json(*edition);
-    }
-    if (std::ranges::count(step.by, question.reader) > 0) {
-        add_evidence(question, step, shown);
     }
     // SECURITY: members learn the code, as from `blocked_by`. Facts may name secret grants and statements.
     if (step.refusal && !question.reader.empty()) {
