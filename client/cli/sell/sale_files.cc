@@ -100,11 +100,18 @@ Status check_sales(const Context& context, const std::vector<trade::Sale>& sales
                     context.say("there are {0} files; give 1 to {1}",
                                 "共有 {0} 个文件；请提供 1 至 {1} 个", sales.size(), kSalesMax));
     }
-    for (const char* option : {"sample", "listing"}) {
+    for (const char* option : {"sample", "listing", "date"}) {
         if (sales.size() > 1 && sales.front().choices.contains(option)) {
             return fail(Code::kBadRequest,
                         context.say("--{0} goes with one file", "--{0} 只能用于单个文件", option));
         }
+    }
+    if (sales.size() > 1 && sales.front().choices.contains("updates")) {
+        return fail(Code::kBadRequest,
+                    context.say("--updates goes with one file, the first edition; add the others "
+                                "later with `sanquan publish`",
+                                "--updates 只能用于单个文件，即第一个版次；其余文件请稍后用 "
+                                "`sanquan publish` 发布"));
     }
     std::set<std::string> seen;
     for (const trade::Sale& sale : sales) {

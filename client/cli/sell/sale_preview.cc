@@ -3,6 +3,7 @@
 #include <iterator>
 
 #include "client/cli/queries/call_price.h"
+#include "client/cli/sell/plan_text.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
@@ -15,8 +16,6 @@
 
 namespace sanquan::cli {
 namespace {
-
-using PreviewLines = std::vector<std::pair<std::string, std::string>>;
 
 constexpr std::size_t kPreviewLabelWidth = 14;
 
@@ -140,6 +139,28 @@ std::string sealed_preview(const Context& context, const trade::Sale& sale) {
         "的内容将永久留在账本上");
 }
 
+void add_meanwhile(const Context& context, const trade::SellingParty& party,
+                   const trade::Sale& sale, PreviewLines& lines) {
+    if (!trade::will_replace_listing(context, sale) || !sale.way.unsellable.empty()) {
+        return;
+    }
+    if (sale.chosen.is_waiting) {
+        lines.emplace_back(
+            context.say("withdrawn", "撤回"),
+            context.say("{0}, which still waits for the exchange",
+                        "{0}，该挂牌尚在等待交易中心审核", visible(sale.way.listing)));
+    }
+    if (sale.chosen.old_terms_sell || sale.way.on_sale) {
+        lines.emplace_back(
+            context.say("meanwhile", "审核期间"),
+            party.has_rules_4
+                ? context.say("the old terms stay on sale until the exchange approves",
+                              "交易中心审核通过前，按原条件继续在售")
+                : context.say("nobody can buy it until the exchange approves",
+                              "交易中心审核通过前，暂停出售"));
+    }
+}
+
 void add_present_listing(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
     if (sale.listed) {
         lines.emplace_back(
@@ -175,7 +196,7 @@ void add_end_and_exchange(const Context& context, const trade::Sale& sale,
                            time_text({trade::planned_offer_end_ms(sale, listing.licence_term_ms())},
                                      context.zone));
     }
-    if (trade::is_chosen(sale, "exchange")) {
+    if (trade::is_chosen(sale, "exchange") && !sale.inherited.contains("exchange")) {
         lines.emplace_back(context.say("exchange", "交易中心"),
                            context.directory().organisation(sale.terms.exchange));
     }
@@ -199,6 +220,23 @@ std::string least_call_price_text(const Context& context, const trade::SellingPa
                            "--uses 按套餐出售"));
 }
 
+void add_operator_line(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
+    Directory& directory = context.directory();
+    const bool is_kept = sale.granted && trade::needs_longer_grant(sale);
+    const wire::Money& least = is_kept ? sale.granted->price_min() : sale.terms.price;
+    const auto share = is_kept ? sale.granted->owners_basis_points() : sale.terms.owners_share;
+    lines.emplace_back(
+        context.say("operator", "经营方"),
+        least.currency().empty()
+            ? context.say("{0} sets the price; the owners get {1} (--owners-share)",
+                          "由 {0} 定价出售；所有权人分得 {1}（--owners-share）",
+                          directory.organisation(sale.terms.seller), percent_text(share))
+            : context.say("{0} sells it for at least {1}; the owners get {2} (--owners-share)",
+                          "由 {0} 以不低于 {1} 的价格出售；所有权人分得 {2}（--owners-share）",
+                          directory.organisation(sale.terms.seller), price_text(context, least),
+                          percent_text(share)));
+}
+
 void add_offer_lines(const Context& context, const trade::SellingParty& party,
                      const trade::Sale& sale, PreviewLines& lines) {
     Directory& directory = context.directory();
@@ -209,22 +247,13 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                            least_call_price_text(context, party, sale));
     }
     if (sale.terms.seller != party.id) {
-        lines.emplace_back(
-            context.say("operator", "经营方"),
-            sale.terms.price.currency().empty()
-                ? context.say("{0} sets the price; the owners get {1} (--owners-share)",
-                              "由 {0} 定价出售；所有权人分得 {1}（--owners-share）",
-                              directory.organisation(sale.terms.seller),
-                              percent_text(sale.terms.owners_share))
-                : context.say("{0} sells it for at least {1}; the owners get {2} (--owners-share)",
-                              "由 {0} 以不低于 {1} 的价格出售；所有权人分得 {2}（--owners-share）",
-                              directory.organisation(sale.terms.seller),
-                              price_text(context, sale.terms.price),
-                              percent_text(sale.terms.owners_share)));
+        add_operator_line(context, sale, lines);
         return;
     }
     add_present_listing(context, sale, lines);
+    add_meanwhile(context, party, sale, lines);
     lines.emplace_back(context.say("licence", "许可"), licence_text(context, listing));
+    add_plan_lines(context, sale, listing, lines);
     add_end_and_exchange(context, sale, listing, lines);
     std::ranges::move(api_preview(context, sale, listing.calls()), std::back_inserter(lines));
     std::string split;
@@ -297,10 +326,20 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
         } else {
             lines.emplace_back(context.say("asset", "资产"), visible(sale.file.asset));
         }
+        add_series_lines(context, sale, lines);
         add_offer_lines(context, party, sale, lines);
+        if (trade::needs_longer_grant(sale)) {
+            lines.emplace_back(context.say("right until", "经营权截止"),
+                               time_text({trade::planned_grant_end_ms(sale)}, context.zone));
+        }
+        add_customer_lines(context, party, sale, lines);
         add_publicity_lines(context, sale, lines);
         lines.emplace_back(context.say("sealed", "密封交付"), sealed_preview(context, sale));
         PreviewLines news = lines;
+        // Plans differ in what they lack, too.
+        if (sale.chosen.is_side_plan) {
+            above.clear();
+        }
         std::erase_if(news, [&](const auto& line) { return std::ranges::count(above, line) > 0; });
         text += paint(context, 'b', visible(sale.name)) +
                 (above.empty() ? "" : context.say("  (otherwise as above)", "  （其余同上）")) +

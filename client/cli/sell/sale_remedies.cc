@@ -1,9 +1,12 @@
 // Why a sale cannot go on as the user asked, and the commands that mend it.
+#include <algorithm>
 #include <map>
 
+#include "client/cli/sell/plan_text.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/support/directory.h"
 #include "client/support/shell_word.h"
+#include "client/trade/sell/series_sale.h"
 
 namespace sanquan::cli {
 namespace {
@@ -22,21 +25,81 @@ std::string declaration_remedy(const Context& context, const std::string& as,
         {"level", "sanquan asset grade --asset " + sale.file.asset +
                       " --level IMPORTANT --evidence DIGEST --as " +
                       context.say("AUTHORITY", "主管部门")},
+        {"updates", "sanquan sell" + flag_with("asset", sale.file.asset) +
+                        flag_with("updates", sale.choice("updates")) + " --as OWNER"},
+        {"date", "sanquan publish " + sale.file.asset + " FILE" +
+                     flag_with("date", sale.choice("date")) + flag_with("as", as)},
         {"owner", "sanquan trade shares --help"}};
     return remedies.contains(option)
                ? remedies.at(option)
                : sale_command(sale) + " --identifier NEW-NAME" + flag_with("as", as);
 }
 
-std::string other_content_text(const Context& context, const std::string& asset) {
+std::string other_content_text(const Context& context, const trade::SellingParty& party,
+                               const std::string& as, const trade::Sale& sale) {
+    const std::string& asset = sale.file.asset;
+    std::string text =
+        context.say("the file is not the one that was registered as {0}, so it is not delivered.\n",
+                    "该文件与登记为 {0} 的文件不同，不会交付。\n", asset);
+    // Until it is certified, an asset has no buyers and takes no correction.
+    if (party.has_rules_4 && (sale.way.is_done("license") || sale.series.is_live)) {
+        text += changed_file_advice(context, flag_with("as", as), sale) + '\n';
+    } else if (sale.way.is_done("license")) {
+        text += context.say("  Earlier buyers need the old file, so keep it.\n",
+                            "  此前的买方仍需原文件，请予保留。\n");
+    }
+    text += context.say(
+        "  Otherwise restore it, or sell it as a new dataset, which earlier buyers do not get: add "
+        "--identifier NEW-NAME.\n",
+        "  也可恢复原文件；或加 --identifier 新标识，作为新数据集出售（此前的买方不会获得）。\n");
+    return text +
+           (sale.stated.contains("asset")
+                ? context.say("  For a salted file, add --salt HEX.",
+                              "  文件加过盐的，请加 --salt 盐值。")
+                : context.say("  For a processed or salted file, add --asset {0} or --salt HEX.",
+                              "  文件经过处理或加盐的，请加 --asset {0} 或 --salt 盐值。", asset));
+}
+
+std::string long_term_text(const Context& context, const trade::Sale& sale) {
     return context.say(
-        "the file is not the one that was registered as {0}, so it is not delivered.\n"
-        "  Restore it, or sell it as a new dataset: add --identifier NEW-NAME.\n"
-        "  For a processed or salted file, add --asset {0} or --salt HEX.",
-        "该文件与登记为 {0} 的文件不同，不会交付。\n"
-        "  请恢复原文件；或加 --identifier 新标识，作为新数据集出售。\n"
-        "  文件经过处理或加盐的，请加 --asset {0} 或 --salt 盐值。",
-        asset);
+        "every licence of {0} must end before {1}; give a shorter --term or an earlier --until",
+        "{0} 的各份许可均须在 {1} 之前届满；请缩短 --term 或提前 --until",
+        sale.file.asset.empty() ? sale.name : sale.file.asset,
+        time_text({std::max(sale.way.grant_until_ms, sale.latest_grant_end_ms)}, context.zone));
+}
+
+std::string plan_conflict_text(const Context& context, const std::string& as,
+                               const trade::Sale& sale, const trade::SaleConflict& conflict) {
+    using enum trade::SaleConflict::Kind;
+    if (conflict.kind == kChangeEnded) {
+        return context.say(
+            "these terms were refused or withdrawn as {0}, so the old ones stay; see `sanquan "
+            "asset "
+            "history {1} --as {2}`. To ask once more, add --again.",
+            "这些条件（{0}）已被拒绝或撤回，原条件继续有效；见 `sanquan asset history {1} --as "
+            "{2}`。如需再次申请，请加 --again。",
+            conflict.subject, sale.file.asset, shell_word(as));
+    }
+    if (conflict.kind == kWhichPlan) {
+        return context.say("you have several listings of {0}. Name the one to change:{1}",
+                           "贵方对 {0} 有多个挂牌，请指明要变更哪一个：{1}", sale.file.asset,
+                           conflict.subject);
+    }
+    if (conflict.kind == kIsSubscription) {
+        return context.say(
+            "a subscription cannot have --{0}. To sell single editions so, add a plan: give "
+            "--plan NEW-NAME, --price and --term too",
+            "订阅不能使用 --{0}。如需按此方式出售单个版次，请新增套餐：同时指定 --plan "
+            "新名称、--price 与 --term",
+            conflict.subject);
+    }
+    return trade::is_series(sale)
+               ? context.say("--{0} needs a subscription, and this plan counts uses or is sealed",
+                             "--{0} 只适用于订阅，而此套餐限定了次数或采用密封交付",
+                             conflict.subject)
+               : context.say("--{0} needs a series; add --updates daily, or another frequency",
+                             "--{0} 只适用于连续更新的系列；请加 --updates 每日（或其他频率）",
+                             conflict.subject);
 }
 
 std::string ended_listing_text(const Context& context, const std::string& as,
@@ -54,6 +117,10 @@ std::string ended_listing_text(const Context& context, const std::string& as,
                 : context.say("\n  To list it anew, give --again in place of --listing.",
                               "\n  如需重新挂牌，请去掉 --listing，改用 --again。");
     }
+    if (sale.stated.contains("plan") && !sale.choices.contains("listing")) {
+        text += context.say("\n  To list the plan anew, add --again, --price and --term.",
+                            "\n  如需重新挂牌该套餐，请加 --again、--price 与 --term。");
+    }
     if (!sale.chosen.other.empty()) {
         text += context.say("\n  To change another plan, name it: --listing {0}",
                             "\n  如需变更其他挂牌，请指明：--listing {0}", sale.chosen.other);
@@ -62,6 +129,12 @@ std::string ended_listing_text(const Context& context, const std::string& as,
 }
 
 std::string short_grant_text(const Context& context, const trade::Sale& sale) {
+    if (sale.stated.contains("extend")) {
+        return context.say("only the owners can extend your grant. Ask them to run:\n  {0}",
+                           "只有所有权人才能延长贵方的授权。请其执行：\n  {0}",
+                           "sanquan sell" + flag_with("asset", sale.file.asset) +
+                               flag_with("operator", sale.terms.seller) + " --extend --as OWNER");
+    }
     return context.say(
         "your grant ends too early for this --term. Choose a shorter one, or "
         "ask the owners to run:\n  {0}",
@@ -86,7 +159,8 @@ std::string quota_remedy(const Context& context, trade::SaleConflict::Kind kind)
                              "北京时间 8:00 额度重置后，再次执行同一命令即可继续。");
 }
 
-std::string conflict_text(const Context& context, const std::string& as, const trade::Sale& sale,
+std::string conflict_text(const Context& context, const trade::SellingParty& party,
+                          const std::string& as, const trade::Sale& sale,
                           const trade::SaleConflict& conflict) {
     using enum trade::SaleConflict::Kind;
     const std::string& asset = sale.file.asset;
@@ -105,7 +179,7 @@ std::string conflict_text(const Context& context, const std::string& as, const t
                 "--asset {0}。",
                 asset, context.directory().organisation(subject));
         case kOtherContent:
-            return other_content_text(context, asset);
+            return other_content_text(context, party, as, sale);
         case kOtherDeclaration:
             return context.say(
                 "{0} is registered with another --{1}. Leave the option out, "
@@ -117,11 +191,12 @@ std::string conflict_text(const Context& context, const std::string& as, const t
         case kDailyQuotaSpent:
             return quota_remedy(context, conflict.kind);
         case kTermTooLong:
-            return context.say(
-                "every licence of {0} must end before {1}; give a shorter --term or "
-                "an earlier --until",
-                "{0} 的各份许可均须在 {1} 之前届满；请缩短 --term 或提前 --until", asset,
-                time_text({sale.way.grant_until_ms}, context.zone));
+            return long_term_text(context, sale);
+        case kChangeEnded:
+        case kWhichPlan:
+        case kNoSubscription:
+        case kIsSubscription:
+            return plan_conflict_text(context, as, sale, conflict);
         case kGrantTooShort:
             return short_grant_text(context, sale);
         case kOperatorsGrant:
@@ -158,30 +233,34 @@ std::string conflict_text(const Context& context, const std::string& as, const t
 }  // namespace
 
 std::string sale_command(const trade::Sale& sale) {
-    return (sale.is_api() ? "sanquan sell --api " : "sanquan sell ") + shell_word(sale.name) +
+    const char* kind = sale.is_api() ? "--api " : (sale.has_file() ? "" : "--asset ");
+    const bool names_plan = sale.chosen.is_side_plan && !sale.choices.contains("listing");
+    return std::string("sanquan sell ") + kind + shell_word(sale.name) +
            (sale.packed_from.empty() ? "" : " --zip") +
-           flag_with("listing", sale.choice("listing"));
+           flag_with("listing", sale.choice("listing")) +
+           flag_with("plan", names_plan ? sale.choice("plan") : "");
 }
 
 std::string operators_command(const trade::Sale& sale) {
     std::string command = sale_command(sale);
     for (const std::string option : {"price", "term", "purpose", "uses", "fee", "tax", "exchange",
-                                     "until", "salt", "call-price", "window"}) {
+                                     "until", "salt", "call-price", "window", "plan", "history"}) {
         command += flag_with(option, sale.choice(option));
     }
     // Only the operator knows where its own server reaches the service.
     command += sale.is_api() ? " --url URL --route 'GET /PATH'" : "";
-    return command + flag_with("asset", sale.file.asset) +
+    return command + flag_with("asset", sale.has_file() || sale.is_api() ? sale.file.asset : "") +
+           (sale.choices.contains("trial") ? " --trial" : "") +
            (sale.choices.contains("public") ? " --public" : "") +
            (sale.choices.contains("sealed") ? " --sealed" : "") +
            (sale.choice("sealed-only") == "yes" ? " --sealed-only" : "");
 }
 
-std::vector<trade::Sale> with_remedies(const Context& context, const std::string& as,
-                                       std::vector<trade::Sale> sales) {
+std::vector<trade::Sale> with_remedies(const Context& context, const trade::SellingParty& party,
+                                       const std::string& as, std::vector<trade::Sale> sales) {
     for (trade::Sale& sale : sales) {
         if (sale.failure && sale.conflict) {
-            sale.failure->context = conflict_text(context, as, sale, *sale.conflict);
+            sale.failure->context = conflict_text(context, party, as, sale, *sale.conflict);
         }
     }
     return sales;

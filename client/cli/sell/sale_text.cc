@@ -5,6 +5,7 @@
 #include <map>
 
 #include "client/cli/queries/steps_text.h"
+#include "client/cli/sell/plan_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
@@ -102,8 +103,12 @@ std::string failure_text(const Context& context, const trade::Sale& sale, const 
 
 std::string sale_heading(const Context& context, const trade::Sale& sale) {
     std::string text = paint(context, 'b', visible(sale.name));
-    if (!sale.file.asset.empty()) {
+    if (!sale.file.asset.empty() && sale.name != sale.file.asset) {
         text += context.say(": asset {0}", "：资产 {0}", visible(sale.file.asset));
+    }
+    if (const std::string plan = sale.listed ? sale.listed->plan().name() : sale.choice("plan");
+        !plan.empty()) {
+        text += context.say(", plan {0}", "，套餐 {0}", visible(plan));
     }
     if (const std::string listing = visible(sale.way.listing); !listing.empty()) {
         text += context.say(", listing {0}", "，挂牌 {0}", listing);
@@ -118,6 +123,15 @@ std::string what_follows(Context& context, const trade::SellingParty& party,
                          const trade::Sale& sale, bool is_one_of_many) {
     if (sale.failure) {
         return failure_text(context, sale, *sale.failure);
+    }
+    if (!sale.draft.empty() && !sale.series.is_live && !sale.series.authority.empty()) {
+        return context.say(
+            "  A series needs new reviews, which interrupt running licences, so {1} must sign "
+            "too.\n"
+            "  `sanquan waiting` shows draft {0} to all who must sign. Then run this again.\n",
+            "  改为系列须重新审查，其间现有许可暂停使用，因此须经 {1} 会签。\n"
+            "  各签署方可用 `sanquan waiting` 查看待签文件 {0}。签署后请重新执行本命令。\n",
+            visible(sale.draft), context.directory().organisation(sale.series.authority));
     }
     if (!sale.draft.empty()) {
         return context.say(
@@ -142,7 +156,13 @@ std::string what_follows(Context& context, const trade::SellingParty& party,
             "  须先将该文件及其在 {1} 中的条目复制到服务器 {0}，买方才能购买。\n",
             visible(party.server), visible((party.folder / seller::kFileListName).string()));
     }
-    return text;
+    return text + plan_advice(context, party, shown);
+}
+
+// Several sales may be plans of one file.
+bool has_many_files(const std::vector<trade::Sale>& sales) {
+    return std::ranges::any_of(
+        sales, [&](const trade::Sale& sale) { return sale.name != sales.front().name; });
 }
 
 }  // namespace
@@ -151,8 +171,9 @@ std::string sales_report(Context& context, const trade::SellingParty& party,
                          const std::vector<trade::Sale>& sales) {
     std::vector<std::pair<std::string, std::string>> groups;  // what follows, and for which files
     std::map<std::string, std::size_t> places;
+    const bool are_many = has_many_files(sales);
     for (const trade::Sale& sale : sales) {
-        const std::string next = what_follows(context, party, sale, sales.size() > 1) +
+        const std::string next = what_follows(context, party, sale, are_many) +
                                  (sale.failure ? ""
                                                : sample_advice(context, party, sale) +
                                                      sealed_offer_advice(context, sale));
@@ -181,10 +202,17 @@ json::object sales_json(const std::vector<trade::Sale>& sales) {
         for (const auto& [name, id] :
              {std::pair{"asset", sale.file.asset}, std::pair{"draft", sale.draft},
               std::pair{"sealed", sale.choices.contains("sealed") ? sale.sealed.state : ""},
+              std::pair{"plan", sale.listed ? sale.listed->plan().name() : sale.choice("plan")},
+              std::pair{"replaces", sale.chosen.replaces},
               std::pair{"listing", sale.way.listing}}) {
             if (!id.empty()) {
                 shown[name] = id;
             }
+        }
+        if (sale.customers.is_known) {
+            shown["customers"] = {{"asset", sale.customers.asset},
+                                  {"count", sale.customers.count},
+                                  {"agreed_prices", sale.chosen.agreed_prices}};
         }
         if (sale.registration.has_dataset()) {
             shown["registration"] = to_json(sale.registration);
@@ -196,7 +224,8 @@ json::object sales_json(const std::vector<trade::Sale>& sales) {
         }
         all.push_back(std::move(shown));
     }
-    json::object answer = all.size() == 1 ? all.front().as_object() : json::object();
+    json::object answer =
+        all.empty() || has_many_files(sales) ? json::object() : all.front().as_object();
     answer["sales"] = std::move(all);
     return answer;
 }

@@ -27,7 +27,7 @@ std::string operators_command(const trade::Sale& sale);
 std::string sale_command(const trade::Sale& sale);
 
 // Gives each conflict its sentence, with the command that mends it. `as` is the seller as the user typed it.
-std::vector<trade::Sale> with_remedies(const Context& context, const std::string& as,
-                                       std::vector<trade::Sale> sales);
+std::vector<trade::Sale> with_remedies(const Context& context, const trade::SellingParty& party,
+                                       const std::string& as, std::vector<trade::Sale> sales);
 
 }  // namespace sanquan::cli

@@ -37,6 +37,8 @@ struct SellFlags {
     bool dry_run = false;
     bool again = false;
     bool is_public = false;
+    bool is_trial = false;
+    bool extends = false;
     bool is_sealed = false;
     bool is_sealed_only = false;
     bool allows_unsealed = false;
@@ -58,6 +60,14 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {"sector", "Sector, by name or code", "行业（名称或代码）"},
     {"price", "Price of one licence, such as 500.00:CNY", "每份许可的价格，如 500.00:CNY"},
     {"term", "How long a licence runs, such as 90d", "许可期限，如 90d"},
+    {"updates", "Sell a series as a subscription: daily, weekly, monthly, irregular, R/P3D …",
+     "以订阅方式出售连续更新的系列：每日、每周、每月、不定期、R/P3D 等"},
+    {"date", "The date of a series' first edition (default: from the file's name, or today)",
+     "系列第一个版次的数据日期（默认取自文件名，否则为今天）"},
+    {"history", "Earlier editions that a subscription includes: 90d, all or none (default)",
+     "订阅包含的历史版次：90d、all 全部、none 不含（默认）"},
+    {"plan", "Name of the plan, such as month; a new name adds a plan, and a known one changes it",
+     "套餐名称，如 包月；新名称即新增套餐，已有名称即变更该套餐"},
     {"purpose", "Sell only for this purpose; may be repeated", "仅限该用途，可多次指定", true},
     {"uses", "Uses that a licence allows (default: any number)", "许可的使用次数（默认不限）"},
     {"until", "End of the offer (default: in a year)", "挂牌截止时间（默认一年后）"},
@@ -76,8 +86,8 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {"tax", "ORG:BASIS_POINTS to withhold as tax", "代扣税款，写作 机构:万分比"},
     {"identifier", "Its name in your catalogue (default: the file's name)",
      "在本方目录中的标识（默认为文件名）"},
-    {"asset", "Continue with this registered asset, as its operator does",
-     "继续办理该已登记的资产（如经营方接手时）"},
+    {"asset", "Continue with this registered asset; a change of terms then needs no file",
+     "继续办理该已登记的资产；仅变更条件时无须指定文件"},
     {"listing", "The listing to change, if you have several (default: the one that `sell` made)",
      "有多个挂牌时，指定要变更的挂牌（默认为 `sell` 创建的挂牌）"},
     {"sample", "A table of at most 64 KiB that anybody may see, once all owners consent",
@@ -136,6 +146,10 @@ Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::Sell
                                              const SellFlags& flags,
                                              const trade::SaleChoices& choices) {
     const std::array given{!flags.files.empty(), !flags.table.empty(), choices.contains("api")};
+    if (std::ranges::count(given, true) == 0 && choices.contains("asset") &&
+        !choices.at("asset").empty() && !choices.contains("identifier") && !flags.packs) {
+        return std::vector{trade::Sale{choices.at("asset"), {}, choices}};
+    }
     if (std::ranges::count(given, true) != 1) {
         return fail(Code::kBadRequest,
                     context.say("give files, a folder, --table or --api; see `sanquan sell --help`",
@@ -171,8 +185,12 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
     if (flags.is_sealed_only || flags.allows_unsealed) {
         choices["sealed-only"] = flags.is_sealed_only ? "yes" : "no";
     }
-    if (flags.is_public) {
-        choices["public"] = "yes";
+    for (const auto& [option, is_given] : {std::pair{"public", flags.is_public},
+                                           {"trial", flags.is_trial},
+                                           {"extend", flags.extends}}) {
+        if (is_given) {
+            choices[option] = "yes";
+        }
     }
     SANQUAN_TRY(look_up_parties(context, choices));
     SANQUAN_TRY(check_named_parties(context, choices));
@@ -212,8 +230,9 @@ class SaleScreen final : public trade::SaleListener {
             return;
         }
         const std::string news =
-            contact ? sales_report(context_, party_, with_remedies(context_, flags_.as, sales))
-                    : visible(contact.error().context);
+            contact
+                ? sales_report(context_, party_, with_remedies(context_, party_, flags_.as, sales))
+                : visible(contact.error().context);
         if (std::exchange(told_, news) != news) {
             std::cerr << news
                       << context_.say(
@@ -223,7 +242,7 @@ class SaleScreen final : public trade::SaleListener {
     }
 
     Status conclude(trade::SaleOutcome outcome) {
-        const auto sales = with_remedies(context_, flags_.as, std::move(outcome.sales));
+        const auto sales = with_remedies(context_, party_, flags_.as, std::move(outcome.sales));
         const trade::Sale& first = sales.front();
         if (outcome.is_agreed && sales.size() == 1 && first.failure && first.refusal.empty()) {
             return fail(first.failure->code, first.name + ": " + first.failure->context);
@@ -277,6 +296,10 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
          "表格的编码（UTF-8、UTF-16、GB18030 可自动识别）", only_with("--table")},
         {"--also", &flags.also, "A co-owner whose key is here; the others get a draft to sign",
          "密钥在本机的共有人；其他共有人将收到待签文件", one_value_each()},
+        {"--trial", &flags.is_trial, "A plan that each buyer gets once; free without --price",
+         "试用套餐，每个买方限一次；不加 --price 即免费"},
+        {"--extend", &flags.extends, "Offer it for another year, and extend your right to match",
+         "将挂牌延长至一年后，并相应延长本方的经营权"},
         {"--public", &flags.is_public, "Show the offer to visitors of the shop",
          "向商城的访客展示此挂牌"},
         {"--sealed", &flags.is_sealed,
@@ -294,6 +317,7 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
         {"--yes", &flags.yes, "Do not ask before signing", "签署前不再确认"},
     });
     command.get_option("--allow-unsealed")->excludes("--sealed-only");
+    command.get_option("--extend")->excludes("--until");
     command.get_option("--zip")->excludes("--table")->excludes("--api");
 }
 
@@ -307,6 +331,10 @@ void add_sell_command(Subcommand& app, Context& context) {
         "sanquan sell rain.csv --title 'Daily rainfall' --sector Tourism --price 500.00:CNY --term "
         "90d --as platform-company\n"
         "  sanquan sell rain.csv --as platform-company\n"
+        "  sanquan sell rain/2026-12-27.csv --updates daily --plan month --sector Tourism --price "
+        "300.00:CNY --term 30d --as platform-company\n"
+        "  sanquan sell rain/2026-12-27.csv --plan year --price 3,000.00:CNY --term 365d --as "
+        "platform-company\n"
         "  sanquan sell --api weather --url http://127.0.0.1:8080 --route 'GET /v1/rain' "
         "--call-price 0.002:CNY --sector Tourism --term 30d --as platform-company");
     command->add_note(

@@ -105,7 +105,8 @@ Status check_api_prices(const Session& session, const SellingParty& party, const
                                                    "--fee 与 --tax 从 --price 中分出；在第 4 "
                                                    "版规则之前，调用费只分给所有权人和经营方"));
     }
-    if (!sale.choices.contains("call-price") && (!has_price || sale.terms.uses == 0) &&
+    if (!sale.choices.contains("call-price") &&
+        ((!has_price && !sale.choices.contains("trial")) || sale.terms.uses == 0) &&
         sale.file.asset.empty()) {
         return fail(Code::kBadRequest,
                     session.say("give --call-price 0.002:CNY, or a package: --price 50.00:CNY "
@@ -216,7 +217,8 @@ Status save_api(const SellingParty& party, const Sale& sale) {
 Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sale) {
     sale.least_call_price.reset();
     const std::string grant = binding_grant(party, sale);
-    if (!party.has_rules_4 || !sale.is_api() || grant.empty()) {
+    const bool sells_calls = sale.is_api() || (sale.listed && sale.listed->has_calls());
+    if (!party.has_rules_4 || !sells_calls || grant.empty()) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger, "revenue-promise/" + grant));

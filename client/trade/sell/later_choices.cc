@@ -6,9 +6,12 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
+#include "client/seller/kept_editions.h"
 #include "client/support/answer.h"
 #include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/series_sale.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::trade {
@@ -27,10 +30,13 @@ bool states_other_text(const Sale& sale, const std::string& option, const json::
             states_other(sale, option, member_text(text, "zh")));
 }
 
-// An API has no file that could differ.
-bool has_other_content(const Sale& sale) {
-    const std::string& content = sale.way.asset.content;
-    return !sale.is_api() && !content.empty() && content != to_hex(sale.fingerprint);
+// The seller of a series overwrites its file every day, also while the offices decide. The service has its own copy.
+bool has_other_content(const SellingParty& party, const Sale& sale) {
+    const bool is_next_edition =
+        sale.series.is_live && !sale.stated.contains("asset") &&
+        (sale.series.has_editions || sale.terms.seller != party.id ||
+         seller::find_kept_edition(party.folder, sale.file.asset, sale.way.asset.content));
+    return sale.is_changed && !is_next_edition;
 }
 
 bool was_sold(const SellingParty& party, const Sale& sale) {
@@ -41,7 +47,8 @@ bool was_sold(const SellingParty& party, const Sale& sale) {
 }
 
 // The first option that differs from the registration, or an empty text.
-Result<std::string> find_other_declaration(Ledger& ledger, const Sale& sale) {
+Result<std::string> find_other_declaration(const SellingParty& party, Ledger& ledger,
+                                           const Sale& sale) {
     const std::string& code = sale.file.asset;
     const SaleAsset& asset = sale.way.asset;
     json::object entry;
@@ -58,6 +65,8 @@ Result<std::string> find_other_declaration(Ledger& ledger, const Sale& sale) {
         {"level", asset.level == "GENERAL" && states_other(sale, "level", asset.level)},
         {"owner", sale.stated.contains("owner") && named_owners(sale) != asset.owners},
         {"sector", states_other(sale, "sector", std::string(sector_of(code)))},
+        {"updates", will_revise_frequency(sale) && !asset.owners.contains(party.id)},
+        {"date", sale.series.has_editions && states_other(sale, "date", sale.series.first_date)},
         {"identifier",
          states_other(sale, "identifier", member_text(entry, "dataset.dataset.identifier"))},
     });
@@ -71,7 +80,7 @@ Result<std::string> find_other_declaration(Ledger& ledger, const Sale& sale) {
 
 // Every licence must end within the seller's grant.
 bool outlasts_grant(const Sale& sale) {
-    const std::uint64_t end_ms = sale.way.grant_until_ms;
+    const std::uint64_t end_ms = planned_grant_end_ms(sale);
     const bool is_too_long = std::ranges::any_of(sale.way.steps, [](const SaleStep& step) {
         return step.name == "grant" && step.refusal == "TERM_WIDENED";
     });
@@ -97,22 +106,52 @@ bool changes_operators_grant(const Sale& sale) {
 
 // The rest of the listing is the operator's.
 bool changes_operators_listing(const Session& session, Sale sale) {
+    sale.stated.erase("extend");
+    sale.stated.erase("updates");
+    sale.choices.erase("updates");
     sale.stated.erase("price");
     sale.choices.erase("price");
     if (sale.least_call_price) {
         sale.stated.erase("call-price");
         sale.choices.erase("call-price");
     }
-    return !sale.way.grant.empty() && will_replace_listing(session, sale);
+    return !sale.way.grant.empty() && sale.way.unsellable.empty() &&
+           will_replace_listing(session, sale);
 }
 
-// An operator cannot give itself the longer grant that a longer term needs.
-bool needs_owners_grant(const SellingParty& party, const Sale& sale) {
-    return sale.listed && sale.way.grant.empty() && sale.stated.contains("term") &&
-           !sale.way.asset.owners.contains(party.id);
+// An operator cannot give itself the longer grant that a longer term or a later end needs.
+bool needs_owners_grant(const Session& session, const SellingParty& party, const Sale& sale) {
+    if (!sale.listed || sale.way.asset.owners.contains(party.id)) {
+        return false;
+    }
+    if (sale.way.grant.empty()) {
+        return sale.stated.contains("term") || sale.stated.contains("extend");
+    }
+    return sale.stated.contains("extend") && !sale.chosen.is_waiting && is_running_out(sale) &&
+           !will_replace_listing(session, sale);
 }
 
 }  // namespace
+
+std::optional<SaleConflict> find_plan_conflict(const Session& session, const Sale& sale) {
+    using enum SaleConflict::Kind;
+    const auto planned = planned_listing(session, sale);
+    const bool is_subscription = planned && planned->plan().subscription();
+    if (sale.stated.contains("date") && !is_series(sale)) {
+        return SaleConflict{kNoSubscription, "date"};
+    }
+    if (planned && !is_subscription && sale.stated.contains("history") &&
+        sale.terms.history_ms != 0) {
+        return SaleConflict{kNoSubscription, "history"};
+    }
+    if (is_subscription && sale.stated.contains("uses") && sale.terms.uses != 0) {
+        return SaleConflict{kIsSubscription, "uses"};
+    }
+    if (is_subscription && sale.stated.contains("sealed")) {
+        return SaleConflict{kIsSubscription, "sealed"};
+    }
+    return std::nullopt;
+}
 
 Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
                                                        const SellingParty& party, Ledger& ledger,
@@ -121,7 +160,7 @@ Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
     if (was_sold(party, sale)) {
         return SaleConflict{kAssetSold, sale.way.asset.owners.begin()->first};
     }
-    if (has_other_content(sale)) {
+    if (has_other_content(party, sale)) {
         return SaleConflict{kOtherContent};
     }
     if (outlasts_grant(sale)) {
@@ -130,12 +169,12 @@ Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
     if (!sale.signed_steps.empty()) {
         return std::nullopt;  // the rest was checked before the first signature
     }
-    SANQUAN_TRY_ASSIGN(const std::string option, find_other_declaration(ledger, sale));
+    SANQUAN_TRY_ASSIGN(const std::string option, find_other_declaration(party, ledger, sale));
     if (!option.empty()) {
         return SaleConflict{kOtherDeclaration, option};
     }
     const bool has_operator = sale.terms.seller != party.id;
-    if (!has_operator && needs_owners_grant(party, sale)) {
+    if (!has_operator && needs_owners_grant(session, party, sale)) {
         return SaleConflict{kGrantTooShort};
     }
     if (has_operator && changes_operators_grant(sale)) {
@@ -144,7 +183,7 @@ Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
     if (has_operator && changes_operators_listing(session, sale)) {
         return SaleConflict{kOperatorsListing};
     }
-    return std::nullopt;
+    return find_plan_conflict(session, sale);
 }
 
 bool states_lower_level(const Sale& sale) {

@@ -1,53 +1,24 @@
 #include "client/trade/sell/listing_choice.h"
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <utility>
+#include <vector>
 
 #include "client/support/answer.h"
+#include "client/support/shell_word.h"
+#include "client/trade/sell/grant_plan.h"
+#include "client/trade/sell/sale_note.h"
 
 namespace sanquan::trade {
 namespace {
 
-constexpr const char* kReplaces = "replaces/";
-
-std::string own_stem(const Sale& sale) { return "sell/" + sale.file.asset + '/'; }
-std::string side_stem(const Sale& sale) { return "plan/" + sale.file.asset + '/'; }
-
 bool is_own(const Sale& sale, const SaleListing& listing) {
-    return listing.terms.reference().starts_with(own_stem(sale));
+    return listing.terms.reference().starts_with(own_stem(sale.file.asset));
 }
 
-bool is_live(const SaleListing& listing) {
-    return !is_withdrawn_status(listing.status) && listing.status != "LISTING_EXPIRED";
-}
-
-Result<std::optional<SaleListing>> load_own_listing(Ledger& ledger, const Sale& sale) {
-    SANQUAN_TRY_ASSIGN(const auto ids, load_listing_ids(ledger, own_stem(sale)));
-    std::optional<SaleListing> newest;
-    for (const auto& entry : ids) {
-        if (!ids.contains(kReplaces + entry.second)) {
-            SANQUAN_TRY_ASSIGN(auto listing, load_sale_listing(ledger, entry.second));
-            if (!newest || listing.created_ms > newest->created_ms) {
-                newest = std::move(listing);
-            }
-        }
-    }
-    return newest;
-}
-
-Result<SaleListing> load_usual_listing(Ledger& ledger, const Sale& sale, const SaleListing& nodes) {
-    // An owner cannot read its operator's references, and changes none of its listings.
-    if (sale.terms.seller != ledger.member().id ||
-        (is_own(sale, nodes) && nodes.id == sale.way.last_listing)) {
-        return nodes;
-    }
-    SANQUAN_TRY_ASSIGN(const auto own, load_own_listing(ledger, sale));
-    // A later listing may have replaced the sale's own by hand, but an earlier one, or one with another term, is another plan.
-    const bool is_other_plan =
-        own && (nodes.created_ms < own->created_ms ||
-                nodes.terms.licence_term_ms() != own->terms.licence_term_ms() ||
-                nodes.terms.reference().starts_with(side_stem(sale)));
-    return own && (is_live(*own) || (is_other_plan && sale.chosen.keeps_to_own)) ? *own : nodes;
+bool is_further(const Sale& sale, const SaleListing& listing) {
+    return listing.terms.reference().starts_with(side_stem(sale.file.asset));
 }
 
 // The node has judged only its own choice. A listing under the same grant shares that one's fault.
@@ -102,10 +73,19 @@ SaleWay way_to(const SaleListing& listing, bool must_make_way, boost::json::obje
     return way;
 }
 
+// The way to a listing that does not exist yet, although the node has found another.
+SaleWay way_beside(SaleListing other, boost::json::object answer) {
+    other.status = "LISTING_EXPIRED";
+    return way_to(other, /*must_make_way=*/false, std::move(answer));
+}
+
 // The grant and the split are planned from the sale's terms.
-void adopt_unchosen_terms(const wire::CreateListing& listed, Sale& sale) {
-    if (!sale.choices.contains("term")) {
-        sale.terms.term_ms = listed.licence_term_ms();
+void adopt_unchosen_split(const wire::CreateListing& listed, Sale& sale) {
+    if (!sale.choices.contains("tax")) {
+        sale.terms.tax.Clear();
+    }
+    if (!sale.choices.contains("fee")) {
+        sale.terms.fee = 0;
     }
     for (const wire::SplitShare& share : listed.split()) {
         if (share.part() == wire::TAX && !sale.choices.contains("tax")) {
@@ -116,77 +96,231 @@ void adopt_unchosen_terms(const wire::CreateListing& listed, Sale& sale) {
     }
 }
 
+// A further plan is sold at the same exchange and for the same purposes, unless the user says otherwise.
+void follow_model(const wire::CreateListing& model, Sale& sale) {
+    adopt_unchosen_split(model, sale);
+    sale.chosen.follows_file_plan = !model.has_calls();
+    if (sale.choices.emplace("exchange", model.exchange()).second) {
+        sale.terms.exchange = model.exchange();
+        sale.inherited.insert("exchange");
+    }
+    if (!model.purposes().empty() && !sale.choices.contains("purpose")) {
+        sale.terms.purposes.assign(model.purposes().begin(), model.purposes().end());
+        std::string& list = sale.choices["purpose"];
+        for (const std::string& purpose : model.purposes()) {
+            list += (list.empty() ? "" : ",") + purpose;
+        }
+        sale.inherited.insert("purpose");
+    }
+}
+
 }  // namespace
 
-Result<std::optional<SaleListing>> load_named_listing(const Session& session, Ledger& ledger,
-                                                      Sale& sale) {
-    if (!sale.choices.contains("listing")) {
-        return std::optional<SaleListing>();
+Status ListingChooser::take_named(SaleListing listing) {
+    SANQUAN_TRY_ASSIGN(const auto own, listings_.load_own());
+    sale_.chosen.is_side_plan = !own || own->id != listing.id;
+    if (sale_.chosen.is_side_plan) {
+        for (const std::string& option : std::exchange(sale_.inherited, {})) {
+            sale_.choices.erase(option);
+        }
     }
-    if (sale.choice("listing").empty()) {
+    if (!sale_.choices.contains("term")) {
+        sale_.terms.term_ms = listing.terms.licence_term_ms();
+    }
+    adopt_unchosen_split(listing.terms, sale_);
+    named_ = std::move(listing);
+    return {};
+}
+
+Status ListingChooser::find_by_id(const Session& session) {
+    if (sale_.choice("listing").empty()) {
         return fail(Code::kBadRequest, session.say("--listing is empty; see `sanquan market list`",
                                                    "--listing 为空；见 `sanquan market list`"));
     }
-    SANQUAN_TRY_ASSIGN(auto successors, load_listing_ids(ledger, own_stem(sale) + kReplaces));
-    SANQUAN_TRY_ASSIGN(auto of_side_plans, load_listing_ids(ledger, side_stem(sale) + kReplaces));
-    successors.merge(of_side_plans);
-    std::string id = sale.choice("listing");
-    while (const auto successor = successors.extract(id)) {
-        id = successor.mapped();
+    SANQUAN_TRY_ASSIGN(auto listing, listings_.load_latest(sale_.choice("listing")));
+    if (listing.terms.asset() != sale_.file.asset || listing.seller != sale_.terms.seller) {
+        return fail(
+            Code::kBadRequest,
+            session.say("--listing {0} is not this seller's listing of {1}",
+                        "--listing {0} 不是该卖方对 {1} 的挂牌", listing.id, sale_.file.asset));
     }
-    SANQUAN_TRY_ASSIGN(auto listing, load_sale_listing(ledger, id));
-    if (listing.terms.asset() != sale.file.asset || listing.seller != sale.terms.seller) {
-        return fail(Code::kBadRequest,
-                    session.say("--listing {0} is not this seller's listing of {1}",
-                                "--listing {0} 不是该卖方对 {1} 的挂牌", id, sale.file.asset));
-    }
-    SANQUAN_TRY_ASSIGN(const auto own, load_own_listing(ledger, sale));
-    sale.chosen.is_side_plan = !own || own->id != id;
-    adopt_unchosen_terms(listing.terms, sale);
-    return std::optional(std::move(listing));
+    return take_named(std::move(listing));
 }
 
-Status choose_listing(Ledger& ledger, const std::optional<SaleListing>& named, Sale& sale) {
-    sale.listed.reset();
-    sale.sealed = {};
-    if (named && !is_live(*named)) {
-        sale.stop_at({SaleConflict::Kind::kListingEnded, named->id});
+Status ListingChooser::find_by_plan(bool starts_again) {
+    const auto has_name = [&](const SaleListing& one) {
+        return one.terms.plan().name() == sale_.choice("plan");
+    };
+    const auto is_live_namesake = [&](const auto& one) { return has_name(one) && is_live(one); };
+    SANQUAN_TRY_ASSIGN(auto plans, listings_.load_plans({}));
+    if (std::ranges::none_of(plans, is_live_namesake)) {
+        SANQUAN_TRY_ASSIGN(const auto others, market_.load_listings_of(sale_.file.asset));
+        SANQUAN_TRY_ASSIGN(plans, listings_.load_plans(others));
     }
-    SaleListing nodes;
-    if (!sale.present_listing().empty()) {
-        SANQUAN_TRY_ASSIGN(nodes, load_sale_listing(ledger, sale.present_listing()));
-    } else if (!named) {
-        return {};
+    std::ranges::stable_partition(plans, is_live);
+    SANQUAN_TRY_ASSIGN(const auto own, listings_.load_own());
+    const auto found = std::ranges::find_if(plans, has_name);
+    if (found != plans.end() && !(starts_again && is_withdrawn_status(found->status))) {
+        return take_named(*found);
     }
-    SANQUAN_TRY_ASSIGN(const SaleListing listing,
-                       named ? *named : load_usual_listing(ledger, sale, nodes));
-    sale.chosen.keeps_to_own |= is_own(sale, listing);
-    sale.chosen.other = listing.id == nodes.id ? "" : nodes.id;
-    if (listing.id != nodes.id) {
-        sale.way = way_to(listing, is_unsellable(listing, nodes, sale.way), sale.way.answer);
-    }
-    // The sale's own listing is made anew from the remembered choices, but a named one from its own terms.
-    if (named || !sale.way.listing.empty()) {
-        sale.way.listing = listing.id;
-        sale.listed = listing.terms;
-        sale.is_public = listing.is_public;
-        sale.sealed.state = listing.sealed;
-        // A listing that requires sealing sells nothing until every owner has consented.
-        if (listing.terms.sealed_only() && listing.sealed == text(Code::kSealedConsentMissing)) {
-            sale.way.on_sale = false;
+    const bool is_own_name = own && has_name(*own);
+    is_new_plan_ = !is_own_name && (sale_.is_further_plan || found != plans.end() ||
+                                    (own && states_an_offer(sale_)));
+    sale_.chosen.is_side_plan = is_new_plan_;
+    if (is_new_plan_) {
+        SANQUAN_TRY_ASSIGN(sale_.chosen.new_reference, listings_.load_new_plan_reference());
+        if (own) {
+            follow_model(own->terms, sale_);
         }
     }
     return {};
 }
 
+Status ListingChooser::find_named(const Session& session, bool starts_again) {
+    if (sale_.choices.contains("listing")) {
+        return find_by_id(session);
+    }
+    // A waiting run forgets what it has stated, but not which plan it is about.
+    const bool names_plan = sale_.stated.contains("plan") || sale_.chosen.is_side_plan;
+    return names_plan && sale_.choices.contains("plan") && sale_.terms.seller == ledger_.member().id
+               ? find_by_plan(starts_again)
+               : Status();
+}
+
+// Empty if the sale needs a listing of its own.
+Result<std::optional<SaleListing>> ListingChooser::load_usual(
+    const std::optional<SaleListing>& nodes) {
+    // An owner cannot read its operator's references, and changes none of its listings.
+    if (sale_.terms.seller != ledger_.member().id || !sale_.way.is_done("process") ||
+        (nodes && is_own(sale_, *nodes) && nodes->id == sale_.way.last_listing)) {
+        return nodes;
+    }
+    SANQUAN_TRY_ASSIGN(const auto own, listings_.load_own());
+    if (own) {
+        sale_.chosen.new_reference = own_stem(sale_.file.asset) + own->id;
+    }
+    // The node looks at only a part of a long history, so it may have missed a listing that is on sale.
+    if (own &&
+        (is_live(*own) || (!is_withdrawn_status(own->status) && asks_for_later_end(sale_)))) {
+        return own;
+    }
+    if (!nodes) {
+        return nodes;
+    }
+    // A later listing may have replaced the sale's own by hand, but an earlier one, or one with another term, is another plan.
+    const bool is_other_plan =
+        own && (nodes->created_ms < own->created_ms ||
+                nodes->terms.licence_term_ms() != own->terms.licence_term_ms() ||
+                is_further(sale_, *nodes));
+    if (is_other_plan && sale_.chosen.keeps_to_own) {
+        return own;
+    }
+    SANQUAN_TRY_ASSIGN(const bool has_further_plan, listings_.has_further_plan());
+    const bool has_other_name =
+        sale_.choices.contains("plan") && sale_.choice("plan") != nodes->terms.plan().name();
+    if (!own && sale_.choices.contains("term") &&
+        (has_other_name ||
+         (has_further_plan && is_further(sale_, *nodes) && !sale_.stated.contains("term")))) {
+        return std::optional<SaleListing>();
+    }
+    is_stand_in_ = true;
+    SANQUAN_TRY_ASSIGN(auto latest, listings_.load_latest(nodes->id));
+    return std::optional(std::move(latest));
+}
+
+Status ListingChooser::take(const SaleListing& listing, const SaleListing& nodes) {
+    ListingChoice& chosen = sale_.chosen;
+    // An expired listing gives its terms to the one that continues it.
+    const bool is_continued = listing.status == "LISTING_EXPIRED" &&
+                              (asks_for_later_end(sale_) || sale_.stated.contains("plan"));
+    if (named_ && !is_live(listing) && !is_continued) {
+        sale_.stop_at({SaleConflict::Kind::kListingEnded, listing.id});
+    }
+    chosen.keeps_to_own |= is_own(sale_, listing);
+    chosen.other = listing.id == nodes.id || listing.replaces == nodes.id ? "" : nodes.id;
+    if (listing.id != nodes.id) {
+        sale_.way = way_to(listing, is_continued || is_unsellable(listing, nodes, sale_.way),
+                           sale_.way.answer);
+    }
+    // The sale's own listing is made anew from the remembered choices, but a named one from its own terms.
+    if (named_ || is_continued || !sale_.way.listing.empty() ||
+        (!sale_.way.unsellable.empty() && !sale_.choices.contains("term"))) {
+        sale_.way.listing = listing.id;
+        sale_.listed = listing.terms;
+        sale_.is_public = listing.is_public;
+        sale_.sealed.state = listing.sealed;
+        // A listing that requires sealing sells nothing until every owner has consented.
+        if (listing.terms.sealed_only() && listing.sealed == text(Code::kSealedConsentMissing)) {
+            sale_.way.on_sale = false;
+        }
+    }
+    chosen.ended_change = listing.ended_change;
+    chosen.is_waiting = listing.status == "COMPLIANCE_CHECK";
+    if (chosen.is_waiting && !listing.replaces.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto earlier, load_sale_listing(ledger_, listing.replaces));
+        chosen.replaces = earlier.successor.empty() ? earlier.id : earlier.successor;
+        chosen.old_terms_sell = earlier.status == "LISTED";
+    }
+    return {};
+}
+
+Status ListingChooser::choose() {
+    ListingChoice& chosen = sale_.chosen;
+    sale_.listed.reset();
+    sale_.sealed = {};
+    chosen.other = chosen.replaces = "";
+    chosen.is_waiting = chosen.old_terms_sell = false;
+    chosen.ended_change.reset();
+    std::optional<SaleListing> nodes;
+    if (!sale_.present_listing().empty()) {
+        SANQUAN_TRY_ASSIGN(nodes, load_sale_listing(ledger_, sale_.present_listing()));
+    }
+    SANQUAN_TRY_ASSIGN(const auto listing, named_ || is_new_plan_ ? named_ : load_usual(nodes));
+    if (listing) {
+        return take(*listing, nodes.value_or(SaleListing()));
+    }
+    if (nodes) {
+        sale_.way = way_beside(*nodes, sale_.way.answer);
+        chosen.other = nodes->id;
+    } else if (is_new_plan_) {
+        sale_.way.withdrawn.clear();
+    }
+    return {};
+}
+
+Status ListingChooser::require_one_meaning() {
+    if (!is_stand_in_) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto others, market_.load_listings_of(sale_.file.asset));
+    SANQUAN_TRY_ASSIGN(auto plans, listings_.load_plans(others));
+    std::erase_if(plans, [](const SaleListing& one) { return !is_live(one); });
+    if (plans.size() > 1) {
+        std::string options;
+        for (const SaleListing& one : plans) {
+            const std::string& name = one.terms.plan().name();
+            options +=
+                "\n " + (name.empty() ? flag_with("listing", one.id) : flag_with("plan", name));
+        }
+        sale_.stop_at({SaleConflict::Kind::kWhichPlan, options});
+    }
+    return {};
+}
+
 bool has_own_listing(const Sale& sale) {
-    return sale.listed && sale.listed->reference().starts_with(own_stem(sale));
+    const std::string& asset = sale.file.asset;
+    return sale.listed && sale.listed->reference().starts_with(
+                              sale.chosen.is_side_plan ? side_stem(asset) : own_stem(asset));
 }
 
 std::string next_listing_reference(const Sale& sale) {
-    const std::string& old = sale.present_listing();
-    return (sale.chosen.is_side_plan ? side_stem(sale) : own_stem(sale)) +
-           (old.empty() ? sale.way.last_listing : kReplaces + old);
+    const ListingChoice& chosen = sale.chosen;
+    const std::string stem =
+        chosen.is_side_plan ? side_stem(sale.file.asset) : own_stem(sale.file.asset);
+    if (const std::string& old = sale.present_listing(); !old.empty()) {
+        return replacing_reference(stem, chosen.ended_change ? chosen.ended_change->listing : old);
+    }
+    return chosen.new_reference.empty() ? stem + sale.way.last_listing : chosen.new_reference;
 }
 
 }  // namespace sanquan::trade

@@ -2,8 +2,10 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/series_sale.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::trade {
@@ -89,6 +91,69 @@ void set_mode(const Sale& sale, wire::CreateListing& listing) {
     }
 }
 
+// Only one file could be sealed, and a count of uses would punish whoever follows the series.
+bool can_be_subscription(const Sale& sale, const wire::CreateListing& listing) {
+    const auto is_metered = [](const wire::Constraint& one) {
+        return one.left_operand() == "count" || one.left_operand() == "payAmount";
+    };
+    return is_series(sale) && !listing.has_calls() && !listing.sealed_only() &&
+           !is_chosen(sale, "sealed") && sale.sealed.state != text(Code::kOk) &&
+           std::ranges::none_of(listing.constraints(), is_metered);
+}
+
+void set_plan(const Sale& sale, wire::CreateListing& listing) {
+    wire::Plan plan = listing.plan();
+    if (is_chosen(sale, "plan")) {
+        plan.set_name(sale.choice("plan"));
+    }
+    if (is_chosen(sale, "trial")) {
+        plan.set_trial(true);
+    }
+    // Another plan that sells single editions stays so, until the seller asks for more.
+    const bool asks_for_editions = !sale.listed || sale.stated.contains("history") ||
+                                   (sale.chosen.is_side_plan ? sale.stated.contains("updates")
+                                                             : sale.choices.contains("updates"));
+    if (asks_for_editions && can_be_subscription(sale, listing)) {
+        plan.set_subscription(true);
+    }
+    if (plan.subscription() && is_chosen(sale, "history")) {
+        plan.set_history_ms(sale.terms.history_ms);
+    }
+    listing.clear_plan();
+    if (plan.ByteSizeLong() > 0) {
+        *listing.mutable_plan() = std::move(plan);
+    }
+    if (listing.plan().trial() && !listing.has_price() && !listing.calls().has_price()) {
+        listing.set_mode(wire::AUTHORISE_MODE);
+        listing.clear_split();
+    }
+}
+
+// A repeated "+365d" is a little later each time, which is no reason to list anew.
+bool repeats_end(const Sale& sale) {
+    const std::uint64_t until_ms = sale.terms.until_ms;
+    const std::uint64_t left_ms = until_ms - std::min(until_ms, sale.way.time_ms);
+    return sale.listed && sale.choice("until").starts_with('+') &&
+           until_ms >= sale.listed->valid_until_ms() &&
+           until_ms - sale.listed->valid_until_ms() < std::min(kSaleDayMs, left_ms / 100);
+}
+
+void set_end(const Sale& sale, wire::CreateListing& listing) {
+    if (is_chosen(sale, "until") && !repeats_end(sale)) {
+        listing.set_valid_until_ms(sale.terms.until_ms);
+    }
+    if (!sale.listed || !sale.stated.contains("extend")) {
+        return;
+    }
+    const std::uint64_t end_ms = planned_offer_end_ms(sale, listing.licence_term_ms());
+    const std::uint64_t left_ms = end_ms - std::min(end_ms, sale.way.time_ms);
+    if (end_ms > listing.valid_until_ms() + std::min(kLeastExtensionMs, left_ms / 4)) {
+        listing.set_valid_until_ms(end_ms);
+    }
+    // Renewals end within the listing's own grant, so it must move to the newer one.
+    listing.set_grant(needs_longer_grant(sale) ? "" : sale.way.grant);
+}
+
 Status choose_exchange(const Session& session, const Sale& sale, wire::CreateListing& listing) {
     const auto& known = sale.way.exchanges;
     if (!listing.exchange().empty() || !known) {
@@ -114,12 +179,21 @@ std::uint32_t co_owners_share(const SaleTerms& terms) {
     return kBasisPointsWhole - terms.fee - terms.tax.basis_points();
 }
 
+bool is_free_trial(const Sale& sale) {
+    return sale.listed ? sale.listed->plan().trial() && !sale.listed->has_price() &&
+                             !is_chosen(sale, "price")
+                       : sale.choices.contains("trial") && !sale.choices.contains("price");
+}
+
 bool needs_co_owners_again(const Sale& sale) {
     if (!sale.granted || !is_co_owned(sale)) {
         return false;
     }
     if (is_chosen(sale, "call-price") && sale.least_call_price &&
         undercuts(sale.terms.calls, *sale.least_call_price)) {
+        return true;
+    }
+    if (!sale.listed && is_free_trial(sale) && sale.granted->has_price_min()) {
         return true;
     }
     const wire::Money& least = sale.granted->price_min();
@@ -147,9 +221,7 @@ Result<wire::CreateListing> planned_listing(const Session& session, const Sale& 
     if (is_chosen(sale, "term")) {
         listing.set_licence_term_ms(terms.term_ms);
     }
-    if (is_chosen(sale, "until")) {
-        listing.set_valid_until_ms(terms.until_ms);
-    }
+    set_end(sale, listing);
     if (is_chosen(sale, "purpose")) {
         listing.mutable_purposes()->Assign(terms.purposes.begin(), terms.purposes.end());
     }
@@ -173,6 +245,7 @@ Result<wire::CreateListing> planned_listing(const Session& session, const Sale& 
     if (sale.is_api() || is_chosen(sale, "price")) {
         set_mode(sale, listing);
     }
+    set_plan(sale, listing);
     return listing;
 }
 
@@ -188,12 +261,15 @@ std::uint64_t planned_offer_end_ms(const Sale& sale, std::uint64_t term_ms) {
         return sale.terms.until_ms;
     }
     const std::uint64_t now_ms = sale.way.time_ms;
-    const std::uint64_t grant_ends_ms = sale.way.grant_until_ms;
+    const std::uint64_t grant_ends_ms = planned_grant_end_ms(sale);
     const std::uint64_t spare_ms = grant_ends_ms - std::min(grant_ends_ms, now_ms + term_ms);
-    if (sale.listed && sale.listed->valid_until_ms() <= now_ms + spare_ms) {
-        return sale.listed->valid_until_ms();
+    const std::uint64_t usual_ms =
+        now_ms + std::min(kOfferMs, spare_ms - std::min(spare_ms / 2, kSettlingMs));
+    const std::uint64_t present_ms = sale.listed ? sale.listed->valid_until_ms() : 0;
+    if (present_ms <= now_ms || present_ms > now_ms + spare_ms) {
+        return usual_ms;
     }
-    return now_ms + std::min(kOfferMs, spare_ms - std::min(spare_ms / 2, kSettlingMs));
+    return sale.stated.contains("extend") ? std::max(present_ms, usual_ms) : present_ms;
 }
 
 }  // namespace sanquan::trade

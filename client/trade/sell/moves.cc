@@ -1,11 +1,14 @@
 #include "client/trade/sell/moves.h"
 
 #include <algorithm>
+#include <utility>
 
+#include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sealed_offer.h"
+#include "client/trade/sell/series_sale.h"
 
 namespace sanquan::trade {
 namespace {
@@ -16,11 +19,16 @@ wire::Operation& add_move(SaleMoves& moves, const std::string& step) {
 }
 
 Status require_price_and_term(const Session& session, const Sale& sale, const SaleMoves& moves) {
-    const bool sets_least_price = std::ranges::any_of(
-        moves.operations, [](const auto& move) { return move.grant_right().has_price_min(); });
-    if ((sale.listed && !sets_least_price) ||
-        ((sale.choices.contains("price") || sale.choices.contains("call-price")) &&
-         sale.terms.term_ms != 0)) {
+    const bool lacks_least_price = std::ranges::any_of(moves.operations, [](const auto& move) {
+        return move.grant_right().has_price_min() &&
+               move.grant_right().price_min().currency().empty();
+    });
+    const bool has_price = sale.choices.contains("price") || sale.choices.contains("call-price") ||
+                           sale.choices.contains("trial");
+    // An owner that extends its operator's grant does not list.
+    const bool only_extends = sale.granted && sale.stated.contains("extend");
+    if (!lacks_least_price &&
+        (sale.listed || only_extends || (has_price && sale.terms.term_ms != 0))) {
         return {};
     }
     return fail(Code::kBadRequest,
@@ -28,42 +36,16 @@ Status require_price_and_term(const Session& session, const Sale& sale, const Sa
                             "请指定 --price 与 --term；见 `sanquan sell --help`"));
 }
 
-void add_grant(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
-    const SaleTerms& terms = sale.terms;
-    wire::GrantRight& grant = *add_move(moves, "grant").mutable_grant_right();
-    grant.set_asset(sale.file.asset);
-    grant.set_holder(terms.seller);
-    grant.set_right(wire::OPERATION_MANAGEMENT);
-    for (const auto action :
-         {wire::AGGREGATE, wire::PROCESS, wire::LIST, wire::PRICE, wire::SUBLICENSE}) {
-        grant.add_actions(action);
+// Without a file or an earlier sale, nothing says what the listing would deliver.
+Status require_something_to_deliver(const Session& session, const Sale& sale) {
+    if (sale.has_file() || sale.is_api() || sale.listed || sale.series.is_live ||
+        sale.choices.contains("content") || sale.chosen.follows_file_plan) {
+        return {};
     }
-    const std::uint64_t now_ms = sale.way.time_ms;
-    const std::uint64_t latest_ms = sale.way.grant_until_ms;
-    const std::uint64_t term_ms =
-        terms.term_ms == 0 && sale.listed ? sale.listed->licence_term_ms() : terms.term_ms;
-    const std::uint64_t offer_ends_ms =
-        std::max(terms.until_ms == 0 ? now_ms + kOfferMs : terms.until_ms,
-                 sale.listed && !is_chosen(sale, "until") ? sale.listed->valid_until_ms() : 0);
-    // The ledger counts the longest term from the start, which is a little earlier than the node assumed.
-    grant.set_valid_from_ms(now_ms);
-    grant.set_valid_until_ms(std::min(latest_ms - std::min(latest_ms - now_ms, kSaleDayMs) / 100,
-                                      offer_ends_ms + std::min(term_ms, latest_ms) + kSettlingMs));
-    if (terms.seller != party.id || is_co_owned(sale)) {
-        grant.set_owners_basis_points(terms.seller == party.id ? co_owners_share(terms)
-                                                               : terms.owners_share);
-        // Calls alone have a free licence, which a least price would forbid.
-        if (!sale.is_api() || sale.choices.contains("price")) {
-            *grant.mutable_price_min() = terms.price;
-        }
-        const wire::CallOffer least = terms.calls.has_price()
-                                          ? terms.calls
-                                          : sale.least_call_price.value_or(wire::CallOffer());
-        if (party.has_rules_4 && least.has_price()) {
-            *grant.mutable_call_price_min() = least.price();
-            grant.set_per_calls(least.per_calls());
-        }
-    }
+    return fail(
+        Code::kBadRequest,
+        session.say("a new listing needs its file, or --api NAME; see `sanquan sell --help`",
+                    "新的挂牌须指定文件或 --api 名称；见 `sanquan sell --help`"));
 }
 
 void add_stages(const Sale& sale, SaleMoves& moves) {
@@ -90,13 +72,51 @@ void add_withdrawal(const std::string& listing, SaleMoves& moves) {
     change.set_listing(listing);
     change.set_change(wire::DELIST);
     change.set_reason("A new listing replaces it.");
-    moves.changed_listing = listing;
 }
 
-Status add_offer(const Session& session, const Sale& sale, SaleMoves& moves) {
-    SANQUAN_TRY_ASSIGN(wire::CreateListing listing, planned_listing(session, sale));
-    if (const std::string& old = sale.present_listing(); !old.empty()) {
+// Whether the exchange has refused these very terms, which a repeated command must not ask for again.
+bool repeats_ended_change(const Sale& sale, wire::CreateListing listing) {
+    if (!sale.chosen.ended_change) {
+        return false;
+    }
+    const wire::CreateListing& ended = sale.chosen.ended_change->terms;
+    listing.set_reference(ended.reference());
+    listing.set_grant(ended.grant());
+    if (!is_chosen(sale, "until")) {
+        listing.set_valid_until_ms(ended.valid_until_ms());
+    }
+    return ended.valid_until_ms() > sale.way.time_ms &&
+           listing.SerializeAsString() == ended.SerializeAsString();
+}
+
+// The old listing sells until the new one is approved. One that waits or cannot sell is withdrawn at once.
+void replace_present_listing(const SellingParty& party, const Sale& sale,
+                             wire::CreateListing& listing, SaleMoves& moves) {
+    const std::string& old = sale.present_listing();
+    const ListingChoice& chosen = sale.chosen;
+    moves.changed_listing = old;
+    if (!party.has_rules_4 || chosen.is_waiting || !sale.way.unsellable.empty()) {
         add_withdrawal(old, moves);
+    }
+    if (const std::string& replaced = chosen.is_waiting ? chosen.replaces : old;
+        party.has_rules_4 && !replaced.empty()) {
+        listing.mutable_plan()->set_replaces(replaced);
+    }
+}
+
+Status add_offer(const Session& session, const SellingParty& party, const Sale& sale,
+                 SaleMoves& moves) {
+    SANQUAN_TRY_ASSIGN(wire::CreateListing listing, planned_listing(session, sale));
+    if (listing.plan().subscription() && awaits_series_approval(sale)) {
+        return {};
+    }
+    if (!party.again && repeats_ended_change(sale, listing)) {
+        moves.conflict = {SaleConflict::Kind::kChangeEnded,
+                          sale.chosen.ended_change.value_or(EndedChange()).listing};
+        return {};
+    }
+    if (!sale.present_listing().empty()) {
+        replace_present_listing(party, sale, listing, moves);
     }
     listing.set_valid_until_ms(planned_offer_end_ms(sale, listing.licence_term_ms()));
     listing.set_grant(sale.way.grant);
@@ -113,7 +133,7 @@ Status add_listing_moves(const Session& session, const SellingParty& party, cons
     if (!sale.listed && !sale.way.withdrawn.empty() && !party.again) {
         moves.conflict = {SaleConflict::Kind::kListingEnded, sale.way.withdrawn};
     } else if (sale.listed ? will_replace_listing(session, sale) : sale.way.is_ready("offer")) {
-        return add_offer(session, sale, moves);
+        return add_offer(session, party, sale, moves);
     } else if (sale.listed && sale.stated.contains("public") && !sale.is_public &&
                !sale.has_signed("public")) {
         add_move(moves, "public") = public_listing(sale);
@@ -122,7 +142,7 @@ Status add_listing_moves(const Session& session, const SellingParty& party, cons
 }
 
 void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
-    const bool lacks_content = sale.way.is_ready("content");
+    const bool lacks_content = sale.way.is_ready("content") && !sale.fingerprint.empty();
     const bool lacks_officer = sale.way.is_ready("officer");
     if (lacks_content || lacks_officer) {
         auto& amendment =
@@ -131,8 +151,12 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
         amendment.set_content(lacks_content ? sale.fingerprint : Bytes());
         amendment.set_responsible_officer(lacks_officer ? party.id : "");
     }
-    if ((sale.way.is_ready("grant") || needs_co_owners_again(sale)) && !sale.has_signed("grant")) {
-        add_grant(party, sale, moves);
+    if ((sale.way.is_ready("grant") || needs_co_owners_again(sale) || needs_longer_grant(sale)) &&
+        !sale.has_signed("grant")) {
+        *add_move(moves, "grant").mutable_grant_right() = planned_grant(party, sale);
+    }
+    if (lacks_first_edition(sale) && !sale.has_signed("edition")) {
+        add_move(moves, "edition") = first_edition(sale);
     }
 }
 
@@ -155,8 +179,14 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
         return moves;
     }
     const OwnerShares owners = owners_of(sale);
+    const bool revises = will_revise_frequency(sale) && !sale.has_signed("updates");
     if (sale.file.asset.empty()) {
         *add_move(moves, "register").mutable_register_asset() = sale.registration;
+    } else if (revises) {
+        add_move(moves, "updates") = frequency_revision(sale);
+        if (!sale.series.is_live && !sale.series.authority.empty()) {
+            moves.co_owners.insert(sale.series.authority);
+        }
     } else if (owners.contains(party.id)) {
         add_owners_moves(party, sale, moves);
     }
@@ -166,13 +196,14 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
         }
         moves.co_owners.erase(party.id);
     }
-    if (sale.file.asset.empty()) {
+    if (sale.file.asset.empty() || revises) {
         return moves;
     }
     SANQUAN_TRY(require_price_and_term(session, sale, moves));
     if (sale.terms.seller != party.id) {
         return moves;
     }
+    SANQUAN_TRY(require_something_to_deliver(session, sale));
     const auto is_ready = [&](const char* step) { return sale.way.is_ready(step); };
     const bool has_grant = !sale.way.grant.empty();
     if (is_ready("grant")

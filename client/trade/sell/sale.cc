@@ -17,6 +17,7 @@ Code code_of_conflict(SaleConflict::Kind kind) {
         case kAssetEnded:
         case kDraftLapsed:
         case kListingEnded:
+        case kChangeEnded:
             return Code::kSaleEnded;
         case kAssetSold:
             return Code::kAssetSold;
@@ -32,6 +33,11 @@ Code code_of_conflict(SaleConflict::Kind kind) {
             return Code::kTermsFixed;
         case kListingNotShown:
             return Code::kListingStatus;
+        case kWhichPlan:
+            return Code::kBadRequest;
+        case kNoSubscription:
+        case kIsSubscription:
+            return Code::kPlanTerms;
         case kTooManyUncertified:
         case kTooManyDrafts:
             return Code::kTooManyOpen;
@@ -50,6 +56,12 @@ bool Sale::has_signed(const std::string& step) const {
 void Sale::stop_at(SaleConflict found) {
     failure = Error{code_of_conflict(found.kind), {}};
     conflict = std::move(found);
+}
+
+tl::unexpected<Error> bad_choice(const Session& session, const Sale& sale,
+                                 const std::string& option, const std::string& example) {
+    return fail(Code::kBadRequest, session.say("--{0} '{1}': write {2}", "--{0} '{1}'：请写作 {2}",
+                                               option, sale.choice(option), example));
 }
 
 OwnerShares named_owners(const Sale& sale) {

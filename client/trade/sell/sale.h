@@ -2,8 +2,10 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <filesystem>
+#include <limits>
 #include <map>
 #include <optional>
 #include <set>
@@ -31,10 +33,12 @@ struct SellingParty {
     std::string server;            // its published service, if that runs from another folder
     bool again = false;
     Chain chain = {};
-    bool has_rules_4 =
-        true;  // earlier rules know no required sealing, and no fee, tax or least price of a call
+    // Earlier rules know no series, plans or required sealing, and no fee, tax or least price of a call.
+    bool has_rules_4 = true;
     std::map<std::string, seller::ObjectStore> stores = {};  // read once, if a sale names one
 };
+
+constexpr std::uint64_t kAllHistory = std::numeric_limits<std::uint64_t>::max();
 
 // Empty fields were not chosen.
 struct SaleTerms {
@@ -50,6 +54,33 @@ struct SaleTerms {
     wire::SplitShare tax;
     wire::CallOffer calls;
     bool rounds_up = false;  // the owners' parts, as the ledger does
+    std::string frequency;   // such as R/P1D
+    std::uint64_t history_ms = 0;
+};
+
+// What the ledger says about the asset as a series.
+struct SeriesState {
+    bool is_read = false;
+    bool is_live = false;
+    bool is_approved = false;
+    bool has_editions = false;  // on record
+    std::string frequency;
+    std::string first_date;
+    std::string authority;  // must sign too, because making it a series interrupts running licences
+};
+
+// Those who hold a running licence for an asset.
+struct Customers {
+    std::string asset;      // empty if nobody asked
+    bool is_known = false;  // older nodes do not tell
+    std::size_t count = 0;
+    std::uint64_t until_ms = 0;  // the end of the last licence
+};
+
+// New terms that were refused or withdrawn before their approval.
+struct EndedChange {
+    std::string listing;
+    wire::CreateListing terms;
 };
 
 // What the ledger says about sealed delivery.
@@ -66,6 +97,13 @@ struct ListingChoice {
     bool is_side_plan = false;  // the user named it, and it is not the sale's own
     bool keeps_to_own =
         false;  // another plan does not stand in for the sale's own, once that has ended
+    bool follows_file_plan = false;  // a new plan, beside one that sells the same file
+    bool is_waiting = false;         // for the exchange
+    std::string replaces;            // the listing whose place that waiting one will take
+    bool old_terms_sell = false;     // `replaces` is on sale meanwhile
+    std::optional<EndedChange> ended_change;
+    std::string new_reference;      // for a listing that replaces none
+    std::size_t agreed_prices = 0;  // that lapse with the present listing
 };
 
 // Why the user's choices cannot take effect on the ledger as it is. Each kind has its own remedy.
@@ -83,6 +121,10 @@ struct SaleConflict {
         kDraftLapsed,       // the co-owners did not sign `subject`
         kListingEnded,      // `subject`
         kListingNotShown,   // `subject` has taken the place of the one that the user saw
+        kChangeEnded,       // `subject` had these terms, and was not approved
+        kWhichPlan,         // `subject` has a line for each option that would choose one
+        kNoSubscription,    // `subject` is the option that needs one
+        kIsSubscription,    // `subject` is the option that one cannot have
         kTooManyUncertified,
         kTooManyDrafts,
         kDailyQuotaSpent,
@@ -93,11 +135,17 @@ struct SaleConflict {
 };
 
 struct Sale {
-    std::string name;         // of the file, as the user would type it
+    std::string name;  // of the file, as the user would type it; without a file, the asset's code
     seller::ServedFile file;  // its asset is empty until it is registered
     SaleChoices choices;
-    std::set<std::string> stated = {};  // the choices of this run; the others are remembered
+    std::set<std::string> stated = {};     // the choices of this run; the others are remembered
+    std::set<std::string> inherited = {};  // choices that a named plan has from the sale's own
+    bool is_further_plan = false;          // the note has another plan as the sale's own
+    std::vector<std::string> pending_plans = {};  // that earlier runs could not list yet
+    std::filesystem::path note_file = {};
+    std::string earlier_asset = {};  // that the file was, before --identifier made it a new one
     Bytes fingerprint = {};
+    std::uint64_t size = 0;  // in bytes
     Bytes sample = {};
     Bytes sample_digest = {};
     SaleTerms terms = {};
@@ -107,6 +155,10 @@ struct Sale {
     seller::ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
 
     SaleWay way = {};
+    bool is_changed = false;  // the file is neither the asset's content nor one of its editions
+    SeriesState series = {};
+    Customers customers = {};
+    std::uint64_t latest_grant_end_ms = 0;  // of a new grant, if the party could give one
     ListingChoice chosen = {};
     std::optional<wire::CreateListing> listed = {};
     std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
@@ -122,6 +174,9 @@ struct Sale {
     boost::json::object refusal = {};           // the result of the refused operation
 
     [[nodiscard]] bool is_api() const { return choices.contains("api"); }
+    [[nodiscard]] bool has_file() const {
+        return !is_api() && (!file.path.empty() || !file.object.empty());
+    }
     [[nodiscard]] bool has_signed(const std::string& step) const;
     // Whether it failed, or waiting cannot help it.
     [[nodiscard]] bool is_stuck() const { return failure || way.is_blocked(); }
@@ -135,6 +190,10 @@ struct Sale {
         return found == choices.end() ? std::string() : found->second;
     }
 };
+
+// kBadRequest, with an example of what the option takes.
+tl::unexpected<Error> bad_choice(const Session& session, const Sale& sale,
+                                 const std::string& option, const std::string& example);
 
 // Those that the user named, and those that the ledger names once the file is registered.
 OwnerShares named_owners(const Sale& sale);

@@ -26,10 +26,21 @@ Status recall_choices(const Session& session, const SellingParty& party, const L
 // Whether this run states a choice that belongs to one listing, rather than to the asset.
 bool states_listing_terms(const Sale& sale);
 
+// Whether it states a price, a term or a trial. Without those, --plan only gives the sale's own listing a name.
+bool states_an_offer(const Sale& sale);
+
+// New terms for a listing may have to wait until the offices approve the series. Later runs then count them as stated.
+void note_waiting_terms(bool are_waiting, Sale& sale);
+bool has_waiting_terms(const Sale& sale);
+
+// Whether the sale is a further plan that cannot be listed yet, so that its note must keep its terms.
+bool is_pending_plan(const Sale& sale);
+
 // Whether an earlier run sold this folder as one dataset.
 bool was_sold_packed(const SellingParty& party, const std::filesystem::path& folder);
 
 // Remembers the choices and the assets, and tells the delivery service about the files that are registered.
-Status save_sales(const SellingParty& party, const std::vector<const Sale*>& sales);
+Status save_sales(const Session& session, const SellingParty& party,
+                  const std::vector<const Sale*>& sales);
 
 }  // namespace sanquan::trade

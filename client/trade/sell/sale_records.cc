@@ -4,16 +4,20 @@
 
 #include <algorithm>
 #include <iterator>
+#include <utility>
 
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/asset_code.h"
 
 namespace sanquan::trade {
 namespace {
 
 // BOUND: each page reads a bounded part of the state.
 constexpr int kSalePagesMax = 100;
+
+}  // namespace
 
 Result<std::vector<boost::json::object>> load_list(Ledger& ledger, const std::string& target,
                                                    const char* list) {
@@ -30,8 +34,6 @@ Result<std::vector<boost::json::object>> load_list(Ledger& ledger, const std::st
     }
     return entries;
 }
-
-}  // namespace
 
 Result<boost::json::object> load_record(Ledger& ledger, const std::string& key) {
     const auto answer = ledger.get("/v1/records?key=" + client::percent_encode(key));
@@ -58,6 +60,38 @@ Result<std::vector<SaleStatement>> load_statements(Ledger& ledger, const std::st
     return statements;
 }
 
+Result<Customers> load_customers(Ledger& ledger, const std::string& asset) {
+    const auto entries =
+        load_list(ledger, "/v1/assets/" + client::percent_encode(asset) + "/customers?limit=200",
+                  "customers");
+    Customers customers{.asset = asset, .is_known = entries.has_value()};
+    if (!entries) {
+        const bool is_trouble = info(entries.error().code).group == CodeGroup::kOperating;
+        return is_trouble ? Result<Customers>(tl::unexpected(entries.error())) : customers;
+    }
+    customers.count = entries->size();
+    for (const auto& entry : *entries) {
+        customers.until_ms = std::max(customers.until_ms, member_number(entry, "until_ms"));
+    }
+    return customers;
+}
+
+Result<std::string> load_sector_lead(Ledger& ledger, const std::string& asset) {
+    SANQUAN_TRY_ASSIGN(const auto sector,
+                       load_record(ledger, "sector/" + std::string(sector_of(asset))));
+    return member_text(sector, "lead");
+}
+
+// A version that is still to come may be the one in force when the grant is signed.
+Result<std::uint64_t> load_longest_grant_ms(Ledger& ledger) {
+    SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger, "parameter/right.term_ms_max"));
+    std::uint64_t longest_ms = 0;
+    for (const auto& version : member_objects(record, "versions")) {
+        longest_ms = std::max(longest_ms, member_number(version, "value"));
+    }
+    return longest_ms;
+}
+
 Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id) {
     SANQUAN_TRY_ASSIGN(const auto answer,
                        ledger.get("/v1/market/listings/" + client::percent_encode(id)));
@@ -77,6 +111,14 @@ Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id) {
     }
     listing.terms.set_acceptance_ms_max(member_number(record, "acceptance_ms_max"));
     listing.terms.set_sealed_only(member_is_true(answer, "about.sealed_required"));
+    wire::Plan plan;
+    SANQUAN_TRY(from_json(member_object(answer, "about.plan"), plan));
+    listing.replaces = plan.replaces();
+    listing.successor = member_text(answer, "about.successor");
+    plan.clear_replaces();
+    if (plan.ByteSizeLong() > 0) {
+        *listing.terms.mutable_plan() = std::move(plan);
+    }
     return listing;
 }
 

@@ -4,10 +4,12 @@
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "client/trade/ledger.h"
+#include "client/trade/sell/sale.h"
 
 namespace sanquan::trade {
 
@@ -24,8 +26,15 @@ struct SaleListing {
     std::uint64_t created_ms = 0;
     wire::CreateListing terms;  // with those that the ledger stores beside the record
     bool is_public = false;
-    std::string sealed;  // OK, or the code that refuses a sealed order
+    std::string sealed;         // OK, or the code that refuses a sealed order
+    std::string replaces = {};  // it is left out of `terms`, so that equal terms compare equal
+    std::string successor = {};
+    std::optional<EndedChange> ended_change = {};
 };
+
+// All pages of a list. `target` has a query already.
+Result<std::vector<boost::json::object>> load_list(Ledger& ledger, const std::string& target,
+                                                   const char* list);
 
 // Empty if there is none.
 Result<boost::json::object> load_record(Ledger& ledger, const std::string& key);
@@ -34,6 +43,15 @@ Result<boost::json::object> load_record(Ledger& ledger, const std::string& key);
 Result<std::vector<SaleStatement>> load_statements(Ledger& ledger, const std::string& subject,
                                                    const std::string& form,
                                                    const std::string& status);
+
+// An owner learns of all customers, and an operator of its own.
+Result<Customers> load_customers(Ledger& ledger, const std::string& asset);
+
+// The authority that leads the asset's sector.
+Result<std::string> load_sector_lead(Ledger& ledger, const std::string& asset);
+
+// The longest term of a grant; 0 if the node does not tell.
+Result<std::uint64_t> load_longest_grant_ms(Ledger& ledger);
 
 Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id);
 

@@ -2,17 +2,23 @@
 
 #include <algorithm>
 #include <chrono>
-#include <set>
+#include <cstdint>
+#include <iterator>
+#include <map>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "client/support/patience.h"
+#include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
+#include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_terms.h"
 #include "client/trade/sell/selling.h"
+#include "client/trade/sell/series_sale.h"
 
 namespace sanquan::trade {
 namespace {
@@ -22,7 +28,20 @@ constexpr std::chrono::milliseconds kSalePauseMin{200};
 constexpr std::chrono::seconds kSalePauseMax{10};
 
 bool needs_no_waiting(const Sale& sale) {
-    return sale.is_stuck() || (sale.way.on_sale && sale.draft.empty());
+    const bool awaits_offices = sale.choices.contains("updates") && awaits_series_approval(sale);
+    return sale.is_stuck() || (sale.way.on_sale && sale.draft.empty() && !awaits_offices);
+}
+
+// A plan that an earlier run could not list yet goes on beside the sale's own.
+Sale pending_plan_of(const Sale& sale, const std::string& name) {
+    Sale plan{sale.name, sale.file, {{"plan", name}}};
+    plan.packed_from = sale.packed_from;
+    for (const char* option : {"asset", "api"}) {
+        if (sale.stated.contains(option)) {
+            plan.choices[option] = sale.choice(option);
+        }
+    }
+    return plan;
 }
 
 class SaleRun {
@@ -35,6 +54,7 @@ class SaleRun {
     Result<bool> run() {
         SANQUAN_TRY(prepare());
         SANQUAN_TRY(selling_.look(sales_));
+        SANQUAN_TRY(refuse_endless_terms());
         for (const Sale& sale : sales_) {
             if (states_lower_level(sale)) {
                 listener_.on_level_kept(sale);
@@ -65,15 +85,49 @@ class SaleRun {
             party_.stores = list.stores;
         }
         const LostFiles lost = load_lost_files(party_);
+        std::vector<Sale> plans;
         for (Sale& sale : sales_) {
-            if (const Status prepared = prepare_sale(session_, ledger_, party_, lost, sale);
-                !prepared) {
-                return fail(prepared.error().code, sale.name + ": " + prepared.error().context);
-            }
+            SANQUAN_TRY(prepare_one(lost, sale));
             if (!sale.moved_from.empty()) {
                 listener_.on_file_moved(sale);
             }
-            sale.chosen.keeps_to_own = party_.again || states_listing_terms(sale);
+            for (const std::string& name : sale.pending_plans) {
+                SANQUAN_TRY(prepare_one(lost, plans.emplace_back(pending_plan_of(sale, name))));
+            }
+        }
+        std::ranges::move(plans, std::back_inserter(sales_));
+        return {};
+    }
+
+    Status prepare_one(const LostFiles& lost, Sale& sale) {
+        if (const Status prepared = prepare_sale(session_, ledger_, party_, lost, sale);
+            !prepared) {
+            return fail(prepared.error().code, sale.name + ": " + prepared.error().context);
+        }
+        sale.chosen.keeps_to_own = party_.again || states_listing_terms(sale);
+        return {};
+    }
+
+    // The node judges a term only once the asset exists, which is too late for a dry run and wastes the offices' work.
+    Status refuse_endless_terms() {
+        const auto is_new = [](const Sale& sale) {
+            return !sale.failure && sale.file.asset.empty();
+        };
+        if (std::ranges::none_of(sales_, is_new)) {
+            return {};
+        }
+        SANQUAN_TRY_ASSIGN(const std::uint64_t longest_ms, load_longest_grant_ms(ledger_));
+        const std::uint64_t now_ms = ledger_.time().value;
+        // As the node does, it leaves an hour for the first order.
+        const std::uint64_t spare_ms = std::min(longest_ms / 2, kSaleDayMs / 24);
+        for (Sale& sale : sales_) {
+            const std::uint64_t offered_ms =
+                std::max(sale.terms.until_ms, now_ms + spare_ms) - now_ms;
+            if (is_new(sale) && longest_ms != 0 &&
+                sale.terms.term_ms >= longest_ms - std::min(longest_ms, offered_ms)) {
+                sale.latest_grant_end_ms = now_ms + longest_ms;
+                sale.stop_at({SaleConflict::Kind::kTermTooLong});
+            }
         }
         return {};
     }
@@ -97,7 +151,9 @@ class SaleRun {
             }
             const auto moves = next_moves(session_, party_, sale);
             return moves && !moves->conflict &&
-                   (!moves->operations.empty() || (request_.waits && !sale.listed));
+                   (!moves->operations.empty() || (request_.waits && !sale.listed) ||
+                    (request_.waits && has_waiting_terms(sale)) ||
+                    (is_pending_plan(sale) && states_an_offer(sale)));
         });
     }
 
@@ -113,12 +169,17 @@ class SaleRun {
         std::vector<const Sale*> changed;
         for (const Sale& sale : sales_) {
             // A file that waits for a quota keeps its terms, so that the next run needs no options.
-            if ((!sale.failure || waits_for_quota(sale)) &&
-                saved_.emplace(&sale, sale.file.asset).second) {
+            // A further plan that has failed is forgotten, or it would fail every later run.
+            const bool is_kept =
+                !sale.failure || waits_for_quota(sale) ||
+                (sale.is_further_plan && !sale.file.asset.empty() && !sale.is_changed);
+            const std::string state = sale.file.asset + (is_pending_plan(sale) ? "/plan" : "/") +
+                                      (has_waiting_terms(sale) ? "/terms" : "/");
+            if (is_kept && std::exchange(saved_[&sale], state) != state) {
                 changed.push_back(&sale);
             }
         }
-        return save_sales(party_, changed);
+        return save_sales(session_, party_, changed);
     }
 
     Status sign() {
@@ -141,7 +202,7 @@ class SaleRun {
         // From here on, what others decide or change stands.
         party_.again = false;
         for (Sale& sale : sales_) {
-            if (sale.draft.empty()) {
+            if (sale.draft.empty() && !has_waiting_terms(sale)) {
                 sale.stated.clear();
             }
         }
@@ -168,7 +229,8 @@ class SaleRun {
     std::vector<Sale>& sales_ = request_.sales;
     Selling selling_{session_, party_, ledger_, time_};
     bool has_shown_ = false;
-    std::set<std::pair<const Sale*, std::string>> saved_;  // with the asset that the note names
+    std::map<const Sale*, std::string>
+        saved_;  // what each note says of the things that change in a run
 };
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sealed_offer.h"
+#include "client/trade/sell/series_sale.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/digest.h"
@@ -31,12 +32,6 @@ std::vector<std::string> comma_list(const std::string& text) {
     }
     std::erase(words, "");
     return words;
-}
-
-Error bad_choice(const Session& session, const Sale& sale, const std::string& option,
-                 const std::string& example) {
-    return {Code::kBadRequest, session.say("--{0} '{1}': write {2}", "--{0} '{1}'：请写作 {2}",
-                                           option, sale.choice(option), example)};
 }
 
 std::optional<std::uint32_t> basis_points_in(const std::string& text) {
@@ -70,7 +65,7 @@ Status read_split(Session& session, const client::Profile& profile, Sale& sale) 
         if (sale.choices.contains(option)) {
             const auto read = basis_points_in(sale.choice(option));
             if (!read) {
-                return tl::unexpected(bad_choice(session, sale, option, "300 (= 3%)"));
+                return bad_choice(session, sale, option, "300 (= 3%)");
             }
             *points = *read;
         }
@@ -78,7 +73,7 @@ Status read_split(Session& session, const client::Profile& profile, Sale& sale) 
     if (sale.choices.contains("tax")) {
         const auto tax = share_in(profile, sale.choice("tax"));
         if (!tax) {
-            return tl::unexpected(bad_choice(session, sale, "tax", "ORGANISATION:600 (= 6%)"));
+            return bad_choice(session, sale, "tax", "ORGANISATION:600 (= 6%)");
         }
         terms.tax.set_part(wire::TAX);
         terms.tax.set_organisation(tax->organisation());
@@ -103,10 +98,9 @@ Status read_offer_end(const Session& session, Ledger& ledger, Sale& sale) {
     const auto end = parse_time(sale.choice("until"), session.zone, DayEdge::kEnd,
                                 [&] { return ledger.time(); });
     if (!end) {
-        return tl::unexpected(
-            session.chinese
-                ? bad_choice(session, sale, "until", "2027-01-31、'2027-01-31 18:00'、+12h 或 +30d")
-                : end.error());
+        return session.chinese ? bad_choice(session, sale, "until",
+                                            "2027-01-31、'2027-01-31 18:00'、+12h 或 +30d")
+                               : tl::unexpected(end.error());
     }
     until_ms = end->value;
     sale.choices["until_ms"] = std::to_string(until_ms);
@@ -132,11 +126,11 @@ Status read_terms(Session& session, const SellingParty& party, Sale& sale) {
     }
     terms.term_ms = parse_duration_ms(sale.choice("term")).value_or(0);
     if (sale.choices.contains("term") && terms.term_ms == 0) {
-        return tl::unexpected(bad_choice(session, sale, "term", "90d"));
+        return bad_choice(session, sale, "term", "90d");
     }
     terms.uses = parse_whole<std::uint64_t>(sale.choice("uses")).value_or(0);
     if (sale.choices.contains("uses") && terms.uses == 0 && sale.choice("uses") != "0") {
-        return tl::unexpected(bad_choice(session, sale, "uses", "100"));
+        return bad_choice(session, sale, "uses", "100");
     }
     terms.purposes = comma_list(sale.choice("purpose"));
     terms.seller = sale.choices.contains("operator")
@@ -166,7 +160,7 @@ Status settle_word(const Session& session, Sale& sale, const std::string& option
             return {};
         }
     }
-    return tl::unexpected(bad_choice(session, sale, option, example));
+    return bad_choice(session, sale, option, example);
 }
 
 Status settle_words(Session& session, Sale& sale) {
@@ -200,6 +194,9 @@ Status take_fingerprint(const Session& session, const SellingParty& party, Sale&
     if (sale.file.store.empty()) {
         SANQUAN_TRY_ASSIGN(hex, seller::load_file_fingerprint(session, party.folder, sale.file.path,
                                                               sale.file.salt));
+        std::error_code failed;
+        const auto size = std::filesystem::file_size(sale.file.path, failed);
+        sale.size = failed ? 0 : size;
     } else {
         const seller::ServedFiles list{.files = {}, .stores = party.stores};
         if (!list.stores.contains(sale.file.store)) {
@@ -212,6 +209,7 @@ Status take_fingerprint(const Session& session, const SellingParty& party, Sale&
         SANQUAN_TRY_ASSIGN(const auto source, seller::open_source(list, sale.file));
         SANQUAN_TRY_ASSIGN(
             hex, seller::load_source_fingerprint(session, party.folder, *source, sale.file.salt));
+        sale.size = source->facts().size;
     }
     SANQUAN_TRY_ASSIGN(sale.fingerprint, from_hex(hex));
     return {};
@@ -229,12 +227,14 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
     const std::filesystem::path name =
         (sale.file.object.empty() ? sale.file.path : std::filesystem::path(sale.file.object))
             .filename();
-    sale.choices.emplace("identifier", name.string());
+    const std::string usual = usual_identifier(sale);
+    sale.choices.emplace("identifier", usual);
     wire::Dataset& dataset = *sale.registration.mutable_dataset();
     dataset.set_catalogue(party.id);
     dataset.set_identifier(sale.choice("identifier"));
     const bool has_title = sale.choices.contains("title") || sale.choices.contains("title-zh");
-    place_text(has_title ? sale.choice("title") : name.stem().string(), sale.choice("title-zh"),
+    const std::string usual_title = usual == name.string() ? name.stem().string() : usual;
+    place_text(has_title ? sale.choice("title") : usual_title, sale.choice("title-zh"),
                *dataset.mutable_title());
     if (sale.choices.contains("description") || sale.choices.contains("description-zh")) {
         place_text(sale.choice("description"), sale.choice("description-zh"),
@@ -250,6 +250,8 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
     wire::AccessLevel access = wire::PUBLIC;
     wire::AccessLevel_Parse(sale.choice("access"), &access);
     dataset.set_access(access);
+    dataset.set_real_time(!sale.terms.frequency.empty());
+    dataset.set_accrual_periodicity(sale.terms.frequency);
 }
 
 Status name_owners(Session& session, const SellingParty& party, Sale& sale) {
@@ -260,7 +262,7 @@ Status name_owners(Session& session, const SellingParty& party, Sale& sale) {
     for (const std::string& text : comma_list(typed)) {
         const auto share = share_in(*profile, text);
         if (!share) {
-            return tl::unexpected(bad_choice(session, sale, "owner", "ORGANISATION:7000"));
+            return bad_choice(session, sale, "owner", "ORGANISATION:7000");
         }
         *owners.Add() = *share;
     }
@@ -277,9 +279,17 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     // A government body's data is mostly public data, which the law treats differently, so it must say which it is.
     for (const std::string option : {"sector", "price", "term", "source"}) {
         if (!sale.choices.contains(option) && (option != "source" || is_government) &&
-            (option != "price" || !sale.is_api())) {
+            (option != "price" || (!sale.is_api() && !sale.choices.contains("trial")))) {
             missing += " --" + option;
         }
+    }
+    if (!missing.empty() && sale.stated.contains("plan") && !sale.stated.contains("sector")) {
+        return fail(Code::kBadRequest,
+                    session.say("`sell` does not know this file. For a plan of a registered asset, "
+                                "give --asset CODE in its place. A first sale needs{0}.",
+                                "`sell` 未曾出售过该文件。如需为已登记的资产设置套餐，请改用 "
+                                "--asset 资产编码；首次出售须指定{0}。",
+                                missing));
     }
     if (!missing.empty()) {
         return fail(Code::kBadRequest,
@@ -304,6 +314,10 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
 
 Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
                     const LostFiles& lost, Sale& sale) {
+    // Otherwise --trial would make a trial of the listing that sells.
+    if (sale.choices.contains("trial") && !sale.choices.contains("listing")) {
+        sale.choices.emplace("plan", "trial");
+    }
     for (const auto& [option, text] : sale.choices) {
         sale.stated.insert(option);
     }
@@ -316,13 +330,14 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
     }
     SANQUAN_TRY(settle_words(session, sale));
     SANQUAN_TRY(read_terms(session, party, sale));
+    SANQUAN_TRY(read_series_terms(session, party, sale));
     SANQUAN_TRY(read_offer_end(session, ledger, sale));
     SANQUAN_TRY(read_api_terms(session, party, sale));
     SANQUAN_TRY(read_sample(session, sale));
     // Hashing may take minutes, so every choice is checked first.
     SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(session, party, sale)
                                         : name_owners(session, party, sale));
-    SANQUAN_TRY(sale.is_api() ? Status() : take_fingerprint(session, party, sale));
+    SANQUAN_TRY(sale.has_file() ? take_fingerprint(session, party, sale) : Status());
     SANQUAN_TRY(prepare_sealed_offer(session, party, sale));
     sale.registration.set_content(sale.fingerprint);
     return {};

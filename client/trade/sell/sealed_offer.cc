@@ -35,10 +35,11 @@ Status check_sealable(const Session& session, const Sale& sale) {
 }  // namespace
 
 Status prepare_sealed_offer(const Session& session, const SellingParty& party, const Sale& sale) {
-    if (!sale.stated.contains("sealed") || sale.terms.seller != party.id || !party.server.empty()) {
+    if (!sale.stated.contains("sealed") || !sale.has_file() || sale.terms.seller != party.id ||
+        !party.server.empty()) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(party.folder));
+    const seller::ServedFiles list{.files = {}, .stores = party.stores};
     SANQUAN_TRY_ASSIGN(auto source, seller::open_source(list, sale.file));
     seller::OfferedFile file{std::move(source), sale.file.salt};
     Progress progress(session,

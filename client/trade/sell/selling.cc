@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <chrono>
+#include <cstdint>
 #include <iterator>
 
 #include "client/lib/ledger_client.h"
@@ -13,14 +14,17 @@
 #include "client/support/wait_notice.h"
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/co_owner_draft.h"
+#include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/publicity.h"
+#include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_terms.h"
 #include "client/trade/sell/sealed_offer.h"
+#include "client/trade/sell/series_sale.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::trade {
@@ -31,6 +35,8 @@ namespace json = boost::json;
 // BOUND: the weight and the size of one transaction.
 constexpr std::size_t kSalesPerTransaction = 16;
 constexpr std::chrono::seconds kLaggingNodeWait{10};
+// No grant lasts so long, so the node answers with the latest end of a new one.
+constexpr std::uint64_t kEndlessTermMs = 1'000 * kOfferMs;
 
 // The ledger answers so when another run, or the transaction of a killed one, came first.
 constexpr auto kOvertakenCodes = std::to_array(
@@ -49,8 +55,7 @@ Code result_code(const json::object& result) {
     return find_code(member_text(result, "code")).value_or(Code::kBadAnswer);
 }
 
-std::string steps_target(const Sale& sale) {
-    const SaleTerms& terms = sale.terms;
+std::string steps_target(const Sale& sale, const SaleTerms& terms) {
     std::string target = "/v1/assets/" + client::percent_encode(sale.file.asset) +
                          "/steps?seller=" + client::percent_encode(terms.seller);
     const auto add = [&](const char* name, const std::string& value) {
@@ -111,36 +116,92 @@ Status Selling::find_asset(Sale& sale) {
 }
 
 // A node that lags does not know an asset that this run has just registered.
-Result<json::object> Selling::load_steps(const Sale& sale) {
+Result<json::object> Selling::load_steps(const Sale& sale, const SaleTerms& terms) {
     const Wait wait("waiting for the node to show your last transaction",
                     "正在等待节点同步到贵方最近一次提交");
     for (const Poll poll(time_, kLaggingNodeWait);;) {
-        auto answer = ledger_.get(steps_target(sale));
+        auto answer = ledger_.get(steps_target(sale, terms));
         if (answer || answer.error().code != Code::kNotFound || !has_sent_ || !poll.again()) {
             return answer;
         }
     }
 }
 
-Status Selling::read_way(Sale& sale) {
-    SANQUAN_TRY_ASSIGN(const auto named, load_named_listing(session_, ledger_, sale));
-    SANQUAN_TRY_ASSIGN(auto answer, load_steps(sale));
-    sale.way = read_sale_way(std::move(answer));
-    SANQUAN_TRY(choose_listing(ledger_, named, sale));
-    // The offer to seal ends with its listing, so a replacement must repeat it.
-    if (sale.sealed.state == text(Code::kOk) && will_replace_listing(session_, sale)) {
-        sale.choices.emplace("sealed", "yes");
+Status Selling::read_listing(Sale& sale) {
+    ListingChooser chooser(ledger_, market_, sale);
+    SANQUAN_TRY(chooser.find_named(session_, party_.again));
+    const auto choose = [&]() -> Status {
+        SANQUAN_TRY_ASSIGN(auto answer, load_steps(sale, sale.terms));
+        sale.way = read_sale_way(std::move(answer));
+        return chooser.choose();
+    };
+    SANQUAN_TRY(choose());
+    // Without a term, the node names the listing's grant rather than the newest.
+    if (sale.terms.term_ms == 0 && sale.listed && asks_for_later_end(sale)) {
+        sale.terms.term_ms = sale.listed->licence_term_ms();
+        SANQUAN_TRY(choose());
     }
-    // A racing run may have listed the very terms that the user saw.
-    if (has_own_listing(sale) && !will_replace_listing(session_, sale)) {
-        sale.chosen.shown = sale.way.listing;
+    SANQUAN_TRY(read_series(party_, ledger_, sale));
+    SANQUAN_TRY(read_grants(sale));
+    return states_listing_terms(sale) && will_replace_listing(session_, sale)
+               ? chooser.require_one_meaning()
+               : Status();
+}
+
+Status Selling::read_grants(Sale& sale) {
+    sale.latest_grant_end_ms = 0;
+    if (asks_for_later_end(sale) && !sale.way.grant.empty() && !sale.has_signed("grant") &&
+        sale.way.asset.owners.contains(party_.id)) {
+        SaleTerms endless = sale.terms;
+        endless.term_ms = kEndlessTermMs;
+        SANQUAN_TRY_ASSIGN(const auto answer, load_steps(sale, endless));
+        sale.latest_grant_end_ms = member_number(answer, "grant_until_ms");
     }
     sale.granted.reset();
     if (const std::string grant = binding_grant(party_, sale); !grant.empty()) {
         SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger_, "revenue/" + grant));
         SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
     }
-    SANQUAN_TRY(read_least_call_price(ledger_, party_, sale));
+    return read_least_call_price(ledger_, party_, sale);
+}
+
+// What the seller must know before a change. It is read once, before the first signature.
+Status Selling::read_effects(Sale& sale) {
+    if (!sale.customers.asset.empty() || !sale.signed_steps.empty()) {
+        return {};
+    }
+    const bool replaces = will_replace_listing(session_, sale);
+    if (!sale.earlier_asset.empty()) {
+        SANQUAN_TRY_ASSIGN(sale.customers, load_customers(ledger_, sale.earlier_asset));
+    } else if (replaces || sale.is_changed || will_revise_frequency(sale)) {
+        SANQUAN_TRY_ASSIGN(sale.customers, load_customers(ledger_, sale.file.asset));
+    }
+    if (replaces) {
+        const std::string& old = sale.chosen.is_waiting ? sale.chosen.replaces : sale.way.listing;
+        SANQUAN_TRY_ASSIGN(sale.chosen.agreed_prices, market_.count_agreed_prices(old));
+    }
+    return {};
+}
+
+Status Selling::read_way(Sale& sale) {
+    SANQUAN_TRY(read_listing(sale));
+    note_first_edition(session_, ledger_.time(), sale);
+    const bool replaces = will_replace_listing(session_, sale);
+    // The offer to seal ends with its listing, so a replacement must repeat it.
+    if (sale.sealed.state == text(Code::kOk) && replaces) {
+        sale.choices.emplace("sealed", "yes");
+    }
+    // A racing run may have listed the very terms that the user saw.
+    if (has_own_listing(sale) && !replaces) {
+        sale.chosen.shown = sale.way.listing;
+    }
+    if (!replaces || awaits_series_approval(sale)) {
+        note_waiting_terms(replaces, sale);
+    }
+    if (const auto& ended = sale.chosen.ended_change; ended && sale.has_signed("offer")) {
+        sale.stop_at({SaleConflict::Kind::kChangeEnded, ended->listing});
+    }
+    SANQUAN_TRY(read_effects(sale));
     SANQUAN_TRY(read_sealed_offer(ledger_, sale));
     return read_consents(ledger_, sale);
 }
@@ -148,7 +209,11 @@ Status Selling::read_way(Sale& sale) {
 Status Selling::look_at(Sale& sale) {
     SANQUAN_TRY(sale.file.asset.empty() ? find_asset(sale) : Status());
     if (sale.file.asset.empty()) {
-        return {};
+        note_first_edition(session_, ledger_.time(), sale);
+        if (const auto conflict = find_plan_conflict(session_, sale)) {
+            sale.stop_at(*conflict);
+        }
+        return read_effects(sale);
     }
     SANQUAN_TRY(read_way(sale));
     if (!sale.way.asset.has_ended()) {
@@ -159,12 +224,14 @@ Status Selling::look_at(Sale& sale) {
         }
         return {};
     }
-    if (!party_.again) {
+    if (!party_.again || (!sale.has_file() && !sale.is_api())) {
         sale.stop_at({SaleConflict::Kind::kAssetEnded});
         return {};
     }
     sale.file.asset.clear();
     sale.way = {};
+    sale.series = {};
+    sale.is_changed = false;
     sale.listed.reset();
     SANQUAN_TRY(describe_sale(session_, party_, sale));
     SANQUAN_TRY(find_asset(sale));
@@ -173,6 +240,7 @@ Status Selling::look_at(Sale& sale) {
 
 Status Selling::look(std::vector<Sale>& sales) {
     Progress progress(session_, session_.say("asking the ledger", "正在查询账本"));
+    market_.expect_many_assets(!sales.empty() && sales.front().name != sales.back().name);
     for (Sale& sale : sales) {
         progress.update(visible(sale.name));
         SANQUAN_TRY(sale.failure ? Status() : note_failure(sale, look_at(sale)));
@@ -272,19 +340,30 @@ Status Selling::advance(std::vector<Sale>& sales) {
     Progress progress(session_, session_.say("signing", "正在签署"));
     while (true) {
         std::vector<SaleTurn> turns;
+        // The plans of one asset share its grant and its stages, so they take turns.
+        std::set<std::string> moving;
+        std::vector<Sale*> held;
         for (Sale& sale : sales) {
+            if (!sale.failure && moving.contains(sale.name)) {
+                held.push_back(&sale);
+                continue;
+            }
             auto moves = sale.failure ? Result<SaleMoves>() : moves_of(sale);
             if (!moves || sale.signed_steps.size() > kSignedStepsMax) {
                 SANQUAN_TRY(note_failure(sale, moves ? fail(Code::kBadAnswer, "steps do not end")
                                                      : tl::unexpected(moves.error())));
             } else if (!moves->operations.empty()) {
                 turns.push_back({&sale, *std::move(moves)});
+                moving.insert(sale.name);
             }
         }
         if (turns.empty()) {
             return {};
         }
         SANQUAN_TRY(send_round(turns, progress));
+        for (Sale* sale : held) {
+            SANQUAN_TRY(note_failure(*sale, look_at(*sale)));
+        }
     }
 }
 

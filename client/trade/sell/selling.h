@@ -3,6 +3,7 @@
 
 #include <set>
 #include <span>
+#include <string>
 #include <utility>
 #include <vector>
 
@@ -11,6 +12,7 @@
 #include "client/trade/ledger.h"
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/sale.h"
+#include "client/trade/sell/seller_market.h"
 
 namespace sanquan::trade {
 
@@ -26,7 +28,10 @@ class Selling {
 
   private:
     Status find_asset(Sale& sale);
-    Result<boost::json::object> load_steps(const Sale& sale);
+    Result<boost::json::object> load_steps(const Sale& sale, const SaleTerms& terms);
+    Status read_listing(Sale& sale);
+    Status read_grants(Sale& sale);
+    Status read_effects(Sale& sale);
     Status read_way(Sale& sale);
     Status look_at(Sale& sale);
     Status look_again(std::span<SaleTurn> turns);
@@ -39,6 +44,7 @@ class Selling {
     const SellingParty& party_;
     Ledger& ledger_;
     TimeSource& time_;
+    SellerMarket market_{ledger_};
     bool has_sent_ = false;
     std::set<const Sale*> sent_alone_;  // their batch was refused, and each of them may be too
     std::set<std::pair<const Sale*, Code>> overtaken_;  // each may happen once

@@ -1,0 +1,48 @@
+#include "client/trade/sell/seller_market.h"
+
+#include <cstdint>
+
+#include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/trade/sell/sale_records.h"
+#include "client/trade/sell/sale_way.h"
+
+namespace sanquan::trade {
+
+Result<std::vector<std::string>> SellerMarket::load_listings_of(const std::string& asset) {
+    if (!has_all_listings_ && !listings_.contains(asset)) {
+        const std::string filter =
+            has_many_assets_ ? "" : "&asset=" + client::percent_encode(asset);
+        SANQUAN_TRY_ASSIGN(
+            const auto listings,
+            load_list(ledger_, "/v1/market/listings?limit=200" + filter, "listings"));
+        for (const auto& listing : listings) {
+            if (member_text(listing, "seller") == ledger_.member().id &&
+                !is_withdrawn_status(member_text(listing, "status"))) {
+                listings_[member_text(listing, "terms.asset")].push_back(
+                    member_text(listing, "id"));
+            }
+        }
+        has_all_listings_ = has_many_assets_;
+    }
+    return listings_[asset];
+}
+
+Result<std::size_t> SellerMarket::count_agreed_prices(const std::string& listing) {
+    if (!agreed_prices_) {
+        SANQUAN_TRY_ASSIGN(const auto entries,
+                           load_list(ledger_, "/v1/records?limit=200&key=negotiation/", "records"));
+        auto& counts = agreed_prices_.emplace();
+        for (const auto& entry : entries) {
+            const std::uint64_t until_ms = member_number(entry, "record.offer_until_ms");
+            if (member_text(entry, "record.state") == "FINALIZED" &&
+                !member_is_true(entry, "record.used") &&
+                (until_ms == 0 || until_ms > ledger_.time().value)) {
+                ++counts[member_text(entry, "record.listing")];
+            }
+        }
+    }
+    return (*agreed_prices_)[listing];
+}
+
+}  // namespace sanquan::trade

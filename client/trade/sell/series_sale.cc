@@ -1,0 +1,279 @@
+#include "client/trade/sell/series_sale.h"
+
+#include <algorithm>
+#include <array>
+#include <cstddef>
+#include <cstdint>
+#include <filesystem>
+#include <limits>
+#include <string>
+#include <string_view>
+
+#include "client/import/catalogues/vocabulary.h"
+#include "client/import/sheets/cell_values.h"
+#include "client/lib/ledger_client.h"
+#include "client/seller/kept_editions.h"
+#include "client/support/answer.h"
+#include "client/support/visible.h"
+#include "client/trade/dated_name.h"
+#include "client/trade/sell/sale_records.h"
+#include "ledger/base/number.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/display/time_text.h"
+#include "ledger/model/dataset_rules.h"
+
+namespace sanquan::trade {
+namespace {
+
+// The ledger's own bounds. Checking them here saves the seller the reviews of an asset that it cannot list.
+constexpr std::size_t kSoldPlanNameBytesMax = 64;
+constexpr std::size_t kSoldFileNameBytesMax = 200;
+
+// DCAT's word. A revision cannot empty a field, so no promise needs a word of its own.
+constexpr const char* kIrregular = "irregular";
+// Catalogues also have words for "never", which must not make a series.
+constexpr auto kIrregularWords =
+    std::to_array<std::string_view>({"IRREGULAR", "AS-NEEDED", "不定期", "不定时", "按需"});
+
+std::string frequency_in(const std::string& text) {
+    const std::string period = imports::forms::usual_period(text).value_or("");
+    if (!period.empty() || std::ranges::count(kIrregularWords, imports::upper_cell(text)) == 0) {
+        return period;
+    }
+    return kIrregular;
+}
+
+std::filesystem::path sold_path(const Sale& sale) {
+    return sale.file.object.empty() ? sale.file.path : std::filesystem::path(sale.file.object);
+}
+
+Status check_series_options(const Session& session, const SellingParty& party, const Sale& sale) {
+    for (const char* option : {"updates", "history", "plan", "trial", "date"}) {
+        if (sale.stated.contains(option) && !party.has_rules_4) {
+            return fail(Code::kBadRequest, session.say("--{0} needs rules version 4",
+                                                       "--{0} 需要第 4 版规则", option));
+        }
+    }
+    const bool counts_uses = sale.stated.contains("uses") && sale.terms.uses != 0;
+    for (const char* option : {"updates", "history"}) {
+        if (sale.stated.contains(option) &&
+            (counts_uses || sale.is_api() || sale.stated.contains("sealed"))) {
+            return fail(Code::kBadRequest,
+                        session.say("--{0} sells a subscription to files, which cannot go with "
+                                    "--uses, --sealed or --api",
+                                    "--{0} 出售的是文件订阅，不能与 --uses、--sealed 或 --api 同用",
+                                    option));
+        }
+    }
+    return {};
+}
+
+// A batch from before rules version 4 has no edition's record.
+Result<bool> is_recorded_edition(const SellingParty& party, Ledger& ledger, const Sale& sale) {
+    const std::string content = to_hex(sale.fingerprint);
+    const auto batches = member_texts(
+        load_record(ledger, "collection/" + sale.file.asset).value_or(boost::json::object()),
+        "contents");
+    const bool is_batch = std::ranges::count(batches, content) > 0;
+    if (is_batch || !party.has_rules_4) {
+        return is_batch;
+    }
+    const std::string target =
+        "/v1/assets/" + client::percent_encode(sale.file.asset) + "/editions?newest=true&limit=200";
+    for (std::uint64_t before = std::numeric_limits<std::uint32_t>::max(); before != 0;) {
+        const bool is_first = before == std::numeric_limits<std::uint32_t>::max();
+        SANQUAN_TRY_ASSIGN(
+            const auto page,
+            ledger.get(target + (is_first ? "" : "&before=" + std::to_string(before))));
+        for (const auto& edition : member_objects(page, "editions")) {
+            if (member_text(edition, "content") == content) {
+                return true;
+            }
+        }
+        const std::uint64_t next = member_number(page, "next_before");
+        before = next < before ? next : 0;
+    }
+    return false;
+}
+
+Status read_series_state(Ledger& ledger, Sale& sale) {
+    SANQUAN_TRY_ASSIGN(
+        const auto page,
+        ledger.get("/v1/assets/" + client::percent_encode(sale.file.asset) + "/editions?limit=1"));
+    SeriesState& series = sale.series;
+    series.is_live = member_is_true(page, "series.live");
+    series.is_approved = member_is_true(page, "series.approved");
+    series.frequency = member_text(page, "series.frequency");
+    const auto editions = member_objects(page, "editions");
+    series.first_date = editions.empty() ? "" : member_text(editions.front(), "date");
+    series.has_editions = member_number(page, "count") > 1 || !series.first_date.empty();
+    // The answer makes up edition 1 while it has no record.
+    if (series.is_approved && !series.has_editions) {
+        SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger, "series/" + sale.file.asset));
+        series.has_editions = member_number(record, "editions") > 0;
+    }
+    return {};
+}
+
+}  // namespace
+
+Status read_series_terms(const Session& session, const SellingParty& party, Sale& sale) {
+    SANQUAN_TRY(check_series_options(session, party, sale));
+    if (sale.choices.contains("updates")) {
+        sale.terms.frequency = frequency_in(sale.choice("updates"));
+        if (sale.terms.frequency.empty()) {
+            return bad_choice(session, sale, "updates",
+                              "hourly | daily | weekly | monthly | irregular | R/P3D");
+        }
+    }
+    if (sale.choices.contains("date") && !is_dataset_date(sale.choice("date"))) {
+        return bad_choice(session, sale, "date", "2027-01-31");
+    }
+    const std::string history = sale.choice("history");
+    if (history == "all" || history == "全部") {
+        sale.terms.history_ms = kAllHistory;
+    } else if (sale.choices.contains("history") && history != "none" && history != "0") {
+        sale.terms.history_ms = parse_duration_ms(history).value_or(0);
+        if (sale.terms.history_ms == 0) {
+            return bad_choice(session, sale, "history", "90d | all | none");
+        }
+    }
+    const std::string plan = sale.choice("plan");
+    if (sale.choices.contains("plan") &&
+        (plan.empty() || plan.size() > kSoldPlanNameBytesMax || visible(plan) != plan ||
+         plan.front() == ' ' || plan.back() == ' ')) {
+        return bad_choice(session, sale, "plan",
+                          session.say("a name of at most 64 bytes, such as month",
+                                      "不超过 64 字节的名称，如 包月"));
+    }
+    return {};
+}
+
+std::string usual_identifier(const Sale& sale) {
+    const std::filesystem::path path = sold_path(sale);
+    std::string name = path.filename().string();
+    if (!sale.choices.contains("updates") || date_in_name(name).empty()) {
+        return name;
+    }
+    std::string common = name_without_date(name);
+    if (common.empty() && sale.packed_from.empty()) {
+        common = path.parent_path().filename().string();
+    }
+    return common.empty() ? name : common;
+}
+
+Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
+    SeriesState& series = sale.series;
+    // Only a revision makes a one-off file a series, so many files cost one question each, and new ones none.
+    const bool is_known_one_off = (series.is_read || sale.has_signed("register")) &&
+                                  !series.is_live && !sale.choices.contains("updates");
+    if (party.has_rules_4 && !sale.is_api() && !is_known_one_off) {
+        SANQUAN_TRY(read_series_state(ledger, sale));
+    }
+    series.is_read = true;
+    const std::string& content = sale.way.asset.content;
+    if (!sale.has_file() || content.empty() || content == to_hex(sale.fingerprint)) {
+        sale.is_changed = false;
+    } else {
+        SANQUAN_TRY_ASSIGN(const bool is_edition, is_recorded_edition(party, ledger, sale));
+        sale.is_changed = !is_edition;
+    }
+    if (will_revise_frequency(sale) && !series.is_live && series.authority.empty()) {
+        const boost::json::object trial{
+            {"sender", party.id},
+            {"operations", boost::json::array({to_json(frequency_revision(sale))})}};
+        SANQUAN_TRY_ASSIGN(const auto answer, ledger.post("/v1/transactions:dry-run", trial));
+        const auto results = member_objects(answer, "receipt.results");
+        const auto code = find_code(results.empty() ? "" : member_text(results.front(), "code"));
+        // A trial has no cosigners, so it cannot show what the ledger asks after the co-owners' signatures.
+        SANQUAN_TRY_ASSIGN(const auto customers, code == Code::kOwnerSignatureMissing
+                                                     ? load_customers(ledger, sale.file.asset)
+                                                     : Customers());
+        if (code == Code::kSignatureRequired || customers.count > 0) {
+            SANQUAN_TRY_ASSIGN(series.authority, load_sector_lead(ledger, sale.file.asset));
+        }
+    }
+    return {};
+}
+
+void note_first_edition(const Session& session, TimeMs now, Sale& sale) {
+    const std::string content = to_hex(sale.fingerprint);
+    const std::string& registered = sale.way.asset.content;
+    if (!is_series(sale) || !sale.has_file() || (!registered.empty() && registered != content)) {
+        return;
+    }
+    if (sale.choice("first-content") != content) {
+        const std::string name = sold_path(sale).filename().string();
+        const std::string date = date_in_name(name);
+        const bool fits = name.size() <= kSoldFileNameBytesMax && visible(name) == name &&
+                          name.find('\\') == std::string::npos;
+        sale.choices["first-content"] = content;
+        sale.choices["first-size"] = std::to_string(sale.size);
+        sale.choices["first-name"] = fits ? name : "";
+        sale.choices["first-date"] = date.empty() ? date_text(now, session.zone) : date;
+    }
+    if (sale.stated.contains("date")) {
+        sale.choices["first-date"] = sale.choice("date");
+    }
+}
+
+bool is_series(const Sale& sale) {
+    return sale.series.is_live || (sale.file.asset.empty() ? sale.choices.contains("updates")
+                                                           : sale.stated.contains("updates"));
+}
+
+bool will_revise_frequency(const Sale& sale) {
+    const std::string promised = imports::forms::usual_period(sale.series.frequency).value_or("");
+    return !sale.file.asset.empty() && sale.stated.contains("updates") &&
+           (!sale.series.is_live ||
+            sale.terms.frequency != (promised.empty() ? kIrregular : promised));
+}
+
+bool awaits_series_approval(const Sale& sale) {
+    return is_series(sale) && (!sale.series.is_approved || will_revise_frequency(sale));
+}
+
+wire::Operation frequency_revision(const Sale& sale) {
+    wire::Operation operation;
+    wire::ReviseDataset& revision = *operation.mutable_revise_dataset();
+    revision.set_asset(sale.file.asset);
+    revision.mutable_dataset()->set_real_time(true);
+    revision.mutable_dataset()->set_accrual_periodicity(sale.terms.frequency);
+    revision.set_reason("New editions will appear with this frequency.");
+    return operation;
+}
+
+bool lacks_first_edition(const Sale& sale) {
+    return sale.series.is_approved && !sale.series.has_editions && !sale.way.asset.content.empty();
+}
+
+wire::Operation first_edition(const Sale& sale) {
+    wire::Operation operation;
+    wire::RecordCollection& batch = *operation.mutable_record_collection();
+    batch.set_asset(sale.file.asset);
+    // With the registered content, the ledger describes what it has, and adds nothing.
+    batch.set_content(from_hex(sale.way.asset.content).value_or(Bytes()));
+    wire::EditionNote& note = *batch.mutable_edition();
+    if (sale.choice("first-content") == sale.way.asset.content) {
+        note.set_size(parse_whole<std::uint64_t>(sale.choice("first-size")).value_or(0));
+        note.set_name(sale.choice("first-name"));
+        note.set_date(sale.choice("first-date"));
+    }
+    if (sale.stated.contains("date")) {
+        note.set_date(sale.choice("date"));
+    }
+    return operation;
+}
+
+Status keep_series_file(const Session& session, const SellingParty& party, const Sale& sale) {
+    // A ZIP file is never overwritten, and an object stays in its store.
+    if (!is_series(sale) || sale.file.path.empty() || !sale.packed_from.empty()) {
+        return {};
+    }
+    SANQUAN_TRY(seller::keep_edition(
+        session, party.folder,
+        {sale.file.asset, sale.file.path, sale.file.salt, to_hex(sale.fingerprint)}));
+    return {};
+}
+
+}  // namespace sanquan::trade
