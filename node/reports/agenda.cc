@@ -17,6 +17,7 @@ namespace {
 
 constexpr std::uint64_t kDayMs = 86'400'000;
 constexpr std::uint64_t kSoonDays = 30;
+constexpr std::uint64_t kNewsDays = 14;
 constexpr std::uint64_t kItemsShown = 1'000;
 constexpr std::size_t kItemIdDigits = 24;
 
@@ -97,6 +98,10 @@ Agenda::Agenda(const Source& from, const Options& options, const TaskQuery* quer
       // One row more than a page shows whether another page follows.
       rows_max_(query == nullptr ? options.top.value_or(kItemsShown) : query->limit + 1) {}
 
+bool Agenda::is_news(std::uint64_t since_ms) const {
+    return shortfall(since_ms, now_ms) < kNewsDays * kDayMs;
+}
+
 bool Agenda::fits(const Item& item) const {
     if (query_ == nullptr) {
         return true;
@@ -144,7 +149,7 @@ void Agenda::add(Duty duty, const std::string& party, const Item& item) {
         currency,
         currency.empty() ? Cell() : Cell(contracts::amount_of(item.price)),
         Cell(fill_in(wording.english, item), fill_in(wording.chinese, item, true)),
-        fill_in(wording.command, item),
+        item.command.empty() ? fill_in(wording.command, item) : item.command,
         item.about};
     if (query_ != nullptr) {
         pile.earliest[place].push_back(item.title);

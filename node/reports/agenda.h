@@ -31,7 +31,18 @@ struct Item {
     std::string detail = {};
     wire::Money price = {};
     Cell title = {};
-    Cell about = {};  // the subject in words, where its id tells people nothing
+    Cell about = {};  // the subject in words, or figures that change while the item keeps its id
+    std::string command = {};  // takes the place of the duty's usual one
+};
+
+// What the walks over listings and grants have met, so that later duties need no walk of their own.
+struct MarketNotes {
+    std::map<std::string, std::vector<std::string>>
+        offers;                       // by asset: listings open or on their way
+    std::vector<std::string> ending;  // listings that end soon
+    std::set<std::string> licensed;   // assets with a running bought licence
+    // Asset and holder of those licences, as far as their holder, seller or an owner is in question.
+    std::set<std::pair<std::string, std::string>> holdings;
 };
 
 class Agenda {
@@ -59,6 +70,17 @@ class Agenda {
     [[nodiscard]] bool ends_soon(std::uint64_t end_ms) const {
         return now_ms < end_ms && is_near_or_past(end_ms);
     }
+    // Whether an end is so near that a reminder helps: within the last of `parts` parts of its term.
+    [[nodiscard]] bool ends_within_part(std::uint64_t end_ms, std::uint64_t term_ms,
+                                        std::uint64_t parts) const {
+        return ends_soon(end_ms) && end_ms - now_ms <= term_ms / parts;
+    }
+    // Nobody can tick off a mere notice, so it is listed for two weeks.
+    [[nodiscard]] bool is_news(std::uint64_t since_ms) const;
+    // Whether the ledger has series and holdings. Before that, the rows stay as they were released.
+    [[nodiscard]] bool has_holdings() const {
+        return source.context.has(contracts::Change::kHoldings);
+    }
     // The context for asking the rules what `party` may do; `party` must outlive it.
     [[nodiscard]] contracts::Context as(const std::string& party) const;
     // The sector's lead, and the party in question if it is another of the sector's authorities.
@@ -70,6 +92,7 @@ class Agenda {
     const ReadView& state;
     const std::uint64_t now_ms;
     const wire::GovernanceRecord governance;
+    MarketNotes notes;
 
   private:
     using Rows = std::map<TaskPlace, std::vector<Cell>>;
@@ -103,6 +126,8 @@ Status add_party_duties(Agenda& agenda);
 Status add_statement_duties(Agenda& agenda);
 // Appeals against stops, and answers that await an office.
 Status add_stop_duties(Agenda& agenda);
+// Overdue series, and editions that wait or were stopped. It reads the notes of the walks above.
+Status add_series_duties(Agenda& agenda);
 // All of the above, which are the rows of `due` and of a plain `waiting`.
 Status add_released_duties(Agenda& agenda);
 // An owner's or operator's own turn in the steps to a listing. Needs one party and the present state.

@@ -12,6 +12,8 @@
 #include "ledger/model/asset_code.h"
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
+#include "node/reports/holding_duties.h"
+#include "node/reports/series_facts.h"
 
 namespace sanquan::reports {
 namespace {
@@ -61,6 +63,38 @@ struct AssetCase {
         };
         for (const std::string& office : deciders(may_assess)) {
             agenda.add(duty, office, about);
+        }
+    }
+
+    // An office's earlier verdict does not cover a series whose description has changed since.
+    [[nodiscard]] Item series_item(std::string_view detail) const {
+        Item about = item(0, detail);
+        about.about = Cell("Your verdict approves it as a series, with its fields and frequency.",
+                           "贵方的结论即为对该系列的字段与更新频率的批准。");
+        return about;
+    }
+
+    void add_series_approval(const Offices& secrecy) const {
+        const SeriesLacks lacks = series_lacks(agenda.state, agenda.source.context, code);
+        if (lacks.grading && asset.level_reviewed()) {
+            const auto may_assess = [&](const contracts::Context& office) {
+                return assessor(agenda.state, office, code, asset).passed();
+            };
+            for (const std::string& office : deciders(may_assess)) {
+                agenda.add(Duty::kGrade, office, series_item(contracts::name_of(asset.level())));
+            }
+        }
+        // Any other state of the review has its item from add_reviews.
+        const wire::ReviewMark* last = contracts::find_review(asset, wire::SECRECY);
+        if (!lacks.review || asset.level() >= wire::CORE || last == nullptr || !last->passed() ||
+            (agenda.is_near_or_past(last->valid_until_ms()) && asset.stage() >= wire::PROCESSED)) {
+            return;
+        }
+        for (const std::string& reviewer : secrecy) {
+            if (contracts::share_of(asset, reviewer) == 0) {
+                agenda.add(Duty::kReview, reviewer,
+                           series_item(wire::ReviewKind_Name(wire::SECRECY)));
+            }
         }
     }
 
@@ -195,16 +229,19 @@ void add_objection(Agenda& agenda, const std::string& path,
 }
 
 void add_grant(Agenda& agenda, const std::string& id, const wire::GrantRecord& grant) {
+    note_licence(agenda, id, grant);
     if (grant.revoked_ms() != 0 || !agenda.is_near_or_past(grant.valid_until_ms()) ||
         !(agenda.asks_about(grant.holder()) || agenda.asks_about(grant.grantor()))) {
         return;
     }
     const contracts::Context& now = agenda.source.context;
-    const Item item{keys::grant(id), id, grant.asset(), paid_until(agenda.state, now, id, grant)};
+    Item item{keys::grant(id), id, grant.asset(), paid_until(agenda.state, now, id, grant)};
     if (!agenda.ends_soon(item.deadline_ms) ||
-        chain_in_force(agenda.state, now, contracts::term_chain(agenda.state, id)).refused()) {
+        chain_in_force(agenda.state, now, contracts::term_chain(agenda.state, id)).refused() ||
+        is_end_covered(agenda, grant, item.deadline_ms)) {
         return;
     }
+    suggest_renewal(agenda, grant, item);
     agenda.add(Duty::kGrantEnds, grant.holder(), item);
     if (grant.order().empty() && grant.grantor() != grant.holder()) {
         agenda.add(Duty::kGrantEnds, grant.grantor(), item);
@@ -224,6 +261,7 @@ Status add_asset_duties(Agenda& agenda) {
             const AssetCase matter{agenda, code, asset};
             matter.add_registration();
             matter.add_reviews(secrecy, security);
+            matter.add_series_approval(secrecy);
         }
     };
     SANQUAN_TRY(agenda.source.each<wire::AssetRecord>("asset/", add_asset));

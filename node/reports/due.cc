@@ -1,5 +1,6 @@
 // The report `due`, and the reader's own part of it.
 #include "node/reports/agenda.h"
+#include "node/reports/holding_duties.h"
 
 namespace sanquan::reports {
 namespace {
@@ -18,7 +19,9 @@ Status add_released_duties(Agenda& agenda) {
     SANQUAN_TRY(add_market_duties(agenda));
     SANQUAN_TRY(add_asset_duties(agenda));
     SANQUAN_TRY(add_statement_duties(agenda));
-    return add_stop_duties(agenda);
+    SANQUAN_TRY(add_stop_duties(agenda));
+    add_holding_duties(agenda);
+    return agenda.has_holdings() ? add_series_duties(agenda) : Status();
 }
 
 Result<Tables> due(const Source& source, const Options& options) {

@@ -12,6 +12,7 @@
 #include "contracts/market/meter_split.h"
 #include "contracts/market/meters.h"
 #include "contracts/market/ownership_orders.h"
+#include "contracts/market/plans.h"
 #include "contracts/market/price_hold.h"
 #include "contracts/market/sealed_orders.h"
 #include "contracts/market/stranded_orders.h"
@@ -24,6 +25,8 @@
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
+#include "node/reports/listing_ends.h"
+#include "node/reports/purchase_advice.h"
 
 namespace sanquan::reports {
 namespace {
@@ -35,6 +38,9 @@ void add_listing(Agenda& agenda, const std::string& id, const wire::ListingRecor
     const auto& terms = listing.terms();
     const Item item{keys::listing(id),      id, terms.asset(),
                     terms.valid_until_ms(), {}, terms.price()};
+    if (agenda.has_holdings()) {
+        agenda.notes.offers[terms.asset()].push_back(id);
+    }
     if (listing.status() == wire::COMPLIANCE_CHECK) {
         Item check = item;
         if (contracts::policy_applies(agenda.state, agenda.source.context.height)) {
@@ -47,7 +53,7 @@ void add_listing(Agenda& agenda, const std::string& id, const wire::ListingRecor
             agenda.add(Duty::kApprove, supervisor, check);
         }
     } else if (agenda.ends_soon(terms.valid_until_ms())) {
-        agenda.add(Duty::kListingEnds, listing.seller(), item);
+        agenda.notes.ending.push_back(id);
     }
 }
 
@@ -65,6 +71,7 @@ void add_negotiation(Agenda& agenda, const std::string& id,
                                       {wire::VERIFIED, true, "CONCLUDE"}};
     const auto* turn = std::ranges::find(kTurns, negotiation.state(), &Turn::state);
     if (turn == std::end(kTurns)) {
+        add_agreed_price(agenda, id, negotiation);
         return;
     }
     const auto listing = contracts::find_listing(agenda.state, negotiation.listing()).record;
@@ -78,11 +85,13 @@ void add_negotiation(Agenda& agenda, const std::string& id,
 
 // Adds the step that a sealed order waits for in place of a plain delivery or acceptance. False if it waits for none.
 bool add_sealed_step(Agenda& agenda, const wire::OrderRecord& order, TimeMs complaint_ends) {
+    // `buy LISTING` would order again if this order has a reference of the buyer's choice, or is a renewal.
+    const bool names_order = agenda.has_holdings() || contracts::sells_ownership(order);
     Item item{keys::order(order.id()),
               order.id(),
               order.asset(),
               0,
-              contracts::sells_ownership(order) ? order.id() : order.listing(),
+              names_order ? order.id() : order.listing(),
               order.price()};
     const auto add = [&](Duty duty, const std::string& party, std::uint64_t deadline_ms) {
         item.deadline_ms = deadline_ms;
@@ -178,6 +187,12 @@ void add_deposit(Agenda& agenda, const std::string& id, const wire::DepositRecor
         }
     } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         add_complaint_duties(agenda, order);
+    } else if (contracts::plan_of(agenda.state, order.listing())->plan().subscription()) {
+        // Its buyer is warned when editions fail to come, instead of before the last month is paid.
+        if (const Amount due = months_due(agenda.state, now, order); !due.is_zero()) {
+            item.price = contracts::make_money(deposit.price().currency(), due);
+            agenda.add(Duty::kMonthsDue, order.seller(), item);
+        }
     } else if (fate.refund_basis_points == 0 && agenda.ends_soon(fate.after.value)) {
         // Without the rest, which every claim changes, the item keeps its id and is announced once.
         agenda.add(Duty::kDepositEnds, order.buyer(), {item.key, id, item.asset, fate.after.value});
@@ -252,6 +267,9 @@ bool is_on_offer(const Agenda& agenda, const wire::ListingRecord& listing) {
 
 Status add_market_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "listing/", add_listing));
+    for (const std::string& id : agenda.notes.ending) {
+        add_listing_end(agenda, *contracts::peek_listing(agenda.state, id).record);
+    }
     SANQUAN_TRY(add_each(agenda, "negotiation/", add_negotiation));
     SANQUAN_TRY(add_each(agenda, "agreement/", add_agreement));
     SANQUAN_TRY(add_each(agenda, "meter/", add_meter));

@@ -150,8 +150,13 @@ void add_mandate(Agenda& agenda, const std::string& id, const wire::MandateRecor
 
 void add_key(Agenda& agenda, const std::string& id, const wire::KeyRecord& key) {
     if (key.revoked_ms() == 0 && agenda.ends_soon(key.valid_until_ms())) {
-        agenda.add(Duty::kKeyEnds, key.organisation(),
-                   {keys::organisation(key.organisation()), id, {}, key.valid_until_ms()});
+        Item item{keys::organisation(key.organisation()), id, {}, key.valid_until_ms()};
+        if (agenda.has_holdings()) {
+            const std::string first = "`sanquan key new " + key.organisation() + '`';
+            item.about = Cell(first + " makes the key, and prints this command with its values.",
+                              first + " 生成新密钥，并给出填好参数的下列命令。");
+        }
+        agenda.add(Duty::kKeyEnds, key.organisation(), item);
     }
 }
 

@@ -13,27 +13,6 @@
 namespace sanquan::reports {
 namespace {
 
-bool would_be_done(const ReadView& view, const contracts::Context& now,
-                   const wire::Operation& operation) {
-    const std::set<std::string> signers{now.sender};
-    const contracts::Context alone{now.chain, now.height, now.time, now.transaction,
-                                   0,         now.sender, signers,  now.rules};
-    Overlay scratch(view);
-    scratch.begin();
-    return std::holds_alternative<contracts::Outcome>(
-        contracts::execute(operation, alone, scratch).result);
-}
-
-bool may_complain(const ReadView& view, const contracts::Context& now,
-                  const wire::OrderRecord& order) {
-    constexpr std::size_t kEvidenceBytes = 32;
-    wire::Operation operation;
-    operation.mutable_complain()->set_order(order.id());
-    operation.mutable_complain()->set_reason("trial");
-    operation.mutable_complain()->set_evidence(Bytes(kEvidenceBytes, 'e'));
-    return would_be_done(view, now, operation);
-}
-
 bool may_settle_deposit(const ReadView& view, const contracts::Context& now,
                         const wire::OrderRecord& order) {
     wire::Operation operation;
@@ -69,6 +48,27 @@ bool has_ruling_to_appeal(const ReadView& view, const contracts::Context& now,
 }
 
 }  // namespace
+
+bool would_be_done(const ReadView& view, const contracts::Context& now,
+                   const wire::Operation& operation) {
+    const std::set<std::string> signers{now.sender};
+    const contracts::Context alone{now.chain, now.height, now.time, now.transaction,
+                                   0,         now.sender, signers,  now.rules};
+    Overlay scratch(view);
+    scratch.begin();
+    return std::holds_alternative<contracts::Outcome>(
+        contracts::execute(operation, alone, scratch).result);
+}
+
+bool may_complain(const ReadView& view, const contracts::Context& now,
+                  const wire::OrderRecord& order) {
+    constexpr std::size_t kEvidenceBytes = 32;
+    wire::Operation operation;
+    operation.mutable_complain()->set_order(order.id());
+    operation.mutable_complain()->set_reason("trial");
+    operation.mutable_complain()->set_evidence(Bytes(kEvidenceBytes, 'e'));
+    return would_be_done(view, now, operation);
+}
 
 bool may_withdraw_complaint(const ReadView& view, const contracts::Context& now,
                             const wire::OrderRecord& order) {

@@ -6,6 +6,7 @@
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_market.pb.h"
+#include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::reports {
 
@@ -14,9 +15,15 @@ struct Remedy {
     std::string command;  // the reader fills in the capitals
 };
 
-// Both ask about the sender of `now`, and need rules version 4.
+// Whether the rules would carry out the operation if the sender of `now` signed it alone.
+bool would_be_done(const ReadView& view, const contracts::Context& now,
+                   const wire::Operation& operation);
+
+// All three ask about the sender of `now`, and need rules version 4.
 std::vector<Remedy> remedies_for(const ReadView& view, const contracts::Context& now,
                                  const wire::OrderRecord& order);
+bool may_complain(const ReadView& view, const contracts::Context& now,
+                  const wire::OrderRecord& order);
 bool may_withdraw_complaint(const ReadView& view, const contracts::Context& now,
                             const wire::OrderRecord& order);
 

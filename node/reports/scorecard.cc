@@ -8,6 +8,7 @@
 #include "contracts/market/market_rules.h"
 #include "node/reports/census.h"
 #include "node/reports/figures.h"
+#include "node/reports/journal/row_table.h"
 #include "node/reports/reports.h"
 
 namespace sanquan::reports {
@@ -88,7 +89,7 @@ Result<Services> measure_services(const Source& source) {
             found->second.delivered += row.kind == kDelivery ? 1U : 0U;
             found->second.complaints += row.operation == "complain" ? 1U : 0U;
             found->second.settled += row.kind == kSettlement ? 1U : 0U;
-            found->second.refunded += row.kind == kRefund ? 1U : 0U;
+            found->second.refunded += row.kind == kRefund && !is_sellers_refund(row) ? 1U : 0U;
         }
     };
     SANQUAN_TRY(

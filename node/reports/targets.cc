@@ -9,9 +9,11 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/policy/batches.h"
+#include "contracts/rights/editions.h"
 #include "ledger/base/rfc3339.h"
 #include "node/reports/census.h"
 #include "node/reports/reports.h"
+#include "node/reports/series_facts.h"
 #include "node/reports/statement_rows.h"
 
 namespace sanquan::reports {
@@ -67,8 +69,27 @@ Result<std::set<std::string>> punctual_assets(const Source& source, bool recorde
     return assets;
 }
 
+// The ledger sees for itself whether a series came as promised, so that overrides what its collector attests.
+Status judge_series(const Source& source, std::set<std::string>& punctual) {
+    return source.each<wire::SeriesRecord>("series/", [&](const std::string& code,
+                                                          const wire::SeriesRecord& series) {
+        if (series.period_ms() == 0 || series.editions() == 0) {
+            return;
+        }
+        const std::uint64_t owed = std::uint64_t{series.on_time()} + series.late();
+        if (owed > 0 && series.late() <= owed / kHeartbeatsPerMiss &&
+            overdue_since_ms(series, source.context.time) == 0) {
+            punctual.insert(code);
+        } else if (contracts::find_edition(source.state, code, series.editions())->size() != 0) {
+            // A collector that describes no editions has promised only its heartbeats.
+            punctual.erase(code);
+        }
+    });
+}
+
 Result<Datasets> all_datasets(const Source& source, bool recorded_only) {
-    SANQUAN_TRY_ASSIGN(const auto punctual, punctual_assets(source, recorded_only));
+    SANQUAN_TRY_ASSIGN(auto punctual, punctual_assets(source, recorded_only));
+    SANQUAN_TRY(judge_series(source, punctual));
     SANQUAN_TRY_ASSIGN(const auto sectors, count_datasets(source, punctual));
     Datasets all;
     for (const auto& entry : sectors) {

@@ -32,6 +32,11 @@ std::string row_text(const Context& context, const json::object& row) {
     Directory& directory = context.directory();
     std::string text = visible(member_text(
         row, context.chinese && row.contains("sentence_zh") ? "sentence_zh" : "sentence"));
+    if (const std::string about =
+            member_text(row, context.chinese && row.contains("about_zh") ? "about_zh" : "about");
+        !about.empty()) {
+        text.append("\n  ").append(visible(about));
+    }
     const auto line = [&](const char* field, const char* english, const char* chinese,
                           const auto& shown) {
         if (const std::string value = member_text(row, field); !value.empty()) {
@@ -89,6 +94,13 @@ constexpr auto kOrderSteps = std::to_array<OrderStep>({
 // Empty if the row is not a step of an order.
 std::string order_sentence(const Context& context, const json::object& row) {
     const std::string kind = member_text(row, "kind");
+    if (kind == "refund" && member_text(row, "operation") == "refund_order") {
+        return context.say(
+            "The seller gave back {0} of order {1}. The licence runs on.",
+            "卖方就订单 {1} 退还 {0}，许可继续有效。",
+            context.directory().money(member_text(row, "amount"), member_text(row, "currency")),
+            member_text(row, "subject"));
+    }
     const auto* step = std::ranges::find(kOrderSteps, kind, &OrderStep::kind);
     return step == kOrderSteps.end()
                ? std::string()
@@ -125,7 +137,8 @@ json::object told_row(const json::object& row, const std::string& sentence) {
     for (const char* field : {"time", "asset", "seller", "buyer", "reference"}) {
         told[field] = member_text(row, field);
     }
-    if (!member_text(row, "asset").empty()) {
+    // The amount of a seller's refund is not the price.
+    if (!member_text(row, "asset").empty() && member_text(row, "operation") != "refund_order") {
         told["price"] = member_text(row, "amount");
         told["currency"] = member_text(row, "currency");
     }

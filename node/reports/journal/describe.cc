@@ -153,6 +153,22 @@ void read_order(const wire::OrderRecord& order, Row& row) {
     }
 }
 
+// What the operations on series and holdings say beyond the usual fields.
+void read_particulars(const wire::Operation& operation, Row& row) {
+    if (operation.has_refund_order()) {
+        set_money(row, operation.refund_order().money());
+        row.detail = "BY_SELLER";
+    } else if (operation.has_change_edition()) {
+        add_detail(row, std::to_string(operation.change_edition().edition()));
+    } else if (operation.has_change_series()) {
+        add_party(row, operation.change_series().publisher());
+    } else if (operation.has_report_delivery()) {
+        add_detail(row, operation.report_delivery().failing() ? "UNDELIVERABLE" : "DELIVERABLE");
+    } else if (!operation.place_order().renews().empty()) {
+        add_detail(row, "RENEWS " + operation.place_order().renews());
+    }
+}
+
 void read_record(const Message& terms, const ReadView& state, Row& row) {
     const std::string order = row.kind == Kind::kOrder ? row.subject : text_field(terms, "order");
     if (!order.empty()) {
@@ -310,6 +326,7 @@ void describe_any(const wire::Operation& operation, const ReadView& state, Row& 
         read_agreement(operation, state, row);
     } else if (row.kind != Kind::kRefusal) {
         read_record(terms, state, row);
+        read_particulars(operation, row);
     } else if (row.asset.empty() && !row.subject.empty()) {
         row.asset = asset_known_to_sender(state, row);
     }

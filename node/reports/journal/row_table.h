@@ -20,6 +20,11 @@ inline bool is_claim(const Row& row) {
     return row.kind != Kind::kRefusal && row.operation == "claim_meter";
 }
 
+// The licence runs on after such a refund.
+inline bool is_sellers_refund(const Row& row) {
+    return row.kind == Kind::kRefund && row.operation == "refund_order";
+}
+
 // A party's money in one currency, part of the way through a statement.
 struct Account {
     std::string party;
@@ -30,10 +35,11 @@ struct Account {
     std::optional<Place> last = {};  // the row that was booked last
 
     // Calls are paid from a deposit or in advance. They move no balance of the buyer, but both parties' statements list them.
+    // So they do a refund that the seller draws wholly from a deposit.
     [[nodiscard]] bool lists(const Row& row) const {
         return row.currency == currency &&
-               (row.movement_of(party) != nullptr ||
-                (is_claim(row) && (party == row.buyer || party == row.seller)));
+               (row.movement_of(party) != nullptr || ((is_claim(row) || is_sellers_refund(row)) &&
+                                                      (party == row.buyer || party == row.seller)));
     }
     [[nodiscard]] std::vector<Cell> opening_cells(Height height) const;
     // Books a row that the account lists, and returns its line; kAmountOverflow, kAmountUnderflow.

@@ -1,9 +1,11 @@
 #include "node/reports/journal/running_totals.h"
 
+#include <cstdint>
 #include <string>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/rights/editions.h"
 #include "contracts/trade_log.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/meter_keys.h"
@@ -54,12 +56,30 @@ void count_deposit(const wire::DepositRecord& before, const ReadView& state, Row
     }
 }
 
+void count_edition(std::uint32_t before, const ReadView& state, Row& row) {
+    const std::uint32_t number = contracts::series_of(state, row.asset)->editions();
+    if (number == before) {
+        return;
+    }
+    row.detail = "EDITION " + std::to_string(number);
+    if (const std::uint32_t replaces =
+            contracts::find_edition(state, row.asset, number)->replaces();
+        replaces != 0) {
+        row.detail += " REPLACES " + std::to_string(replaces);
+    }
+}
+
 }  // namespace
 
 RunningTotals::RunningTotals(const wire::Operation& operation, const ReadView& before) {
     if (operation.has_claim_meter()) {
         meter_ = contracts::load<wire::MeterRecord>(before,
                                                     keys::meter(operation.claim_meter().meter()));
+    } else if (operation.has_record_collection() || operation.process_asset().has_edition()) {
+        const std::string& asset = operation.has_record_collection()
+                                       ? operation.record_collection().asset()
+                                       : operation.process_asset().asset();
+        editions_ = contracts::series_of(before, asset)->editions();
     } else if (const std::string& order = order_settled_by(operation); !order.empty()) {
         deposit_ = contracts::load<wire::DepositRecord>(before, keys::deposit(order));
     }
@@ -70,6 +90,8 @@ void RunningTotals::count(const ReadView& after, Row& row) const {
         count_claim(*meter_, after, row);
     } else if (deposit_) {
         count_deposit(*deposit_, after, row);
+    } else if (editions_) {
+        count_edition(*editions_, after, row);
     }
 }
 

@@ -1,6 +1,7 @@
 #include "node/reports/steps/office_steps.h"
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "contracts/assets/office_limits.h"
@@ -11,8 +12,10 @@
 #include "contracts/rights/asset_life_cycle.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/series_facts.h"
 
 namespace sanquan::steps {
 namespace {
@@ -74,14 +77,19 @@ void take_obstacles(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
 }
 
 void take_grading(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
-    if (asset.level_reviewed()) {
+    const Question& question = rehearsal.question;
+    if (asset.level_reviewed() &&
+        !reports::series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).grading) {
         rehearsal.done(Kind::kGrade);
         return;
     }
-    Step step{.kind = Kind::kGrade,
-              .by = assessors(rehearsal, asset, asset.notice_ends_ms()),
-              .needs = {"evidence"}};
-    step.operation.mutable_review_grading()->set_asset(rehearsal.question.asset);
+    Step step{.kind = Kind::kGrade, .needs = {"evidence"}};
+    // Nobody stands in for a second grading.
+    step.by = asset.level_reviewed() ? rehearsal.offices([&](const contracts::Context& office) {
+        return assessor(question.state, office, question.asset, asset).passed();
+    })
+                                     : assessors(rehearsal, asset, asset.notice_ends_ms());
+    step.operation.mutable_review_grading()->set_asset(question.asset);
     step.operation.mutable_review_grading()->set_level(asset.level());
     wire::Operation move = step.operation;
     move.mutable_review_grading()->set_evidence(Bytes(kDigestBytes, 'x'));
@@ -115,7 +123,11 @@ void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Rev
     const Question& question = rehearsal.question;
     const std::string of_source = review.kind == wire::SECTOR_REVIEW ? review.sector : "";
     const wire::ReviewMark* mark = contracts::find_review(asset, review.kind, of_source);
-    if (mark != nullptr && mark->passed() && rehearsal.time_ms() < mark->valid_until_ms()) {
+    const bool is_owed_to_series =
+        review.kind == wire::SECRECY &&
+        reports::series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).review;
+    if (mark != nullptr && mark->passed() && rehearsal.time_ms() < mark->valid_until_ms() &&
+        !is_owed_to_series) {
         rehearsal.done(review.step);
         return;
     }
@@ -148,6 +160,38 @@ void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Rev
         state == State::kReady && (rehearsal.awaits_content() || is_pointless)) {
         state = State::kLater;
     }
+}
+
+void take_edition(Rehearsal& rehearsal, std::uint32_t number, std::vector<std::string> by) {
+    const wire::Operation move = reports::edition_approval(rehearsal.question.asset, number);
+    rehearsal.play({.kind = Kind::kEditionReview,
+                    .by = std::move(by),
+                    .detail = std::to_string(number),
+                    .operation = move},
+                   move);
+}
+
+// Each decision stands alone, so the reader's own are tried without a rehearsal.
+std::vector<Step> own_edition_steps(const Question& question) {
+    const Rehearsal present(question);
+    const auto series = contracts::series_of(question.state, question.asset);
+    std::vector<Step> steps;
+    const auto add = [&](Kind kind, std::uint32_t number) {
+        if (reports::may_decide_edition(question.state, present.now(), question.asset, number)) {
+            steps.push_back({.kind = kind,
+                             .state = State::kReady,
+                             .by = {question.reader},
+                             .detail = std::to_string(number),
+                             .operation = reports::edition_approval(question.asset, number)});
+        }
+    };
+    for (const std::uint32_t number : series->waiting()) {
+        add(Kind::kEditionReview, number);
+    }
+    for (const std::uint32_t number : series->appealed()) {
+        add(Kind::kEditionAppeal, number);
+    }
+    return steps;
 }
 
 std::vector<Step> readers_own(Rehearsal& rehearsal) {
@@ -196,6 +240,24 @@ void take_reviews(Rehearsal& rehearsal, const std::vector<std::string>& purposes
     }
 }
 
+void take_first_edition(Rehearsal& rehearsal) {
+    const Question& question = rehearsal.question;
+    const auto series = contracts::series_of(rehearsal.scratch(), question.asset);
+    if (series->waiting().empty() ||
+        contracts::newest_on_sale(rehearsal.scratch(), question.asset) != 0) {
+        return;
+    }
+    const auto edition =
+        contracts::find_edition(rehearsal.scratch(), question.asset, series->waiting(0));
+    for (const int role : edition->awaits()) {
+        take_edition(rehearsal, edition->number(),
+                     rehearsal.offices([&](const contracts::Context& office) {
+                         return reports::holds_office_for(question.state, office, question.asset,
+                                                          static_cast<wire::Role>(role));
+                     }));
+    }
+}
+
 void take_approval(Rehearsal& rehearsal, const wire::ListingRecord& listing) {
     Step step{Kind::kApprove};
     const std::string& exchange = listing.terms().exchange();
@@ -219,7 +281,9 @@ std::vector<Step> office_steps(const Question& question) {
     Rehearsal rehearsal(question);
     take_certification(rehearsal);
     take_reviews(rehearsal, {});
-    return readers_own(rehearsal);
+    std::vector<Step> steps = readers_own(rehearsal);
+    std::ranges::move(own_edition_steps(question), std::back_inserter(steps));
+    return steps;
 }
 
 std::vector<Step> approval_steps(const Question& question, const wire::ListingRecord& listing) {

@@ -13,6 +13,9 @@ void take_certification(Rehearsal& rehearsal);
 
 void take_reviews(Rehearsal& rehearsal, const std::vector<std::string>& purposes);
 
+// The review of a series' oldest waiting edition, if no other is on sale.
+void take_first_edition(Rehearsal& rehearsal);
+
 void take_approval(Rehearsal& rehearsal, const wire::ListingRecord& listing);
 
 }  // namespace sanquan::steps

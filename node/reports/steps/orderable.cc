@@ -2,6 +2,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/gate/gate.h"
+#include "contracts/market/holding.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -49,6 +50,11 @@ contracts::Verdict check_orderable(const ReadView& state, const contracts::Conte
     // The exchange stands in for the buyer, because it is registered and is never the seller.
     const auto licence = contracts::usage_terms(listing, terms.exchange(), context.time);
     SANQUAN_TRY_PASS(contracts::check_grant({licence, seller, 0, "any order"}, context, state));
+    if (context.has(contracts::Change::kEditions)) {
+        const contracts::Context as_buyer{context.chain,    context.height,  context.time, {}, 0,
+                                          terms.exchange(), context.signers, context.rules};
+        SANQUAN_TRY_PASS(check_holding(state, as_buyer, listing, wire::PlaceOrder()));
+    }
     if (!context.has(contracts::Change::kStopsEnd)) {
         return contracts::kPass;
     }

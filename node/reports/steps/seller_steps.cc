@@ -54,6 +54,7 @@ class SellerSteps {
             take_stages();
             take_reviews(rehearsal_, way_.listing ? contracts::purposes_of(way_.listing->terms())
                                                   : question_.intent.purposes);
+            take_first_edition(rehearsal_);
             take_market();
             take_service();
         }

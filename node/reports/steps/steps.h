@@ -86,7 +86,7 @@ struct Way {
 // Every step in order, including those that are done.
 Way find_way(const Question& question);
 
-// The gradings, certificates and reviews that the reader can sign now, or when the notice ends.
+// The gradings, certificates, reviews and decisions on editions that the reader can sign now, or when the notice ends.
 std::vector<Step> office_steps(const Question& question);
 
 // The same for the approval of one listing.

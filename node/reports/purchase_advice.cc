@@ -1,0 +1,127 @@
+#include "node/reports/purchase_advice.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+
+#include "contracts/market/market_rules.h"
+#include "contracts/market/plans.h"
+#include "contracts/market/private_offers.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/rights/grant_chain.h"
+#include "ledger/model/state_keys.h"
+
+namespace sanquan::reports {
+namespace {
+
+// " --plan NAME", or nothing for a plan without a name. SECURITY: sellers choose the name, and buyers paste it into a shell.
+std::string plan_flag(const wire::Plan& plan) {
+    const auto is_plain = [](char letter) {
+        return (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z') ||
+               (letter >= '0' && letter <= '9');
+    };
+    if (std::ranges::all_of(plan.name(), is_plain)) {
+        return plan.name().empty() ? "" : " --plan " + plan.name();
+    }
+    std::string quoted = " --plan='";
+    for (const char letter : plan.name()) {
+        quoted.append(letter == '\'' ? R"('\'')" : std::string(1, letter));
+    }
+    return quoted + '\'';
+}
+
+std::string first_purchase_command(const ReadView& state, const std::string& listing) {
+    if (contracts::find_call_offer(state, listing) != nullptr) {
+        return "sanquan call " + listing + " ROUTE";
+    }
+    const bool is_series = contracts::plan_of(state, listing)->plan().subscription();
+    return "sanquan buy " + listing + (is_series ? " -o FOLDER/" : " -o FILE");
+}
+
+}  // namespace
+
+std::uint64_t selling_right_end_ms(const ReadView& state, const wire::ListingRecord& listing) {
+    const std::string& grant = listing.terms().grant();
+    return grant.empty() ? UINT64_MAX : contracts::load_term(state, grant).valid_until_ms();
+}
+
+std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holder,
+                                  const contracts::Holding& holding, const std::string& listing) {
+    if (holding.renews.empty()) {
+        return std::nullopt;
+    }
+    const wire::Plan plan = contracts::plan_of(agenda.state, listing)->plan();
+    const bool is_same_plan = listing == holding.listing;
+    if (plan.trial() || (!is_same_plan && plan.name().empty())) {
+        return std::nullopt;
+    }
+    wire::ListingRecord record = contracts::find_listing(agenda.state, listing).record;
+    const contracts::Context now = agenda.as(holder);
+    wire::PlaceOrder order;
+    order.set_listing(listing);
+    order.set_renews(holding.renews);
+    if (require_open(agenda.state, now, record).refused() ||
+        require_selling_right(agenda.state, now, record.terms(), record.seller()).refused() ||
+        selling_right_end_ms(agenda.state, record) - record.terms().licence_term_ms() <
+            std::max(holding.until_ms, agenda.now_ms) ||
+        check_holding(agenda.state, now, record, order).refused()) {
+        return std::nullopt;
+    }
+    std::string command = "sanquan renew " + record.terms().asset();
+    command.append(is_same_plan ? "" : plan_flag(plan));
+    return Renewal{std::move(record), std::move(command)};
+}
+
+std::optional<Renewal> any_renewal(const Agenda& agenda, const std::string& asset,
+                                   const std::string& holder, const contracts::Holding& holding) {
+    auto found = renewal_on(agenda, holder, holding, holding.listing);
+    const auto offers = agenda.notes.offers.find(asset);
+    if (found || offers == agenda.notes.offers.end()) {
+        return found;
+    }
+    // The shortest term commits the customer least.
+    for (const std::string& listing : offers->second) {
+        auto other = renewal_on(agenda, holder, holding, listing);
+        if (other && (!found || other->listing.terms().licence_term_ms() <
+                                    found->listing.terms().licence_term_ms())) {
+            found = std::move(other);
+        }
+    }
+    return found;
+}
+
+void add_agreed_price(Agenda& agenda, const std::string& id,
+                      const wire::NegotiationRecord& negotiation) {
+    const std::string& buyer = negotiation.consumer();
+    if (!agenda.has_holdings() || negotiation.state() != wire::FINALIZED || negotiation.used() ||
+        !agenda.asks_about(buyer)) {
+        return;
+    }
+    const contracts::Context now = agenda.as(buyer);
+    const auto listing = contracts::find_listing(agenda.state, negotiation.listing()).record;
+    if (require_open(agenda.state, now, listing).refused() ||
+        require_offer_open(agenda.state, now, id).refused()) {
+        return;
+    }
+    const auto offer = contracts::find_private_offer(agenda.state, id);
+    const wire::CreateListing& terms = listing.terms();
+    Item item{keys::negotiation(id),
+              id,
+              terms.asset(),
+              std::min(terms.valid_until_ms(), offer ? offer->valid_until_ms() : UINT64_MAX),
+              listing.id(),
+              negotiation.price()};
+    const contracts::Holding holding = holding_of(agenda.state, now, terms.asset(), buyer);
+    if (const auto renewal = renewal_on(agenda, buyer, holding, listing.id())) {
+        item.command = renewal->command;
+    } else {
+        // Without a new reference, the command would only continue the earlier purchase.
+        item.command = first_purchase_command(agenda.state, listing.id()) +
+                       (holding.licences.empty() ? "" : " --reference " + id);
+    }
+    agenda.add(offer ? Duty::kPrivateOffer : Duty::kAgreedPrice, buyer, item);
+}
+
+}  // namespace sanquan::reports

@@ -1,0 +1,51 @@
+#include "node/reports/series_facts.h"
+
+#include <string>
+
+#include "contracts/core/checks.h"
+#include "contracts/rights/editions.h"
+#include "ledger/model/asset_code.h"
+#include "node/reports/remedies.h"
+
+namespace sanquan::reports {
+
+SeriesLacks series_lacks(const ReadView& state, const contracts::Context& now,
+                         const std::string& code) {
+    if (!now.has(contracts::Change::kEditions)) {
+        return {};
+    }
+    const contracts::SeriesApproval approval = approval_of_series(state, now, code);
+    return {approval.is_live && !approval.is_graded, approval.is_live && !approval.is_reviewed};
+}
+
+std::uint64_t overdue_since_ms(const wire::SeriesRecord& series, TimeMs now) {
+    const TimeMs due = contracts::next_edition_due(series);
+    return now > due ? due.value : 0;
+}
+
+bool holds_office_for(const ReadView& state, const contracts::Context& office,
+                      const std::string& code, wire::Role role) {
+    return holds_role(state, office, office.sender, role,
+                      role == wire::SECTOR_AUTHORITY ? std::string(sector_of(code)) : "");
+}
+
+wire::Operation edition_approval(const std::string& code, std::uint32_t number) {
+    wire::Operation operation;
+    wire::ChangeEdition& change = *operation.mutable_change_edition();
+    change.set_asset(code);
+    change.set_edition(number);
+    change.set_change(wire::APPROVE_EDITION);
+    return operation;
+}
+
+bool may_decide_edition(const ReadView& state, const contracts::Context& office,
+                        const std::string& code, std::uint32_t number) {
+    const auto edition = contracts::find_edition(state, code, number);
+    // The office that stopped an edition may lift the stop too, but the appeal is not its task.
+    const bool is_its_task = edition->status() == wire::EDITION_WAITING ||
+                             (office.sender != edition->stop().by() &&
+                              holds_role(state, office, office.sender, wire::LEADING_GROUP));
+    return is_its_task && would_be_done(state, office, edition_approval(code, number));
+}
+
+}  // namespace sanquan::reports

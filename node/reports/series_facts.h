@@ -1,0 +1,34 @@
+// What steps, tasks and reports all ask about a series and its editions. Pure.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/edition.pb.h"
+#include "ledger/codec/transaction.pb.h"
+
+namespace sanquan::reports {
+
+// The approvals that live data still needs as a series. Other data, and any before rules version 4, needs none.
+struct SeriesLacks {
+    bool grading = false;
+    bool review = false;
+};
+SeriesLacks series_lacks(const ReadView& state, const contracts::Context& now,
+                         const std::string& code);
+
+// Since when the series' next edition is late, in milliseconds; 0 if it is not.
+std::uint64_t overdue_since_ms(const wire::SeriesRecord& series, TimeMs now);
+
+// Whether the sender holds the role, for the asset's sector if the role has sectors.
+bool holds_office_for(const ReadView& state, const contracts::Context& office,
+                      const std::string& code, wire::Role role);
+
+wire::Operation edition_approval(const std::string& code, std::uint32_t number);
+
+// Whether this waiting edition, or the appeal against its stop, is the sender's to decide now.
+bool may_decide_edition(const ReadView& state, const contracts::Context& office,
+                        const std::string& code, std::uint32_t number);
+
+}  // namespace sanquan::reports
