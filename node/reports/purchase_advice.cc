@@ -16,17 +16,17 @@
 namespace sanquan::reports {
 namespace {
 
-// " --plan NAME", or nothing for a plan without a name. SECURITY: sellers choose the name, and buyers paste it into a shell.
-std::string plan_flag(const wire::Plan& plan) {
+// SECURITY: sellers choose the name, and buyers paste it into a shell.
+std::string plan_flag(const std::string& name) {
     const auto is_plain = [](char letter) {
         return (letter >= 'a' && letter <= 'z') || (letter >= 'A' && letter <= 'Z') ||
-               (letter >= '0' && letter <= '9');
+               (letter >= '0' && letter <= '9') || letter == '-';
     };
-    if (std::ranges::all_of(plan.name(), is_plain)) {
-        return plan.name().empty() ? "" : " --plan " + plan.name();
+    if (std::ranges::all_of(name, is_plain) && !name.starts_with('-')) {
+        return " --plan " + name;
     }
     std::string quoted = " --plan='";
-    for (const char letter : plan.name()) {
+    for (const char letter : name) {
         quoted.append(letter == '\'' ? R"('\'')" : std::string(1, letter));
     }
     return quoted + '\'';
@@ -53,8 +53,7 @@ std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holde
         return std::nullopt;
     }
     const wire::Plan plan = contracts::plan_of(agenda.state, listing)->plan();
-    const bool is_same_plan = listing == holding.listing;
-    if (plan.trial() || (!is_same_plan && plan.name().empty())) {
+    if (plan.trial()) {
         return std::nullopt;
     }
     wire::ListingRecord record = contracts::find_listing(agenda.state, listing).record;
@@ -70,7 +69,9 @@ std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holde
         return std::nullopt;
     }
     std::string command = "sanquan renew " + record.terms().asset();
-    command.append(is_same_plan ? "" : plan_flag(plan));
+    if (listing != holding.listing) {
+        command.append(plan_flag(plan.name().empty() ? listing : plan.name()));
+    }
     return Renewal{std::move(record), std::move(command)};
 }
 

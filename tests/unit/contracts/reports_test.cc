@@ -1,9 +1,12 @@
-// Reports give the figures that docs/JOURNAL.md defines. reports.table runs real operations and asks after each step;
-// the cases here supply journal rows.
+// Reports give the figures that docs/JOURNAL.md defines. reports.table and reminders.table run real operations and ask after
+// each step; the cases here supply journal rows.
 #include "node/reports/reports.h"
+
+#include <google/protobuf/text_format.h>
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -11,7 +14,10 @@
 #include "contracts/core/records.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/journal/derive.h"
+#include "node/reports/journal/row_table.h"
 #include "node/reports/remedies.h"
+#include "node/reports/steps/steps.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/words.h"
 
@@ -85,9 +91,7 @@ Row deal(const char* seller, const char* price, Kind kind = Kind::kSale,
     return row;
 }
 
-}  // namespace
-
-TEST_CASE("Reports follow the ledger step by step", "[reports]") {
+Vocabulary report_words() {
     Vocabulary words = party_words();
     words.functions.merge(market_words().functions);
     words.functions.merge(meter_words().functions);
@@ -126,8 +130,93 @@ TEST_CASE("Reports follow the ledger step by step", "[reports]") {
                                      Words(given.begin() + 1, given.end())));
         };
     }
+    return words;
+}
+
+std::string joined(const Words& words, std::size_t first, const char* separator) {
+    std::string text;
+    for (std::size_t i = first; i < words.size(); ++i) {
+        text.append(i == first ? "" : separator).append(words[i]);
+    }
+    return text;
+}
+
+// ask advice PARTY KIND WORD…: "OK" if the one item of this kind has the command "sanquan WORD…".
+std::string advice(const World& world, const Words& given) {
+    Words found =
+        cells(report_of(reports::due, world, {.party = given[0]}), "due", {"kind", "command"});
+    std::erase_if(found, [&](const std::string& one) { return !one.starts_with(given[1] + ':'); });
+    const std::string all = sorted_list(found);
+    return all == given[1] + ":sanquan " + joined(given, 2, " ") ? "OK" : all;
+}
+
+// ask told PARTY: the kinds that wait within a day, except the end of the table's short review.
+std::string told(const World& world, const Words& given) {
+    Words kinds = cells(report_of(reports::due, world, {.party = given[0], .within_days = 1}),
+                        "due", {"kind"});
+    std::erase(kinds, "review-ends");
+    return sorted_list(kinds);
+}
+
+// ask queue ASSET OFFICE
+std::string queue(const World& world, const Words& given) {
+    const std::set<std::string> offices{given[1]};
+    Words kinds;
+    for (const steps::Step& step :
+         steps::office_steps({world.state(), world.context().block(), given[0], offices, given[1],
+                              steps::Insight::kWhole})) {
+        static const Words words{
+#define SANQUAN_STEP(Name, word, ...) word,
+#include "node/reports/steps/steps.def"
+#undef SANQUAN_STEP
+        };
+        kinds.push_back(words.at(static_cast<std::size_t>(step.kind)));
+    }
+    return sorted_list(kinds);
+}
+
+// ask row SENDER OPERATION: kind, amount, detail and movements of the row that the operation would make, and who books it.
+std::string row_of(const World& world, const Words& given) {
+    journal::FinalBlock block{world.context().height, world.time()};
+    journal::BlockTransaction& transaction = block.transactions.emplace_back();
+    transaction.body.set_sender(given[0]);
+    transaction.receipt.add_results();
+    REQUIRE(google::protobuf::TextFormat::ParseFromString(joined(given, 1, " "),
+                                                          transaction.body.add_operations()));
+    const auto rows = journal::derive_rows(world.chain(), block, world.state(),
+                                           [](const std::string&) { return true; });
+    REQUIRE(rows.has_value());
+    const Row& row = rows->front();
+    std::string text = std::string(word_of(row.kind)) + ':' +
+                       row.amount.value_or(Amount()).to_string() + ':' + row.detail;
+    std::ranges::replace(text, ' ', '_');
+    for (const char* party : {"OW1", "OW2", "PC"}) {
+        if (journal::Account{party, "CNY"}.lists(row)) {
+            const journal::Movement* moved = row.movement_of(party);
+            text.append(",").append(party);
+            if (moved != nullptr) {
+                text.append(moved->is_debit ? "-" : "+").append(moved->amount.to_string());
+            }
+        }
+    }
+    return text;
+}
+
+}  // namespace
+
+TEST_CASE("Reports follow the ledger step by step", "[reports]") {
+    CHECK_FALSE(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reports.table", report_words())
+                    .empty());
+}
+
+TEST_CASE("Reports follow a series and its customers", "[reports]") {
+    Vocabulary words = report_words();
+    words.questions.insert({{"advice", advice}, {"told", told}, {"queue", queue}, {"row", row_of}});
+    words.questions["rate"] = [](const World& world, const Words& /*given*/) {
+        return cells(report_of(reports::targets, world), "targets", {"fraction"}).at(1);
+    };
     CHECK_FALSE(
-        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reports.table", words).empty());
+        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reminders.table", words).empty());
 }
 
 TEST_CASE("The market report counts each completed trade of its period once", "[reports]") {
@@ -202,6 +291,8 @@ TEST_CASE("A platform's score follows the formula, and strangers do not see it",
     }
     rows.back().operation = "complain";
     rows.push_back(deal("PC", "1", Kind::kRefund, "S02"));
+    rows.push_back(deal("PC", "1", Kind::kRefund));
+    rows.back().operation = "refund_order";  // its order counts as settled
     // 40 × 2/3 + 30 × 3/4
     CHECK(cells(report_of(reports::scorecard, world, {}, rows), "platforms", {"score"}) ==
           Words{"49.16"});
