@@ -12,6 +12,7 @@
 #include "client/cli/policy/commands.h"
 #include "client/cli/proofs/commands.h"
 #include "client/cli/queries/commands.h"
+#include "client/cli/sell/publish_command.h"
 #include "client/cli/sell/sell_command.h"
 #include "client/cli/serve/commands.h"
 #include "client/cli/shell/command.h"
@@ -28,6 +29,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_status_commands(app, context);
     add_desk_commands(app, context);
     add_sell_command(app, context);
+    add_publish_command(app, context);
     add_watch_command(app, context);
     add_doctor_command(app, context);
     add_explain_command(app, context);

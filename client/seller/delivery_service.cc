@@ -89,8 +89,8 @@ Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& req
         if (!client::is_loopback(request.peer)) {
             return fail(Code::kForbidden, "metrics are for the server's own machine");
         }
-        return plain_response(
-            log_.metrics({limits_.downloads(), shelf_.size(), check_ready().has_value()}));
+        return plain_response(log_.metrics(
+            {limits_.downloads(), shelf_.size(), check_ready().has_value(), offers_.failing()}));
     }
     if (path != "/readyz") {
         return fail(Code::kNoSuchResource, "files are at /v1/files/ASSET");
@@ -128,8 +128,23 @@ Status DeliveryService::check_offered(std::string_view query) {
         SANQUAN_TRY(load_served_api(settings_.folder, download.asset, log_));
         return {};
     }
-    SANQUAN_TRY(shelf_.open(download.asset, content));
+    // A series may have no listed file at all.
+    SANQUAN_TRY(
+        open_file(download, content.empty() ? offers_.offered_content(download.asset) : content));
     return {};
+}
+
+Result<OfferedFile> DeliveryService::open_file(const client::Download& download,
+                                               const std::string& fingerprint) {
+    auto file = shelf_.open(download.asset, fingerprint);
+    if (file) {
+        return file;
+    }
+    offers_.doubt(download.asset);
+    if (download.edition != 0 && info(file.error().code).group != CodeGroup::kOperating) {
+        return fail(Code::kEditionNotServed, fmt::format("edition {}", download.edition));
+    }
+    return file;
 }
 
 Result<Bytes> DeliveryService::permitted_sample(const LoggedRequest& asked) {
@@ -227,7 +242,10 @@ Result<ServerResponse> DeliveryService::prepare_api(const client::Download& down
 
 Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const AccessAnswer& access) {
     const client::Download& download = attempt.parts.question.download;
-    SANQUAN_TRY_ASSIGN(auto file, shelf_.open(download.asset, access.fingerprint));
+    SANQUAN_TRY_ASSIGN(auto file, open_file(download, access.fingerprint));
+    if (settings_.keeps_copies && !(download.order.empty() && download.grant.empty())) {
+        keeper_.keep(download.asset, access.fingerprint, file);
+    }
     const std::size_t salt_bytes = file.salt.size();
     SANQUAN_TRY(download.sealed.empty() ? Status() : sealed_.seal(download, access, file));
     ServerResponse response = file_head(file, access.fingerprint);

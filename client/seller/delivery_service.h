@@ -7,8 +7,10 @@
 
 #include "client/seller/buyer_limits.h"
 #include "client/seller/deposit_collector.h"
+#include "client/seller/edition_keeper.h"
 #include "client/seller/file_body.h"
 #include "client/seller/file_shelf.h"
+#include "client/seller/offer_watch.h"
 #include "client/seller/replay_guard.h"
 #include "client/seller/sealed/sealed_service.h"
 
@@ -19,6 +21,7 @@ struct DeliverySettings {
     LedgerLinkSettings ledger;
     std::size_t downloads_per_buyer = 0;
     TimeMs start;  // older requests are refused
+    bool keeps_copies = true;
 };
 
 class DeliveryService {
@@ -49,6 +52,7 @@ class DeliveryService {
     Status identify(Attempt& attempt);
     Result<ServerResponse> prepare_api(const client::Download& download,
                                        const AccessAnswer& access);
+    Result<OfferedFile> open_file(const client::Download& download, const std::string& fingerprint);
     Result<ServerResponse> prepare_file(Attempt& attempt, const AccessAnswer& access);
 
     DeliverySettings settings_;
@@ -58,7 +62,9 @@ class DeliveryService {
     BuyerLimits limits_;
     FileShelf shelf_;
     SealedService sealed_{settings_.folder, ledger_, shelf_, log_};
-    DepositCollector deposits_{settings_.folder, ledger_, log_};
+    EditionKeeper keeper_{settings_.folder, settings_.ledger.chain.content_hash(), shelf_, log_};
+    OfferWatch offers_{ledger_, shelf_, settings_.keeps_copies ? &keeper_ : nullptr, log_};
+    DepositCollector deposits_{ledger_, log_};
     std::mutex ready_mutex_;
     SteadyTime ready_checked_;
     Status ready_;

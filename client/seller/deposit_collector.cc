@@ -6,7 +6,6 @@
 #include <tuple>
 #include <utility>
 
-#include "client/seller/node_meter_ledger.h"
 #include "client/support/answer.h"
 
 namespace sanquan::seller {
@@ -19,12 +18,8 @@ constexpr std::chrono::hours kRefusedDepositPause{1};
 
 }  // namespace
 
-DepositCollector::DepositCollector(std::filesystem::path folder, LedgerLink& ledger,
-                                   ServiceLog& log)
-    : folder_(std::move(folder)),
-      ledger_(ledger),
-      log_(log),
-      thread_([this](const std::stop_token& stop) { run(stop); }) {}
+DepositCollector::DepositCollector(LedgerLink& ledger, ServiceLog& log)
+    : ledger_(ledger), log_(log), thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
 void DepositCollector::run(const std::stop_token& stop) {
     std::mutex mutex;
@@ -32,9 +27,7 @@ void DepositCollector::run(const std::stop_token& stop) {
     std::condition_variable_any stopping;
     while (!stop.stop_requested()) {
         // An older node knows no deposits, and a ledger that is away shows in /readyz.
-        if (has_sold_calls(folder_)) {
-            std::ignore = collect(stop);
-        }
+        std::ignore = collect(stop);
         stopping.wait_for(lock, stop, kDepositRoundPause, [] { return false; });
     }
 }
@@ -52,8 +45,13 @@ Status DepositCollector::collect(const std::stop_token& stop) {
                 (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
         for (const auto& deposit : member_objects(page, "deposits")) {
             // The seller may still want to contest a refund, so its service never carries one out.
-            if (member_number(deposit, "refund_basis_points") == 0 && !stop.stop_requested()) {
-                SANQUAN_TRY(settle(member_text(deposit, "order")));
+            const bool is_ripe = member_is_true(deposit, "ripe");
+            const bool is_owed = is_ripe ? member_number(deposit, "refund_basis_points") == 0
+                                         : member_number(deposit, "due.amount") > 0;
+            if (is_owed && !stop.stop_requested()) {
+                SANQUAN_TRY(
+                    settle(member_text(deposit, "order"),
+                           is_ripe ? OrderEvent::kDepositSettled : OrderEvent::kMonthsReleased));
             }
         }
         cursor = member_text(page, "next_cursor");
@@ -61,7 +59,7 @@ Status DepositCollector::collect(const std::stop_token& stop) {
     return {};
 }
 
-Status DepositCollector::settle(const std::string& order) {
+Status DepositCollector::settle(const std::string& order, OrderEvent event) {
     if (refused_.contains(order)) {
         return {};
     }
@@ -70,7 +68,7 @@ Status DepositCollector::settle(const std::string& order) {
     SANQUAN_TRY_ASSIGN(const auto transaction, ledger_.sign(std::move(operation)));
     SANQUAN_TRY_ASSIGN(const auto answer, ledger_.submit(transaction));
     if (answer.accepted) {
-        log_.record_order(OrderEvent::kDepositSettled, order);
+        log_.record_order(event, order);
     } else {
         refused_[order] = std::chrono::steady_clock::now();
         log_.warn("",

@@ -1,7 +1,7 @@
-// Settles the deposits that the ledger owes the seller, when the service starts and then every minute. It has a thread of its own.
+// Settles the deposits that the ledger owes the seller, when the service starts and then every minute.
+// That includes the months that a subscription has run. It has a thread of its own.
 #pragma once
 
-#include <filesystem>
 #include <map>
 #include <stop_token>
 #include <string>
@@ -14,14 +14,13 @@ namespace sanquan::seller {
 
 class DepositCollector {
   public:
-    DepositCollector(std::filesystem::path folder, LedgerLink& ledger, ServiceLog& log);
+    DepositCollector(LedgerLink& ledger, ServiceLog& log);
 
   private:
     void run(const std::stop_token& stop);
     Status collect(const std::stop_token& stop);
-    Status settle(const std::string& order);
+    Status settle(const std::string& order, OrderEvent event);
 
-    std::filesystem::path folder_;
     LedgerLink& ledger_;
     ServiceLog& log_;
     std::map<std::string, SteadyTime> refused_;  // by order

@@ -1,8 +1,14 @@
 #include "client/seller/file_shelf.h"
 
 #include <algorithm>
+#include <chrono>
+#include <iterator>
+#include <ranges>
+#include <set>
+#include <tuple>
 
 #include "client/seller/fingerprints.h"
+#include "client/seller/kept_editions.h"
 
 namespace sanquan::seller {
 namespace {
@@ -10,6 +16,39 @@ namespace {
 constexpr std::uint64_t kHashedAtOnceBytesMax = 16U << 20U;
 constexpr std::size_t kWantedFilesMax = 1'000;
 constexpr std::chrono::seconds kListPollInterval{1};
+// BOUND: a request opens only so many of its asset's files, besides the one that last had its fingerprint.
+constexpr std::size_t kLatestFilesTried = 8;
+// Anybody can ask for a fingerprint that no file has, and each look opens all files of the asset.
+constexpr std::chrono::minutes kRecheckPause{10};
+
+struct ListedFileOrder {
+    bool operator()(const ServedFile* left, const ServedFile* right) const {
+        const auto parts = [](const ServedFile* file) {
+            return std::tie(file->asset, file->path.native(), file->store, file->object,
+                            file->salt);
+        };
+        return parts(left) < parts(right);
+    }
+};
+
+std::set<const ServedFile*, ListedFileOrder> entries_of(const ServedFiles& list) {
+    std::set<const ServedFile*, ListedFileOrder> entries;
+    for (const auto& entry : list.files) {
+        entries.insert(&entry.second);
+    }
+    return entries;
+}
+
+// The asset's files that stand last in the list, where a new edition is added; the last one first.
+std::vector<ServedFile> latest_files(const ServedFiles& list, const std::string& asset,
+                                     std::size_t most) {
+    std::vector<ServedFile> files;
+    for (auto entry = std::make_reverse_iterator(list.files.upper_bound(asset));
+         entry != list.files.rend() && entry->first == asset && files.size() < most; ++entry) {
+        files.push_back(entry->second);
+    }
+    return files;
+}
 
 }  // namespace
 
@@ -26,20 +65,28 @@ std::shared_ptr<const ServedFiles> FileShelf::current_list() {
         return list_;
     }
     list_version_ = std::move(version);
-    auto loaded = load_served_files(folder_);
-    if (!loaded) {
+    if (auto loaded = load_served_files(folder_)) {
+        take_list(*std::move(loaded));
+    } else {
         // A slip of the editor must not end the running sales, so the last good list stays.
         log_.warn("", loaded.error());
-        return list_;
     }
-    for (const auto& [asset, file] : loaded->files) {
-        if (!list_->contains(file)) {
+    return list_;
+}
+
+void FileShelf::take_list(ServedFiles list) {
+    const auto before = entries_of(*list_);
+    const auto now = entries_of(list);
+    for (const auto& [asset, file] : std::views::reverse(list.files)) {
+        if (!before.contains(&file)) {
             added_.push_back(file);
+            ++unhashed_[asset];
         }
     }
-    list_ = std::make_shared<ServedFiles>(*std::move(loaded));
+    std::erase_if(found_, [&](const auto& entry) { return !now.contains(&entry.second); });
+    next_recheck_.clear();
+    list_ = std::make_shared<ServedFiles>(std::move(list));
     work_added_.notify_one();
-    return list_;
 }
 
 Result<std::string> FileShelf::fingerprint_of(const ServedFile& file, Source& source) {
@@ -58,34 +105,100 @@ Result<std::string> FileShelf::fingerprint_of(const ServedFile& file, Source& so
     return fail(Code::kFileNotReady);
 }
 
+void FileShelf::note_content(const ServedFile& file, const std::string& fingerprint) {
+    const std::scoped_lock lock(mutex_);
+    found_[{file.asset, fingerprint}] = file;
+}
+
+Result<OfferedFile> FileShelf::open_file(const ServedFiles& list, const ServedFile& file,
+                                         const std::string& fingerprint, bool is_listed) {
+    SANQUAN_TRY_ASSIGN(auto source, open_source(list, file));
+    SANQUAN_TRY_ASSIGN(const std::string found, fingerprint_of(file, *source));
+    if (!fingerprint.empty() && found != fingerprint) {
+        return fail(Code::kFileChanged);
+    }
+    if (is_listed) {
+        note_content(file, found);
+    }
+    return OfferedFile{std::move(source), file.salt, is_listed ? file.path : ""};
+}
+
+std::vector<ServedFile> FileShelf::likely_files(const ServedFiles& list, const Content& content) {
+    auto files = latest_files(list, content.first, kLatestFilesTried);
+    const std::scoped_lock lock(mutex_);
+    if (const auto known = found_.find(content); known != found_.end()) {
+        std::erase(files, known->second);
+        files.insert(files.begin(), known->second);
+    }
+    return files;
+}
+
+// After a miss among many files. Returns whether one that was never hashed may still have the fingerprint.
+bool FileShelf::look_through(const ServedFiles& list, const std::string& asset) {
+    if (latest_files(list, asset, kLatestFilesTried + 1).size() <= kLatestFilesTried) {
+        return false;
+    }
+    const SteadyTime now = std::chrono::steady_clock::now();
+    const std::scoped_lock lock(mutex_);
+    if (unhashed_.contains(asset)) {
+        return true;
+    }
+    // An older file may have been restored since it was hashed.
+    if (SteadyTime& next = next_recheck_[asset]; now >= next && rechecked_.empty()) {
+        next = now + kRecheckPause;
+        std::ranges::move(latest_files(list, asset, list.files.size()),
+                          std::back_inserter(rechecked_));
+        work_added_.notify_one();
+    }
+    return false;
+}
+
 Result<OfferedFile> FileShelf::open(const std::string& asset, const std::string& fingerprint) {
     const auto list = current_list();
     Error refusal{Code::kFileNotServed, "the asset is not in the seller's list of files"};
-    const auto [first, last] = list->files.equal_range(asset);
-    for (auto entry = first; entry != last; ++entry) {
-        const ServedFile& file = entry->second;
-        auto source = open_source(*list, file);
-        const auto found = source ? fingerprint_of(file, **source) : tl::unexpected(source.error());
-        if (found && (fingerprint.empty() || *found == fingerprint)) {
-            return OfferedFile{*std::move(source), file.salt};
+    if (const auto kept = find_kept_edition(folder_, asset, fingerprint)) {
+        auto opened = open_file(*list, *kept, fingerprint, /*is_listed=*/false);
+        if (opened) {
+            return opened;
+        }
+        refusal = opened.error();
+    }
+    for (const ServedFile& file : likely_files(*list, {asset, fingerprint})) {
+        auto opened = open_file(*list, file, fingerprint, /*is_listed=*/true);
+        if (opened) {
+            return opened;
         }
         // Among several files, the buyer hears of one that may still come.
         if (info(refusal.code).group != CodeGroup::kOperating) {
-            refusal = found ? Error{Code::kFileChanged, {}} : found.error();
+            refusal = opened.error();
         }
     }
-    return tl::unexpected(std::move(refusal));
+    return look_through(*list, asset) ? fail(Code::kFileNotReady)
+                                      : tl::unexpected(std::move(refusal));
+}
+
+ListedPlaces FileShelf::places_of(const std::string& asset) {
+    ListedPlaces places;
+    for (const ServedFile& file : latest_files(*current_list(), asset, kLatestFilesTried)) {
+        (file.store.empty() ? places.is_local : places.is_remote) = true;
+    }
+    const std::scoped_lock lock(mutex_);
+    places.is_being_hashed = unhashed_.contains(asset);
+    return places;
 }
 
 void FileShelf::hash_files(const std::stop_token& stop) {
+    const auto has_work = [this] {
+        return !wanted_.empty() || !added_.empty() || !rechecked_.empty();
+    };
     while (!stop.stop_requested()) {
         current_list();
         std::unique_lock lock(mutex_);
-        if (!work_added_.wait_for(lock, stop, kListPollInterval,
-                                  [this] { return !wanted_.empty() || !added_.empty(); })) {
+        if (!work_added_.wait_for(lock, stop, kListPollInterval, has_work)) {
             continue;
         }
-        auto& queue = wanted_.empty() ? added_ : wanted_;
+        auto& unwanted = added_.empty() ? rechecked_ : added_;
+        auto& queue = wanted_.empty() ? unwanted : wanted_;
         const ServedFile file = std::move(queue.front());
         queue.pop_front();
         const auto list = list_;
@@ -95,8 +208,16 @@ void FileShelf::hash_files(const std::stop_token& stop) {
         const auto hashed = source
                                 ? load_fingerprint(folder_, algorithm_, **source, file.salt, go_on)
                                 : tl::unexpected(source.error());
-        if (!hashed && !stop.stop_requested()) {
+        // A wanted file may be a kept copy, which is found by its name.
+        if (hashed && &queue != &wanted_) {
+            note_content(file, *hashed);
+        }
+        if (!hashed && !stop.stop_requested() && &queue != &rechecked_) {
             log_.warn(file.asset, hashed.error());
+        }
+        lock.lock();
+        if (&queue == &added_ && --unhashed_[file.asset] == 0) {
+            unhashed_.erase(file.asset);
         }
     }
 }

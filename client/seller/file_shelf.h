@@ -1,15 +1,20 @@
-// Finds the file that has the fingerprint which the ledger names. Any thread.
+// Finds the file that has the fingerprint which the ledger names: a kept copy, or a file of the list. Any thread.
 //
 // It rereads the list when that changes. A thread of its own hashes new and large files, so that no request waits long.
+// It remembers which listed file had which fingerprint, so a request costs the same however many files its asset has.
 #pragma once
 
 #include <condition_variable>
 #include <deque>
 #include <filesystem>
+#include <map>
 #include <memory>
 #include <mutex>
+#include <optional>
 #include <string>
 #include <thread>
+#include <utility>
+#include <vector>
 
 #include "client/seller/service_log.h"
 #include "client/seller/source.h"
@@ -20,20 +25,37 @@ namespace sanquan::seller {
 struct OfferedFile {
     std::unique_ptr<Source> source;
     Bytes salt;
+    std::filesystem::path original = {};  // of a local file that its seller may overwrite
+};
+
+// Where an asset's listed files are.
+struct ListedPlaces {
+    bool is_local = false;  // one of its latest files is
+    bool is_remote = false;
+    bool is_being_hashed = false;
 };
 
 class FileShelf {
   public:
     FileShelf(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log);
 
-    // An empty `fingerprint` matches any. kFileNotServed, kFileChanged, kFileNotReady, kStoreUnavailable.
+    // An empty `fingerprint` matches any listed file. kFileNotServed, kFileChanged, kFileNotReady, kStoreUnavailable.
     Result<OfferedFile> open(const std::string& asset, const std::string& fingerprint);
 
+    ListedPlaces places_of(const std::string& asset);
     std::size_t size() { return current_list()->files.size(); }
 
   private:
+    using Content = std::pair<std::string, std::string>;  // asset and fingerprint
+
     std::shared_ptr<const ServedFiles> current_list();
+    void take_list(ServedFiles list);
+    Result<OfferedFile> open_file(const ServedFiles& list, const ServedFile& file,
+                                  const std::string& fingerprint, bool is_listed);
     Result<std::string> fingerprint_of(const ServedFile& file, Source& source);
+    std::vector<ServedFile> likely_files(const ServedFiles& list, const Content& content);
+    bool look_through(const ServedFiles& list, const std::string& asset);
+    void note_content(const ServedFile& file, const std::string& fingerprint);
     void hash_files(const std::stop_token& stop);
 
     std::filesystem::path folder_;
@@ -43,8 +65,13 @@ class FileShelf {
     std::condition_variable_any work_added_;
     std::string list_version_;
     std::shared_ptr<const ServedFiles> list_ = std::make_shared<ServedFiles>();
+    std::map<Content, ServedFile> found_;
     std::deque<ServedFile> wanted_;  // by buyers; these go first
     std::deque<ServedFile> added_;
+    std::deque<ServedFile> rechecked_;
+    std::map<std::string, std::size_t>
+        unhashed_;  // by asset: its files in `added_`, or just taken from there
+    std::map<std::string, SteadyTime> next_recheck_;  // by asset
     std::jthread hasher_;
 };
 

@@ -9,6 +9,7 @@
 #include <chrono>
 #include <system_error>
 #include <utility>
+#include <vector>
 
 #include "client/seller/fingerprints.h"
 #include "client/seller/samples.h"
@@ -51,6 +52,17 @@ void remove_abandoned_copies(const fs::path& unfinished) {
             fs::remove(entry->path(), ignored);
         }
     }
+}
+
+std::vector<std::string> sorted_names_in(const fs::path& place) {
+    std::vector<std::string> names;
+    std::error_code error;
+    for (fs::directory_iterator entry(place, error), end; !error && entry != end;
+         entry.increment(error)) {
+        names.push_back(entry->path().filename().string());
+    }
+    std::ranges::sort(names);
+    return names;
 }
 
 std::optional<KeptCopy> find_good_copy(const fs::path& folder, HashAlgorithm algorithm,
@@ -205,6 +217,25 @@ std::optional<ServedFile> find_kept_edition(const fs::path& folder, const std::s
     return ServedFile{.asset = asset,
                       .path = copy,
                       .salt = from_hex(salt.substr(0, 2 * kDigestBytes)).value_or(Bytes())};
+}
+
+std::vector<std::string> load_kept_assets(const fs::path& folder) {
+    auto assets = sorted_names_in(folder / kEditionsFolder);
+    std::erase_if(assets, [](const std::string& name) { return !is_plain_code(name); });
+    return assets;
+}
+
+std::vector<KeptCopy> load_kept_copies(const fs::path& folder, const std::string& asset) {
+    const fs::path place = folder / kEditionsFolder / asset;
+    std::vector<KeptCopy> copies;
+    for (const std::string& name : sorted_names_in(place)) {
+        std::error_code error;
+        const std::uint64_t size = fs::file_size(place / name, error);
+        if (!error && names_a_copy(asset, name)) {
+            copies.push_back({place / name, name, size});
+        }
+    }
+    return copies;
 }
 
 Status remove_kept_edition(const fs::path& folder, const std::string& asset,

@@ -12,6 +12,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "client/seller/served_files.h"
 #include "client/support/session.h"
@@ -52,6 +53,11 @@ Result<KeptCopy> keep_edition(const Session& session, const std::filesystem::pat
 std::optional<ServedFile> find_kept_edition(const std::filesystem::path& folder,
                                             const std::string& asset,
                                             const std::string& fingerprint);
+
+// The assets that have a folder of copies, and the copies of one of them. Both are sorted.
+std::vector<std::string> load_kept_assets(const std::filesystem::path& folder);
+std::vector<KeptCopy> load_kept_copies(const std::filesystem::path& folder,
+                                       const std::string& asset);
 
 // Deletes the copy and its salt, if they exist. kIo.
 Status remove_kept_edition(const std::filesystem::path& folder, const std::string& asset,

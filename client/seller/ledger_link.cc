@@ -34,7 +34,7 @@ std::string access_target(const AccessQuestion& question) {
             target += fmt::format("&{}={}", name, client::encode_segment(value));
         }
     }
-    return target;
+    return download.edition == 0 ? target : fmt::format("{}&edition={}", target, download.edition);
 }
 
 // SECURITY: whoever is not the holder learns nothing about the order, not even that this seller has it.
@@ -169,16 +169,21 @@ Status LedgerLink::check_ready() {
 
 Result<client::SignedTransaction> LedgerLink::sign_all(std::vector<wire::Operation> operations,
                                                        std::optional<TimeMs> until) {
+    const wire::Mode mode = operations.size() > 1 ? wire::ATOMIC : wire::INDEPENDENT;
+    return sign_as(mode, std::move(operations), until);
+}
+
+Result<client::SignedTransaction> LedgerLink::sign_as(wire::Mode mode,
+                                                      std::vector<wire::Operation> operations,
+                                                      std::optional<TimeMs> until) {
     client::TransactionBuilder builder(settings_.chain, settings_.seller);
+    builder.mode(mode);
     {
         const std::scoped_lock lock(mutex_);
         builder.ledger_time(block_time_);
     }
     if (until) {
         builder.valid_until(*until);
-    }
-    if (operations.size() > 1) {
-        builder.mode(wire::ATOMIC);
     }
     for (wire::Operation& operation : operations) {
         builder.add(std::move(operation));

@@ -51,6 +51,8 @@ class LedgerLink {
     LedgerLink(LedgerLinkSettings settings, const SigningKey& delivery_key)
         : settings_(std::move(settings)), key_(delivery_key) {}
 
+    [[nodiscard]] const std::string& seller() const { return settings_.seller; }
+
     // A refusal is an answer too. kLedgerUnavailable.
     Result<AccessAnswer> ask(const AccessQuestion& question);
 
@@ -67,6 +69,10 @@ class LedgerLink {
     // A transaction of the delivery key. Its operations take effect together.
     Result<client::SignedTransaction> sign_all(std::vector<wire::Operation> operations,
                                                std::optional<TimeMs> until = {});
+    // Each of these stands alone.
+    Result<client::SignedTransaction> sign_each(std::vector<wire::Operation> operations) {
+        return sign_as(wire::INDEPENDENT, std::move(operations), {});
+    }
     Result<client::SignedTransaction> sign(wire::Operation operation,
                                            std::optional<TimeMs> until = {}) {
         return sign_all({std::move(operation)}, until);
@@ -89,6 +95,9 @@ class LedgerLink {
     // Calls `attempt` for one node after the other, until it succeeds.
     Status try_nodes(const std::function<Status(client::LedgerClient&)>& attempt);
     Status check_current(const boost::json::object& stamp, std::uint64_t height_min);
+    Result<client::SignedTransaction> sign_as(wire::Mode mode,
+                                              std::vector<wire::Operation> operations,
+                                              std::optional<TimeMs> until);
     Status sign_delivery(Delivery& delivery, const std::string& order,
                          const std::string& fingerprint);
 

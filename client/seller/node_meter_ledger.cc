@@ -12,6 +12,13 @@
 namespace sanquan::seller {
 namespace {
 
+// A seller of files alone need not ask the ledger about meters.
+bool has_sold_calls(const std::filesystem::path& folder) {
+    std::error_code absent;
+    return std::filesystem::exists(folder / kApisFolder, absent) ||
+           std::filesystem::exists(folder / kCallsFolder, absent);
+}
+
 namespace json = boost::json;
 
 // A refusal is believed for as long as a permit is used before it is renewed.
@@ -185,12 +192,6 @@ Result<ServedApi> load_served_api(const std::filesystem::path& folder, const std
 std::unique_ptr<MeterLedger> make_node_meter_ledger(std::filesystem::path folder,
                                                     LedgerLink& ledger, ServiceLog& log) {
     return std::make_unique<NodeMeterLedger>(std::move(folder), ledger, log);
-}
-
-bool has_sold_calls(const std::filesystem::path& folder) {
-    std::error_code absent;
-    return std::filesystem::exists(folder / kApisFolder, absent) ||
-           std::filesystem::exists(folder / kCallsFolder, absent);
 }
 
 }  // namespace sanquan::seller

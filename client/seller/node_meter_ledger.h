@@ -22,7 +22,4 @@ Result<ServedApi> load_served_api(const std::filesystem::path& folder, const std
 std::unique_ptr<MeterLedger> make_node_meter_ledger(std::filesystem::path folder,
                                                     LedgerLink& ledger, ServiceLog& log);
 
-// A seller of files alone need not ask the ledger about meters or deposits.
-bool has_sold_calls(const std::filesystem::path& folder);
-
 }  // namespace sanquan::seller

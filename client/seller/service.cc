@@ -72,9 +72,10 @@ Status run_service(const HeldFolder& folder, const ServiceSettings& settings,
          [&] {
              const TimeMs start = client::now_ms();
              listener.on_listening(folder.counts);
-             service.emplace(DeliverySettings{folder.path, settings.ledger,
-                                              settings.downloads_per_buyer, start},
-                             keys.delivery, log);
+             service.emplace(
+                 DeliverySettings{folder.path, settings.ledger, settings.downloads_per_buyer, start,
+                                  settings.keeps_copies},
+                 keys.delivery, log);
          },
          {client::kCallsPath, client::kCallBodyBytesMax, client::kCallAnswerBytesMax,
           [&](NetworkThread& network) {

@@ -29,6 +29,7 @@ struct ServiceSettings {
     client::HostPort listen;
     std::size_t downloads_per_buyer = 0;
     ClaimRhythm claims = {};
+    bool keeps_copies = true;  // of the listed files that were sold
 };
 
 // Hold the folder before you make or publish its keys. kAddressInUse if a service runs from it; kBadFileList.

@@ -33,6 +33,14 @@ enum class OrderEvent : std::uint8_t {
     kKeyReleased,
     kPayable,  // the seller can settle it, which the delivery key cannot
     kDepositSettled,
+    kMonthsReleased,  // of a subscription that runs on
+};
+
+// An offer can no longer be delivered, or can be again.
+struct OfferEvent {
+    std::string asset;
+    std::uint32_t edition = 0;  // 0 if the asset has none on record
+    Code cause = Code::kOk;     // kOk when it can be delivered again
 };
 
 class ServiceListener {
@@ -50,6 +58,7 @@ class ServiceListener {
     // `meter` is as the claim left it.
     virtual void on_claim(const MeterTerms& meter, std::uint64_t calls) = 0;
     virtual void on_order(OrderEvent event, const std::string& order) = 0;
+    virtual void on_offer(const OfferEvent& event) = 0;
     // Something that the operator should mend. `subject` is an asset, or empty.
     virtual void on_warning(const std::string& subject, const Error& error) = 0;
 };

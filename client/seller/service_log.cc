@@ -79,6 +79,8 @@ std::string ServiceLog::metrics(const ServiceGauges& gauges) const {
            plain_metric("deliveries_total", "Deliveries recorded on the ledger.", deliveries_) +
            plain_metric("downloads", "Running downloads.", gauges.downloads) +
            plain_metric("files", "Entries in the list of files.", gauges.files) +
+           plain_metric("undeliverable", "Assets on sale whose file is missing or has changed.",
+                        gauges.undeliverable) +
            plain_metric("ready", "1 if a current ledger accepts the delivery key.",
                         gauges.is_ready ? 1 : 0);
 }

@@ -15,6 +15,7 @@ struct ServiceGauges {
     std::size_t downloads = 0;
     std::size_t files = 0;
     bool is_ready = false;
+    std::size_t undeliverable = 0;
 };
 
 class ServiceLog {
@@ -25,6 +26,7 @@ class ServiceLog {
     void record_calls(const CallReport& report);
     void record_claim(const MeterTerms& meter, std::uint64_t calls);
     void record_order(OrderEvent event, const std::string& order);
+    void record_offer(const OfferEvent& event) { listener_.on_offer(event); }
     void warn(const std::string& subject, const Error& error) {
         listener_.on_warning(subject, error);
     }

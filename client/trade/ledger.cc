@@ -37,8 +37,9 @@ Sent read_sent(const client::SubmitAnswer& answer) {
 class NodeLedger final : public Ledger {
   public:
     NodeLedger(Session& session, client::LedgerClient nodes, Member member,
-               std::chrono::milliseconds patience)
+               std::chrono::milliseconds patience, std::unique_ptr<SigningKey> only_key = nullptr)
         : session_(session),
+          only_key_(std::move(only_key)),
           nodes_(std::move(nodes)),
           member_(std::move(member)),
           patience_(patience) {}
@@ -87,6 +88,11 @@ class NodeLedger final : public Ledger {
     }
 
   private:
+    Result<SigningKeys> keys_of(const std::string& signer) {
+        return only_key_ && signer == member_.id ? SigningKeys{only_key_.get()}
+                                                 : signing_keys(session_)(signer);
+    }
+
     Result<client::SignedTransaction> sign(const Submission& submission) {
         client::TransactionBuilder builder(member_.chain, member_.id);
         builder.mode(submission.mode).ledger_time(time());
@@ -98,7 +104,7 @@ class NodeLedger final : public Ledger {
         SigningKeys keys;
         for (const std::string& signer : signers) {
             builder.cosigner(signer);
-            SANQUAN_TRY_ASSIGN(const SigningKeys own, signing_keys(session_)(signer));
+            SANQUAN_TRY_ASSIGN(const SigningKeys own, keys_of(signer));
             keys.insert(keys.end(), own.begin(), own.end());
         }
         SANQUAN_TRY_ASSIGN(const auto built, builder.build());
@@ -123,6 +129,7 @@ class NodeLedger final : public Ledger {
     }
 
     Session& session_;
+    std::unique_ptr<SigningKey> only_key_;  // null if the profile's keys sign
     client::LedgerClient nodes_;
     Member member_;
     std::chrono::milliseconds patience_;
@@ -140,6 +147,17 @@ Result<std::unique_ptr<Ledger>> connect_ledger(Session& session, const std::stri
     SANQUAN_TRY_ASSIGN(const auto keys, signing_keys(session)(id));
     return std::make_unique<NodeLedger>(session, std::move(nodes),
                                         Member{profile->chain, id, keys.front()}, patience);
+}
+
+Result<std::unique_ptr<Ledger>> connect_ledger(Session& session, const std::string& as,
+                                               std::chrono::milliseconds patience, SigningKey key) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
+    SANQUAN_TRY_ASSIGN(auto nodes, open_ledger(session, ""));
+    auto own = std::make_unique<SigningKey>(std::move(key));
+    nodes.authenticate_with(own.get());
+    Member member{profile->chain, profile->organisation_id(as), own.get()};
+    return std::make_unique<NodeLedger>(session, std::move(nodes), std::move(member), patience,
+                                        std::move(own));
 }
 
 }  // namespace sanquan::trade

@@ -56,5 +56,8 @@ class Ledger {
 // Over the profile's nodes, as the organisation `as`. Once a node has answered, each request sits out `patience` of silence.
 Result<std::unique_ptr<Ledger>> connect_ledger(Session& session, const std::string& as,
                                                std::chrono::milliseconds patience);
+// As above, but `key` alone signs. A server's delivery key is not among the profile's keys.
+Result<std::unique_ptr<Ledger>> connect_ledger(Session& session, const std::string& as,
+                                               std::chrono::milliseconds patience, SigningKey key);
 
 }  // namespace sanquan::trade

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <chrono>
 #include <ctime>
 #include <iostream>
@@ -28,6 +29,8 @@ const char* order_event_word(seller::OrderEvent event) {
             return "payable";
         case seller::OrderEvent::kDepositSettled:
             return "deposit-settled";
+        case seller::OrderEvent::kMonthsReleased:
+            return "months-released";
     }
     return "";
 }
@@ -87,16 +90,19 @@ void AccessLog::on_request(const seller::LoggedRequest& request) {
            {"order", download.order},
            {"grant", download.grant},
            {"use", download.use},
+           {"edition", download.edition},
            {"status", request.status},
            {"code", text(code)},
            {"detail", detail},
            {"bytes", request.bytes},
            {"recorded_delivery", request.recorded_delivery},
            {"ms", took.count()}},
-          fmt::format("{} {} {} {} {} {} {} {} B {} ms{}{}", time, request.peer,
+          fmt::format("{} {} {} {} {} {} {} {} B {} ms{}{}{}", time, request.peer,
                       log_word(request.buyer), log_word(download.asset),
                       log_word(download.order + download.grant), request.status, text(code),
-                      request.bytes, took.count(), detail.empty() ? "" : ": ", detail));
+                      request.bytes, took.count(),
+                      download.edition == 0 ? "" : fmt::format(" #{}", download.edition),
+                      detail.empty() ? "" : ": ", detail));
 }
 
 void AccessLog::on_calls(const seller::CallReport& report) {
@@ -140,6 +146,33 @@ void AccessLog::on_order(seller::OrderEvent event, const std::string& order) {
     const std::string time = format_rfc3339(std::time(nullptr));
     print({{"event", word}, {"time", time}, {"order", order}},
           fmt::format("{} {} {}", time, log_word(order), word));
+}
+
+void AccessLog::on_offer(const seller::OfferEvent& event) {
+    const std::string time = format_rfc3339(std::time(nullptr));
+    const bool fails = event.cause != Code::kOk;
+    const char* word = fails ? "undeliverable" : "deliverable";
+    const std::string command =
+        fails ? "sanquan publish " + shell_word(event.asset) + " FILE" + flag_with("as", as_) : "";
+    std::string sentence = context_.say("the offer can be delivered again", "该挂牌已恢复交付");
+    if (event.cause == Code::kStoreUnavailable) {
+        sentence = context_.say("the file on sale cannot be read; check its store and permissions",
+                                "在售文件无法读取；请检查其存储位置和访问权限");
+    } else if (fails) {
+        sentence = context_.say(
+            "edition {0} is on sale, but its file is missing or has changed; put it back, or "
+            "publish the new one, with `{1}`",
+            "在售的第 {0} 版文件丢失或已被改动；请用 `{1}` 放回原文件，或发布新文件",
+            std::max(event.edition, 1U), command);
+    }
+    print({{"event", word},
+           {"time", time},
+           {"asset", event.asset},
+           {"edition", event.edition},
+           {"code", text(event.cause)},
+           {"next", command}},
+          fmt::format("{} {} {} {}: {}", time, log_word(event.asset), word, text(event.cause),
+                      sentence));
 }
 
 void AccessLog::on_warning(const std::string& subject, const Error& error) {

@@ -22,6 +22,7 @@ struct ServeFlags {
     std::uint32_t downloads_per_buyer = 64;
     std::string claim_every = "5s";
     std::uint32_t claim_calls = 10'000;
+    bool keeps_no_copies = false;
     KeyChoice keys;  // for the first start
 };
 
@@ -119,7 +120,8 @@ Status run_serve(Context& context, const ServeFlags& flags) {
                                            .keys = std::move(keys),
                                            .listen = place,
                                            .downloads_per_buyer = flags.downloads_per_buyer,
-                                           .claims = {claim_interval, flags.claim_calls}};
+                                           .claims = {claim_interval, flags.claim_calls},
+                                           .keeps_copies = !flags.keeps_no_copies};
     AccessLog log(context, flags.as, published);
     Status served = seller::run_service(*held, settings, log);
     if (!served && served.error().code == Code::kAddressInUse) {
@@ -180,12 +182,16 @@ void add_serve_command(Subcommand& app, Context& context) {
                     "已公布的地址属于路由器或代理时，改在此处监听"));
     serve->add_options({{"--downloads-per-buyer", &flags->downloads_per_buyer,
                          "Downloads that one buyer may run at once", "每个买方可同时进行的下载数",
-                         from_to(1U, 1'024U)}});
+                         from_to(1U, 1'024U)},
+                        {"--no-copies", &flags->keeps_no_copies,
+                         "Keep no copies of sold files; you must then never change one",
+                         "不保存已售文件的副本；此时不得改动这些文件"}});
     add_claim_options(*serve, context, *flags);
     add_device_options(*serve, context, flags->keys);
     add_server_key_options(*serve, context, flags->keys, "--delivery-key");
     const auto has_run = std::make_shared<bool>(false);
     add_service_key_commands(*serve, context, *has_run);
+    add_clean_command(*serve, context, *has_run);
     // The parser calls this after a subcommand too.
     on_call(serve, context, [&context, flags, has_run] {
         return *has_run ? Status() : run_serve(context, *flags);

@@ -4,6 +4,7 @@
 #include "client/cli/serve/commands.h"
 #include "client/cli/serve/service_changes.h"
 #include "client/cli/shell/command.h"
+#include "client/seller/kept_editions.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/served_files.h"
 #include "client/seller/service_keys.h"
@@ -111,6 +112,8 @@ Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
     SANQUAN_TRY(write_server_profile(*profile, flags.directory, service.seller));
     SANQUAN_TRY(copy_if_absent(own_folder / seller::kFileListName, folder / seller::kFileListName));
     SANQUAN_TRY(copy_if_absent(own_folder / seller::kApisFolder, folder / seller::kApisFolder));
+    SANQUAN_TRY(
+        copy_if_absent(own_folder / seller::kEditionsFolder, folder / seller::kEditionsFolder));
     return renew_service(
         context, flags, service, folder,
         context.say("{0} holds no key that can sell or pay. Copy it to the server, check the "

@@ -1,0 +1,295 @@
+#include "client/cli/sell/publish_command.h"
+
+#include <boost/json/object.hpp>
+#include <cstdint>
+#include <iostream>
+#include <limits>
+#include <memory>
+#include <string>
+#include <vector>
+
+#include "client/cli/shell/confirm.h"
+#include "client/cli/shell/receipt_text.h"
+#include "client/seller/service_keys.h"
+#include "client/support/aliases.h"
+#include "client/support/answer.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "client/trade/publish/publishing.h"
+#include "client/trade/publish/seller_ledger.h"
+#include "client/trade/sell/sale_records.h"
+
+namespace sanquan::cli {
+namespace {
+
+using trade::Publication;
+using trade::PublishOutcome;
+
+struct PublishFlags {
+    trade::PublishRequest request;
+    std::string as;
+    std::vector<std::string> also;
+    bool yes = false;
+};
+
+// What a correction of a one-off file means for those who have paid, and for those who would.
+bool agrees_to_correct(const Context& context, trade::Ledger& ledger, const PublishFlags& flags) {
+    if (context.json) {
+        return true;
+    }
+    const std::string& asset = flags.request.asset;
+    const auto customers =
+        trade::load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500", "customers");
+    std::cerr << context.say(
+        "{0} is not a series, so this file replaces its present one. Nobody can order it until the "
+        "secrecy authority has reviewed the change.\n",
+        "{0} "
+        "不是连续更新的系列，本文件将取代其现有文件。保密部门审查通过前，该资产暂停接受订单。\n",
+        asset);
+    if (customers && !customers->empty()) {
+        std::cerr << context.say(
+            "Customers with a running licence: {0}. They get the correction after the review, at "
+            "no charge.\n",
+            "许可尚在有效期内的客户：{0} 家。审查通过后，他们可免费获得更正版。\n",
+            customers->size());
+    }
+    return flags.yes || !can_ask(context) ||
+           ask_yes(context.say("Do you sign the correction?", "是否签署此项更正？"));
+}
+
+std::string refusal_advice(const Context& context, const PublishFlags& flags, Code refusal) {
+    const std::string& asset = flags.request.asset;
+    const std::string as = flag_with("as", flags.as);
+    if (refusal == Code::kSeriesNotApproved) {
+        return context.say("See which office is next:\n  sanquan asset steps {0}{1}\n",
+                           "查看下一步由哪个部门办理：\n  sanquan asset steps {0}{1}\n", asset, as);
+    }
+    if (refusal == Code::kEditionUnknown || refusal == Code::kEditionStatus ||
+        refusal == Code::kEditionsWaiting) {
+        return context.say("See its editions:\n  sanquan edition list {0}{1}\n",
+                           "查看各版次：\n  sanquan edition list {0}{1}\n", asset, as);
+    }
+    if (refusal == Code::kOwnerSignatureMissing) {
+        return context.say(
+            "Add --also for each co-owner whose key is here. Or the owners let you publish a "
+            "series alone:\n  sanquan edition allow {0} {1}{2}\n",
+            "共有人的密钥在本机的，请逐一加上 --also。也可由所有权人授权贵方单独发布该系列：\n  "
+            "sanquan edition allow {0} {1}{2}\n",
+            asset, shell_word(flags.as), as);
+    }
+    if (refusal == Code::kNotThePublisher) {
+        return context.say(
+            "The owners can let you publish:\n  sanquan edition allow {0} {1} --as OWNER\n",
+            "所有权人可授权贵方发布：\n  sanquan edition allow {0} {1} --as 所有权人\n", asset,
+            shell_word(flags.as));
+    }
+    if (refusal == Code::kUnknownField) {
+        return context.say("Editions need rules version 4.\n", "版次需要第 4 版规则。\n");
+    }
+    return "";
+}
+
+std::string edition_state_text(const Context& context, const PublishFlags& flags,
+                               const Publication& done) {
+    const std::string state = member_text(done.edition, "state");
+    const std::string& asset = flags.request.asset;
+    const std::uint64_t number = member_number(done.edition, "number");
+    if (trade::is_barred_edition(state)) {
+        const CodeInfo& code = info(find_code(state).value_or(Code::kEditionStopped));
+        return context.say(
+            "{0}: {1}\nNo copy was kept. See why:\n  sanquan edition show {2} {3}{4}\n",
+            "{0}：{1}\n未保存副本。查看原因：\n  sanquan edition show {2} {3}{4}\n", state,
+            context.chinese ? code.chinese : code.english, asset, number,
+            flag_with("as", flags.as));
+    }
+    if (member_number(done.edition, "withdrawn_ms") != 0) {
+        return context.say(
+            "It stays withdrawn. To put the file on sale again, add --replaces {0}.\n",
+            "该版次仍处于撤回状态。如需重新发布此文件，请加上 --replaces {0}。\n", number);
+    }
+    if (state != text(Code::kEditionWaiting)) {
+        return "";
+    }
+    return member_list(done.edition, "awaits").empty()
+               ? context.say(
+                     "Buyers get it once the secrecy authority has reviewed the change:\n  sanquan "
+                     "approve {0} --as secrecy-authority\n",
+                     "保密部门审查此项变更后，买方即可获得：\n  sanquan approve {0} --as "
+                     "secrecy-authority\n",
+                     asset)
+               : context.say(
+                     "Buyers get it once the offices have seen it. Their `sanquan waiting` shows "
+                     "it.\n",
+                     "主管部门审查通过后，买方即可获得。该版次已列入其 `sanquan waiting` 待办。\n");
+}
+
+std::string repeat_text(const Context& context, const PublishFlags& flags,
+                        const Publication& done) {
+    std::string said =
+        context.say("{0} is already edition {1} of {2}, so nothing was added.\n",
+                    "{0} 已是 {2} 的第 {1} 版，未重复发布。\n", visible(flags.request.file),
+                    member_number(done.edition, "number"), flags.request.asset);
+    if (done.is_copy_new) {
+        said +=
+            context.say("The delivery service now has its copy.\n", "交付服务现已存有其副本。\n");
+    } else if (done.is_undated && flags.request.replaces == 0 &&
+               member_is_true(done.series, "live") && member_text(done.edition, "state") == "OK") {
+        said += context.say("If the same bytes are the data of another day, give its --date.\n",
+                            "如相同内容确为另一天的数据，请用 --date 指定日期。\n");
+    }
+    return said;
+}
+
+std::string recorded_text(const Context& context, const PublishFlags& flags,
+                          const Publication& done) {
+    const std::uint64_t number = member_number(done.edition, "number");
+    const std::string file = visible(flags.request.file);
+    const std::string date = visible(member_text(done.edition, "date"));
+    if (const std::uint64_t replaces = member_number(done.edition, "replaces"); replaces != 0) {
+        return context.say("{0} is edition {1} of {2}, and corrects edition {3}.\n",
+                           "{0} 已登记为 {2} 的第 {1} 版，用于更正第 {3} 版。\n", file, number,
+                           flags.request.asset, replaces);
+    }
+    std::string said = context.say("{0} is edition {1} of {2}, dated {3}.\n",
+                                   "{0} 已登记为 {2} 的第 {1} 版，数据日期 {3}。\n", file, number,
+                                   flags.request.asset, date);
+    if (member_is_true(done.edition, "late")) {
+        said += context.say("It came later than the series promises, and buyers can see that.\n",
+                            "该版次晚于承诺的更新时间，买方可见此记录。\n");
+    }
+    return said;
+}
+
+std::string publication_text(const Context& context, const PublishFlags& flags,
+                             const Publication& done) {
+    switch (done.outcome) {
+        case PublishOutcome::kRecorded:
+            return recorded_text(context, flags, done) + edition_state_text(context, flags, done);
+        case PublishOutcome::kRepeated:
+            return repeat_text(context, flags, done) + edition_state_text(context, flags, done);
+        case PublishOutcome::kRefused:
+            return context.say("{0} was not published.\n", "{0} 未能发布。\n",
+                               visible(flags.request.file)) +
+                   receipt_text(context, done.answer) +
+                   refusal_advice(context, flags, done.refusal);
+        case PublishOutcome::kNotSigned:
+            break;
+    }
+    if (!flags.request.is_dry_run) {
+        return context.say("Nothing was signed.\n", "未签署任何内容。\n");
+    }
+    const bool corrects = flags.request.replaces != 0 || !member_is_true(done.series, "live");
+    return corrects ? context.say("{0} would correct {1}. Nothing was signed.\n",
+                                  "{0} 将用于更正 {1}。未签署任何内容。\n",
+                                  visible(flags.request.file), flags.request.asset)
+                    : context.say("{0} would be the next edition of {1}. Nothing was signed.\n",
+                                  "{0} 将成为 {1} 的下一个版次。未签署任何内容。\n",
+                                  visible(flags.request.file), flags.request.asset);
+}
+
+const char* publish_outcome_word(PublishOutcome outcome) {
+    switch (outcome) {
+        case PublishOutcome::kRecorded:
+            return "recorded";
+        case PublishOutcome::kRepeated:
+            return "repeated";
+        case PublishOutcome::kRefused:
+            return "refused";
+        case PublishOutcome::kNotSigned:
+            break;
+    }
+    return "not-signed";
+}
+
+// The copy helps only the service that runs from this folder.
+void warn_of_other_service(Context& context, const PublishFlags& flags,
+                           const trade::SellerLedger& seller) {
+    const auto service = seller::load_published_service(context, flags.as);
+    if (!service || seller::has_service_keys(seller.folder, *service)) {
+        return;
+    }
+    context.warn(
+        service->address.empty()
+            ? context.say("Buyers get it from `sanquan serve{0}`. If an operator sells it, the "
+                          "operator stores the file with this same command.",
+                          "买方通过 `sanquan serve{0}` "
+                          "获取该文件。如由经营方出售，经营方须执行同一命令以保存文件。",
+                          flag_with("as", flags.as))
+            : context.say(
+                  "Your service at {0} runs from another folder. Run this same command "
+                  "there, which then only stores the file.",
+                  "贵方位于 {0} 的交付服务使用另一目录。请在那里执行同一命令，届时只会保存文件。",
+                  visible(service->address)));
+}
+
+Status publish_file(Context& context, const PublishFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto seller, trade::connect_seller_ledger(context, flags.as));
+    trade::PublishRequest request = flags.request;
+    for (const std::string& owner : flags.also) {
+        SANQUAN_TRY_ASSIGN(request.also.emplace_back(), organisation_named(context, owner));
+    }
+    request.agrees_to_correct = [&] { return agrees_to_correct(context, *seller.ledger, flags); };
+    SANQUAN_TRY_ASSIGN(const auto done, trade::publish_edition(context, seller, request));
+    const std::string state = member_text(done.edition, "state");
+    const bool is_barred = trade::is_barred_edition(state);
+    boost::json::object shown{{"asset", request.asset},
+                              {"outcome", publish_outcome_word(done.outcome)},
+                              {"code", is_barred ? state : std::string(text(done.refusal))},
+                              {"edition", done.edition},
+                              {"copy_stored", done.is_copy_new}};
+    for (const char* member : {"id", "receipt"}) {
+        if (done.outcome != PublishOutcome::kRepeated && done.answer.contains(member)) {
+            shown[member] = done.answer.at(member);
+        }
+    }
+    show(context, shown, publication_text(context, flags, done));
+    if (done.outcome == PublishOutcome::kRefused || is_barred) {
+        context.exit = ExitCode::kRefused;
+    } else if (done.is_copy_new && !seller.is_server) {
+        warn_of_other_service(context, flags, seller);
+    }
+    return {};
+}
+
+}  // namespace
+
+void add_publish_command(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<PublishFlags>();
+    auto* command =
+        app.add_command("publish", "Add an edition to a series, or correct a file; safe to repeat",
+                        "发布系列的新版次，或更正文件；可放心重复执行",
+                        "sanquan publish ASSET rain/2026-12-28.csv --as lake-weather\n"
+                        "  sanquan publish ASSET fixed.csv --replaces 12 --note 'Gauge 4 "
+                        "corrected' --as lake-weather");
+    command->add_note(
+        "`sanquan serve` gets its own copy, so you may overwrite the file afterwards. A file that "
+        "is an\n"
+        "edition already is only stored again. On a server, the delivery key signs if the owners "
+        "allow that.\n",
+        "`sanquan serve` 会保存一份副本，发布后即可覆盖原文件。已是某一版次的文件只会补存副本。\n"
+        "在服务器上执行时，如所有权人已授权，则由交付密钥签署。\n");
+    trade::PublishRequest& request = flags->request;
+    command->add_options({
+        {"asset", &request.asset, "The asset's code", "资产编码", mandatory()},
+        {"file", &request.file, "A file, a folder to pack as a ZIP file, or s3://STORE/OBJECT",
+         "文件、要打包为 ZIP 的目录，或 s3://存储名/对象名", mandatory()},
+        {"--as", &flags->as, "An owner, or a publisher that the owners named (alias or id)",
+         "所有权人或其指定的发布方（别名或编号）", mandatory()},
+        {"--replaces", &request.replaces, "The number of the edition that it corrects",
+         "所更正的版次编号", from_to(1U, std::numeric_limits<std::uint32_t>::max())},
+        {"--date", &request.date,
+         "The date that the data is about (default: from the file's name, or today)",
+         "数据日期（默认取自文件名，否则为今天）"},
+        {"--note", &request.note, "What buyers should know about this edition",
+         "供买方阅读的版次说明"},
+        {"--also", &flags->also, "A co-owner whose key is here", "密钥在本机的共有人",
+         one_value_each()},
+        {"--dry-run", &request.is_dry_run, "Say what would happen, and sign nothing",
+         "只显示结果，不签署"},
+        {"--yes", &flags->yes, "Do not ask before correcting a one-off file",
+         "更正一次性文件前不再确认"},
+    });
+    on_call(command, context, [&context, flags] { return publish_file(context, *flags); });
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,223 @@
+#include "client/seller/offer_watch.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <chrono>
+#include <condition_variable>
+#include <tuple>
+#include <utility>
+
+#include "client/support/answer.h"
+
+namespace sanquan::seller {
+namespace {
+
+using WatchClock = std::chrono::steady_clock;
+
+constexpr std::chrono::seconds kLookPause{2};
+constexpr std::chrono::seconds kOffersPause{10};
+// A seller of thousands of files waits longer, so that the watch takes only a small part of the time.
+constexpr int kPausesPerWork = 50;
+// A store charges for each request.
+constexpr std::chrono::minutes kRemoteLookPause{5};
+// A refusal stays on the ledger, and its cause lasts a while.
+constexpr std::chrono::hours kRefusedReportPause{1};
+constexpr std::size_t kReportsAtOnce = 200;
+constexpr std::uint64_t kFirstRulesWithReports = 4;
+
+WatchClock::duration pause_after(SteadyTime began, WatchClock::duration least) {
+    return std::clamp<WatchClock::duration>(kPausesPerWork * (WatchClock::now() - began), least,
+                                            kRemoteLookPause);
+}
+
+}  // namespace
+
+OfferWatch::OfferWatch(LedgerLink& ledger, FileShelf& shelf, EditionKeeper* keeper, ServiceLog& log)
+    : ledger_(ledger),
+      shelf_(shelf),
+      keeper_(keeper),
+      log_(log),
+      thread_([this](const std::stop_token& stop) { run(stop); }) {}
+
+std::string OfferWatch::offered_content(const std::string& asset) {
+    const std::scoped_lock lock(mutex_);
+    const auto offer = offers_.find(asset);
+    return offer == offers_.end() ? std::string() : offer->second.content;
+}
+
+void OfferWatch::doubt(const std::string& asset) {
+    const std::scoped_lock lock(mutex_);
+    if (offers_.contains(asset)) {
+        doubted_.insert(asset);
+    }
+}
+
+std::size_t OfferWatch::failing() {
+    const std::scoped_lock lock(mutex_);
+    return failing_;
+}
+
+void OfferWatch::run(const std::stop_token& stop) {
+    std::mutex sleeping;
+    std::unique_lock asleep(sleeping);
+    std::condition_variable_any stopping;
+    for (SteadyTime next_load; !stop.stop_requested();) {
+        // An older node lacks this list, and a ledger that is away shows in /readyz.
+        if (const SteadyTime began = WatchClock::now(); began >= next_load) {
+            next_load = began + (load_offers() ? pause_after(began, kOffersPause) : kOffersPause);
+        }
+        const SteadyTime began = WatchClock::now();
+        std::size_t count = 0;
+        for (const auto& [asset, offer] : offers_) {
+            if (!stop.stop_requested()) {
+                look_at(asset, offer);
+            }
+            count += offer.is_listed && findings_[asset].health.is_failing() == true ? 1U : 0U;
+        }
+        {
+            const std::scoped_lock lock(mutex_);
+            failing_ = count;
+        }
+        const auto pause = pause_after(began, kLookPause);
+        std::ignore = stop.stop_requested() ? Status() : report();
+        stopping.wait_for(asleep, stop, pause, [] { return false; });
+    }
+}
+
+Status OfferWatch::load_offers() {
+    const std::string target = "/v1/services/" + ledger_.seller() + "/assets";
+    std::map<std::string, Offer> offers;
+    std::string cursor;
+    do {
+        SANQUAN_TRY_ASSIGN(
+            const auto page,
+            ledger_.get_current(
+                target + (cursor.empty() ? "" : "?cursor=" + client::encode_segment(cursor))));
+        may_report_ = member_number(page, "rules") >= kFirstRulesWithReports;
+        for (const auto& row : member_objects(page, "assets")) {
+            Offer& offer = offers[member_text(row, "asset")];
+            if (const std::string content = member_text(row, "content"); !content.empty()) {
+                offer.content = content;
+                offer.edition = static_cast<std::uint32_t>(member_number(row, "edition"));
+            }
+            offer.is_listed = offer.is_listed || member_is_true(row, "listed");
+            offer.is_sold = offer.is_sold || member_is_true(row, "sold");
+            if (row.contains("undeliverable")) {
+                offer.marked =
+                    static_cast<std::uint32_t>(member_number(row, "undeliverable.edition"));
+            }
+        }
+        cursor = member_text(page, "next_cursor");
+    } while (!cursor.empty());
+    std::erase_if(offers, [](const auto& entry) { return entry.second.content.empty(); });
+    std::erase_if(findings_, [&](const auto& entry) { return !offers.contains(entry.first); });
+    const std::scoped_lock lock(mutex_);
+    for (const auto& [asset, offer] : offers) {
+        if (const auto old = offers_.find(asset);
+            old != offers_.end() && old->second.content != offer.content) {
+            doubted_.insert(asset);
+        }
+    }
+    offers_ = std::move(offers);
+    return {};
+}
+
+void OfferWatch::look_at(const std::string& asset, const Offer& offer) {
+    Findings& findings = findings_[asset];
+    const ListedPlaces places = shelf_.places_of(asset);
+    if (keeper_ != nullptr && offer.is_sold && places.is_local && !places.is_being_hashed) {
+        std::ignore = keep_editions(asset, offer, findings);
+    }
+    const SteadyTime now = WatchClock::now();
+    std::unique_lock lock(mutex_);
+    const bool is_doubted = doubted_.erase(asset) > 0;
+    lock.unlock();
+    if ((!offer.is_listed && !offer.marked) || (now < findings.next_look && !is_doubted)) {
+        return;
+    }
+    const auto file = shelf_.open(asset, offer.content);
+    const Code found = file ? Code::kOk : file.error().code;
+    if (file && keeper_ != nullptr && offer.is_listed && offer.is_sold && !file->original.empty()) {
+        keeper_->keep_later(asset, offer.content);
+    }
+    const bool was_failing = findings.health.is_failing().value_or(offer.marked.has_value());
+    if (findings.health.observe(found, now) && offer.is_listed && (!file || was_failing)) {
+        log_.record_offer({asset, offer.edition, found});
+    }
+    // A store that is away is given minutes anyway.
+    const bool may_turn = findings.health.is_in_doubt() && found != Code::kStoreUnavailable;
+    const auto pause = file ? kRemoteLookPause : std::chrono::minutes(1);
+    findings.next_look = places.is_remote && !may_turn ? now + pause : now;
+}
+
+// A subscriber has paid for editions that it has not downloaded yet. Each is looked at once while the service runs.
+Status OfferWatch::keep_editions(const std::string& asset, const Offer& offer, Findings& findings) {
+    if (offer.edition == 0 && offer.is_listed) {  // look_at sees to its only file
+        return {};
+    }
+    while (findings.kept_up_to < std::max(offer.edition, 1U)) {
+        SANQUAN_TRY_ASSIGN(
+            const auto page,
+            ledger_.get_current(fmt::format("/v1/assets/{}/editions?after={}",
+                                            client::encode_segment(asset), findings.kept_up_to)));
+        for (const auto& edition : member_objects(page, "editions")) {
+            if (member_text(edition, "state") == "OK") {
+                keeper_->keep_later(asset, member_text(edition, "content"));
+            }
+        }
+        const auto next = static_cast<std::uint32_t>(member_number(page, "next_after"));
+        findings.kept_up_to = next > findings.kept_up_to ? next : std::max(offer.edition, 1U);
+    }
+    return {};
+}
+
+std::vector<wire::Operation> OfferWatch::due_reports() {
+    std::vector<wire::Operation> reports;
+    for (const auto& [asset, offer] : offers_) {
+        const Findings& findings = findings_[asset];
+        const std::optional<bool> is_failing = findings.health.is_failing();
+        const bool must_mark =
+            is_failing == true && offer.is_listed && offer.marked != offer.edition;
+        const bool must_clear = is_failing == false && offer.marked.has_value();
+        if ((must_mark || must_clear) && !findings.health.is_in_doubt() &&
+            WatchClock::now() >= findings.next_report && reports.size() < kReportsAtOnce) {
+            wire::ReportDelivery& report = *reports.emplace_back().mutable_report_delivery();
+            report.set_asset(asset);
+            report.set_failing(must_mark);
+            report.set_edition(must_mark ? offer.edition : 0);
+        }
+    }
+    return reports;
+}
+
+Status OfferWatch::report() {
+    if (!may_report_ || due_reports().empty()) {
+        return {};
+    }
+    // The seller may just have corrected the file, and an earlier report whose answer was lost may have arrived.
+    SANQUAN_TRY(load_offers());
+    for (const wire::Operation& operation : due_reports()) {
+        const std::string& asset = operation.report_delivery().asset();
+        look_at(asset, offers_.at(asset));
+    }
+    const auto reports = due_reports();
+    if (reports.empty()) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto transaction, ledger_.sign_each(reports));
+    SANQUAN_TRY_ASSIGN(const auto answer, ledger_.submit(transaction));
+    const auto results = member_objects(answer.body, "receipt.results");
+    for (std::size_t i = 0; i < reports.size(); ++i) {
+        const std::string& asset = reports[i].report_delivery().asset();
+        if (i >= results.size() || member_text(results[i], "code") != "OK") {
+            findings_[asset].next_report = WatchClock::now() + kRefusedReportPause;
+            log_.warn(asset,
+                      {Code::kRefusedByLedger,
+                       "cannot mark the offer; see `sanquan explain " + answer.id.hex() + "`"});
+        }
+    }
+    return load_offers();
+}
+
+}  // namespace sanquan::seller

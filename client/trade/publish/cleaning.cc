@@ -1,0 +1,234 @@
+#include "client/trade/publish/cleaning.h"
+
+#include <algorithm>
+#include <boost/json/object.hpp>
+#include <chrono>
+#include <cstdint>
+#include <filesystem>
+#include <iterator>
+#include <map>
+#include <set>
+#include <string>
+#include <system_error>
+#include <utility>
+#include <vector>
+
+#include "client/lib/download_request.h"
+#include "client/lib/ledger_client.h"
+#include "client/support/answer.h"
+#include "client/support/progress.h"
+
+namespace sanquan::trade {
+namespace {
+
+// `publish` writes its copy before the ledger names it.
+constexpr std::chrono::hours kUnnamedCopyGrace{1};
+
+using ShownEditions = std::vector<boost::json::object>;
+using SpareByContent = std::map<std::string, SpareCopy>;
+
+// It has no bound, because an order that was left unread could cost its buyer the file. `target` has a query already.
+Result<std::vector<boost::json::object>> load_whole_list(Ledger& ledger, const std::string& target,
+                                                         const char* list) {
+    std::vector<boost::json::object> entries;
+    for (std::string cursor;;) {
+        SANQUAN_TRY_ASSIGN(const auto page, ledger.get(target + cursor));
+        std::ranges::move(member_objects(page, list), std::back_inserter(entries));
+        const std::string next = member_text(page, "next_cursor");
+        if (next.empty()) {
+            return entries;
+        }
+        cursor = "&cursor=" + client::percent_encode(next);
+    }
+}
+
+// `licence` is empty, or a further parameter such as "&order=O-1".
+Result<ShownEditions> load_every_edition(Ledger& ledger, const std::string& asset,
+                                         const std::string& licence) {
+    const std::string target = "/v1/assets/" + asset + "/editions?limit=500" + licence + "&after=";
+    ShownEditions editions;
+    for (std::uint64_t after = 0;;) {
+        SANQUAN_TRY_ASSIGN(const auto page, ledger.get(target + std::to_string(after)));
+        for (auto& edition : member_objects(page, "editions")) {
+            editions.push_back(std::move(edition));
+        }
+        const std::uint64_t next = member_number(page, "next_after");
+        if (next <= after) {
+            return editions;
+        }
+        after = next;
+    }
+}
+
+bool is_recent_copy(const seller::KeptCopy& copy) {
+    std::error_code error;
+    const auto written = std::filesystem::last_write_time(copy.path, error);
+    return error || written > std::filesystem::file_time_type::clock::now() - kUnnamedCopyGrace;
+}
+
+// Returns the copies that are barred or off sale. Several editions may have the same content.
+SpareByContent find_off_sale(const std::string& asset, const std::vector<seller::KeptCopy>& copies,
+                             const ShownEditions& editions, bool is_unlisted) {
+    SpareByContent spare;
+    for (const seller::KeptCopy& copy : copies) {
+        spare.emplace(copy.fingerprint, SpareCopy{asset, copy});
+    }
+    std::set<std::string> on_sale;
+    std::set<std::string> appealed;
+    for (const auto& edition : editions) {
+        const auto found = spare.find(member_text(edition, "content"));
+        if (found == spare.end()) {
+            continue;
+        }
+        auto& [content, one] = *found;
+        one.edition = member_number(edition, "number");
+        const std::string state = member_text(edition, "state");
+        if (state == text(Code::kContentWithdrawn)) {
+            one.reason = SpareReason::kConsentWithdrawn;
+        } else if (state == text(Code::kEditionStopped) && one.reason == SpareReason::kUnclaimed) {
+            one.reason = SpareReason::kStopped;
+        }
+        if (member_number(edition, "stop.appealed_ms") != 0 &&
+            member_text(edition, "stop.upheld_by").empty()) {
+            appealed.insert(content);
+        }
+        const bool is_off_sale = member_number(edition, "withdrawn_ms") != 0 ||
+                                 member_number(edition, "replaced_by") != 0;
+        // A correction that waits takes a one-off file's listings off sale, but only for the while.
+        if (!is_off_sale && (!is_unlisted || state == text(Code::kEditionWaiting))) {
+            on_sale.insert(content);
+        }
+    }
+    std::erase_if(spare, [&](const auto& entry) {
+        const auto& [content, one] = entry;
+        if (one.reason != SpareReason::kUnclaimed) {
+            return one.reason == SpareReason::kStopped && appealed.contains(content);
+        }
+        return on_sale.contains(content) || (one.edition == 0 && is_recent_copy(one.copy));
+    });
+    return spare;
+}
+
+bool has_unclaimed(const SpareByContent& spare) {
+    return std::ranges::any_of(
+        spare, [](const auto& entry) { return entry.second.reason == SpareReason::kUnclaimed; });
+}
+
+void keep_claimed(const std::string& content, SpareByContent& spare) {
+    const auto found = spare.find(content);
+    if (found != spare.end() && found->second.reason == SpareReason::kUnclaimed) {
+        spare.erase(found);
+    }
+}
+
+void keep_all_claimed(SpareByContent& spare) {
+    std::erase_if(spare,
+                  [](const auto& entry) { return entry.second.reason == SpareReason::kUnclaimed; });
+}
+
+Status keep_for_order(Ledger& ledger, const boost::json::object& order, SpareByContent& spare) {
+    const std::string id = client::encode_segment(member_text(order, "id"));
+    const std::string status = member_text(order, "status");
+    if (status == "REFUNDED") {
+        return {};
+    }
+    if (status == "SETTLED" && member_text(order, "usage_grant").empty()) {
+        keep_all_claimed(spare);  // it sold the asset itself
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto access, ledger.get("/v1/access?order=" + id));
+    // Any other refusal, such as a freeze, may end.
+    const std::string code = member_text(access, "code");
+    if (code == text(Code::kGrantExpired) || code == text(Code::kGrantRevoked)) {
+        return {};
+    }
+    keep_claimed(member_text(access, "fingerprint"), spare);
+    keep_claimed(member_text(order, "delivered"), spare);
+    SANQUAN_TRY_ASSIGN(const auto editions,
+                       load_every_edition(ledger, member_text(order, "asset"), "&order=" + id));
+    for (const auto& edition : editions) {
+        if (member_text(edition, "included") != text(Code::kEditionNotIncluded)) {
+            keep_claimed(member_text(edition, "content"), spare);
+        }
+    }
+    return {};
+}
+
+Status keep_for_customers(Ledger& ledger, const std::string& asset, SpareByContent& spare) {
+    SANQUAN_TRY_ASSIGN(
+        const auto customers,
+        load_whole_list(ledger, "/v1/assets/" + asset + "/customers?limit=500", "customers"));
+    // The answer does not say what a licence includes that no order gave.
+    if (std::ranges::any_of(customers,
+                            [](const auto& one) { return member_text(one, "order").empty(); })) {
+        keep_all_claimed(spare);
+        return {};
+    }
+    // A holder may have several licences, and an open order has none yet.
+    SANQUAN_TRY_ASSIGN(
+        const auto orders,
+        load_whole_list(ledger, "/v1/market/orders?limit=500&asset=" + asset, "orders"));
+    for (const auto& order : orders) {
+        if (member_text(order, "seller") == ledger.member().id && has_unclaimed(spare)) {
+            SANQUAN_TRY(keep_for_order(ledger, order, spare));
+        }
+    }
+    return {};
+}
+
+Result<SpareByContent> find_spare_copies(Ledger& ledger, const std::string& asset,
+                                         const std::vector<seller::KeptCopy>& copies,
+                                         const CleaningScope& scope) {
+    const auto editions = load_every_edition(ledger, asset, "");
+    // Somebody else has put this folder here.
+    if (!editions && (editions.error().code == Code::kNotFound ||
+                      editions.error().code == Code::kBadAssetCode)) {
+        return SpareByContent();
+    }
+    SANQUAN_TRY(editions);
+    SANQUAN_TRY_ASSIGN(
+        const auto listings,
+        load_whole_list(ledger, "/v1/services/" + ledger.member().id + "/assets?asset=" + asset,
+                        "assets"));
+    const bool is_unlisted = scope.has_unlisted && !listings.empty() &&
+                             std::ranges::none_of(listings, [](const auto& one) {
+                                 return member_is_true(one, "listed");
+                             });
+    SpareByContent spare = find_off_sale(asset, copies, *editions, is_unlisted);
+    // No edition names the content on sale if it was processed without a note.
+    if (!is_unlisted && !listings.empty()) {
+        keep_claimed(member_text(listings.front(), "content"), spare);
+    }
+    SANQUAN_TRY(has_unclaimed(spare) ? keep_for_customers(ledger, asset, spare) : Status());
+    return spare;
+}
+
+}  // namespace
+
+Result<CleaningPlan> plan_cleaning(const Session& session, const SellerLedger& seller,
+                                   const CleaningScope& scope) {
+    Progress progress(session, session.say("Checking the copies", "正在核对副本"));
+    CleaningPlan plan;
+    for (const std::string& asset : seller::load_kept_assets(seller.folder)) {
+        if (!scope.asset.empty() && asset != scope.asset) {
+            continue;
+        }
+        progress.update(asset);
+        const auto copies = seller::load_kept_copies(seller.folder, asset);
+        SANQUAN_TRY_ASSIGN(const auto spare,
+                           find_spare_copies(*seller.ledger, asset, copies, scope));
+        for (const seller::KeptCopy& copy : copies) {
+            if (const auto found = spare.find(copy.fingerprint); found != spare.end()) {
+                plan.spare.push_back(found->second);
+            } else {
+                ++plan.kept;
+                plan.kept_bytes += copy.size;
+            }
+        }
+    }
+    std::ranges::stable_sort(
+        plan.spare, {}, [](const SpareCopy& one) { return std::pair(one.asset, one.edition); });
+    return plan;
+}
+
+}  // namespace sanquan::trade

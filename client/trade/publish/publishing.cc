@@ -1,0 +1,310 @@
+#include "client/trade/publish/publishing.h"
+
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "client/lib/download_request.h"
+#include "client/lib/ledger_client.h"
+#include "client/seller/samples.h"
+#include "client/support/answer.h"
+#include "client/support/shell_word.h"
+#include "client/trade/dated_name.h"
+#include "client/trade/publish/edition_file.h"
+#include "ledger/base/number.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/crypto/digest.h"
+#include "ledger/crypto/random.h"
+#include "ledger/model/dataset_rules.h"
+
+namespace sanquan::trade {
+namespace {
+
+// BOUND: a run reads only the newest editions. The ledger itself recognises the repeat of an older one with its date.
+constexpr const char* kRecentEditions = "/editions?newest=true&limit=100";
+
+class PublishRun {
+  public:
+    PublishRun(const Session& session, const SellerLedger& seller, const PublishRequest& request,
+               EditionFile& file)
+        : session_(session),
+          ledger_(*seller.ledger),
+          is_server_(seller.is_server),
+          request_(request),
+          file_(file),
+          path_("/v1/assets/" + request.asset) {}
+
+    Result<Publication> run() {
+        SANQUAN_TRY(load_editions());
+        SANQUAN_TRY(load_fingerprint());
+        describe();
+        if (const auto same = find_repeat()) {
+            SANQUAN_TRY(repeat(*same));
+            return result_;
+        }
+        SANQUAN_TRY(check_server_may_publish());
+        SANQUAN_TRY_ASSIGN(const auto operation, make_operation());
+        SANQUAN_TRY(try_out(operation));
+        if (result_.outcome == PublishOutcome::kNotSigned && !request_.is_dry_run &&
+            (is_series() || request_.agrees_to_correct())) {
+            SANQUAN_TRY(record(operation));
+        }
+        return result_;
+    }
+
+  private:
+    [[nodiscard]] bool is_series() const { return member_is_true(result_.series, "live"); }
+
+    Status load_editions() {
+        const auto page = ledger_.get(path_ + kRecentEditions);
+        if (!page && page.error().code == Code::kNoSuchResource) {
+            return fail(
+                Code::kBadRequest,
+                session_.say("editions need rules version 4, and this node does not know it",
+                             "版次需要第 4 版规则，而该节点尚不支持"));
+        }
+        SANQUAN_TRY(page);
+        result_.series = member_object(*page, "series");
+        recent_ = member_objects(*page, "editions");
+        missing_ = member_number(*page, "undeliverable.edition");
+        return {};
+    }
+
+    // A delivery key cannot read the asset, so it takes an office's review of each edition as the sign.
+    Result<bool> is_personal_data() {
+        if (is_server_) {
+            return !member_list(result_.series, "reviewers").empty();
+        }
+        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get(path_));
+        return member_text(answer, "asset.source_class") == "PERSONAL_DATA";
+    }
+
+    // All editions share a salt, because a repeat is known by its fingerprint.
+    Status load_fingerprint() {
+        std::vector<std::string> known;
+        known.reserve(recent_.size());
+        for (const auto& edition : recent_) {
+            known.push_back(member_text(edition, "content"));
+        }
+        SANQUAN_TRY_ASSIGN(const auto salt, file_.load_salt(known));
+        SANQUAN_TRY(file_.load_fingerprint(salt.value_or(Bytes())));
+        if (salt || std::ranges::count(known, file_.fingerprint()) > 0) {
+            return {};
+        }
+        // SECURITY: without a salt, anybody could test guesses about people against the public fingerprint.
+        SANQUAN_TRY_ASSIGN(const bool needs_salt, is_personal_data());
+        return needs_salt ? file_.load_fingerprint(random_bytes(kDigestBytes)) : Status();
+    }
+
+    // A correction keeps the date of what it corrects, whatever its file is called.
+    void describe() {
+        const bool adds = is_series() && request_.replaces == 0;
+        note_.set_name(file_.name());
+        note_.set_date(request_.date.empty() && adds ? date_in_name(note_.name()) : request_.date);
+        note_.set_size(file_.size());
+        note_.set_note(request_.note);
+        note_.set_replaces(request_.replaces);
+        result_.is_undated = note_.date().empty();
+        result_.edition = to_json(note_);
+        result_.edition["content"] = file_.fingerprint();
+    }
+
+    // This is wider than the ledger's rule, because an edition cannot be taken back. A job that runs again after midnight,
+    // or after a withdrawal or a further correction, must not publish its old file anew.
+    [[nodiscard]] std::optional<boost::json::object> find_repeat() const {
+        const auto same = std::ranges::find_if(recent_, [&](const boost::json::object& edition) {
+            if (member_text(edition, "content") != file_.fingerprint()) {
+                return false;
+            }
+            if (request_.replaces != 0) {
+                return member_number(edition, "replaces") == request_.replaces;
+            }
+            const bool is_missed =
+                request_.date.empty() && member_number(edition, "number") == missing_;
+            return !is_series() || result_.is_undated || is_missed ||
+                   member_text(edition, "date") == note_.date();
+        });
+        return same == recent_.end() ? std::nullopt : std::optional(*same);
+    }
+
+    Status repeat(const boost::json::object& edition) {
+        result_.outcome = PublishOutcome::kRepeated;
+        result_.edition = edition;
+        if (is_barred_edition(member_text(edition, "state"))) {
+            file_.discard_copy();
+            result_.is_copy_new = false;
+            return {};
+        }
+        return request_.is_dry_run ? Status() : keep_copy();
+    }
+
+    Status keep_copy() {
+        SANQUAN_TRY_ASSIGN(const bool is_new, file_.keep());
+        result_.is_copy_new = result_.is_copy_new || is_new;
+        return {};
+    }
+
+    Status check_server_may_publish() {
+        const std::string& id = ledger_.member().id;
+        const auto publishers = member_objects(result_.series, "publishers");
+        const bool is_allowed = std::ranges::any_of(publishers, [&](const auto& one) {
+            return member_text(one, "organisation") == id && member_is_true(one, "by_server");
+        });
+        if (!is_server_ || (is_series() && is_allowed)) {
+            return {};
+        }
+        if (!is_series()) {
+            return fail(Code::kDeliveryKeyOnly,
+                        session_.say("a server cannot correct a one-off file; run this where the "
+                                     "owner's keys are, and then here to store the file",
+                                     "服务器不能更正一次性文件；请先在存有所有权人密钥的机器上执行"
+                                     "本命令，再在此执行以保存文件"));
+        }
+        return fail(
+            Code::kDeliveryKeyOnly,
+            session_.say(
+                "this server may publish once the owners have run `sanquan "
+                "edition allow {0} {1} --server`",
+                "所有权人执行 `sanquan edition allow {0} {1} --server` 后，本服务器方可发布",
+                request_.asset, shell_word(id)));
+    }
+
+    Result<wire::Operation> make_operation() {
+        SANQUAN_TRY_ASSIGN(const Bytes content, from_hex(file_.fingerprint()));
+        wire::Operation operation;
+        if (is_series()) {
+            wire::RecordCollection& batch = *operation.mutable_record_collection();
+            batch.set_asset(request_.asset);
+            batch.set_content(content);
+            *batch.mutable_edition() = note_;
+            return operation;
+        }
+        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get(path_));
+        const Bytes present = from_hex(member_text(answer, "asset.content")).value_or(Bytes());
+        if (present.empty()) {
+            return fail(
+                Code::kContentMissing,
+                session_.say("{0} has no file to correct; see `sanquan sell --help`",
+                             "{0} 没有可更正的文件；见 `sanquan sell --help`", request_.asset));
+        }
+        wire::ProcessAsset& correction = *operation.mutable_process_asset();
+        correction.set_asset(request_.asset);
+        *correction.mutable_edition() = note_;
+        wire::ProcessingStep& step = *correction.add_steps();
+        step.set_kind(wire::STEP_TRANSFORMATION);
+        step.set_tool("sanquan publish");
+        step.set_tool_version("1");
+        step.set_input(present);
+        step.set_output(content);
+        step.set_operator_(ledger_.member().id);
+        return operation;
+    }
+
+    // A job that is refused every hour would fill the regulator's journal. A trial takes neither cosigners nor a delivery key.
+    Status try_out(const wire::Operation& operation) {
+        if (is_server_ || !request_.also.empty()) {
+            return {};
+        }
+        const boost::json::object trial{{"sender", ledger_.member().id},
+                                        {"operations", boost::json::array({to_json(operation)})}};
+        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.post("/v1/transactions:dry-run", trial));
+        const auto results = member_objects(answer, "receipt.results");
+        const auto code = find_code(results.empty() ? member_text(answer, "receipt.code")
+                                                    : member_text(results.front(), "code"));
+        return code == Code::kOk ? Status() : take_answer(answer, code.value_or(Code::kBadAnswer));
+    }
+
+    Status record(const wire::Operation& operation) {
+        // ORDER: followers ask for the file as soon as the block is final.
+        SANQUAN_TRY(keep_copy());
+        const auto sent = ledger_.send({{operation}, wire::INDEPENDENT, request_.also});
+        if (!sent && info(sent.error().code).group != CodeGroup::kOperating) {
+            file_.discard_copy();
+        }
+        SANQUAN_TRY(sent);
+        return take_answer(sent->answer, sent->refusal);
+    }
+
+    // The edition that the receipt names. A file that was processed without a note has no edition's record.
+    Result<boost::json::object> load_named_edition() {
+        std::string number;
+        for (const auto& result : member_objects(result_.answer, "receipt.results")) {
+            for (const auto& fact : member_objects(result, "facts")) {
+                number =
+                    member_text(fact, "name") == "edition" ? member_text(fact, "value") : number;
+            }
+        }
+        const auto answer = ledger_.get(path_ + "/editions/" + client::encode_segment(number));
+        if (!answer && answer.error().code == Code::kNotFound) {
+            boost::json::object edition = result_.edition;
+            edition["number"] = parse_whole<std::uint64_t>(number).value_or(0);
+            return edition;
+        }
+        SANQUAN_TRY(answer);
+        return member_object(*answer, "edition");
+    }
+
+    Status take_answer(const boost::json::object& answer, Code code) {
+        result_.answer = answer;
+        if (code != Code::kOk && code != Code::kEditionExists) {
+            file_.discard_copy();
+            result_.is_copy_new = false;
+            result_.outcome = PublishOutcome::kRefused;
+            result_.refusal = code;
+            return {};
+        }
+        SANQUAN_TRY_ASSIGN(const auto edition, load_named_edition());
+        if (code == Code::kEditionExists) {
+            return repeat(edition);
+        }
+        result_.outcome = PublishOutcome::kRecorded;
+        result_.edition = edition;
+        // A run beside this one may have made the copy, and deleted it after its own refusal.
+        return keep_copy();
+    }
+
+    const Session& session_;
+    Ledger& ledger_;
+    bool is_server_;
+    const PublishRequest& request_;
+    EditionFile& file_;
+    std::string path_;
+    std::vector<boost::json::object> recent_;  // newest first
+    std::uint64_t missing_ = 0;                // the edition that the service has reported
+    wire::EditionNote note_;
+    Publication result_;
+};
+
+}  // namespace
+
+bool is_barred_edition(const std::string& state) {
+    return state == text(Code::kEditionStopped) || state == text(Code::kContentWithdrawn);
+}
+
+Result<Publication> publish_edition(const Session& session, const SellerLedger& seller,
+                                    const PublishRequest& request) {
+    if (!seller::is_plain_code(request.asset)) {
+        return fail(
+            Code::kBadAssetCode,
+            session.say("'{0}' is not an asset's code; write `sanquan publish ASSET FILE`",
+                        "'{0}' 不是资产编码；请写作 `sanquan publish 资产 文件`", request.asset));
+    }
+    if (!request.date.empty() && !is_dataset_date(request.date)) {
+        return fail(Code::kBadRequest,
+                    session.say("--date '{0}': write 2027-01-31, 2027-01 or 2027-01-31T08:00:00Z",
+                                "--date '{0}'：请写作 2027-01-31、2027-01 或 2027-01-31T08:00:00Z",
+                                request.date));
+    }
+    SANQUAN_TRY_ASSIGN(auto file,
+                       EditionFile::open(session, seller.folder, request.asset, request.file));
+    auto publication = PublishRun(session, seller, request, file).run();
+    file.discard_zip_file();
+    return publication;
+}
+
+}  // namespace sanquan::trade

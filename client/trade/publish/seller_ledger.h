@@ -1,0 +1,22 @@
+// The ledger for a command that may run on the seller's server, where there is only a delivery key. Main thread.
+#pragma once
+
+#include <filesystem>
+#include <memory>
+#include <string>
+
+#include "client/support/session.h"
+#include "client/trade/ledger.h"
+
+namespace sanquan::trade {
+
+struct SellerLedger {
+    std::unique_ptr<Ledger> ledger;
+    std::filesystem::path folder;  // of the delivery service
+    bool is_server = false;        // the delivery key signs
+};
+
+// `as` is an alias or an id. kNoSigningKey if the profile has neither kind of key.
+Result<SellerLedger> connect_seller_ledger(Session& session, const std::string& as);
+
+}  // namespace sanquan::trade
