@@ -5,29 +5,15 @@ import { File } from 'node:buffer';
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import test, { after } from 'node:test';
-import { fileURLToPath } from 'node:url';
-import { createServer } from 'vite';
+import { openModules } from './modules.mjs';
 import { CASES, savedAgain } from './reading-cases.mjs';
 import { workbook } from './workbooks.mjs';
 
 const SEEDS = process.env.SANQUAN_LONG ? 400 : 20;
-const englishFrame = {
-  name: 'english-frame',
-  enforce: 'pre',
-  load: (id) => (id.endsWith('/src/frame/index.ts') ? 'export const t = (_, english) => english;' : undefined),
-};
-const vite = await createServer({
-  root: fileURLToPath(new URL('..', import.meta.url)),
-  plugins: [englishFrame],
-  server: { middlewareMode: true, ws: false, watch: null },
-  optimizeDeps: { noDiscovery: true },
-  ssr: { resolve: { conditions: ['sanquan-source', 'node'] } },
-});
-after(() => vite.close());
+const modules = await openModules('export const t = (_, english) => english;');
+after(modules.close);
 const [{ readSheets }, { guessColumns, tableOf }, { entriesOf }] = await Promise.all(
-  ['shared/sheets/file', 'shared/sheets/columns', 'pages/register/sheet/entries'].map((name) =>
-    vite.ssrLoadModule(`/src/${name}.ts`),
-  ),
+  ['shared/sheets/file', 'shared/sheets/columns', 'pages/register/sheet/entries'].map(modules.load),
 );
 
 const summary = ({ identifier, title, publisher, access, issued }) =>

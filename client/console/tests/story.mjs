@@ -15,7 +15,7 @@ const yuan = (amount) => ({ currency: 'CNY', amount: String(amount * 100) });
 const inMinutes = (minutes) => String(Date.now() + minutes * 60_000);
 const evidence = 'ab'.repeat(32);
 
-class Story {
+export class Story {
   constructor(stage) {
     this.stage = stage;
   }

@@ -21,6 +21,7 @@ const VISITS = {
     'product/{listing}',
     'order/{settled}',
     'desk/orders',
+    'desk/holdings',
     'desk/licences',
     'desk/statement',
     'money',

@@ -2,6 +2,7 @@
 import type { InjectionKey } from 'vue';
 import { dateTime, duration, money, percent } from './format';
 import { t, text, visible, word, type Text } from './language';
+import { ALL_HISTORY, frequencyText } from './series';
 import type { Fact } from './signing/transact';
 
 /** Where this is provided, names come from it alone, by state key, and the node is never asked. */
@@ -11,9 +12,9 @@ export const PROVEN_NAMES: InjectionKey<(key: string) => Text | undefined> = Sym
 export const UNTIL_DECIDED = String(2n ** 64n - 1n);
 export const ASSET_CODE = /^\d{6}[A-Z]\d{10}[0-9A-Z]$/;
 const PARTY_FIELD =
-  /^(organisation|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|lead|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
+  /^(organisation|by|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|lead|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
 const ENUM_FIELD =
-  /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|review|before|operator|hash|profile|channel)$/;
+  /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|reviewers|awaits|review|before|operator|hash|profile|channel)$/;
 
 export const isParty = (name: string, value: unknown) =>
   /^X-[\w.-]+$/.test(String(value))
@@ -27,7 +28,9 @@ export const isText = (value: unknown): value is Text => value instanceof Object
 
 /** Whether a field holds what a user wrote. */
 export const isWritten = (name: string) =>
-  /(^|_)(reason|reference|resolution|purposes?|identifier|catalogue|publisher|keywords|license|name|tool)$/.test(name);
+  /(^|_)(reason|reference|resolution|purposes?|identifier|catalogue|publisher|keywords|license|name|note|withdrawal|appeal|tool)$/.test(
+    name,
+  );
 
 /** Whether a value consists of digests or keys, which tell a person nothing. */
 export const isDigest = (name: string, value: unknown): boolean =>
@@ -63,9 +66,12 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
   if (written === '0' && /^(acceptance_ms(_max)?|delivery_ms|owners_basis_points)$/.test(name))
     return t('按网络规则', 'As the network’s rules say');
   if (written.endsWith('_UNSPECIFIED') && ENUM_FIELD.test(name)) return '–';
+  if (name === 'history_ms' && written === ALL_HISTORY) return t('全部', 'All');
+  if (name === 'accrual_periodicity' && /^R\/PT?[\d.]+[A-Z]$/.test(written)) return frequencyText(written);
   if (written === UNTIL_DECIDED && name.endsWith('_ms')) return t('至裁定时', 'Until it is decided');
   if (/^\d+$/.test(written)) {
-    if (/term_ms(_max)?$|^(notice|delivery|added)_ms$|^acceptance_ms|^earlier_ms/.test(name)) return duration(written);
+    if (/term_ms(_max)?$|^(notice|delivery|added|history|period)_ms$|^acceptance_ms|^earlier_ms/.test(name))
+      return duration(written);
     if (name.endsWith('_ms')) return dateTime(written);
     if (name.endsWith('basis_points')) return percent(written);
     if (currency && /^(amount|balance|deposit|drawn|escrow|issued|paid|price|refund|total|at_least)/.test(name))

@@ -105,6 +105,11 @@ export function relative(ms: Whole, now = Date.now()): string {
   return new Intl.RelativeTimeFormat(locale()).format(Math.trunc(ahead / size), unit);
 }
 
+export function sizeText(bytes = 0): string {
+  const step = Math.min(Math.floor(Math.log10(bytes || 1) / 3), 4);
+  return step ? `${(bytes / 1000 ** step).toFixed(1)} ${'kMGT'[step - 1]}B` : t(`${bytes} 字节`, `${bytes} bytes`);
+}
+
 /** A media type as people know it, such as CSV. */
 export function formatName(mediaType = ''): string {
   if (mediaType === 'application/octet-stream') return t('其他格式', 'Other format');

@@ -10,6 +10,7 @@ export * from './names';
 export * from './regions';
 export * from './route';
 export * from './rules';
+export * from './series';
 export * from './state';
 export type { Beat } from './story';
 export { askSignIn } from './session';

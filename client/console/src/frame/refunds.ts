@@ -25,6 +25,10 @@ export interface Case {
   };
   hearing_record?: decoded.HearingRecord;
   deposit?: RawDeposit;
+  holding?: decoded.HoldingRecord;
+  /** What the seller has given back of its own accord, and what it still can. */
+  refund?: decoded.RefundRecord;
+  refundable?: Money;
   /** What the reader can do now, from rules version 4. */
   remedies?: { kind: string }[];
 }

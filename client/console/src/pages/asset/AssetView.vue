@@ -1,6 +1,6 @@
 <script setup lang="ts">
 // One asset: its state now, its provenance, who may use it and what happened to it.
-import { computed, watch } from 'vue';
+import { computed, defineAsyncComponent, watch } from 'vue';
 import {
   FieldList,
   LoadState,
@@ -8,6 +8,7 @@ import {
   askSignIn,
   date,
   get,
+  hasRules4,
   link,
   me,
   revision,
@@ -37,6 +38,8 @@ import SaleButton from './SaleButton.vue';
 import StopNotice from './StopNotice.vue';
 import TimeLine from './TimeLine.vue';
 
+// The page need not wait for the cryptography of the editions' downloads.
+const EditionList = defineAsyncComponent(() => import('../../shared/editions/EditionList.vue'));
 const props = defineProps<{ code: string }>();
 const path = `/v1/assets/${encodeURIComponent(props.code)}`;
 const loaded = useLoad(() => get<Asset>(path), { live: true });
@@ -136,6 +139,7 @@ watch(
           <FieldList :fields="shown.details" />
         </details>
       </section>
+      <EditionList v-if="hasRules4()" :asset="code" :owners="shown.asset.owners" />
       <OwnersFile v-if="shown.asset.owners.some((one) => one.organisation === me?.id)" :code="code" />
       <section class="card">
         <h2>{{ t('来源与去向', 'Provenance') }}</h2>

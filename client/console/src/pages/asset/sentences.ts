@@ -1,5 +1,6 @@
 // Turns an entry of an asset's history into a sentence.
-import { type Money, type Text, callCount, date, money, t, text, word } from '../../frame';
+import type { wire } from '@sanquan/client';
+import { type Money, type Text, callCount, date, money, planName, t, text, visible, word } from '../../frame';
 import type { HistoryEntry, Trade } from '../../shared/records/assets';
 
 // {name} is a field of the operation. A [part] is left out when the reader may not see its fields.
@@ -30,6 +31,7 @@ const SENTENCES: Record<string, [string, string]> = {
   record_use: ['使用了数据[，支付 {paid}]', 'used the data[ and paid {paid}]'],
   license_asset: ['开始经营该资产', 'began to operate the asset'],
   process_asset: ['加工了数据', 'processed the data'],
+  'process_asset CORRECTS': ['更正了文件[：“{note}”]', 'corrected the file[: “{note}”]'],
   declare_stage_not_needed: ['声明跳过一个阶段', 'declared a stage unnecessary'],
   'declare_stage_not_needed AGGREGATED': ['声明数据无需汇集', 'declared that the data needs no aggregation'],
   'declare_stage_not_needed PROCESSED': ['声明数据无需加工', 'declared that the data needs no processing'],
@@ -38,6 +40,11 @@ const SENTENCES: Record<string, [string, string]> = {
   'record_review false': ['完成{kind}，结论为不通过', 'reviewed the asset ({kind}) and failed it'],
   create_listing: ['申请挂牌[，价格为 {price}]', 'offered a licence[ for {price}]'],
   'create_listing CALLS': ['申请挂牌按次调用[，许可价格为 {price}]', 'offered calls[, with a licence for {price}]'],
+  'create_listing PLAN': ['申请挂牌套餐“{name}”[，价格为 {price}]', 'offered the plan “{name}”[ for {price}]'],
+  'create_listing REPLACES': [
+    '申请变更挂牌条件[，新价格为 {price}]',
+    'asked to change the terms of a listing[, to a price of {price}]',
+  ],
   change_listing: ['变更了挂牌状态', 'changed a listing'],
   'change_listing APPROVE': ['批准了挂牌', 'approved a listing'],
   'change_listing PAUSE': ['暂停了挂牌', 'paused a listing'],
@@ -51,7 +58,31 @@ const SENTENCES: Record<string, [string, string]> = {
   'negotiate CONCLUDE': ['订立了协议', 'concluded the agreement'],
   'negotiate TERMINATE': ['终止了协商', 'ended the negotiation'],
   place_order: ['下单购买使用许可[，金额为 {price}]', 'ordered a licence[ for {price}]'],
+  'place_order RENEWS': ['续订了使用许可[，金额为 {price}]', 'ordered a renewal[ for {price}]'],
+  make_private_offer: ['发出了专属报价[：向{buyer}报价 {price}]', 'made a private offer[ to {buyer} of {price}]'],
+  refund_order: ['向买方退款[ {money}]', 'gave a buyer a refund[ of {money}]'],
   record_collection: ['采集了一批数据', 'collected a batch of data'],
+  'record_collection EDITION': [
+    '发布了新一版[（{date}）][：“{note}”]',
+    'published an edition[ for {date}][: “{note}”]',
+  ],
+  'record_collection CORRECTS': ['更正了第 {replaces} 版[：“{note}”]', 'corrected edition {replaces}[: “{note}”]'],
+  change_edition: ['变更了版次状态', 'changed the state of an edition'],
+  'change_edition APPROVE_EDITION': ['批准了第 {edition} 版', 'approved edition {edition}'],
+  'change_edition STOP_EDITION': ['叫停了第 {edition} 版', 'stopped edition {edition}'],
+  'change_edition WITHDRAW_EDITION': ['撤回了第 {edition} 版', 'withdrew edition {edition} from sale'],
+  'change_edition APPEAL_EDITION': [
+    '就第 {edition} 版被叫停提出了申诉',
+    'appealed against the stop on edition {edition}',
+  ],
+  change_series: ['变更了版次的发布方式', 'changed how editions are published'],
+  'change_series REVIEW_EACH_EDITION': ['要求逐版审查', 'demanded to see each edition'],
+  'change_series REVIEW_NO_EDITION': ['不再要求逐版审查', 'no longer demands to see each edition'],
+  'change_series ALLOW_PUBLISHER': ['允许{publisher}发布版次', 'let {publisher} publish editions'],
+  'change_series FORBID_PUBLISHER': ['不再允许{publisher}发布版次', 'no longer lets {publisher} publish editions'],
+  report_delivery: ['报告了交付状况', 'reported on its deliveries'],
+  'report_delivery true': ['报告目前无法交付[第 {edition} 版]', 'reported that it cannot deliver[ edition {edition}]'],
+  'report_delivery false': ['报告已恢复交付', 'reported that it can deliver again'],
   deliver: ['交付了数据', 'delivered the data'],
   confirm_copy: ['确认收到加密副本', 'confirmed its sealed copy'],
   release_key: ['公布了加密副本的密钥', 'released the key of a sealed copy'],
@@ -115,7 +146,7 @@ const SENTENCES: Record<string, [string, string]> = {
   submit_draft: ['提交了待签文件', 'submitted a draft for signature'],
   sign_draft: ['签署了待签文件', 'signed a draft'],
 };
-const PARTIES = ['holder', 'buyer', 'seller', 'objector', 'owner'];
+const PARTIES = ['holder', 'buyer', 'seller', 'objector', 'owner', 'publisher'];
 
 /** Plain text, a user's text, or an organisation that the page shows by name. */
 export type Part = string | { written: string } | { party: string };
@@ -123,7 +154,10 @@ export type Part = string | { written: string } | { party: string };
 function partOf(name: string, value: unknown): Part | undefined {
   if (!value || (name === 'until_ms' && value === '0')) return undefined;
   if (name === 'title') return { written: text(value as Text) };
+  if (typeof value === 'number') return String(value);
   if (typeof value !== 'string') return (value as Money).currency ? money(value as Money) : undefined;
+  if (name === 'name') return { written: planName({ name: value }) };
+  if (name === 'note' || name === 'date') return { written: visible(value) };
   if (name === 'calls' || name === 'claimed') return callCount(value);
   if (PARTIES.includes(name)) return { party: value };
   return name.endsWith('_ms') ? date(value) : word(value).toLowerCase();
@@ -141,6 +175,16 @@ export function isDone(entry: HistoryEntry): boolean {
   return entry.done ?? entry.code === 'OK';
 }
 
+/** What sets an edition, a plan or a renewal apart from the plain operation. */
+function variantOf(kind: string, terms: Record<string, unknown>): string | undefined {
+  const { plan, edition } = terms as { plan?: wire.Plan; edition?: wire.EditionNote };
+  if (kind === 'create_listing')
+    return plan?.replaces ? 'REPLACES' : terms.calls ? 'CALLS' : plan?.name ? 'PLAN' : undefined;
+  if (kind === 'place_order') return terms.renews ? 'RENEWS' : undefined;
+  if (kind === 'process_asset') return edition && 'CORRECTS';
+  if (kind === 'record_collection') return edition && (edition.replaces ? 'CORRECTS' : 'EDITION');
+}
+
 /** `trade` supplies the buyer and price of a settlement, whose operation names only the order. */
 export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
   const actor = entry.sender ? { party: entry.sender } : t('某机构', 'An organisation');
@@ -153,10 +197,11 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
     price: trade?.price,
     claimed: trade?.calls,
     title: output?.dataset?.title,
+    ...((terms.plan ?? (terms.edition instanceof Object ? terms.edition : {})) as object),
     ...terms,
   };
   const verdict = (terms.change ??
-    (entry.kind === 'create_listing' && terms.calls ? 'CALLS' : undefined) ??
+    variantOf(entry.kind, terms) ??
     (trade?.kind === 'sale' ? 'SALE' : undefined) ??
     terms.message ??
     terms.stage ??
@@ -165,6 +210,7 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
     terms.uphold ??
     terms.refund ??
     terms.all_claimed ??
+    terms.failing ??
     false) as string | boolean;
   const exact = entry.details || verdict ? SENTENCES[`${entry.kind} ${String(verdict)}`] : undefined;
   const [zh, en] = exact ?? SENTENCES[entry.kind] ?? [`执行了“${name}”`, `carried out “${name}”`];

@@ -30,6 +30,8 @@ defineProps<{ listing: Listing }>();
   </div>
   <strong class="desk-price" :class="{ muted: isStopped(listing) }">{{ priceText(listing.terms.price) }}</strong>
   <ActionButtons :actions="listingActions(listing)">
-    <a :href="link('product', listing.id)">{{ t('详情', 'Details') }}</a>
+    <a :href="link('product', listing.id, { earlier: listing.status === 'DELISTED' ? 1 : undefined })">{{
+      t('详情', 'Details')
+    }}</a>
   </ActionButtons>
 </template>

@@ -1,8 +1,9 @@
 // The desk's tabs, and the roles that have a use for each.
 import { computed } from 'vue';
-import { me, t } from '../../frame';
+import { hasRules4, me, t } from '../../frame';
 import OrderList from '../../shared/orders/OrderList.vue';
 import DataTab from './DataTab.vue';
+import HoldingsTab from './HoldingsTab.vue';
 import LicencesTab from './LicencesTab.vue';
 import OffersTab from './OffersTab.vue';
 import StatementTab from './StatementTab.vue';
@@ -22,6 +23,7 @@ export const seats = computed((): Seat[] => (me.value?.roles.length ? me.value.r
 export const tabs = computed(() => [
   { id: 'waiting', title: t('待办', 'Waiting'), view: WaitingTab, seats: ['bank', 'exchange', 'authority', 'trader'] },
   { id: 'orders', title: t('订单', 'Orders'), view: OrderList, seats: ['exchange', 'trader'] },
+  { id: 'holdings', title: t('已购数据', 'Holdings'), view: HoldingsTab, seats: hasRules4() ? ['trader'] : [] },
   { id: 'offers', title: t('挂牌与磋商', 'Offers'), view: OffersTab, seats: ['exchange', 'trader'] },
   { id: 'data', title: t('我的数据', 'My data'), view: DataTab, seats: ['trader'] },
   { id: 'licences', title: t('授权', 'Licences'), view: LicencesTab, seats: ['trader'] },

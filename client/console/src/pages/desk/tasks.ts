@@ -1,6 +1,6 @@
 // Turns a row of /v1/waiting into a heading, buttons and the page of its case.
 import { duties } from 'virtual:vocabulary';
-import { assetTitle, link, partyName, recordLink, t, text, word } from '../../frame';
+import { assetTitle, editionText, link, partyName, recordLink, t, text, word } from '../../frame';
 import { revocationTarget } from '../../frame/revocations';
 import { appealStop } from '../../shared/assets/appeal';
 import { closeMeter } from '../../shared/calls/meters';
@@ -14,6 +14,7 @@ import { accept, cancel, complain, deliver, settle } from '../../shared/orders/a
 import { ANSWER_FORM } from '../../shared/records/statements';
 import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
+import { customerActions, customerLink, editionOf } from './actions/customers';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
 
 export interface Kind {
@@ -89,6 +90,7 @@ export function taskActions(task: Task): Action[] {
     review: () => [decisions.review(subject, flag('kind'), flag('sector'))],
     'decide-stop': () => decideStop(subject),
     'judge-answer': () => judgeAnswer(subject),
+    ...customerActions(task),
   };
   return actions[kind]?.() ?? [];
 }
@@ -109,6 +111,7 @@ export function taskHeading(task: Task): { words: string; isName: boolean } {
 export function taskDetail(task: Task): string {
   if (task.kind === 'grade') return t('申报级别：', 'Declared level: ') + word(flagOf(task, 'level'));
   if (task.kind === 'review') return word(flagOf(task, 'kind'));
+  if (editionOf(task)) return editionText(editionOf(task)).replace(/^e/, 'E');
   return task.asset ? titleOf(task) : '';
 }
 
@@ -122,6 +125,7 @@ function stopLink(stop: string): string {
 export function taskLink(task: Task): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
+  if (customerLink(task)) return customerLink(task);
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
     return link('order', subject);
   if (kind === 'claim-meter' || kind === 'close-meter') return link('desk', 'statement');

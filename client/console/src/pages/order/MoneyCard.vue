@@ -35,6 +35,10 @@ const isOpen = computed(() => !isClosed(view.order));
         >
         <strong class="num">{{ money(part.amount, view.order.price?.currency) }}</strong>
       </li>
+      <li v-if="view.refund">
+        <span>{{ t('卖方事后退还', 'Given back later by the seller') }}</span>
+        <strong class="num">{{ money(view.refund.refunded) }}</strong>
+      </li>
     </ul>
   </section>
 </template>

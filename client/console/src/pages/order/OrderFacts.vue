@@ -1,7 +1,7 @@
 <!-- Who trades what under an order, and how the seller is reached. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { AssetName, dateTime, duration, explain, link, PartyName, t, useLoad, visible } from '../../frame';
+import { AssetName, dateTime, duration, explain, link, PartyName, planName, t, useLoad, visible } from '../../frame';
 import { addedText } from '../../shared/assets/grants';
 import type { Contact, OrderView } from '../../shared/orders/view';
 import { loadListing } from '../../shared/records/records';
@@ -23,7 +23,22 @@ const site = computed(() => /^https?:\/\/\S+$/.exec(contact?.dataset?.landing_pa
         <dt>{{ t('使用期', 'Licence') }}</dt>
         <dd>
           {{ duration(offer.data.terms.licence_term_ms) }} ·
-          <a :href="link('product', listing)">{{ t('查看条款', 'see the terms') }}</a>
+          <a :href="link('product', listing, { earlier: 1 })">{{ t('查看条款', 'see the terms') }}</a>
+        </dd>
+      </template>
+      <template v-if="view.plan?.name">
+        <dt>{{ t('套餐', 'Plan') }}</dt>
+        <dd translate="no">{{ planName(view.plan) }}</dd>
+      </template>
+      <template v-if="view.holding?.renews || view.holding?.renewed_by">
+        <dt>{{ t('续订', 'Renewals') }}</dt>
+        <dd class="row">
+          <a v-if="view.holding.renews" :href="link('order', view.holding.renews)">{{
+            t('上一笔订单', 'The order before')
+          }}</a>
+          <a v-if="view.holding.renewed_by" :href="link('order', view.holding.renewed_by)">{{
+            t('下一笔订单', 'The order after')
+          }}</a>
         </dd>
       </template>
       <template v-if="view.licence">

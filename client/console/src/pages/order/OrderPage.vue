@@ -21,6 +21,7 @@ import UsageCard from '../../shared/calls/UsageCard.vue';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
 import { arrivals } from '../../shared/downloads/arrival';
 import FileCard from '../../shared/downloads/FileCard.vue';
+import EditionList from '../../shared/editions/EditionList.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
@@ -114,6 +115,11 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
             <HowToCall :listing="extras.data.listing" />
           </section>
           <SealedCard v-else-if="needsCopy" :view="view" />
+          <EditionList
+            v-else-if="extras.data && view.plan?.subscription && orderStatus === 'SETTLED'"
+            :asset="view.order.asset"
+            :owners="[]"
+          />
           <FileCard
             v-else-if="extras.data"
             :id="id"

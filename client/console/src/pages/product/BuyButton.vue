@@ -1,8 +1,11 @@
 <!-- Takes a reader from a listing to its file, or to whatever it must do first. -->
 <script setup lang="ts">
+import type { wire } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import {
   askSignIn,
+  date,
+  dateTime,
   explain,
   go,
   link,
@@ -20,9 +23,9 @@ import HowToCall from '../../shared/calls/HowToCall.vue';
 import NoForwarder from '../../shared/downloads/NoForwarder.vue';
 import { reachesSellers } from '../../shared/downloads/seller';
 import { myId, type Money, type Order } from '../../shared/records/records';
-import { loadPurchase, placeOrder } from './purchase';
+import { contentOnSale, loadPurchase, placeOrder } from './purchase';
 
-const { listing } = defineProps<{ listing: string }>();
+const { listing, plan } = defineProps<{ listing: string; plan?: wire.Plan }>();
 const found = useLoad(async () => (me.value ? loadPurchase(listing, me.value.id) : undefined));
 const purchase = computed(() => found.data);
 const purposes = computed(() => purchase.value?.listing.terms.purposes ?? []);
@@ -33,6 +36,13 @@ const purpose = computed({
 });
 const isServed = computed(() => purchase.value?.about.has_service && purchase.value.about.download === 'OK');
 const downloads = computed(() => Boolean(isServed.value && reachesSellers.value));
+/** A renewal that is under way comes before the order that it continues. */
+const order = computed(() => purchase.value?.renewal?.order ?? purchase.value?.order);
+const isBought = computed(() => Boolean(order.value || purchase.value?.isAlreadyBought));
+const mayRenew = computed(() => {
+  const { renewal, listing } = purchase.value ?? {};
+  return renewal && !renewal.order && listing?.effective_status === 'LISTED';
+});
 const { busy, failure, attempt } = useAttempt();
 const serviceFailed = ref(false);
 
@@ -40,31 +50,39 @@ async function buy(withDownload: boolean) {
   serviceFailed.value = false;
   // Another tab, or an attempt whose answer was lost, may have ordered since this page was loaded.
   const now = await loadPurchase(listing, myId());
-  if (now.order) return go('order', now.order);
-  if (now.isAlreadyBought) return found.reload();
+  const placed = now.renewal ? now.renewal.order : now.order;
+  if (placed) return go('order', placed);
+  const isAsShown = now.renewal?.reference === purchase.value?.renewal?.reference;
+  if (!isAsShown || (now.isAlreadyBought && !now.renewal)) return found.reload();
   // The product page need not wait for the cryptography.
   const [{ probe }, { fetchFile }] = await Promise.all([
     import('../../shared/downloads/transfer'),
     import('../../shared/downloads/arrival'),
   ]);
   if (withDownload)
-    await probe(now.listing.seller, now.listing.terms.asset, now.about.content ?? '').catch((error) => {
+    await probe(now.listing.seller, now.listing.terms.asset, await contentOnSale(now)).catch((error) => {
       serviceFailed.value = true;
       throw error;
     });
-  const order = (await transact([placeOrder(now, purpose.value, withDownload)]))?.results[0].subject;
-  if (!order) return;
-  if (withDownload) void fetchFile(order);
-  go('order', order);
+  const id = (await transact([placeOrder(now, purpose.value, withDownload)]))?.results[0].subject;
+  if (!id) return;
+  if (withDownload) void fetchFile(id);
+  go('order', id);
 }
 
 /** The page of deposits takes an amount in yuan only. */
 const depositLink = (lacking: Money) =>
   link('money', '', { amount: lacking.currency === 'CNY' ? money(lacking).replace(/[^\d.]/g, '') : '' });
 
+function firstText(): string {
+  if (plan?.trial) return t('开始试用', 'Start the trial');
+  return plan?.subscription ? t('订阅', 'Subscribe') : t('购买', 'Buy');
+}
+
 function buttonText(): string {
+  if (purchase.value?.renewal?.renews) return t('续订', 'Renew');
   if (!downloads.value) return t('下单（不下载）', 'Order without a download');
-  return purchase.value?.ended ? t('再次购买', 'Buy again') : t('购买', 'Buy');
+  return purchase.value?.ended ? t('再次购买', 'Buy again') : firstText();
 }
 
 const endedText = ({ status }: Order) =>
@@ -73,6 +91,12 @@ const endedText = ({ status }: Order) =>
     : t('贵方上一笔订单的许可已终止。', 'The licence from your last order has ended.');
 
 function hint(): string {
+  const { renews, untilMs } = purchase.value?.renewal ?? {};
+  if (renews)
+    return t(
+      `贵方的许可至 ${date(untilMs)}。续订的期限接在其后，提前续订不损失天数。`,
+      `Your licence runs until ${date(untilMs)}. A renewal adds its term to that, so you lose no days.`,
+    );
   const fee = purchase.value?.about.first_fee && money(purchase.value.about.first_fee);
   if (fee)
     return t(
@@ -103,20 +127,39 @@ function withoutService(): string {
 <template>
   <div class="stack buy">
     <template v-if="!me">
-      <button class="button primary large" data-test="buy" @click="askSignIn">{{ t('购买', 'Buy') }}</button>
+      <button class="button primary large" data-test="buy" @click="askSignIn">{{ firstText() }}</button>
       <p class="muted">
         {{ t('购买前需登录。还不是会员？', 'You sign in first. Not a member yet?') }}
         <a :href="link('join')">{{ t('申请加入', 'Join the market') }}</a>
       </p>
     </template>
     <LoadState v-else :of="found">
+      <NoticeBar
+        v-if="purchase?.agreed"
+        kind="good"
+        :title="t('贵方的价格：', 'Your price: ') + money(purchase.agreed.price)"
+        >{{
+          purchase.agreed.until_ms
+            ? t(
+                `卖方的专属报价，${dateTime(purchase.agreed.until_ms)} 前有效。`,
+                `The seller offers it to you alone, until ${dateTime(purchase.agreed.until_ms)}.`,
+              )
+            : t('贵方已与卖方议定此价。', 'You have agreed on it with the seller.')
+        }}</NoticeBar
+      >
       <template v-if="!purchase" />
       <p v-else-if="purchase.listing.seller === me.id" class="muted">
         {{ t('这是贵方自己的挂牌。', 'This is your own listing.') }}
       </p>
-      <template v-else-if="purchase.order">
-        <a class="button primary large" :href="link('order', purchase.order)">{{ t('查看订单', 'Open your order') }}</a>
+      <template v-else-if="order">
+        <a class="button large" :class="{ primary: !mayRenew }" :href="link('order', order)">{{
+          t('查看订单', 'Open your order')
+        }}</a>
         <HowToCall v-if="purchase.listing.calls" :listing="purchase.listing" />
+        <p v-else-if="purchase.renewal?.order" class="muted">
+          {{ t('贵方的续订尚未办结，请在订单页继续。', 'Your renewal is under way. Finish it on its order’s page.') }}
+        </p>
+        <template v-else-if="mayRenew && (plan?.subscription || purchase.isAlreadyBought)" />
         <p v-else-if="purchase.isAlreadyBought" class="muted">
           {{
             t(
@@ -133,6 +176,10 @@ function withoutService(): string {
         {{ t('贵方已持有此数据的使用权。', 'You already hold a licence for this data.') }}
         <a :href="link('desk', 'licences')">{{ t('查看授权', 'See your licences') }}</a>
       </p>
+      <template v-if="!purchase || purchase.listing.seller === me.id || (isBought && !mayRenew)" />
+      <p v-else-if="purchase.about.trial_used" class="muted">
+        {{ t('贵方已试用过该产品，请选择其他套餐。', 'You have had your trial of this product. Choose another plan.') }}
+      </p>
       <p v-else-if="purchase.listing.effective_status !== 'LISTED'" class="muted">
         {{ t('此挂牌目前无法下单。', 'This listing takes no orders now.') }}
       </p>
@@ -145,6 +192,10 @@ function withoutService(): string {
         <p class="muted">
           {{ t(`贵方余额尚差 ${money(purchase.shortfall)}。`, `Your balance is ${money(purchase.shortfall)} short.`) }}
         </p>
+      </template>
+      <template v-else-if="mayRenew && (purchase.listing.calls || purchase.about.sealed_required)">
+        <p>{{ t('续订须通过贵方电脑上的程序办理。', 'A program on your computer renews this licence.') }}</p>
+        <CommandHint :words="['renew', purchase.listing.terms.asset, '--as', me.id]" />
       </template>
       <HowToCall v-else-if="purchase.listing.calls" :listing="purchase.listing" />
       <template v-else-if="purchase.about.sealed_required">
@@ -174,7 +225,7 @@ function withoutService(): string {
         <button
           class="button large"
           :class="{ primary: downloads }"
-          data-test="buy"
+          :data-test="mayRenew ? 'renew' : 'buy'"
           :disabled="busy"
           @click="attempt(() => buy(downloads))"
         >

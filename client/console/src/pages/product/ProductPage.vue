@@ -1,11 +1,12 @@
-<!-- A listing: what a buyer needs to decide, and for its seller and its exchange also the story and the money. -->
+<!-- A product with its plans and editions. Its seller and its exchange also see the chosen plan's story and money. -->
 <script setup lang="ts">
-import { computed } from 'vue';
-import { get, link, LoadState, me, route, sectorName, t, text, useLoad } from '../../frame';
+import { computed, defineAsyncComponent } from 'vue';
+import { get, hasRules4, link, LoadState, me, route, sectorName, t, text, useLoad } from '../../frame';
 import UsageCard from '../../shared/calls/UsageCard.vue';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
 import type { Provenance } from '../../shared/records/assets';
 import CallRoutes from './CallRoutes.vue';
+import CustomerList from './CustomerList.vue';
 import DataFacts from './DataFacts.vue';
 import ListingMoney from './ListingMoney.vue';
 import ListingStory from './ListingStory.vue';
@@ -15,10 +16,14 @@ import PublicityChoice from './PublicityChoice.vue';
 import QualityReport from './QualityReport.vue';
 import SampleView from './SampleView.vue';
 import SealedOffer from './SealedOffer.vue';
+import SuccessorNotice from './SuccessorNotice.vue';
 import { termsOf } from './terms';
 
+// Most products have no editions, so the page need not wait for the cryptography of their downloads.
+const EditionList = defineAsyncComponent(() => import('../../shared/editions/EditionList.vue'));
 const id = route.id;
-const loaded = useLoad(() => loadProduct(id));
+const isEarlier = computed(() => Boolean(route.query.earlier));
+const loaded = useLoad(() => loadProduct(id, isEarlier.value));
 const product = computed(() => loaded.data);
 const code = computed(() => product.value?.asset.code);
 const provenance = useLoad(async () => code.value && get<Provenance>(`/v1/assets/${code.value}/provenance`));
@@ -38,16 +43,24 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
     <h1 class="title" translate="no">{{ text(product?.about.title) || t('挂牌详情', 'Offer') }}</h1>
   </div>
   <LoadState :of="loaded">
-    <div v-if="product" class="split">
+    <SuccessorNotice v-if="product" :product="product" />
+    <div v-if="product" :key="product.listing.id" class="split">
       <div class="stack side">
-        <PriceCard :listing="product.listing" :about="product.about" :manages="manages" />
+        <PriceCard :listing="product.listing" :about="product.about" :plans="product.plans" :manages="manages" />
         <PublicityChoice v-if="sells" :product="product" />
       </div>
       <div class="stack">
+        <DataFacts v-if="!manages" :product="product" />
+        <EditionList
+          v-if="product.about.series || (sells && hasRules4() && !product.listing.calls)"
+          :asset="product.asset.code"
+          :owners="product.asset.asset.owners"
+        />
+        <CustomerList v-if="sells && hasRules4()" :asset="product.asset.code" :plans="product.plans" />
         <ListingStory v-if="manages" :listing="product.listing" />
-        <UsageCard v-if="sells && product.listing.calls" :asset="product.asset.code" :listing="id" />
+        <UsageCard v-if="sells && product.listing.calls" :asset="product.asset.code" :listing="product.listing.id" />
         <ListingMoney v-if="manages" :listing="product.listing" />
-        <DataFacts :product="product" />
+        <DataFacts v-if="manages" :product="product" />
         <CallRoutes v-if="product.listing.calls" :calls="product.listing.calls" />
         <SealedOffer
           v-if="product.about.sealed === 'OK'"
@@ -58,7 +71,10 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
         <section class="card">
           <h2>{{ t('许可条款', 'Terms') }}</h2>
           <dl class="facts">
-            <template v-for="({ label, sentence, names }, index) in termsOf(product.listing)" :key="index">
+            <template
+              v-for="({ label, sentence, names }, index) in termsOf(product.listing, product.about)"
+              :key="index"
+            >
               <dt>{{ label }}</dt>
               <dd>
                 {{ sentence }}<bdi translate="no">{{ names }}</bdi>

@@ -3,6 +3,9 @@ import { orderOperation, orderPrice } from '@sanquan/client';
 import { get, ledgerTime } from '../../frame';
 import { DAY_MS } from '../../shared/forms/form';
 import { loadHolding, type Holding } from '../../shared/listings/holding';
+import type { About } from '../../shared/listings/offers';
+import { loadRenewal, type Renewal } from '../../shared/listings/renewal';
+import { loadEdition } from '../../shared/records/editions';
 import type { Listing, Money } from '../../shared/records/records';
 
 const HOUR_MS = 3_600_000;
@@ -10,7 +13,9 @@ const BUYING_ROLES = ['exchange-member', 'data-user'];
 
 export interface Purchase extends Holding {
   listing: Listing;
-  about: { content?: string; download?: string; has_service?: boolean; sealed_required?: boolean; first_fee?: Money };
+  about: About & { content?: string; download?: string; has_service?: boolean };
+  /** A new order would continue the reader's running licence. */
+  renewal?: Renewal;
   isMember: boolean;
   /** What the balance lacks. */
   shortfall?: Money;
@@ -24,19 +29,31 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
     get<{ balances: Record<string, string> }>(`/v1/balances/${party}`),
     get<{ roles: { role: string }[] }>(`/v1/organisations/${party}`),
   ]);
-  const price = orderPrice(listing.terms.price, about.first_fee);
+  const price = orderPrice((holding.agreed ?? listing.terms).price, about.first_fee);
   const lacking = price ? BigInt(price.amount) - BigInt(balances[price.currency] ?? 0) : 0n;
   return {
     listing,
     about,
     ...holding,
+    renewal: await loadRenewal(listing.terms.asset, buyer, about.plan),
     isMember: roles.some(({ role }) => BUYING_ROLES.includes(role)),
     shortfall: price && lacking > 0n ? { currency: price.currency, amount: String(lacking) } : undefined,
   };
 }
 
+/** The fingerprint of what a new order would be delivered. */
+export async function contentOnSale({ listing, about }: Purchase): Promise<string> {
+  const edition = about.series?.live && about.plan ? about.series.on_sale : 0;
+  return edition ? (await loadEdition(listing.terms.asset, edition)).content : (about.content ?? '');
+}
+
 /** A service delivers at once, whereas a person needs some days. */
-export function placeOrder({ listing, about, reference }: Purchase, purpose: string, downloads: boolean): object {
+export function placeOrder(purchase: Purchase, purpose: string, downloads: boolean): object {
+  const { listing, about, agreed, renewal } = purchase;
+  const { reference } = renewal ?? purchase;
   const deliverWithinMs = downloads ? HOUR_MS : 3 * DAY_MS;
-  return orderOperation({ ...listing, about }, { reference, purpose, nowMs: ledgerTime(), deliverWithinMs });
+  return orderOperation(
+    { ...listing, about },
+    { reference, purpose, nowMs: ledgerTime(), deliverWithinMs, agreed, renews: renewal?.renews },
+  );
 }

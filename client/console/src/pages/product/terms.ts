@@ -8,6 +8,7 @@ import {
   dateTime,
   duration,
   hasRules4,
+  includedText,
   locale,
   me,
   money,
@@ -16,6 +17,7 @@ import {
   rowTitle,
   t,
 } from '../../frame';
+import type { About } from '../../shared/listings/offers';
 import type { Listing } from '../../shared/records/records';
 
 export interface Term {
@@ -113,7 +115,12 @@ function callPaymentOf(entry: decoded.Money | undefined, { price, per_calls }: d
   );
 }
 
-function remedyOf({ calls, terms }: Listing): string {
+function remedyOf({ calls, terms }: Listing, plan?: decoded.Plan): string {
+  if (plan?.subscription && terms.price)
+    return t(
+      '版次中断或不符合约定的，买方可在期满前就尚未付给卖方的价款投诉。',
+      'If editions stop or are wrong, the buyer can complain about the part of the price that the seller has yet to get.',
+    );
   if (!calls)
     return t(
       '卖方逾期未交付的，买方可取消订单并取回货款。数据不符的，买方可在验收前投诉。',
@@ -137,8 +144,13 @@ function remedyOf({ calls, terms }: Listing): string {
   );
 }
 
-function paymentOf({ terms: { price }, calls }: Listing): string {
+function paymentOf({ terms: { price }, calls }: Listing, plan?: decoded.Plan): string {
   if (calls) return callPaymentOf(price, calls);
+  if (plan?.subscription && price)
+    return t(
+      `预付 ${money(price)}。价款先行托管，按月付给卖方；不会自动续订。`,
+      `${money(price)} in advance. The money is held, and goes to the seller month by month. It does not renew by itself.`,
+    );
   return price?.currency
     ? t(
         `一次性支付 ${money(price)}。货款先行托管，买方验收或验收期满后才付给卖方。`,
@@ -147,17 +159,21 @@ function paymentOf({ terms: { price }, calls }: Listing): string {
     : t('该许可免费。', 'The licence is free.');
 }
 
-export function termsOf(listing: Listing): Term[] {
+export function termsOf(listing: Listing, { plan, series }: About): Term[] {
   const { terms } = listing;
   const limits = terms.constraints.map(limitOf);
   const purposes: Term = terms.purposes.length
     ? { label: t('用途', 'Purpose'), sentence: t('仅限：', 'Only: '), names: listOf(terms.purposes.map(purposeName)) }
     : { label: t('用途', 'Purpose'), sentence: t('卖方未限定用途。', 'The seller sets no limit.') };
+  const corrections = t('；更正版免费提供。', '. Corrections come at no charge.');
+  const editions =
+    plan && series?.live ? [{ label: t('版次', 'Editions'), sentence: includedText(plan) + corrections }] : [];
   const repeats = limits.some(({ label, sentence, names }) =>
     purposes.names ? sentence === purposes.sentence && names === purposes.names : label === purposes.label,
   );
   return [
     { label: t('许可内容', 'Licence'), sentence: rightsOf(terms) },
+    ...editions,
     {
       label: t('是否独占', 'Other buyers'),
       sentence: terms.exclusive
@@ -166,8 +182,8 @@ export function termsOf(listing: Listing): Term[] {
     },
     ...(repeats ? [] : [purposes]),
     ...limits,
-    { label: t('付款', 'Payment'), sentence: paymentOf(listing) },
-    { label: t('出现问题', 'If it goes wrong'), sentence: remedyOf(listing) },
+    { label: t('付款', 'Payment'), sentence: paymentOf(listing, plan) },
+    { label: t('出现问题', 'If it goes wrong'), sentence: remedyOf(listing, plan) },
     { label: t('挂牌至', 'Offered until'), sentence: date(terms.valid_until_ms) },
   ];
 }

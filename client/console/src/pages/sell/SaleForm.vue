@@ -1,11 +1,12 @@
 <!-- The one form that sells a file. It signs the registration, and leaves the rest to the progress page. -->
 <script setup lang="ts">
 import { shallowRef } from 'vue';
-import { duration, errorText, FileDrop, go, money, parseMoney, t, useLoad } from '../../frame';
+import { dateInName, duration, errorText, FileDrop, go, money, parseMoney, t, useLoad } from '../../frame';
 import ActionForm from '../../shared/forms/ActionForm.vue';
 import { daysMs, type Answers, type Form } from '../../shared/forms/form';
 import { makeSuggester } from '../../shared/registration/description';
 import { registration, type Registrant } from '../../shared/registration/registration';
+import { isSeries } from '../../shared/registration/updates';
 import { mayHaveSample, openSample } from '../../shared/samples/consent';
 import { firstRows } from '../../shared/samples/sample';
 import SampleTable from '../../shared/samples/SampleTable.vue';
@@ -63,12 +64,15 @@ const form = (): Form => ({
 
 function finish(code: string) {
   const price = parseMoney(signed.price);
+  const { name = '', size } = file.value ?? {};
+  const first = { content: signed.content, name, size, date: dateInName(name) };
   if (price)
     keepPlan(code, {
       price,
       termMs: daysMs(signed.term),
       isPublic: signed.access === 'PUBLIC',
       isSealed: signed.sealing === 'sealed',
+      series: isSeries(signed.updates) ? { historyMs: signed.history, first } : undefined,
     });
   if (file.value) leaveHandover(code, { file: file.value, sample: sample.data, address: signed.address });
   go('sell', code);

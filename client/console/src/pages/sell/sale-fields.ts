@@ -1,7 +1,9 @@
 // The questions of the form that sells a file.
 import { parseMoney, t } from '../../frame';
-import { daysField, priceField, type Field } from '../../shared/forms/form';
+import { daysField, priceField, type Answers, type Field } from '../../shared/forms/form';
+import { historyField } from '../../shared/listings/plan-fields';
 import { registrationFields, type Registrant } from '../../shared/registration/registration';
+import { isSeries } from '../../shared/registration/updates';
 import { audienceField } from '../../shared/selling/audience';
 import { addressField, canDeliver } from '../../shared/selling/delivery';
 import { sealingFields } from '../../shared/selling/sealing';
@@ -11,6 +13,8 @@ const IMPLIED = ['translation', 'access', 'catalogue', 'publisher', 'media_type'
 
 /** The seller's own grant must outlast the term, and usually lasts ten years at most. */
 const TERM_DAYS_MAX = 3600;
+
+const isSubscription = ({ updates }: Answers) => isSeries(updates);
 
 function termFields(): Field[] {
   const price = priceField('CNY');
@@ -24,6 +28,7 @@ function termFields(): Field[] {
           : (price.check?.(answer) ?? false),
     },
     daysField('term', t('买方使用期', 'Licence term'), 90, TERM_DAYS_MAX),
+    { ...historyField(), asked: isSubscription },
   ];
 }
 
@@ -53,5 +58,7 @@ export function saleFields(
     'The file stays on this computer, which delivers it to buyers. The ledger records only its fingerprint.',
   );
   const delivery = hasService ? [] : [{ ...addressField(), heading: t('交付', 'Delivery'), wide: true }];
-  return [{ ...file, hint }, ...rest, ...termFields(), ...sealingFields(), sampleField(checkSample), ...delivery];
+  // Only the first edition could be sealed.
+  const sealing = sealingFields().map((field) => ({ ...field, asked: (answers: Answers) => !isSubscription(answers) }));
+  return [{ ...file, hint }, ...rest, ...termFields(), ...sealing, sampleField(checkSample), ...delivery];
 }

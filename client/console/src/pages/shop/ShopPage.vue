@@ -2,7 +2,8 @@
 <script setup lang="ts">
 import { computed, ref, watchEffect } from 'vue';
 import { assetTitle, count, go, link, me, route, sectorName, t } from '../../frame';
-import type { ShopAnswer } from '../../shared/listings/offers';
+import { useOffers, type ShopAnswer } from '../../shared/listings/offers';
+import { productsOf } from '../../shared/listings/products';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import OfferCard from './OfferCard.vue';
@@ -16,10 +17,14 @@ const offers = usePages(
   (answer: ShopAnswer) => answer.offers,
   CARDS,
 );
+// In a shop of several pages, a product's other plans may stand on any of them.
+const isPaged = computed(() => offers.cursors.length > 0 || Boolean(offers.load.data?.next));
+const offersOf = useOffers(() => (isPaged.value ? offers.items.map(({ asset }) => asset) : []));
+const products = computed(() => productsOf(offers.items, offersOf));
 const answer = computed(() => offers.load.data?.answer);
 const sectors = computed(() => [...new Set([...(answer.value?.sectors ?? []), filter.value.sector])].filter(Boolean));
 const found = computed(() => {
-  const total = count(answer.value?.total);
+  const total = count(isPaged.value ? answer.value?.total : products.value.length);
   return t(`${total} 项在售`, `${total} ${total === '1' ? 'offer' : 'offers'}`);
 });
 const empty = computed(() =>
@@ -83,7 +88,7 @@ watchEffect(() => (words.value = filter.value.q ?? ''));
   </div>
   <PagedList :of="offers" :empty="empty">
     <ul class="cards">
-      <OfferCard v-for="offer in offers.items" :key="offer.id" :offer="offer" />
+      <OfferCard v-for="plans in products" :key="plans[0].id" :plans="plans" />
     </ul>
   </PagedList>
 </template>

@@ -30,8 +30,11 @@ function opening({ order, ordered_content, dispute, sealed, deposit }: Case): Ca
           'The file recorded as delivered differs from the registered fingerprint.',
         );
   const title = t('提出投诉', 'Complaint');
+  const kept = deposit?.subscription
+    ? t('订阅开始，价款继续托管', 'The subscription began, and its price stayed in escrow')
+    : t('价款转为调用预付款', 'The price became a deposit for calls');
   const delivery = deposit
-    ? { title: t('价款转为调用预付款', 'The price became a deposit for calls'), ms: order.settled_ms }
+    ? { title: kept, ms: order.settled_ms }
     : { title: t('交付', 'Delivered'), party: order.seller, detail: ordered_content && comparison };
   return [
     { title: t('下单并付款至托管', 'Ordered and paid into escrow'), party: order.buyer, ms: order.placed_ms },

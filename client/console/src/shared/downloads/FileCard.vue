@@ -1,7 +1,7 @@
 <!-- The buyer's file: its download with progress, the check against the fingerprint, or why there is no download. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { download, NoticeBar, t } from '../../frame';
+import { download, NoticeBar, sizeText, t } from '../../frame';
 import { arrivals, fetchFile, stopFile } from './arrival';
 import NoForwarder from './NoForwarder.vue';
 import { reachesSellers } from './seller';
@@ -12,11 +12,6 @@ import { recall } from '../orders/notes';
 const { id } = defineProps<{ id: string; hasService: boolean; mayComplain?: boolean }>();
 const arrival = computed(() => arrivals.get(id));
 const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id)));
-
-function sizeText(bytes = 0): string {
-  const step = Math.min(Math.floor(Math.log10(bytes || 1) / 3), 4);
-  return step ? `${(bytes / 1000 ** step).toFixed(1)} ${'kMGT'[step - 1]}B` : t(`${bytes} 字节`, `${bytes} bytes`);
-}
 
 function buttonText(): string {
   if (arrival.value?.state === 'stopped') return t('继续下载', 'Continue the download');

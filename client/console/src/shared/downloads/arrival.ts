@@ -1,11 +1,13 @@
-// The downloads of this tab, by order, or by asset for a new owner. They go on while the reader looks at other pages.
-import { SanquanError, type decoded, type Source } from '@sanquan/client';
+// The downloads of this tab, by order, by order and edition, or by asset for a new owner.
+// They go on while the reader looks at other pages.
+import { SanquanError, type decoded, type RawEdition, type Source } from '@sanquan/client';
 import { mediaTypes } from 'virtual:vocabulary';
 import { shallowReactive, watch } from 'vue';
 import { download, errorText, explain, me, Problem, revision, t, text } from '../../frame';
 import { openHasher } from '../../frame/fingerprint';
 import { remember } from '../orders/notes';
 import { loadContact, loadOrderView } from '../orders/view';
+import { loadEdition } from '../records/editions';
 import { cleanedContent, ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';
 import { probe, Transfer } from './transfer';
@@ -35,24 +37,44 @@ function fileName(dataset: decoded.Dataset | undefined, asset: string): string {
   return name.replace(/[\p{C}/\\]/gu, '_');
 }
 
+/** Numbered as `sanquan fetch` numbers a folder, so that a correction sorts behind what it corrects. */
+export function editionName(
+  dataset: decoded.Dataset | undefined,
+  { asset, number, original, name }: RawEdition,
+): string {
+  const place = String(original || number).padStart(6, '0') + (original && original !== number ? `.${number}` : '');
+  return `${place}-${fileName(dataset && { ...dataset, identifier: name || dataset.identifier }, asset)}`;
+}
+
 function discard(order: string): void {
   void unfinished.get(order)?.spool.discard();
   unfinished.delete(order);
 }
 
-async function findSource(id: string): Promise<Source | undefined> {
+/** `edition` names the file. An order of a series is delivered one without asking for it. */
+async function findSource(id: string): Promise<{ source?: Source; edition?: RawEdition }> {
   if (!id.startsWith('O-'))
-    return (await ownersSource(id)) ?? Promise.reject(new Error(explain('OWNER_HAS_NO_DOWNLOAD')));
-  const { order, ordered_content } = await loadOrderView(id);
-  const content = (await cleanedContent(order)) ?? ordered_content;
+    return {
+      source: await ownersSource(id).then(
+        (found) => found ?? Promise.reject(new Error(explain('OWNER_HAS_NO_DOWNLOAD'))),
+      ),
+    };
+  const [orderId, asked] = id.split('/');
+  const { order, ordered_content, holding } = await loadOrderView(orderId);
+  const number = Number(asked) || holding?.edition;
+  const edition = number ? await loadEdition(order.asset, number) : undefined;
+  const content = asked ? edition?.content : ((await cleanedContent(order)) ?? ordered_content);
   if (!content) throw new Error(explain('ACCESS_NO_CONTENT'));
-  return sourceOf(order, content, () => probe(order.seller, order.asset, content));
+  const beforePaying = () => probe(order.seller, order.asset, content);
+  const source = await sourceOf(order, content, beforePaying, asked ? number : undefined);
+  return { source, edition: edition?.content === content ? edition : undefined };
 }
 
 async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arrival>) => void): Promise<void> {
-  const source = await findSource(id);
+  const { source, edition } = await findSource(id);
   if (!source) return void arrivals.delete(id);
-  const [{ content }, name] = [source, fileName((await loadContact(source)).dataset, source.asset)];
+  const [{ content }, { dataset }] = [source, await loadContact(source)];
+  const name = edition ? editionName(dataset, edition) : fileName(dataset, source.asset);
   const transfer = unfinished.get(id) ?? new Transfer(await openHasher(), await openSpool());
   unfinished.set(id, transfer);
   let shownMs = 0;

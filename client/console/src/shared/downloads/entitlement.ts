@@ -6,11 +6,14 @@ import { makeReference } from '../forms/form';
 import { recall, remember } from '../orders/notes';
 import { loadRecord, type Order } from '../records/records';
 
-export const accessCode = async (grant: string, use?: string) =>
-  (await get<{ code: string }>('/v1/access', { grant, use })).code;
+export const accessCode = async (grant: string, use?: string, edition?: number) =>
+  (await get<{ code: string }>('/v1/access', { grant, use, edition })).code;
+
+/** Names the download of one edition under an order. */
+export const editionId = (order: string, edition?: number) => (edition ? `${order}/${edition}` : order);
 
 /** The reference is noted first, so that a reload finds the use again instead of paying for another. */
-async function spendUse({ id, usage_grant: grant, purpose }: Order): Promise<string | undefined> {
+async function spendUse({ usage_grant: grant, purpose }: Order, id: string): Promise<string | undefined> {
   const record = await loadRecord<decoded.GrantRecord>(`grant/${grant}`);
   const reference = recall('use', id) ?? makeReference();
   remember('use', id, reference);
@@ -36,16 +39,17 @@ export async function sourceOf(
   order: Order,
   content: string,
   beforePaying: () => Promise<void>,
+  edition?: number,
 ): Promise<Source | undefined> {
   const { id, seller, asset, usage_grant: grant } = order;
-  const file = { seller, asset, content };
+  const file = { seller, asset, content, edition };
   if (!grant) return { ...file, order: id };
-  const earlier = recall('use', id);
-  if (earlier && (await accessCode(grant, earlier)) === 'OK') return { ...file, grant, use: earlier };
-  const code = await accessCode(grant);
+  const earlier = recall('use', editionId(id, edition));
+  if (earlier && (await accessCode(grant, earlier, edition)) === 'OK') return { ...file, grant, use: earlier };
+  const code = await accessCode(grant, undefined, edition);
   if (code === 'OK') return { ...file, grant };
   if (code !== 'ACCESS_USE_NEEDED') throw new Error(explain(code));
   await beforePaying();
-  const use = await spendUse(order);
+  const use = await spendUse(order, editionId(id, edition));
   return use ? { ...file, grant, use } : undefined;
 }

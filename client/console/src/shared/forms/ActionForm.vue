@@ -1,7 +1,7 @@
 <!-- Asks a form's questions, checks the answers and hands the operations to the signing dialogue. -->
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref, useId } from 'vue';
-import { FieldList, NoticeBar, partyName, t } from '../../frame';
+import { FieldList, NoticeBar, partyName, t, useAttempt } from '../../frame';
 import { ElButton, ElInput } from '../../frame/widgets';
 import { myId } from '../records/records';
 import FileDigest from './FileDigest.vue';
@@ -19,12 +19,18 @@ const answers = reactive<Answers>(
 const shares = ref((form.shares?.initial ?? []).map((share) => ({ ...share })));
 const added = reactive<{ to: string; name: string }[]>([]);
 const fields = computed(() =>
-  (form.fields ?? []).flatMap((field) => [
-    field,
-    ...added.filter(({ to }) => to === field.name).map(({ name }) => ({ ...field, name, optional: true, many: false })),
-  ]),
+  (form.fields ?? [])
+    .filter((field) => field.asked?.(answers) ?? true)
+    .flatMap((field) => [
+      field,
+      ...added
+        .filter(({ to }) => to === field.name)
+        .map(({ name }) => ({ ...field, name, optional: true, many: false })),
+    ]),
 );
 const wasTried = ref(false);
+const preparedPart = ref(0);
+const { busy, failure, attempt } = useAttempt();
 const others = computed(() =>
   [...new Set(form.signers?.(answers, shares.value))].filter((party) => party && party !== myId()).map(partyName),
 );
@@ -59,6 +65,11 @@ const attributes = (field: Field) => ({
   'aria-describedby': `${id}${field.name}-hint`,
 });
 
+function takeFile(field: Field, file: File) {
+  field.chosen?.(file, answers);
+  emit('file', file, answers);
+}
+
 async function submit() {
   wasTried.value = true;
   if (sharesMistake.value || fields.value.some(mistakeIn)) {
@@ -66,11 +77,15 @@ async function submit() {
     root.value?.querySelector('.desk-mistake')?.parentElement?.querySelector<HTMLElement>('input, select')?.focus();
     return;
   }
-  const sent = await send(
-    form,
-    Object.fromEntries(Object.entries(answers).map(([name, answer]) => [name, answer.trim()])),
-    shares.value,
+  const isAsked = (name: string) => form.fields?.find((field) => field.name === name)?.asked?.(answers) ?? true;
+  const given = Object.fromEntries(
+    Object.entries(answers).map(([name, answer]) => [name, isAsked(name) ? answer.trim() : '']),
   );
+  if (busy.value) return;
+  if (form.prepare) await attempt(async () => form.prepare?.(given, (part) => (preparedPart.value = part)));
+  // The reader may have closed the dialogue during a long upload.
+  if (failure.value || !root.value) return;
+  const sent = await send(form, given, shares.value);
   if (sent) emit('sent', sent);
 }
 </script>
@@ -93,7 +108,7 @@ async function submit() {
         v-model="answers[field.name]"
         :aria-label="field.label"
         :hint="field.hint"
-        @file="emit('file', $event, answers)"
+        @file="takeFile(field, $event)"
       />
       <PartyInput v-else-if="field.kind === 'party'" v-model="answers[field.name]" v-bind="attributes(field)" />
       <select v-else-if="field.choices" v-model="answers[field.name]" class="desk-input" v-bind="attributes(field)">
@@ -143,8 +158,10 @@ async function submit() {
         )
       }}
     </p>
+    <progress v-if="busy" class="wide" :value="preparedPart" :aria-label="t('正在准备', 'Preparing')" />
+    <p v-if="failure" class="wide desk-mistake" role="alert">{{ failure }}</p>
     <div class="wide">
-      <ElButton type="primary" native-type="submit">{{ t('下一步', 'Continue') }}</ElButton>
+      <ElButton type="primary" native-type="submit" :disabled="busy">{{ t('下一步', 'Continue') }}</ElButton>
     </div>
   </form>
 </template>

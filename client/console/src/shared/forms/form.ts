@@ -1,7 +1,7 @@
 // An action is a button that asks a few questions and turns the answers into operations.
 import type { wire } from '@sanquan/client';
 import { shallowRef } from 'vue';
-import { askSignIn, go, ledgerTime, me, parseMoney, t, transact, word } from '../../frame';
+import { askSignIn, go, ledgerTime, me, money, parseMoney, t, transact, word, type Money } from '../../frame';
 import { myId } from '../records/records';
 
 export type Answers = Record<string, string>;
@@ -20,6 +20,10 @@ export interface Field {
   hint?: string;
   /** Begins a section of a long form. */
   heading?: string;
+  /** The question is left out, and its answer is empty, unless this is true. */
+  asked?: (answers: Answers) => boolean;
+  /** Called when a file is chosen, before it has a fingerprint. It may fill in other answers. */
+  chosen?: (file: File, answers: Answers) => void;
   /** Called as the user types. It may fill in other answers. */
   changed?: (answer: string, answers: Answers) => void;
   /** Says what is wrong with an answer that is not empty. */
@@ -44,6 +48,8 @@ export interface Form {
   preview?(answers: Answers): [string, string][];
   /** The tab of the desk that shows the result. */
   tab?: string;
+  /** Work that must succeed before the signature, such as an upload. It reports the part that is done. */
+  prepare?(answers: Answers, onProgress: (part: number) => void): Promise<void>;
   operations(answers: Answers, shares: Share[]): wire.Operation[];
   /** Everybody who must agree. When that includes others, the operations reach their desks as a draft. */
   signers?(answers: Answers, shares: Share[]): string[];
@@ -100,6 +106,21 @@ export function priceField(currency: string, label = t('价格', 'Price')): Fiel
   const unit = currency === 'CNY' ? t('（元）', ' (yuan)') : ` (${currency})`;
   return { name: 'price', label: label + unit, kind: 'number', check };
 }
+
+/** As `priceField`, for a sum above zero and at most `most`. */
+export function sumField(currency: string, label?: string, most?: string): Field {
+  const field = priceField(currency, label);
+  function check(answer: string) {
+    const amount = BigInt(parseMoney(answer, currency)?.amount ?? -1);
+    if (amount === 0n) return t('金额须大于零。', 'The sum must be above zero.');
+    const limit = most !== undefined && amount > BigInt(most) && money(most, currency);
+    return limit ? t(`最多 ${limit}。`, `It can be ${limit} at most.`) : (field.check?.(answer) ?? false);
+  }
+  return { ...field, check };
+}
+
+/** A sum as its field takes it. */
+export const sumAnswer = (sum?: Money) => sum && money(sum).replace(/^\D+/, '');
 
 export function withReason(make: (reason: string) => wire.Operation, note?: string): Form {
   return { note, fields: [reasonField()], operations: ({ reason }) => [make(reason)] };

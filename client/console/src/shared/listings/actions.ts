@@ -43,10 +43,20 @@ export function listingActions(listing: Listing): Action[] {
   return price ? [order, proposePrice(listing)] : [order];
 }
 
-export function negotiationActions(negotiation: Negotiation): Action[] {
+/** The product's page knows whether the buyer would buy or renew. */
+function offerActions({ id: negotiation, listing, consumer }: Negotiation): Action[] {
+  if (consumer === myId()) return [primary(t('查看报价', 'See the offer'), async () => go('product', listing))];
+  const withdraw = action(t('撤回报价', 'Withdraw the offer'), () =>
+    withReason((reason) => ({ negotiate: { negotiation, listing, message: 'TERMINATE', reason } })),
+  );
+  return [withdraw];
+}
+
+export function negotiationActions(negotiation: Negotiation, isPrivateOffer = false): Action[] {
   const { id, listing, state, price } = negotiation;
   const isBuyer = negotiation.consumer === myId();
   if (state === 'TERMINATED' || negotiation.used) return [];
+  if (isPrivateOffer) return offerActions(negotiation);
   if (state === 'FINALIZED') {
     return isBuyer
       ? [

@@ -1,5 +1,5 @@
 // What a buyer already has of a listing's asset. The node remembers purchases, so every program finds the same order.
-import { get, Problem } from '../../frame';
+import { get, Problem, type Money } from '../../frame';
 import { accessCode } from '../downloads/entitlement';
 import { loadOrderView } from '../orders/view';
 import { loadRecord, RECORDS_MAX, type Order } from '../records/records';
@@ -15,27 +15,32 @@ export interface Holding {
   isAlreadyBought: boolean;
   /** The last order, if it was refunded or its licence is over. A new one pays again. */
   ended?: Order;
+  /** The lowest price that the seller has offered this buyer, or agreed with it. */
+  agreed?: { negotiation: string; price: Money; until_ms?: string };
 }
 
 async function loadOwn(listing: string): Promise<Holding> {
-  const { already_bought, reference, order } = await get<{ already_bought: boolean; reference: string; order: string }>(
+  type Answer = Pick<Holding, 'reference' | 'order' | 'agreed'> & { already_bought: boolean };
+  const { already_bought, reference, order, agreed } = await get<Answer>(
     `/v1/market/listings/${encodeURIComponent(listing)}/purchase`,
   );
-  return { reference, order: order || undefined, isAlreadyBought: already_bought };
+  return { reference, order: order || undefined, isAlreadyBought: already_bought, agreed: agreed ?? undefined };
 }
 
 const hasEnded = async ({ status, usage_grant }: Order) =>
   status === 'REFUNDED' || (status === 'SETTLED' && LICENCE_OVER.includes(await accessCode(usage_grant)));
 
+/** The order that the buyer has placed under this reference. */
+export const findOrder = (buyer: string, reference: string) =>
+  loadRecord<{ subject: string }>(`reference/${buyer}/order/${reference}`).then(
+    ({ subject }) => subject,
+    (error) => (error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error)),
+  );
+
 /** It counts as the node does for `sanquan buy` (node/gateway/views/own_purchase.cc). */
 async function unusedReference(buyer: string, asset: string): Promise<string> {
-  const isUsed = (number: number) =>
-    loadRecord(`reference/${buyer}/order/buy-${asset}-${number}`).then(
-      () => true,
-      (error) => (error instanceof Problem && error.status === 404 ? false : Promise.reject(error)),
-    );
   let number = 1;
-  while (number < RECORDS_MAX && (await isUsed(number))) number++;
+  while (number < RECORDS_MAX && (await findOrder(buyer, `buy-${asset}-${number}`))) number++;
   return `buy-${asset}-${number}`;
 }
 
@@ -47,5 +52,5 @@ export async function loadHolding(listing: string, buyer: string): Promise<Holdi
   const reference = await unusedReference(buyer, order.asset);
   // The count would have skipped an order that was placed meanwhile, and the next number would pay a second time.
   const now = await loadOwn(listing);
-  return now.order === own.order ? { reference, isAlreadyBought: false, ended: order } : now;
+  return now.order === own.order ? { reference, isAlreadyBought: false, ended: order, agreed: now.agreed } : now;
 }

@@ -1,5 +1,5 @@
 // The node's answer for the shop (docs/QUERIES.md), and the offers of assets that other pages list.
-import type { decoded } from '@sanquan/client';
+import type { decoded, RawSeries } from '@sanquan/client';
 import { getAll, type Money, type Text, useLoad } from '../../frame';
 
 export interface About {
@@ -13,6 +13,14 @@ export interface About {
   /** A fee per use, which an order pays for its first download. */
   first_fee?: Money;
   sealed_required?: boolean;
+  plan?: decoded.Plan;
+  /** The listing that has taken this one's place. */
+  successor?: string;
+  series?: RawSeries;
+  undeliverable?: decoded.UndeliverableRecord;
+  trial_used?: boolean;
+  /** Running licences. Only the seller is told. */
+  customers?: number;
 }
 
 export interface Offer {
@@ -36,16 +44,18 @@ export interface ShopAnswer {
 const ASSETS_PER_REQUEST = 50;
 const OFFERS_PER_REQUEST = 500;
 
+export async function loadOffers(codes: string[]): Promise<Offer[]> {
+  const left = [...new Set(codes)];
+  const found: Offer[] = [];
+  while (left.length) {
+    const asset = left.splice(0, ASSETS_PER_REQUEST).join();
+    found.push(...(await getAll<Offer>('/v1/shop', 'offers', { asset }, OFFERS_PER_REQUEST)));
+  }
+  return found;
+}
+
 /** Finds an asset's offers, newest first. Until the answer arrives, and if none does, the asset has none. */
 export function useOffers(codes: () => string[]): (code: string) => Offer[] {
-  const offers = useLoad(async () => {
-    const left = [...codes()];
-    const found: Offer[] = [];
-    while (left.length) {
-      const asset = left.splice(0, ASSETS_PER_REQUEST).join();
-      found.push(...(await getAll<Offer>('/v1/shop', 'offers', { asset }, OFFERS_PER_REQUEST)));
-    }
-    return found;
-  });
+  const offers = useLoad(() => loadOffers(codes()));
   return (code) => offers.data?.filter((offer) => offer.asset === code) ?? [];
 }

@@ -1,4 +1,4 @@
-<!-- The price of a licence for calls: what the seller has drawn, what went back, and what is still in escrow. -->
+<!-- The price of a subscription or of a licence for calls: what the seller has drawn, what went back, and what is still in escrow. -->
 <script setup lang="ts">
 import type { RawDeposit } from '@sanquan/client';
 import { count, money, PartyName, t, word } from '../../frame';
@@ -27,7 +27,10 @@ const sum = (part?: { amount: string }) => money(part?.amount || 0, deposit.pric
         <dd class="num muted">{{ sum(part) }}</dd>
       </template>
     </dl>
-    <p class="desk-hint">
+    <p v-if="deposit.subscription" class="desk-hint">
+      {{ t('只要版次持续发布，即按月付给卖方。', 'The seller is paid month by month, as long as editions come.') }}
+    </p>
+    <p v-else class="desk-hint">
       {{
         Number(deposit.calls)
           ? t(

@@ -12,7 +12,7 @@ const names = (): Record<string, string> => ({
   DELIVERED: t('已交付', 'Delivered'),
   DELIVERY_ACCEPTED: t('已验收', 'Accepted'),
   COMPLAINED: t('争议中', 'In dispute'),
-  DEPOSIT: t('预付款使用中', 'Deposit running'),
+  DEPOSIT: view.deposit?.subscription ? t('订阅中', 'Subscribed') : t('预付款使用中', 'Deposit running'),
   SETTLED: t('已结算', 'Settled'),
   REFUNDED: t('已退款', 'Refunded'),
 });

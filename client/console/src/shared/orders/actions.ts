@@ -9,6 +9,7 @@ import type { Action, Field, Form } from '../forms/form';
 import { myId, type Money, type Order } from '../records/records';
 import { saveTradeVoucher } from '../vouchers/trade-voucher';
 import { recall } from './notes';
+import { refundActions } from './refund';
 import {
   complaintDeadline,
   deliveredAnother,
@@ -156,6 +157,7 @@ function stepActions(view: OrderView, verdicts: Action[]): Action[] {
       return [
         ...(hasRemedy(view, 'complain') ? [complain(id)] : []),
         saveVoucher(order),
+        ...refundActions(view),
         ...(mayIssue && !order.voucher ? [issueVoucher(id)] : []),
         ...(isBuyer ? [recordApplication(order)] : []),
       ];

@@ -3,12 +3,22 @@ import type { RawDeposit } from '@sanquan/client';
 import { hasPassed, money, t, type Beat } from '../../frame';
 
 /** The steps that are left for a deposit without an open complaint. */
-export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points }: RawDeposit): Beat[] {
+export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points, subscription }: RawDeposit): Beat[] {
   const left = money(rest);
+  if (subscription && !hasPassed(term_ends_ms)) {
+    const detail = t(
+      `价款按月付给卖方。版次中断或不符合约定的，买方可就余额 ${left} 投诉。`,
+      `The seller is paid month by month. If editions stop or are wrong, the buyer can complain about the ${left} that is left.`,
+    );
+    return [{ title: t('接收版次，或投诉', 'Receive editions, or complain'), party: buyer, ms: term_ends_ms, detail }];
+  }
+  const unserved = subscription
+    ? t('未获交付部分的价款退回买方。', 'What was paid for editions that never came goes back to the buyer.')
+    : t('始终未结算任何调用的，预付款退回买方。', 'If no call is ever claimed, the deposit goes back to the buyer.');
   const payout = {
     title: t('结算预付款', 'Settlement of the deposit'),
     detail: refund_basis_points
-      ? t('始终未结算任何调用的，预付款退回买方。', 'If no call is ever claimed, the deposit goes back to the buyer.')
+      ? unserved
       : t('无人投诉的，余额归卖方。', 'Without a complaint, the rest goes to the seller.'),
   };
   if (hasPassed(term_ends_ms)) return [payout];

@@ -59,6 +59,11 @@ function settlement(view: OrderView): Beat {
       title,
       detail: t('结算后卖方收款，买方取得所有权。', 'Settling pays the seller, and makes the buyer the owner.'),
     };
+  if (view.plan?.subscription)
+    return {
+      title,
+      detail: t('结算后即可下载许可包含的各版。', 'Settling opens all editions that the licence includes.'),
+    };
   if (view.calls && hasRules4()) return { title, detail: t('结算后即可调用。', 'Settling lets the calls begin.') };
   return {
     title,
@@ -126,11 +131,21 @@ function complaintBeats(view: OrderView, times: Times): Beat[] {
   return [opened, withdrawal(view) ?? { title: t('投诉已处理', 'The complaint was closed') }];
 }
 
+function refundBeat({ refund }: OrderView): Beat | undefined {
+  const sum = money(refund?.refunded);
+  const detail = t(
+    `卖方共退还 ${sum}，许可继续有效。`,
+    `The seller has given back ${sum} in all. The licence runs on.`,
+  );
+  return refund && { title: t('卖方退款', 'Refund'), party: refund.seller, ms: refund.refunded_ms, detail };
+}
+
 export function story(view: OrderView, times: Times = {}): Beat[] {
   const { order, deposit } = view;
   const price = orderedPrice(view);
   const escrow = price && t(`${money(price)} 转入托管。`, `${money(price)} went into escrow.`);
-  const beats: Beat[] = [{ title: t('已下单', 'Ordered'), party: order.buyer, ms: order.placed_ms, detail: escrow }];
+  const ordered = view.holding?.renews ? t('已下单续订', 'Renewal ordered') : t('已下单', 'Ordered');
+  const beats: Beat[] = [{ title: ordered, party: order.buyer, ms: order.placed_ms, detail: escrow }];
   if (view.sealed) beats.push(...sealedBeats(view, times));
   else if (order.delivered) beats.push({ title: t('已交付', 'Delivered'), party: order.seller, ms: times.delivery });
   const complaint = wasDisputed(view) ? complaintBeats(view, times) : [];
@@ -139,5 +154,5 @@ export function story(view: OrderView, times: Times = {}): Beat[] {
     beats.push({ title: t('已验收', 'Accepted'), party: order.buyer, ms: times.acceptance });
   const ahead = stepsAhead(view).map((beat, index): Beat => ({ state: index ? 'later' : 'now', ...beat }));
   const afterwards = deposit ? [...(order.complaint ? [] : complaint), depositEnding(deposit)] : [];
-  return [...beats, closing(view, times), ...afterwards, ...ahead].filter((beat) => !!beat);
+  return [...beats, closing(view, times), refundBeat(view), ...afterwards, ...ahead].filter((beat) => !!beat);
 }

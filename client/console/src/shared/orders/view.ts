@@ -3,26 +3,26 @@ import type { decoded } from '@sanquan/client';
 import { get } from '../../frame';
 import { outcomeOf, refundOf, WHOLE, type Case, type Outcome } from '../../frame/refunds';
 import { loadCase } from '../disputes/dispute';
-import { loadListing, type Order, type PaymentTerms } from '../records/records';
+import type { Listing, Order, PaymentTerms } from '../records/records';
 
-export type OrderView = Case & PaymentTerms & { calls?: decoded.CallOffer };
+export type OrderView = Case & PaymentTerms & { calls?: decoded.CallOffer; plan?: decoded.Plan };
 
 /** When each step was taken, by the journal's kind of row. */
 export type Times = Partial<Record<string, string>>;
 
-/** A listing's calls never change, and an order's page reads the order at every block. */
-const knownCalls = new Map<string, decoded.CallOffer | undefined>();
+/** A listing's calls and plan never change, and an order's page reads the order at every block. */
+const knownTerms = new Map<string, Pick<OrderView, 'calls' | 'plan'>>();
 
 export async function loadOrderView(id: string): Promise<OrderView> {
   const found = await loadCase(id);
   const { listing } = found.order;
   // A panel may read an order, but not its listing.
-  if (listing && !knownCalls.has(listing))
-    await loadListing(listing).then(
-      ({ calls }) => knownCalls.set(listing, calls),
+  if (listing && !knownTerms.has(listing))
+    await get<{ listing: Listing; about?: { plan?: decoded.Plan } }>(`/v1/market/listings/${listing}`).then(
+      (offer) => knownTerms.set(listing, { calls: offer.listing.calls, plan: offer.about?.plan }),
       () => undefined,
     );
-  return { ...found, calls: knownCalls.get(listing) };
+  return { ...found, ...knownTerms.get(listing) };
 }
 
 /** After it, the buyer of a funded order can take its money back. */

@@ -21,6 +21,8 @@ export interface Asset extends Standing {
   code: string;
   asset: decoded.AssetRecord;
   title?: Text;
+  /** Only the answer for a single asset has it. */
+  dataset?: decoded.DatasetRecord;
 }
 
 export interface Grant {
@@ -55,7 +57,7 @@ export const loadList = <T>(path: string, member: string, query: Record<string, 
   getAll<T>(path, member, query, RECORDS_MAX);
 
 export const loadRecords = <T>(prefix: string) =>
-  loadList<{ key: string; record: T }>('/v1/records', 'records', { key: prefix });
+  loadList<{ key: string; record: T; offer_until_ms?: string }>('/v1/records', 'records', { key: prefix });
 
 export async function loadRecord<T>(key: string): Promise<T> {
   return (await get<{ records: [{ record: T }] }>('/v1/records', { key })).records[0].record;

@@ -6,6 +6,7 @@ import { levelField } from '../governance/decisions';
 import { loadRecords, myId, type Text } from '../records/records';
 import { bilingual } from '../sheets/values';
 import { described, descriptionFields } from './description';
+import { updatesFields, updatesOf } from './updates';
 
 export async function loadRegistrant() {
   const [{ organisation }, sectors] = await Promise.all([
@@ -21,6 +22,7 @@ export const registrationFields = ({ name, sectors }: Registrant): Field[] => [
   { name: 'content', kind: 'file', label: t('数据文件', 'Data file') },
   { name: 'title', label: t('数据名称', 'Title'), wide: true },
   { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true, wide: true },
+  ...updatesFields(),
   ...descriptionFields(),
   {
     name: 'sector',
@@ -73,7 +75,16 @@ export function registration(registrant: Registrant, answers: Answers, shares = 
   const { details, ...words } = described(answers);
   return {
     register_asset: {
-      dataset: { title: bilingual(title, translation), access, catalogue, identifier, publisher, media_type, ...words },
+      dataset: {
+        title: bilingual(title, translation),
+        access,
+        catalogue,
+        identifier,
+        publisher,
+        media_type,
+        ...words,
+        ...updatesOf(answers.updates),
+      },
       details,
       owners: ownership(shares),
       sector,

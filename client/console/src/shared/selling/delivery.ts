@@ -37,7 +37,8 @@ async function probe(asset: string, content: string, tries: number): Promise<Del
     await (await askSeller(myId(), `/readyz?asset=${asset}&content=${content}`)).text();
     return 'ready';
   } catch (error) {
-    if (error instanceof Problem && ['FILE_NOT_SERVED', 'FILE_CHANGED'].includes(error.code)) return 'no-file';
+    if (error instanceof Problem && ['FILE_NOT_SERVED', 'FILE_CHANGED', 'EDITION_NOT_SERVED'].includes(error.code))
+      return 'no-file';
     if (tries <= 1) return 'down';
     await new Promise((resolve) => setTimeout(resolve, STARTING_PAUSE_MS));
     return probe(asset, content, tries - 1);

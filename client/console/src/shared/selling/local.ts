@@ -40,10 +40,16 @@ export const makeServiceKeys = () =>
 export const storeSample = (asset: string, sample: Blob) => askConsole(`samples/${asset}`, sample);
 
 /** The console refuses a file that does not have the fingerprint `content`. */
-export async function storeFile(asset: string, content: string, file: File, onProgress: (part: number) => void) {
+export async function storeFile(
+  asset: string,
+  content: string,
+  file: File,
+  onProgress: (part: number) => void,
+  shelf: 'files' | 'editions' = 'files',
+) {
   if (file.size === 0) throw new Error(sentenceOf('WRONG_CONTENT'));
   for (let offset = 0; offset < file.size; offset += PIECE_BYTES) {
     onProgress(offset / file.size);
-    await askConsole(`files/${asset}/${content}/${file.size}/${offset}`, file.slice(offset, offset + PIECE_BYTES));
+    await askConsole(`${shelf}/${asset}/${content}/${file.size}/${offset}`, file.slice(offset, offset + PIECE_BYTES));
   }
 }

@@ -1,7 +1,15 @@
 // The signatures that a sole owner's plan leads to. The node only says whose turn it is.
-import { grantOperation, nextSaleStep, offerOperation, stageOperation, type Operation } from '@sanquan/client';
+import {
+  editionOperation,
+  grantOperation,
+  nextSaleStep,
+  offerOperation,
+  stageOperation,
+  type Operation,
+} from '@sanquan/client';
 import { t } from '../../frame';
-import { primary, type Action, type Field } from '../forms/form';
+import { DAY_MS, primary, type Action, type Field } from '../forms/form';
+import { subscriptionPlan } from '../listings/plan-fields';
 import { hasPublicListings, publicListing } from '../listings/publicity';
 import { myId } from '../records/records';
 import type { Plan } from './plan';
@@ -9,6 +17,8 @@ import { sealedConsent } from './sealing';
 import type { Way } from './way';
 
 const STAGES = ['license', 'aggregate', 'process'];
+/** A series' seller will want to add a yearly plan, and to have it renewed. */
+const SERIES_TERMS_MS = 2 * 365 * DAY_MS;
 
 export interface Move {
   /** The step that it takes first. */
@@ -16,12 +26,20 @@ export interface Move {
   action: Action;
 }
 
-function offer(way: Way, plan: Plan): Action {
+function offer(way: Way, plan: Plan, hasEditions: boolean): Action {
+  const { series, termMs } = plan;
   const exchangeField: Field = { name: 'exchange', kind: 'party', label: t('交易中心', 'Exchange') };
   return primary(t('挂牌', 'Sign the listing'), () => ({
     fields: way.exchanges.length === 1 ? undefined : [exchangeField],
     operations: ({ exchange = way.exchanges[0] }) => [
-      offerOperation(way, { ...plan, seller: myId(), exchange, sealedOnly: plan.isSealed }),
+      ...(series && !hasEditions ? [editionOperation(way.code, series.first)] : []),
+      offerOperation(way, {
+        ...plan,
+        seller: myId(),
+        exchange,
+        sealedOnly: plan.isSealed,
+        plan: series && subscriptionPlan(termMs, series.historyMs),
+      }),
       ...(plan.isSealed ? [sealedConsent(way.code)] : []),
       ...(plan.isPublic && hasPublicListings.value ? [publicListing(way.code, true)] : []),
     ],
@@ -30,8 +48,9 @@ function offer(way: Way, plan: Plan): Action {
 
 function preparation(way: Way, plan: Plan, needsGrant: boolean): Action {
   const reason = t('文件按登记时的原样出售。', 'The file is sold as it was registered.');
+  const termMs = plan.series ? Math.max(2 * plan.termMs, SERIES_TERMS_MS) : plan.termMs;
   const operations: Operation[] = [
-    ...(needsGrant ? [grantOperation(way, { ...plan, seller: myId() })] : []),
+    ...(needsGrant ? [grantOperation(way, { termMs, seller: myId() })] : []),
     ...way.steps
       .filter(({ step, state }) => STAGES.includes(step) && state !== 'done')
       .map(({ step }) => stageOperation(way, step, reason)),
@@ -40,10 +59,10 @@ function preparation(way: Way, plan: Plan, needsGrant: boolean): Action {
 }
 
 /** Nothing while others must act, and for data that needs more than a plan can say. */
-export function nextMove(way: Way, plan?: Plan): Move | undefined {
+export function nextMove(way: Way, plan?: Plan, hasEditions = false): Move | undefined {
   const isPlain = way.owners.join() === myId() && way.asset.source_class === 'ENTERPRISE_DATA';
   const { step, blocked } = nextSaleStep(way);
   // Grants and stages cannot be taken back, so none is proposed on a way that leads nowhere.
   if (!plan || !isPlain || !step || blocked) return undefined;
-  return { step, action: step === 'offer' ? offer(way, plan) : preparation(way, plan, step === 'grant') };
+  return { step, action: step === 'offer' ? offer(way, plan, hasEditions) : preparation(way, plan, step === 'grant') };
 }

@@ -1,6 +1,6 @@
 // What an operator does between receiving its grant and the first listing.
 import type { wire } from '@sanquan/client';
-import { money, parseMoney, t } from '../../frame';
+import { parseMoney, t } from '../../frame';
 import {
   action,
   basisPoints,
@@ -13,9 +13,11 @@ import {
   priceField,
   primary,
   reasonField,
+  sumAnswer,
 } from '../forms/form';
 import type { Action, Share } from '../forms/form';
 import { loadExchangeField } from '../forms/exchange';
+import { historyField, subscriptionPlan } from '../listings/plan-fields';
 import { hasPublicListings, publicListing } from '../listings/publicity';
 import { myId, type Asset, type Grant } from '../records/records';
 import { loadChoices } from '../statements/fields';
@@ -102,26 +104,31 @@ function suggestedSplit({ asset }: Asset, grant: Grant, leastShare: number): Sha
   return rest > 0 ? [{ part: 'OPERATOR', organisation: myId(), percent: String(rest / 100) }, ...shares] : shares;
 }
 
-export const list = (asset: Asset, grant: Grant, leastShare: number, isFurther: boolean, plan?: Plan) =>
+export const list = (
+  asset: Asset,
+  grant: Grant,
+  leastShare: number,
+  { isFurther, isSeries, plan }: { isFurther: boolean; isSeries: boolean; plan?: Plan },
+) =>
   primary(t('挂牌', 'Create a listing'), async () => {
     const reference = makeReference();
     const isOwner = asset.asset.owners.some(({ organisation }) => organisation === myId());
     const audience = isFurther ? furtherAudienceField() : audienceField();
     return {
       fields: [
-        { ...priceField('CNY'), initial: plan && money(plan.price).replace(/^\D+/, '') },
+        { ...priceField('CNY'), initial: sumAnswer(plan?.price) },
         await loadExchangeField(),
         daysField('term', t('买方使用期', 'Licence term'), plan ? plan.termMs / DAY_MS : 90),
         daysField('days', t('挂牌期限', 'On offer for'), 90),
         ...(asset.asset.access === 'PUBLIC' && hasPublicListings.value ? [audience] : []),
-        ...sealingFields(plan?.isSealed),
+        ...(isSeries ? [historyField(plan?.series?.historyMs)] : sealingFields(plan?.isSealed)),
       ],
       shares: {
         label: t('收益分配', 'Who receives the price'),
         initial: suggestedSplit(asset, grant, leastShare),
         parts: PARTS,
       },
-      operations({ price, exchange, term, days, access, sealing }, shares) {
+      operations({ price, exchange, term, days, access, sealing, history }, shares) {
         const split = PARTS.flatMap((part) =>
           shares
             .filter((share) => share.part === part)
@@ -134,6 +141,7 @@ export const list = (asset: Asset, grant: Grant, leastShare: number, isFurther: 
           licence_term_ms: String(daysMs(term)),
           valid_until_ms: inDays(days),
           sealed_only: sealing === 'sealed' || undefined,
+          plan: isSeries ? subscriptionPlan(daysMs(term), history) : undefined,
         };
         return [
           {

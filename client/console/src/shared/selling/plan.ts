@@ -1,4 +1,5 @@
 // The terms that a seller entered, until it can sign its listing. The offices may take days, so this browser keeps them.
+import type { EditionFile } from '@sanquan/client';
 import { ref } from 'vue';
 import { status, type Money } from '../../frame';
 import { myId } from '../records/records';
@@ -8,6 +9,8 @@ export interface Plan {
   termMs: number;
   isPublic: boolean;
   isSealed?: boolean;
+  /** Present for a subscription. */
+  series?: { historyMs: string; first: EditionFile };
 }
 
 const keyOf = (code: string) => `sanquan.sale.${status.value?.chain_id}.${myId()}.${code}`;

@@ -1,11 +1,13 @@
 // The steps from a registration to a sale. The node says which they are; this file adds the buttons.
-import { get, Problem, t, text } from '../../frame';
+import { get, hasRules4, Problem, t, text } from '../../frame';
 import { loadParameter } from '../../frame/parameters';
 import { operationForm } from '../assets/grants';
 import { action, just, primary, type Action } from '../forms/form';
 import { certify, grade, review } from '../governance/decisions';
+import { decideEditionAppeal, reviewEdition } from '../governance/editions';
 import { approve } from '../listings/actions';
 import type { CopyAndOfficer } from '../records/assets';
+import { editionsPath, type EditionPage } from '../records/editions';
 import { loadGrants, myId, type Asset } from '../records/records';
 import { nextMove } from './moves';
 import { addFile, list, prepare } from './operating';
@@ -27,13 +29,25 @@ export async function loadProgress(code: string) {
     loadParameter('market.owners_share_min_basis_points'),
   ]);
   const grant = grants.find((one) => one.id === way.grant && one.grant.holder === myId());
-  return { entry, way, grant, leastShare, plan, move: nextMove(way, plan) };
+  const isLive = hasRules4() && entry.dataset?.dataset?.real_time;
+  const { series, editions } = isLive ? await get<EditionPage>(editionsPath(code), { limit: 1 }) : {};
+  // The registered file is described as edition 1 only once, and only before any other.
+  const hasEditions = Boolean(series && (series.editions > 1 || editions?.at(0)?.name));
+  return { entry, way, grant, leastShare, plan, series, move: nextMove(way, plan, hasEditions) };
 }
 
 export type Progress = Awaited<ReturnType<typeof loadProgress>>;
 
-export const listActions = ({ entry, way, grant, leastShare, plan }: Progress) =>
-  grant ? [list(entry, grant, leastShare, Boolean(way.listing || way.last_listing), plan)] : [];
+export const listActions = ({ entry, way, grant, leastShare, plan, series }: Progress) =>
+  grant
+    ? [
+        list(entry, grant, leastShare, {
+          isFurther: Boolean(way.listing || way.last_listing),
+          isSeries: Boolean(series?.approved),
+          plan,
+        }),
+      ]
+    : [];
 
 /** A seller may draw up its listing while only statements are missing. The dry run then leads to their forms. */
 function lacksOnlyStatements({ way }: Progress, step: Step) {
@@ -46,7 +60,7 @@ export const isMyTurn = (step: Step) => step.state === 'ready' && step.by.includ
 /** Empty for a step that only the command line can sign. */
 export function stepActions(progress: Progress, step: Step): Action[] {
   const { entry, grant } = progress;
-  const { record_review: reviewed, change_listing: change } = step.operation ?? {};
+  const { record_review: reviewed, change_listing: change, change_edition: edition } = step.operation ?? {};
   if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
   if (progress.move?.step === step.step) {
     // Whoever declines the planned listing may want other terms.
@@ -59,6 +73,10 @@ export function stepActions(progress: Progress, step: Step): Action[] {
       return [grade(entry.code, entry.asset.level)];
     case 'certify':
       return [certify(entry.code)];
+    case 'edition-review':
+      return edition ? reviewEdition(edition.asset, edition.edition) : [];
+    case 'edition-appeal':
+      return edition ? decideEditionAppeal(edition.asset, edition.edition) : [];
     case 'content':
       return [addFile(entry)];
     case 'grant':

@@ -2,6 +2,7 @@
 import type { decoded } from '@sanquan/client';
 import { t, text } from '../../language';
 import type { Deed, Wordings } from './deed';
+import { correctionNote, editionNotes, seriesApprovalNote, seriesNote } from './editions';
 import { listed, quoted, titled, until } from './marks';
 import { isSet, levelText, limitsNote, reviewText, sharesText, term } from './phrases';
 import type { Reading } from './reading';
@@ -23,12 +24,18 @@ export async function caseNotes(code: string, read: Reading): Promise<Deed['note
   const found = await read.asset(code).catch(() => undefined); // The same transaction may register it.
   const about = text(found?.details?.description);
   const short = about.length > DESCRIPTION_MAX ? `${about.slice(0, DESCRIPTION_MAX)}…` : about;
-  return found && [...(await factNotes(found.asset, read)), about && t('简介：', 'Described as ') + quoted(short)];
+  return (
+    found && [
+      ...(await factNotes(found.asset, read)),
+      seriesNote(found.dataset.dataset),
+      about && t('简介：', 'Described as ') + quoted(short),
+    ]
+  );
 }
 
 async function registrationNotes(asset: decoded.RegisterAsset, read: Reading): Promise<Deed['notes']> {
   const facts = await factNotes({ ...asset, access: asset.dataset?.access }, read);
-  return [...facts, t('行业：', 'Sector: ') + (await read.sector(asset.sector))];
+  return [...facts, seriesNote(asset.dataset), t('行业：', 'Sector: ') + (await read.sector(asset.sector))];
 }
 
 export const assetWordings = {
@@ -58,6 +65,12 @@ export const assetWordings = {
       notes: [
         renamed && renamed !== title && t('新名称：', 'New title: ') + renamed,
         dataset && isSet(dataset.access) && t('开放程度：', 'Access: ') + term(dataset.access),
+        seriesNote(dataset),
+        seriesNote(dataset) &&
+          t(
+            '主管部门须重新定级和保密审查，之后才能继续出售',
+            'The offices must grade and review it again before it sells',
+          ),
         isSet(source_class) && t('数据类别：', 'Kind of data: ') + term(source_class),
         gone && t('来源目录已不再收录该数据', 'Its source catalogue no longer lists it'),
         restored && t('来源目录已重新收录该数据', 'Its source catalogue lists it again'),
@@ -113,6 +126,7 @@ export const assetWordings = {
       notes: [
         level === 'CORE' && t('核心数据不得交易', 'Core data cannot be traded'),
         ...((await caseNotes(asset, read)) ?? []),
+        await seriesApprovalNote(asset, read),
       ],
     };
   },
@@ -122,7 +136,8 @@ export const assetWordings = {
       ? t(`认定${title}通过${review}`, `find that ${title} passes the ${review}`) +
         until(valid_until_ms).replace(/^ /, ', valid ')
       : t(`认定${title}未通过${review}`, `find that ${title} fails the ${review}`);
-    return { does, notes: await caseNotes(asset, read) };
+    const series = passed && kind === 'SECRECY' && (await seriesApprovalNote(asset, read));
+    return { does, notes: [...((await caseNotes(asset, read)) ?? []), series] };
   },
   async change_asset_status({ asset, change }, read) {
     const title = await read.title(asset);
@@ -154,8 +169,20 @@ export const assetWordings = {
     const title = await read.title(asset);
     return t(`开始经营${title}`, `begin to operate ${title}`);
   },
-  async process_asset({ asset, steps }, read) {
+  async process_asset({ asset, steps, edition }, read) {
     const [title, kinds] = [await read.title(asset), listed([...new Set(steps.map(({ kind }) => term(kind)))])];
+    if (edition)
+      return {
+        does: t(`以经过${kinds}的文件更正${title}`, `correct ${title} with a file that results from ${kinds}`),
+        notes: [
+          ...editionNotes(edition),
+          t(
+            '更正后的文件须重新审查，通过前不能出售',
+            'The corrected file is reviewed again, and is not sold until then',
+          ),
+          correctionNote(),
+        ],
+      };
     return t(
       `登记${title}已经过${kinds}，并以处理结果取代原内容`,
       `record the ${kinds} of ${title}, whose result replaces its content`,
@@ -165,9 +192,5 @@ export const assetWordings = {
     const title = await read.title(asset);
     const needless = stage === 'AGGREGATED' ? t('整合汇集', 'aggregation') : t('处理加工', 'processing');
     return { does: t(`声明${title}无须${needless}`, `declare that ${title} needs no ${needless}`), isAside: true };
-  },
-  async record_collection({ asset }, read) {
-    const title = await read.title(asset);
-    return t(`登记${title}新采集的一批数据`, `record a new batch of ${title}`);
   },
 } satisfies Partial<Wordings>;

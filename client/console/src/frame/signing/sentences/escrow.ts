@@ -3,6 +3,7 @@ import { money } from '../../format';
 import { t } from '../../language';
 import { isDisputed, outcomeOf, refundOf, sellsOwnership, type Case } from '../../refunds';
 import { hasRules4 } from '../../state';
+import { subscriptionNote } from './customers';
 import type { Wordings } from './deed';
 import { isPaid, readOrder } from './phrases';
 import { unless, type Reading } from './reading';
@@ -14,6 +15,11 @@ export const depositNote = () =>
     'The price stays in escrow as a deposit, which the seller draws as it serves calls. The buyer can complain about the rest until the term ends',
   );
 
+const resumedNote = ({ deposit }: Case) =>
+  deposit?.subscription
+    ? t('恢复提供新版次，价款照常按月支付', 'New editions resume, and so do the monthly payouts')
+    : t('调用恢复，预付款照常扣取', 'Calls resume, and the deposit runs on');
+
 async function readRefund(id: string, read: Reading) {
   const order = await readOrder(id, read);
   const { buyer, held } = order;
@@ -21,14 +27,27 @@ async function readRefund(id: string, read: Reading) {
   return { ...order, refund };
 }
 
-async function becomesDeposit(found: Case, read: Reading): Promise<boolean> {
-  if (!hasRules4() || sellsOwnership(found)) return false;
-  return Boolean((await read.listing(found.order.listing)).terms.calls);
+/** What the price stays in escrow for, if it does. */
+async function depositKind(found: Case, read: Reading): Promise<'calls' | 'subscription' | undefined> {
+  if (!hasRules4() || sellsOwnership(found)) return undefined;
+  const { calls, plan } = (await read.listing(found.order.listing)).terms;
+  return calls ? 'calls' : plan?.subscription ? 'subscription' : undefined;
 }
 
 export const escrowWordings = {
   async complain({ order }, read) {
     const { found, title, seller, held } = await readOrder(order, read);
+    if (found.deposit?.subscription)
+      return {
+        does: t(`就向${seller}订阅的${title}提出投诉`, `complain about the subscription to ${title} from ${seller}`),
+        notes: [
+          t(
+            `处理期间，余额 ${money(held)} 继续托管`,
+            `The ${money(held)} that is left stays in escrow until the complaint is decided`,
+          ),
+          t('处理期间暂停提供新版次', 'New editions pause meanwhile'),
+        ],
+      };
     return {
       does: found.deposit
         ? t(`就${seller}提供的${title}调用服务提出投诉`, `complain about the calls to ${title} that ${seller} serves`)
@@ -49,7 +68,7 @@ export const escrowWordings = {
       does: t(`撤回对${title}的投诉`, `withdraw the complaint about ${title}`),
       notes: [
         found.deposit
-          ? t('调用恢复，预付款照常扣取', 'Calls resume, and the deposit runs on')
+          ? resumedNote(found)
           : t(
               '交付即视为验收，卖方获得全部价款，且不能再投诉',
               'The delivery then counts as accepted. The seller gets the whole price, and no new complaint is possible',
@@ -101,7 +120,12 @@ export const escrowWordings = {
       ? t(`，并向${buyer}退还 ${money(ruled.back)}`, ` and refund ${money(ruled.back)} to ${buyer}`)
       : '';
     // A supervisor may settle an order whose listing it cannot read.
-    if (await becomesDeposit(found, read).catch(unless([403], () => false))) {
+    const kind = await depositKind(found, read).catch(unless([403], () => undefined));
+    if (kind === 'subscription') {
+      const does = t(`以 ${money(paid)} 开通${title}的订阅`, `begin the subscription to ${title} for ${money(paid)}`);
+      return { does: does + back, notes: [subscriptionNote()], money: paid };
+    }
+    if (kind === 'calls') {
       const does = t(
         `将 ${money(paid)} 转为调用${title}的预付款`,
         `turn ${money(paid)} into a deposit for calls to ${title}`,
@@ -127,6 +151,15 @@ export const escrowWordings = {
   },
   async settle_deposit({ order }, read) {
     const { found, title, buyer, seller } = await readOrder(order, read);
+    const due = !found.deposit?.ripe && found.deposit?.due;
+    if (due && isPaid(due))
+      return {
+        does: t(
+          `将${title}订阅中已到期的 ${money(due)} 付给${seller}及其他收款方`,
+          `release the ${money(due)} that is due for ${title} to ${seller} and the other payees`,
+        ),
+        notes: [t('余额继续托管', 'The rest stays in escrow')],
+      };
     const parts = found.deposit && refundOf(found.deposit.rest, found.deposit.refund_basis_points ?? 0);
     const [back, kept] = [money(parts?.back), money(parts?.kept)];
     const rest = isDisputed(found)

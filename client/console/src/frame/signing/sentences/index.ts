@@ -4,7 +4,9 @@ import { fingerprint } from '../../fingerprint';
 import { t } from '../../language';
 import { me } from '../../state';
 import { assetWordings } from './assets';
+import { customerWordings } from './customers';
 import type { Deed, Wording, Wordings } from './deed';
+import { editionWordings } from './editions';
 import { escrowWordings } from './escrow';
 import { governanceWordings } from './governance';
 import { marketWordings } from './market';
@@ -48,6 +50,8 @@ const WORDINGS: Wordings = {
   ...assetWordings,
   ...rightWordings,
   ...marketWordings,
+  ...editionWordings,
+  ...customerWordings,
   ...escrowWordings,
   ...meterWordings,
   ...sealedWordings,

@@ -5,6 +5,7 @@ import { t, text } from '../../language';
 import { sellsOwnership } from '../../refunds';
 import { hasRules4 } from '../../state';
 import { caseNotes } from './assets';
+import { planNotes, renewalNote, replacementNotes, subscriptionNote } from './customers';
 import type { Deed, Wordings } from './deed';
 import { depositNote } from './escrow';
 import { listed, quoted, titled, when } from './marks';
@@ -36,6 +37,8 @@ async function offerNotes(terms: decoded.CreateListing, read: Reading): Promise<
   const [venue, end] = [await read.name(terms.exchange), when(terms.valid_until_ms)];
   return [
     t(`在${venue}挂牌，至 ${end} 止`, `It is on offer at ${venue} until ${end}`),
+    ...planNotes(terms.plan),
+    ...(await replacementNotes(terms.plan, read)),
     callsNote(terms.calls),
     terms.sealed_only && t('仅限密封交付', 'It is delivered only sealed'),
     split && t('价款分配：', 'The price goes to ') + split,
@@ -72,6 +75,11 @@ export const marketWordings = {
     const { seller, terms } = await read.listing(talk?.listing ?? listing);
     const who = await read.party(talk && read.actor === talk.provider ? talk.consumer : seller);
     const use = useOf(await read.title(terms.asset), terms);
+    if (message === 'TERMINATE' && talk?.state === 'FINALIZED')
+      return t(
+        `撤回就${use}给${who}的专属报价 ${money(talk.price)}`,
+        `withdraw the private offer to ${who} of ${money(talk.price)} for ${use}`,
+      );
     if (message === 'TERMINATE') return t(`终止与${who}就${use}的议价`, `break off the talks with ${who} about ${use}`);
     if (message === 'REQUEST' || message === 'OFFER')
       return t(`就${use}向${who}报价 ${money(price)}`, `propose to ${who} a price of ${money(price)} for ${use}`);
@@ -83,7 +91,7 @@ export const marketWordings = {
       notes: [t('下单之前不发生付款', 'Nothing is paid until an order is placed')],
     };
   },
-  async place_order({ listing, price, purpose, delivery_deadline_ms, sealed_content }, read) {
+  async place_order({ listing, price, purpose, delivery_deadline_ms, sealed_content, renews }, read) {
     const { seller, terms, first_fee } = await read.listing(listing);
     const [who, use, due] = [
       await read.party(seller),
@@ -102,7 +110,10 @@ export const marketWordings = {
     return {
       does,
       notes: [
+        renews && (await renewalNote(renews, read)),
+        ...planNotes(terms.plan),
         isPaid(price) && escrow,
+        isPaid(price) && terms.plan?.subscription && subscriptionNote(),
         callsNote(terms.calls),
         isPaid(price) && terms.calls && hasRules4() && depositNote(),
         first_fee &&

@@ -13,11 +13,16 @@ export const isSet = (value: string) => !value.endsWith('_UNSPECIFIED');
 export const isPaid = (price?: decoded.Money): price is decoded.Money => Boolean(Number(price?.amount));
 export const levelText = (level: string) => t(`${word(level).replace(/数据$/, '')}数据`, `${term(level)} data`);
 
-export function useOf(title: string, { licence_term_ms, exclusive }: decoded.CreateListing): string {
+export function useOf(title: string, { licence_term_ms, exclusive, plan }: decoded.CreateListing): string {
   const length = duration(licence_term_ms);
+  const [zh, en] = plan?.trial
+    ? ['试用', 'trial of']
+    : plan?.subscription
+      ? ['订阅', 'subscription to']
+      : ['使用权', 'use of'];
   return t(
-    `${title} ${length}的${exclusive ? '独家' : ''}使用权`,
-    `${length}${length.endsWith('s') ? "'" : "'s"} ${exclusive ? 'exclusive ' : ''}use of ${title}`,
+    `${title} ${length}的${exclusive ? '独家' : ''}${zh}`,
+    `${length}${length.endsWith('s') ? "'" : "'s"} ${exclusive ? 'exclusive ' : ''}${en} ${title}`,
   );
 }
 

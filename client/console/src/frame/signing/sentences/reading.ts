@@ -117,18 +117,28 @@ export class Reading {
     return named(text((await (fresh ? reading.catch(unless([404], () => fresh)) : reading)).name));
   }
 
-  /** The ledger keeps a listing's calls and its demand for sealing apart from the other terms that its seller signed. */
+  /** The ledger keeps a listing's calls, its plan and its demand for sealing apart from the other terms that its seller signed. */
   async listing(id: string): Promise<Listing> {
     type Answer = {
       listing: Listing & { calls?: decoded.CallOffer };
-      about?: { sealed_required?: boolean; first_fee?: decoded.Money };
+      about?: { sealed_required?: boolean; first_fee?: decoded.Money; plan?: decoded.Plan };
     };
     const { listing, about } = await this.get<Answer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
     return {
       ...listing,
       first_fee: about?.first_fee,
-      terms: { ...listing.terms, calls: listing.calls, sealed_only: about?.sealed_required ?? false },
+      terms: {
+        ...listing.terms,
+        calls: listing.calls,
+        plan: about?.plan,
+        sealed_only: about?.sealed_required ?? false,
+      },
     };
+  }
+
+  async edition(code: string, number: number): Promise<decoded.EditionRecord> {
+    const prefix = `/v1/assets/${encodeURIComponent(code)}/editions/`;
+    return (await this.get<{ edition: decoded.EditionRecord }>(t('版次', 'edition'), prefix, String(number))).edition;
   }
 
   orderAnswer = <More>(id: string) =>

@@ -20,6 +20,9 @@ function counted(operation: decoded.Operation, n: string): string {
   if (operation.issue_money) return t(`办理 ${n} 笔入账`, `credit ${n} deposits`);
   if (operation.redeem_money) return t(`办理 ${n} 笔出金`, `make ${n} pay-outs`);
   if (operation.trade_ownership) return t(`办理 ${n} 笔所有权转让`, `conclude ${n} sales of ownership`);
+  if (operation.refund_order) return t(`办理 ${n} 笔退款`, `make ${n} refunds`);
+  if (operation.change_edition?.change === 'APPROVE_EDITION') return t(`批准 ${n} 个版次`, `approve ${n} editions`);
+  if (operation.change_edition?.change === 'STOP_EDITION') return t(`叫停 ${n} 个版次`, `stop ${n} editions`);
   if (operation.sign_draft) return t(`同意 ${n} 份草案`, `agree to ${n} drafts`);
   if (review_grading) {
     const level = levelText(review_grading.level);

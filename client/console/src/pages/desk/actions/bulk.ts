@@ -3,7 +3,9 @@ import type { wire } from '@sanquan/client';
 import { count, t } from '../../../frame';
 import { action, daysField, evidenceField, inDays, primary, reasonField } from '../../../shared/forms/form';
 import type { Action, Answers, Field } from '../../../shared/forms/form';
+import { editionChange } from '../../../shared/governance/editions';
 import { flagOf, type Task } from '../tasks';
+import { editionOf } from './customers';
 
 type Decide = (task: Task, answers: Answers) => wire.Operation;
 
@@ -33,11 +35,13 @@ const APPROVALS: Record<string, Decide> = {
   certify: certifying,
   renew: certifying,
   review: reviewing(true),
+  'review-edition': (task) => editionChange(task.asset ?? '', editionOf(task), 'APPROVE_EDITION'),
   approve: ({ subject }) => ({ change_listing: { listing: subject, change: 'APPROVE' } }),
   settle: ({ subject }) => ({ settle_order: { order: subject } }),
 };
 const REFUSALS: Record<string, Decide> = {
   review: reviewing(false),
+  'review-edition': (task, { reason }) => editionChange(task.asset ?? '', editionOf(task), 'STOP_EDITION', reason),
   grade: refusing,
   certify: refusing,
   approve: ({ subject }, { reason }) => ({ change_listing: { listing: subject, change: 'DELIST', reason } }),
@@ -72,8 +76,8 @@ export function bulkActions(tasks: Task[]): Action[] {
   });
   const refusal = action(t('批量驳回', 'Refuse the selected'), () => ({
     note: t(
-      `以同一理由驳回所选 ${number} 项：登记申请不予登记，审查不通过，挂牌予以摘牌。`,
-      `You refuse ${number} tasks for one reason. A registration ends, a review fails, and a listing is taken down.`,
+      `以同一理由驳回所选 ${number} 项：登记申请不予登记，审查不通过，版次予以叫停，挂牌予以摘牌。`,
+      `You refuse ${number} tasks for one reason. A registration ends, a review fails, an edition is stopped, and a listing is taken down.`,
     ),
     fields: [reasonField(), ...(has('grade', 'certify', 'review') ? [evidenceField()] : [])],
     operations: (answers) => operationsOf(REFUSALS, tasks, answers),

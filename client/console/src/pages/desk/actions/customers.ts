@@ -1,0 +1,55 @@
+// The tasks of series and of customers who stay: their buttons, and the pages that show them.
+import { go, link, t } from '../../../frame';
+import { settleDeposit } from '../../../shared/disputes/remedies';
+import { publishEdition } from '../../../shared/editions/publishing';
+import { primary, type Action } from '../../../shared/forms/form';
+import { appealEdition, decideEditionAppeal, reviewEdition } from '../../../shared/governance/editions';
+import { extendOffer } from '../../../shared/listings/plan-actions';
+import { openPlans } from '../../../shared/listings/renewal';
+import { complain } from '../../../shared/orders/actions';
+import { loadRecord, type Negotiation } from '../../../shared/records/records';
+
+interface Subject {
+  kind: string;
+  subject: string;
+  asset?: string;
+}
+
+/** 0 unless the subject is an edition. */
+export const editionOf = ({ subject }: Subject) => Number(/^edition\/\w+\/(\d+)$/.exec(subject)?.[1] ?? 0);
+
+const seeOffer = (negotiation: string) =>
+  primary(t('查看报价', 'See the offer'), async () =>
+    go('product', (await loadRecord<Negotiation>(`negotiation/${negotiation}`)).listing),
+  );
+
+export function customerActions(task: Subject): Record<string, () => Action[]> {
+  const [{ subject, asset = '' }, edition] = [task, editionOf(task)];
+  const renew = () => [openPlans(asset, t('续订', 'Renew'))];
+  return {
+    'holding-ends': renew,
+    'trial-ends': () => [openPlans(asset, t('选购套餐', 'Choose a plan'))],
+    'package-low': renew,
+    'renewals-barred': () => [extendOffer(subject)],
+    'private-offer': () => [seeOffer(subject)],
+    'agreed-price': () => [seeOffer(subject)],
+    'months-due': () => [settleDeposit(subject)],
+    publish: () => [publishEdition(asset)],
+    'series-overdue': () => [complain(subject)],
+    'review-edition': () => reviewEdition(asset, edition),
+    'decide-edition': () => decideEditionAppeal(asset, edition),
+    'appeal-edition': () => [appealEdition(asset, edition)],
+  };
+}
+
+export function customerLink(task: Subject): string | undefined {
+  const { kind, subject, asset } = task;
+  if (['holding-ends', 'trial-ends', 'package-low', 'months-due', 'series-overdue'].includes(kind))
+    return link('order', subject);
+  if (['listing-replaced', 'listing-gone', 'renewals-barred'].includes(kind)) return link('product', subject);
+  if (kind === 'extend-right') return link('desk', 'data');
+  if (kind === 'holding-lapses') return link('desk', 'holdings');
+  if (kind === 'private-offer' || kind === 'agreed-price') return link('desk', 'offers');
+  if (editionOf(task) || ['publish', 'corrected', 'undeliverable'].includes(kind)) return link('asset', asset);
+  return undefined;
+}

@@ -1,0 +1,48 @@
+<!-- The download of one edition, with its progress and the check against its fingerprint. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import { download, t } from '../../frame';
+import { arrivals, fetchFile, stopFile } from '../downloads/arrival';
+import { editionId } from '../downloads/entitlement';
+import { reachesSellers } from '../downloads/seller';
+import { recall } from '../orders/notes';
+
+const { order, number } = defineProps<{ order: string; number: number }>();
+const id = computed(() => editionId(order, number));
+const arrival = computed(() => arrivals.get(id.value));
+const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id.value)));
+
+function keepEvidence() {
+  const { name, wrong } = arrival.value ?? {};
+  if (wrong) download(`${name}.rejected`, wrong.file);
+}
+</script>
+
+<template>
+  <div v-if="reachesSellers" class="row no-print">
+    <template v-if="arrival?.state === 'running'">
+      <progress
+        :value="arrival.size ? arrival.received : undefined"
+        :max="arrival.size"
+        :aria-label="t('下载进度', 'Progress of the download')"
+      />
+      <button class="button" @click="stopFile(id)">{{ t('暂停', 'Pause') }}</button>
+    </template>
+    <template v-else>
+      <template v-if="arrival?.wrong">
+        <span class="desk-mistake" role="alert">{{
+          t(
+            '收到的文件与该版的指纹不符，未予保存。',
+            'The file differs from this edition’s fingerprint, so it was not saved.',
+          )
+        }}</span>
+        <button class="button" @click="keepEvidence">{{ t('保存为证据', 'Keep it as evidence') }}</button>
+      </template>
+      <span v-else-if="arrival?.failure" class="desk-mistake" role="alert">{{ arrival.failure }}</span>
+      <span v-else-if="wasSaved" class="badge good" role="status">{{
+        t('已保存，指纹一致', 'Saved and checked')
+      }}</span>
+      <button class="button" @click="fetchFile(id)">{{ t('下载', 'Download') }}</button>
+    </template>
+  </div>
+</template>

@@ -1,0 +1,209 @@
+// Goal: a series is sold, subscribed to, published, corrected, repriced, renewed, refunded and supervised in a browser alone.
+// Method: each party has a page behind `sanquan console`. The first approvals are by command. proofreader.mjs reads the new pages.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { fileOf, openDesk } from './clerk.mjs';
+import { barriers, sidewaysScrolling, wrongWords } from './proofreader.mjs';
+import { startStage } from './stage.mjs';
+import { cast, Story } from './story.mjs';
+
+const day = (date, mm) => fileOf(`rain-${date}.csv`, `station,day,mm\nDali,${date},${mm}\n`);
+const [FIRST, SECOND, FIXED, THIRD] = [
+  day('2026-12-25', 1),
+  day('2026-12-26', 200),
+  day('2026-12-26', 2),
+  day('2026-12-27', 3),
+];
+let stage, seller, buyer, code, month;
+
+const visit = ({ page }, hash) => page.evaluate((to) => (location.hash = to), hash);
+const approve = (office, ...subjects) => stage.play('cli', ['approve', ...subjects, '--wait', '--as', office]);
+const edition = ({ page }, number) => page.locator(`[data-test=edition-${number}]`);
+const press = (place, name) => place.getByRole('button', { name, exact: true }).click();
+const balance = () => stage.play('balance', [cast.buyer]).then(Number);
+
+async function approveListings() {
+  const { listings } = await stage.play('get', ['/v1/market/listings?status=COMPLIANCE_CHECK']);
+  const operations = listings.map(({ id }) => ({ change_listing: { listing: id, change: 'APPROVE' } }));
+  await stage.play('cli', ['submit', '--file', '-', '--wait', 'final'], {
+    stdin: JSON.stringify({ as: cast.exchange, operations }),
+  });
+  return listings.map(({ id }) => id);
+}
+
+/** Opens the page anew, with what others have done since. */
+async function reopen(clerk, hash) {
+  await visit(clerk, '#/verify');
+  await clerk.main
+    .getByRole('heading', { name: /Verify/ })
+    .first()
+    .waitFor();
+  await visit(clerk, hash);
+}
+
+async function received({ page }, start) {
+  const [file] = await Promise.all([page.waitForEvent('download'), start()]);
+  return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')];
+}
+
+async function order(button) {
+  await buyer.click(button);
+  let sentence;
+  const [name] = await received(buyer, async () => (sentence = await stage.sign(buyer.page)));
+  await buyer.click('Accept and pay');
+  await received(buyer, () => stage.sign(buyer.page)); // the voucher
+  return { name, sentence };
+}
+
+async function proofread({ page }, name) {
+  const speak = (language) => page.locator('header [lang]').filter({ hasText: language }).dispatchEvent('click');
+  const settled = () => page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button)'));
+  await settled();
+  const found = await wrongWords(page, 'en');
+  await stage.shot(page, `${name}.en`);
+  await speak('中文').then(settled);
+  found.push(...(await wrongWords(page, 'zh')));
+  await page.setViewportSize({ width: 390, height: 844 });
+  found.push(...(await barriers(page)), ...(await sidewaysScrolling(page)));
+  await stage.shot(page, `${name}.phone`);
+  await page.setViewportSize({ width: 1280, height: 860 });
+  await speak('English');
+  assert.deepEqual(found, []);
+}
+
+before(async () => {
+  stage = await startStage({ forward: true });
+  const story = new Story(stage);
+  await story.join(cast.seller, '滇池气象服务有限公司', 'Lake Weather');
+  await story.join(cast.buyer, '滇池轮渡有限公司', 'Lake Ferry');
+  [seller, buyer] = [await openDesk(stage, cast.seller), await openDesk(stage, cast.buyer)];
+});
+after(() => stage.close());
+
+test('a seller sells a series with three plans, which the shop shows as one product', async () => {
+  await visit(seller, '#/sell');
+  await seller.form.locator('[type=file]').setInputFiles(FIRST);
+  await seller.form.getByText('Fingerprint taken').waitFor();
+  await seller.submit({
+    Title: 'Daily rainfall',
+    Updates: { option: 'R/P1D' },
+    Sector: { option: 'S01' },
+    'Kind of data': { option: 'ENTERPRISE_DATA' },
+    Price: '300',
+    'Licence term': '30',
+    'Earlier editions': { option: { label: 'All' } },
+  });
+  await stage.sign(seller.page); // the delivery service
+  await seller.sees('The file is ready for buyers');
+  code = seller.page.url().split('/').pop();
+  await approve('secrecy-authority', code);
+  await approve('sector-authority', code);
+  await stage.sign(seller.page);
+  assert.match(await stage.sign(seller.page), /30 days' subscription to Daily rainfall.*¥300.00/s);
+  [month] = await approveListings();
+
+  await visit(seller, `#/product/${month}`);
+  await seller.act('Add a plan', { Price: '3,000' });
+  await seller.act('Add a trial', {});
+  assert.equal((await approveListings()).length, 2);
+  await visit(buyer, '#/shop');
+  await buyer.sees('3 plans');
+  assert.equal(await buyer.page.locator('[data-test=offer]').count(), 1);
+  assert.match(await buyer.page.locator('[data-test=offer]').innerText(), /Updated daily.*¥300.00 \/ 30 days/s);
+  await proofread(buyer, 'series-shop');
+});
+
+test('a subscriber gets each edition and its correction, checked against the fingerprint', async () => {
+  await buyer.follow('Daily rainfall');
+  assert.equal((await order('Subscribe')).name, '000001-rain-2026-12-25.csv');
+  await seller.act('Publish an edition', { 'Data file': SECOND, Note: '<b>Storm</b>' });
+  await press(edition(seller, 2), 'Correct');
+  await seller.submit({ 'Data file': FIXED, Note: 'Gauge 4 corrected' });
+  await edition(seller, 2).getByText('Corrected by edition 3').waitFor();
+
+  await visit(buyer, `#/product/${month}`);
+  await edition(buyer, 2).getByText('<b>Storm</b>').waitFor();
+  for (const [number, name, file] of [
+    [1, '000001-rain-2026-12-25.csv', FIRST],
+    [3, '000002.3-rain-2026-12-26.csv', FIXED],
+  ])
+    assert.deepEqual(await received(buyer, () => press(edition(buyer, number), 'Download')), [name, `${file.buffer}`]);
+
+  // A service that sends other bytes of the same length.
+  await buyer.page.route('**/v1/files/*edition=2*', async (route) =>
+    route.fulfill({ response: await route.fetch(), body: `${SECOND.buffer}`.replace('200', '999') }),
+  );
+  await press(edition(buyer, 2), 'Download');
+  await edition(buyer, 2).getByText('so it was not saved').waitFor();
+  await proofread(buyer, 'series-subscriber');
+});
+
+test('an old link leads to the new price, and a private offer renews the subscription', async () => {
+  await seller.click('Change the price');
+  await seller.sees('One customer’s licence runs on unchanged');
+  await stage.shot(seller.page, 'series-reprice');
+  await seller.submit({ 'New price': '350' });
+  await seller.sees('These stay on sale until then');
+  await proofread(seller, 'series-seller');
+  await approveListings();
+  const visitor = await stage.open(`#/product/${month}`);
+  await visitor.getByText('The seller has changed its terms').waitFor();
+  await visitor.locator('.price').getByText('¥350.00').waitFor();
+  await stage.shot(visitor, 'series-visitor');
+  await visitor.close();
+
+  for (const Price of ['100', '280']) {
+    await reopen(seller, `#/product/${month}`);
+    await seller.act('Make a private offer', { Buyer: { party: cast.buyer }, Price });
+    if (Price === '100') await seller.act('Withdraw the offer', { Reason: 'A slip' });
+  }
+  const paid = await balance();
+  await buyer.desk('Waiting');
+  await buyer.click('See the offer');
+  await buyer.sees('Your price: ¥280.00');
+  await stage.shot(buyer.page, 'series-offer');
+  assert.match((await order('Renew')).sentence, /¥280.00/);
+  assert.equal(paid - (await balance()), 28_000);
+  const [{ licences }] = (await stage.play('get', ['/v1/holdings', cast.buyer])).holdings;
+  assert.equal(licences[1].until_ms - licences[0].until_ms, 30 * 86_400_000);
+
+  await visit(seller, `#/product/${month}`);
+  await seller.follow('See or refund');
+  await seller.act('Refund', { Sum: '50', Reason: 'A late day' });
+  await seller.sees('The seller has given back ¥50.00');
+  assert.equal(paid - (await balance()), 23_000);
+  await proofread(seller, 'series-refund');
+  await buyer.desk('Holdings');
+  await buyer.sees('Running');
+  await stage.shot(buyer.page, 'series-holdings');
+});
+
+test('an office reviews each edition and stops one, and the seller appeals', async () => {
+  const office = await openDesk(stage, 'X-SECRECY-AUTHORITY');
+  await visit(office, `#/asset/${code}`);
+  await office.act('Review each edition');
+  await visit(seller, `#/asset/${code}`);
+  await seller.act('Publish an edition', { 'Data file': THIRD });
+  await edition(seller, 4).getByText('Waits for an office').waitFor();
+  await office.desk('Waiting');
+  await office.act('Approve');
+  await visit(office, `#/asset/${code}`);
+  await press(edition(office, 4), 'Stop');
+  await office.submit({ Reason: 'A restricted gauge' });
+
+  await seller.desk('Waiting');
+  await seller.act('Appeal', { Reason: 'The gauge is public' });
+  await visit(seller, `#/asset/${code}`);
+  await edition(seller, 4).getByText('Under appeal').waitFor();
+  await press(edition(seller, 1), 'Withdraw');
+  await seller.submit({ Reason: 'Too old' });
+  await seller.act('Allow a publisher', { Publisher: { party: cast.seller }, 'With which keys': { option: 'yes' } });
+  await seller.sees('and its servers may publish');
+  await proofread(seller, 'series-asset');
+
+  await buyer.follow('Download editions');
+  await edition(buyer, 4).getByText('A restricted gauge').waitFor();
+  assert.equal(await edition(buyer, 4).getByRole('button').count(), 0);
+  assert.equal((await received(buyer, () => press(edition(buyer, 1), 'Download')))[1], `${FIRST.buffer}`);
+});
