@@ -12,6 +12,7 @@ from .errors import CallUnanswered, OutcomeUnknown, Refused, SanquanError, Wrong
 from .events import Event
 from .keys import PrivateKey, Signer, key_registration
 from .profile import Node, Profile
+from .proof.edition import ProvenEdition, verify_edition
 from .proof.trade import Party, Payment, Trade, verify_trade
 from .proof.trust import Trust, verify_trust
 from .proof.voucher import Anchor, Fact, verify
@@ -21,21 +22,30 @@ from .trade.api import Answer, AsyncApi
 from .trade.assets import Sale, Step
 from .trade.call_offer import CallOffer, Route
 from .trade.cases import Case
+from .trade.edition_folder import HeldEdition
 from .trade.escrow import Complaint, Deposit
 from .trade.fetching import Fetched
+from .trade.holdings import Customer, HeldLicence, Holding
 from .trade.listings import Listing, Share
 from .trade.meters import Meter
+from .trade.offers import Offer
 from .trade.orders import Order
+from .trade.plans import Plan
 from .trade.purchase import Purchase
+from .trade.quotes import Quote
+from .trade.renewals import Renewal
 from .trade.rights import Grant
+from .trade.series import Edition, Series
+from .trade.syncing import FolderUpdate
 from .trade.values import fingerprint
 from .transaction import Outcome, Transaction
 from .units import from_now, money
 
 __all__ = [
     "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Complaint",
-    "Deposit", "Event", "Fact", "Fetched", "Grant", "Listing", "Meter", "Money", "Node", "Order", "Outcome", "OutcomeUnknown", "Party",
-    "Payment", "PrivateKey", "Profile", "PublicKey", "Purchase", "Refused", "Report", "Route", "Sale", "SanquanError", "Share", "Signer",
-    "Step", "Table", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify",
-    "verify_trade", "verify_trust", "wire",
+    "Customer", "Deposit", "Edition", "Event", "Fact", "Fetched", "FolderUpdate", "Grant", "HeldEdition", "HeldLicence", "Holding",
+    "Listing", "Meter", "Money", "Node", "Offer", "Order", "Outcome", "OutcomeUnknown", "Party", "Payment", "Plan", "PrivateKey",
+    "Profile", "ProvenEdition", "PublicKey", "Purchase", "Quote", "Refused", "Renewal", "Report", "Route", "Sale", "SanquanError",
+    "Series", "Share", "Signer", "Step", "Table", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now",
+    "key_registration", "money", "verify", "verify_edition", "verify_trade", "verify_trust", "wire",
 ]

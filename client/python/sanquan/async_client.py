@@ -1,27 +1,42 @@
 """The client for asyncio. `Client` offers the same methods to synchronous code."""
 
-from collections.abc import Sequence
+from collections.abc import AsyncGenerator, Callable, Sequence
+from contextlib import aclosing
 from pathlib import Path
+from typing import Literal
 
 from . import wire
 from .amounts import Price
+from .errors import SanquanError, require
 from .ledger_client import LedgerClient
 from .trade.api import AsyncApi
 from .trade.assets import AsyncAssets, Sale
 from .trade.balances import AsyncBalances
 from .trade.call_licence import MeterOpener, MeterTerms
 from .trade.cases import AsyncCases
-from .trade.destination import Destination
+from .trade.destination import Destination, names_folder
+from .trade.edition_folder import EditionFolder, HeldEdition
+from .trade.editions import AsyncEditions
 from .trade.fetching import Fetched, Fetcher
+from .trade.following import Follower
+from .trade.holdings import AsyncHoldings
 from .trade.listings import AsyncListings
 from .trade.meters import AsyncMeters
+from .trade.offers import AsyncOffers
 from .trade.orders import AsyncOrders
 from .trade.ownership import AsyncOwnership
-from .trade.purchase import Buyer, Purchase
+from .trade.plans import Plan
+from .trade.publishing import publish
+from .trade.purchase import Buyer, OrderWish, Purchase
+from .trade.renewals import Renewal, RenewalWish
+from .trade.renewing import renew
 from .trade.rights import AsyncRights
 from .trade.selling import Description, Seller, SourceClass, Terms
+from .trade.series import Edition
 from .trade.service import Progress
 from .trade.session import Session
+from .trade.subscribing import buy_into_folder, series_sold
+from .trade.syncing import Downloads, FolderPass, FolderUpdate
 from .trade.values import Duration, HasId, duration_ms, id_of
 
 
@@ -44,6 +59,21 @@ class AsyncClient(LedgerClient):
     def orders(self) -> AsyncOrders:
         """Each step of an order."""
         return AsyncOrders(self._session)
+
+    @property
+    def editions(self) -> AsyncEditions:
+        """The numbered files of an asset."""
+        return AsyncEditions(self._session)
+
+    @property
+    def holdings(self) -> AsyncHoldings:
+        """What this organisation has licences for, and who its customers are."""
+        return AsyncHoldings(self._session)
+
+    @property
+    def offers(self) -> AsyncOffers:
+        """Prices that hold for one buyer."""
+        return AsyncOffers(self._session)
 
     @property
     def ownership(self) -> AsyncOwnership:
@@ -85,7 +115,13 @@ class AsyncClient(LedgerClient):
         A sealed order that needs its encrypted copy raises ORDER_SEALED, with the `sanquan buy` command that continues it.
         `max_price` also covers a fee for the first download. In place of a listing, pass an order to continue it.
         `progress` runs on the client's event loop, so it must not wait for this client.
+        For a series, `to` may be a folder such as "rain/", which then gets every edition that the licence includes.
         """
+        if names_folder(to) and (asset := await series_sold(self._session, id_of(listing))):
+            async with EditionFolder(to, asset) as folder:
+                wish = OrderWish(reference, purpose, max_price, deliver_within)
+                downloads = Downloads(overwrite, max_size, progress)
+                return await buy_into_folder(self._session, folder, id_of(listing), wish, downloads, inspect=inspect)
         async with Destination(to, self.chain, overwrite=overwrite, max_size=max_size) as destination:
             buyer = Buyer(self._session, destination, progress)
             purchase = await buyer.receive(await buyer.order(id_of(listing), reference, purpose, max_price, deliver_within))
@@ -93,15 +129,64 @@ class AsyncClient(LedgerClient):
 
     async def fetch(self, what: HasId | str, *, to: str | Path, max_price: Price | None = None, purpose: str | None = None,
                     seller: str | None = None, overwrite: bool = False, max_size: int | None = None,
-                    progress: Progress | None = None) -> Fetched:
+                    progress: Progress | None = None, edition: int | None = None) -> Fetched:
         """Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open, licensed or sold to you.
 
         A counted or paid licence spends one use, of at most `max_price`. Repeating an interrupted call spends none.
         `seller` names the service of an open asset, which is its largest owner's by default.
+        Without `edition`, you get the file as corrected, and for a series' code the newest edition that you may have.
         """
         async with Destination(to, self.chain, overwrite=overwrite, max_size=max_size) as destination:
             fetcher = Fetcher(self._session, destination, progress)
-            return await fetcher.fetch(id_of(what), seller and self.profile.organisation_id(seller), purpose, max_price)
+            return await fetcher.fetch(id_of(what), seller and self.profile.organisation_id(seller), purpose, max_price, edition)
+
+    async def sync(self, asset: str, *, to: str | Path, max_price: Price | None = None, overwrite: bool = False,
+                   max_size: int | None = None, progress: Progress | None = None) -> FolderUpdate:
+        """Brings the folder `to` up to date with the editions that your licences include.
+
+        It takes every edition that it can, and then raises the first error. Under a licence that counts or charges uses,
+        `max_price` allows one for each edition.
+        """
+        await self.editions.series(asset)  # a wrong code must leave no folder behind
+        async with EditionFolder(to, asset) as folder:
+            return await FolderPass(self._session, folder, Downloads(overwrite, max_size, progress, max_price)).run_or_raise()
+
+    async def follow(self, asset: str, *, to: str | Path, renew_up_to: Price | None = None, every: Duration = "2s",
+                     on_update: Callable[[FolderUpdate], object] | None = None, on_retry: Callable[[SanquanError], object] | None = None,
+                     max_price: Price | None = None, overwrite: bool = False, max_size: int | None = None,
+                     progress: Progress | None = None) -> AsyncGenerator[HeldEdition, None]:
+        """As `sync`, again and again: it yields each new edition until you leave the loop, and raises when the licence has ended.
+
+        It renews shortly before that, if one renewal costs at most `renew_up_to`. `on_update` also hears of stopped and withdrawn
+        editions. `on_retry` hears of each failure that it will try again, such as an absent seller or a renewal above the limit.
+        Both run on the client's event loop, so they must not wait for this client.
+        """
+        require(duration_ms(every) > 0, "BAD_NUMBER", "`every` must be above zero")
+        limit = await self._currencies.read_optional(renew_up_to)
+        await self.editions.series(asset)
+        follower = Follower(self._session, EditionFolder(to, asset), Downloads(overwrite, max_size, progress, max_price), limit)
+        async with aclosing(follower.follow(duration_ms(every) / 1000, on_update, on_retry)) as editions:
+            async for edition in editions:
+                yield edition
+
+    async def renew(self, asset: str, *, plan: str | None = None, max_price: Price | None = None, reference: str | None = None,
+                    purpose: str | None = None, to: str | Path | None = None, progress: Progress | None = None) -> Renewal:
+        """Buys another term or package, which continues your holding. A higher price than last time needs `max_price` or `plan`.
+
+        A repeat returns the same renewal until that one has begun to count. To pay further ahead, pass a new `reference`.
+        `to` is a series' folder, which gets the voucher. Without it, the delivery is checked and then discarded.
+        """
+        folder = None if to is None else EditionFolder(to, asset)
+        return await renew(self._session, asset, RenewalWish(plan, max_price, reference, purpose), Downloads(progress=progress), folder)
+
+    async def publish(self, asset: str, file: str | Path, *, date: str | None = None, note: str = "",
+                      replaces: int | None = None) -> Edition:
+        """Publishes the next edition of a series, or a correction, and keeps a copy for `sanquan serve`. A repeat returns the first.
+
+        `date` is what the data is about. By default it is the corrected edition's, or the one in the file's name, or today.
+        A one-off file's present edition is always replaced, and the secrecy authority then reviews the asset again.
+        """
+        return await publish(self._session, asset, Path(file), date, note, replaces)
 
     async def api(self, listing: HasId | str, *, limit: Price | None = None, calls: int | None = None, lasts: Duration = "1d",
                   purpose: str | None = None, reference: str | None = None) -> AsyncApi:
@@ -109,6 +194,7 @@ class AsyncClient(LedgerClient):
 
         `limit` is the most that this spends on the licence and the calls together. What the licence leaves of it is the deposit.
         The meter takes all the calls that are left of a package, or at most `calls`, and ends after `lasts`.
+        Of several packages, it draws on the oldest that has calls left.
         After a crash, `meters.list` finds the meter and `meters.close` returns its deposit. A new `reference` buys another licence.
         """
         session = self._session
@@ -118,18 +204,23 @@ class AsyncClient(LedgerClient):
     async def sell(self, file: str | Path, *, title: str, sector: str, price: Price, term: Duration, description: str = "",
                    purposes: Sequence[str] = (), exchange: str | None = None, source: SourceClass | None = None,
                    level: wire.Level = "GENERAL", access: wire.AccessLevel = "PUBLIC", identifier: str | None = None,
-                   again: bool = False, wait: Duration = "0s") -> Sale:
+                   again: bool = False, wait: Duration = "0s", updates: str | None = None,
+                   history: Duration | Literal["all"] | None = None, plan: str | None = None) -> Sale:
         """Registers a file, notes it for `sanquan serve`, and signs every step to its listing that you may sign now.
 
         The answer's `next` says who must act. Repeat the call to continue, or let it `wait` for the offices, such as "10m".
         `access` is who may see the description. `again=True` lists a file anew after a refusal or a withdrawal.
+        `updates`, such as "daily", makes the file the first edition of a series, and the licence a subscription. It includes the
+        editions of the `history` before the order too. `plan` names this plan, and `listings.add_plan` adds others.
         For co-owners, operators, fees and personal data, use `sanquan sell`.
         """
+        require(updates or not history, "BAD_REQUEST", "only a series has a `history`; pass `updates` too")
+        first_plan = Plan(plan or "", bool(updates), history or "0s") if updates or plan else None
         terms = Terms(await self._currencies.read(price), duration_ms(term), [purposes] if isinstance(purposes, str) else list(purposes),
-                      exchange and self.profile.organisation_id(exchange), again)
-        about = Description(title, description, sector, source, level, access, identifier)
+                      exchange and self.profile.organisation_id(exchange), again, first_plan)
+        about = Description(title, description, sector, source, level, access, identifier, updates)
         return await Seller(self._session, terms).sell(Path(file), about, duration_ms(wait))
 
     @property
     def _session(self) -> Session:
-        return Session(self, self._currencies, self._clock.now_ms, self._reader, self._transport.timeout)
+        return Session(self, self._currencies, self._clock.now_ms, self._reader, self._transport.timeout, self._references.rules)

@@ -15,8 +15,11 @@ from .trade.assets import AsyncAssets
 from .trade.balances import AsyncBalances
 from .trade.call_offer import CallOffer
 from .trade.cases import AsyncCases
+from .trade.editions import AsyncEditions
+from .trade.holdings import AsyncHoldings
 from .trade.listings import AsyncListings
 from .trade.meters import AsyncMeters
+from .trade.offers import AsyncOffers
 from .trade.orders import AsyncOrders
 from .trade.ownership import AsyncOwnership
 from .trade.rights import AsyncRights
@@ -27,12 +30,16 @@ class Listings(Blocking[AsyncListings]):
     search = blocking(AsyncListings.search)
     get = blocking(AsyncListings.get)
     create = blocking(AsyncListings.create)
+    plans = blocking(AsyncListings.plans)
+    add_plan = blocking(AsyncListings.add_plan)
+    reprice = blocking(AsyncListings.reprice)
     pause = blocking(AsyncListings.pause)
     resume = blocking(AsyncListings.resume)
     withdraw = blocking(AsyncListings.withdraw)
 
 
 class Orders(Blocking[AsyncOrders]):
+    quote = blocking(AsyncOrders.quote)
     create = blocking(AsyncOrders.create)
     get = blocking(AsyncOrders.get)
     by_reference = blocking(AsyncOrders.by_reference)
@@ -45,9 +52,38 @@ class Orders(Blocking[AsyncOrders]):
     appeal = blocking(AsyncOrders.appeal)
     cancel = blocking(AsyncOrders.cancel)
     settle = blocking(AsyncOrders.settle)
+    refund = blocking(AsyncOrders.refund)
     deposits = blocking(AsyncOrders.deposits)
     settle_deposit = blocking(AsyncOrders.settle_deposit)
     voucher = blocking(AsyncOrders.voucher)
+
+
+class Editions(Blocking[AsyncEditions]):
+    series = blocking(AsyncEditions.series)
+    list = blocking(AsyncEditions.list)
+    get = blocking(AsyncEditions.get)
+    record = blocking(AsyncEditions.record)
+    withdraw = blocking(AsyncEditions.withdraw)
+    stop = blocking(AsyncEditions.stop)
+    approve = blocking(AsyncEditions.approve)
+    appeal = blocking(AsyncEditions.appeal)
+    review_each = blocking(AsyncEditions.review_each)
+    review_none = blocking(AsyncEditions.review_none)
+    allow = blocking(AsyncEditions.allow)
+    forbid = blocking(AsyncEditions.forbid)
+    voucher = blocking(AsyncEditions.voucher)
+
+
+class Holdings(Blocking[AsyncHoldings]):
+    list = blocking(AsyncHoldings.list)
+    get = blocking(AsyncHoldings.get)
+    customers = blocking(AsyncHoldings.customers)
+
+
+class Offers(Blocking[AsyncOffers]):
+    create = blocking(AsyncOffers.create)
+    withdraw = blocking(AsyncOffers.withdraw)
+    list = blocking(AsyncOffers.list)
 
 
 class Ownership(Blocking[AsyncOwnership]):
@@ -142,6 +178,21 @@ class Client(Blocking[AsyncClient]):
         return Orders(self._client.orders, self._thread)
 
     @property
+    def editions(self) -> Editions:
+        """The numbered files of an asset."""
+        return Editions(self._client.editions, self._thread)
+
+    @property
+    def holdings(self) -> Holdings:
+        """What this organisation has licences for, and who its customers are."""
+        return Holdings(self._client.holdings, self._thread)
+
+    @property
+    def offers(self) -> Offers:
+        """Prices that hold for one buyer."""
+        return Offers(self._client.offers, self._thread)
+
+    @property
     def ownership(self) -> Ownership:
         """The sale of a whole asset with its file."""
         return Ownership(self._client.ownership, self._thread)
@@ -195,6 +246,10 @@ class Client(Blocking[AsyncClient]):
     submit_all.__doc__ = AsyncClient.submit_all.__doc__
     buy = blocking(AsyncClient.buy)
     fetch = blocking(AsyncClient.fetch)
+    sync = blocking(AsyncClient.sync)
+    follow = iterating(AsyncClient.follow)
+    renew = blocking(AsyncClient.renew)
+    publish = blocking(AsyncClient.publish)
     api = opening(AsyncClient.api, Api)
     sell = blocking(AsyncClient.sell)
     send = blocking(AsyncClient.send)

@@ -5,6 +5,7 @@ import secrets
 import time
 from collections.abc import Sequence
 from contextlib import suppress
+from dataclasses import dataclass
 
 from . import wire
 from .base_error import SanquanError, require
@@ -16,13 +17,20 @@ _REFRESH_SECONDS = 10
 _ANSWER_SECONDS = 3
 
 
+@dataclass
+class KnownRules:
+    """The highest rules version that a node has shown. A ledger never returns to earlier rules."""
+
+    version: int = _UNKNOWN
+
+
 class UseReferences:
     """Gives paid uses a random reference, once the ledger's rules know references."""
 
     def __init__(self, transport: Transport) -> None:
         self._transport = transport
         self._lock = asyncio.Lock()
-        self._rules = _UNKNOWN
+        self.rules = KnownRules()
         self._stale_at = 0.0
 
     async def complete(self, operations: Sequence[wire.Operation]) -> list[wire.Operation]:
@@ -43,12 +51,11 @@ class UseReferences:
 
     async def _load_rules(self, *, fresh: bool) -> int:
         async with self._lock:
-            # A ledger never returns to earlier rules.
-            if self._rules < _FIRST_RULES and (fresh or time.monotonic() >= self._stale_at):
+            if self.rules.version < _FIRST_RULES and (fresh or time.monotonic() >= self._stale_at):
                 for node in self._transport.nodes:
                     with suppress(SanquanError, TypeError, ValueError):
                         status = parse_json(await self._transport.ask(node, Request("/v1/status"), _ANSWER_SECONDS))
-                        self._rules = int(status.get("rules", 1))
+                        self.rules.version = int(status.get("rules", 1))
                         break
                 self._stale_at = time.monotonic() + _REFRESH_SECONDS
-            return self._rules
+            return self.rules.version

@@ -13,9 +13,12 @@ import { withUseReferences } from "./references.js";
 import { Assets } from "./trade/assets.js";
 import { Balances } from "./trade/balances.js";
 import { Cases } from "./trade/cases.js";
+import { Editions } from "./trade/editions.js";
+import { Holdings } from "./trade/holdings.js";
 import type { Identity, LedgerClient } from "./trade/ledger_client.js";
 import { Listings } from "./trade/listings.js";
 import { Meters } from "./trade/meters.js";
+import { Offers } from "./trade/offers.js";
 import { Orders } from "./trade/orders.js";
 import { Ownership } from "./trade/ownership.js";
 import { Rights } from "./trade/rights.js";
@@ -86,6 +89,21 @@ export class Client implements LedgerClient {
     return new Orders(new Session(this));
   }
 
+  /** The numbered files of an asset. */
+  get editions(): Editions {
+    return new Editions(new Session(this));
+  }
+
+  /** What this organisation has licences for, and who its customers are. */
+  get holdings(): Holdings {
+    return new Holdings(new Session(this));
+  }
+
+  /** Prices that hold for one buyer. */
+  get offers(): Offers {
+    return new Offers(new Session(this));
+  }
+
   /** What stands between an asset and its first sale. */
   get assets(): Assets {
     return new Assets(new Session(this));
@@ -106,11 +124,12 @@ export class Client implements LedgerClient {
     return new Balances(new Session(this));
   }
 
-  /** The calls and the deposits of APIs. */
+  /** The sale of a whole asset. */
   get ownership(): Ownership {
     return new Ownership(new Session(this));
   }
 
+  /** The calls and the deposits of APIs. */
   get meters(): Meters {
     return new Meters(new Session(this));
   }

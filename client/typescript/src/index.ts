@@ -22,6 +22,7 @@ export type * as wire from "./generated/wire.js";
 export type * from "./http/answers.js";
 export type { Fetch, Query } from "./http/nodes.js";
 export type { SubmitOptions } from "./http/submit.js";
+export { isEditionVoucher, type VerifiedEdition, verifyEdition } from "./proof/edition.js";
 export { claimedGenesis, verifyFile } from "./proof/file.js";
 export { isTradeVoucher, type Trade, type TradeParty, type VerifiedTrade, verifyTrade } from "./proof/trade.js";
 export { type VerifiedTrust, verifyTrust } from "./proof/trust.js";
@@ -29,13 +30,31 @@ export { type Trusted, type VerifiedVoucher, verifyVoucher } from "./proof/vouch
 export type { RawSale, Sale, Step } from "./trade/assets.js";
 export type { CallOffer } from "./trade/call_offer.js";
 export { type Approval, assetAsSeen, type Case } from "./trade/cases.js";
+export {
+  type EditionFile,
+  editionOperation,
+  type EditionOptions,
+  type EditionQuery,
+  type RawEditionPage,
+} from "./trade/editions.js";
 export type { Complaint, Deposit, RawDeposit } from "./trade/escrow.js";
-export type { Listing, ListingOptions, Share } from "./trade/listings.js";
+export type { Customer, HeldLicence, Holding, RawHolding } from "./trade/holdings.js";
+export type { Listing, ListingOptions, PlanChange, Share } from "./trade/listings.js";
 export type { Meter, RawMeter } from "./trade/meters.js";
 export { Money, type Price } from "./trade/money.js";
-export type { Order, OrderOptions, OrderStatus } from "./trade/orders.js";
+export type { Offer, OfferOptions } from "./trade/offers.js";
+export type { Order, OrderOptions, OrderStatus, RefundOptions } from "./trade/orders.js";
 export type { OwnershipOffer } from "./trade/ownership.js";
-export { orderOperation, orderPrice, settlingOperations, useOperation } from "./trade/purchase_operations.js";
+export { type Plan, planOperation, type PlanOptions, planTerms } from "./trade/plans.js";
+export {
+  orderOperation,
+  orderPrice,
+  renewalReference,
+  settlingOperations,
+  useOperation,
+} from "./trade/purchase_operations.js";
+export type { Quote } from "./trade/quotes.js";
+export type { Renewal } from "./trade/renewals.js";
 export type { Grant, GrantOptions } from "./trade/rights.js";
 export { grantOperation, nextSaleStep, offerOperation, stageOperation } from "./trade/sale_operations.js";
 export {
@@ -46,5 +65,14 @@ export {
   type SellerWay,
   type Source,
 } from "./trade/seller_requests.js";
+export {
+  type Edition,
+  type Frequency,
+  type RawEdition,
+  type RawSeries,
+  readEdition,
+  readSeries,
+  type Series,
+} from "./trade/series.js";
 export type { Duration } from "./trade/values.js";
 export { type BuildOptions, type Operation, Transaction } from "./transaction.js";

@@ -14,9 +14,12 @@ export type { Api, CallAnswer, CallOptions } from "./calls/api.js";
 export type { ApiOptions } from "./calls/licence.js";
 export { fingerprint } from "./files/disk.js";
 export type { Fetched, FetchOptions } from "./files/fetching.js";
+export type { FollowOptions } from "./files/following.js";
 export { NodeClient } from "./files/node_client.js";
 export type { BuyOptions, Purchase } from "./files/purchase.js";
+export type { RenewOptions } from "./files/renewing.js";
 export type { SellOptions } from "./files/selling.js";
+export type { FolderUpdate, HeldEdition, SyncOptions } from "./files/syncing.js";
 export { pinnedFetch, type PinnedNode } from "./http/pinned_fetch.js";
 
 type Profile = {

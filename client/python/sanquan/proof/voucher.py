@@ -90,6 +90,7 @@ def is_trade_voucher(data: bytes) -> bool:
 
 def _parse_voucher(data: bytes) -> Message:
     require(not is_trade_voucher(data), "UNSUPPORTED", "this is the voucher of a trade; call verify_trade")
+    require(not data.startswith(b"\x08\x03"), "UNSUPPORTED", "this is the voucher of an edition; call verify_edition")
     voucher = parse("Voucher", data, BYTES_MAX)
     require(voucher.format == 1, "UNSUPPORTED", f"voucher format {voucher.format}")
     checksum, voucher.checksum = voucher.checksum, b""

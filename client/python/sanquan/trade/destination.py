@@ -34,6 +34,10 @@ def file_errors() -> Iterator[None]:
         raise SanquanError("IO", f"{error.filename or 'a file'}: {error.strerror}") from error
 
 
+def names_folder(path: str | Path) -> bool:
+    return str(path).endswith(("/", os.sep)) or Path(path).is_dir()
+
+
 def replace_file(path: Path, content: bytes, mode: int = 0o666) -> None:
     """A crash leaves the old content or the new one."""
     draft = path.with_name(f"{path.name}.{os.urandom(8).hex()}.tmp")
@@ -64,7 +68,7 @@ class Destination:
     def __init__(self, file: str | Path, chain: Chain, *, overwrite: bool, max_size: int | None) -> None:
         self.file, self._chain, self._overwrite, self._max_size = Path(file), chain, overwrite, max_size
         self.note: dict[str, str] = {}
-        require(self.file.is_file() or not self.file.exists(), "BAD_REQUEST", f"{self.file} is not a file")
+        require(not names_folder(file) and (self.file.is_file() or not self.file.exists()), "BAD_REQUEST", f"{file} is not a file")
 
     async def __aenter__(self) -> Self:
         with file_errors():

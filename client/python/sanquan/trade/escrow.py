@@ -11,9 +11,10 @@ from .values import optional_time_of
 
 @dataclass(frozen=True)
 class Deposit:
-    """The price of a licence for calls. The seller's claims draw it down, and the buyer can complain about the `rest` until `term_ends`.
+    """The price of calls, which the seller's claims draw down, or of a `subscription`, which is released month by month.
 
-    `ripe` means that `orders.settle_deposit` would pass now.
+    The buyer can complain about the `rest` until `term_ends`. `ripe` means that `orders.settle_deposit` would close it now,
+    and `due` is what that call would release of a subscription.
     """
 
     order: str
@@ -23,6 +24,8 @@ class Deposit:
     rest: Money
     term_ends: datetime | None
     ripe: bool
+    subscription: bool = False
+    due: Money | None = None
 
 
 @dataclass(frozen=True)
@@ -38,10 +41,11 @@ class Complaint:
 
 async def read_deposit(raw: Json, currencies: Currencies) -> Deposit:
     price = await currencies.read(raw["price"])
-    drawn, refunded, rest = (Money(price.currency, int(raw.get(name, {}).get("amount") or 0), price.places)
-                             for name in ("drawn", "refunded", "rest"))
+    drawn, refunded, rest, due = (Money(price.currency, int(raw.get(name, {}).get("amount") or 0), price.places)
+                                  for name in ("drawn", "refunded", "rest", "due"))
     return Deposit(order=raw["order"], status=raw["status"].removeprefix("DEPOSIT_"), drawn=drawn, refunded=refunded, rest=rest,
-                   term_ends=optional_time_of(raw.get("term_ends_ms")), ripe=raw.get("ripe", False))
+                   term_ends=optional_time_of(raw.get("term_ends_ms")), ripe=raw.get("ripe", False),
+                   subscription=raw.get("subscription", False), due=due)
 
 
 def read_complaint(answer: Json) -> Complaint | None:

@@ -1,4 +1,4 @@
-"""Downloading again. /v1/access says who serves the file, and whether a use must be spent first."""
+"""Downloading again: the file of a licence, or one of its editions."""
 
 import secrets
 from dataclasses import dataclass, field, replace
@@ -7,20 +7,16 @@ from pathlib import Path
 from .. import wire
 from ..amounts import Price
 from ..codec import Json
-from ..errors import Refused, require
+from ..errors import Refused, SanquanError, require
+from .access import USE_NEEDED, AccessFinder, check_access
 from .destination import Destination
-from .listings import AsyncListings
-from .orders import AsyncOrders, check_price, own_purchase
-from .rights import AsyncRights
+from .editions import AsyncEditions, check_edition_number
+from .orders import AsyncOrders
+from .quotes import check_price
 from .service import Download, Progress, Source
 from .session import Session
 
-_LICENCES_TRIED_MAX = 32
-_USE_NEEDED = "ACCESS_USE_NEEDED"
-_LACKS_LICENCE = ("ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED")
-_ADVICE = dict.fromkeys(_LACKS_LICENCE, "; listings.search finds a licence") | {
-    "ORDER_SEALED": "; only `sanquan buy` continues a sealed order",
-    "OWNER_HAS_NO_DOWNLOAD": "; no former owner serves you the file, so ask one, or a co-owner, for it"}
+_NEWEST_TRIED_MAX = 50
 
 
 @dataclass(frozen=True)
@@ -31,69 +27,70 @@ class Fetched:
     asset: str
     content: str = field(repr=False)
     use: str | None = None
+    edition: int | None = None  # its number, if the asset has editions
 
 
 class Fetcher:
     def __init__(self, session: Session, destination: Destination, progress: Progress | None) -> None:
         self._session, self._destination, self._progress = session, destination, progress
 
-    async def fetch(self, what: str, seller: str | None, purpose: str | None, max_price: Price | None) -> Fetched:
-        access = await self._find(what)
-        require(access["code"] != _USE_NEEDED or access["grant"], _USE_NEEDED, f"{what} has not paid for a download; settle it first")
-        advice = _ADVICE.get(access["code"], "")
-        require(access["code"] in ("OK", _USE_NEEDED), access["code"], f"{what} cannot be downloaded{advice}")
+    async def fetch(self, what: str, seller: str | None, purpose: str | None, max_price: Price | None, edition: int | None = None, *,
+                    spends_uses: bool = True) -> Fetched:
+        access, edition = await self._choose(what, edition)
+        check_access(access, f"edition {edition} of {what}" if edition else what)
         source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, access["use"],
-                        is_owner=access.get("basis") == "OWNER")
+                        is_owner=access.get("basis") == "OWNER", edition=edition)
         is_funded = False
         if access["order"] and not source.grant:
             order = await AsyncOrders(self._session).get(access["order"])
             # The seller may have recorded another fingerprint than the one that was ordered.
-            source, is_funded = replace(source, order=order.id, content=order.content or source.content), order.status == "FUNDED"
+            content = source.content if edition else order.content or source.content
+            source, is_funded = replace(source, order=order.id, content=content), order.status == "FUNDED"
         if await self._destination.holds(source.content) and not is_funded:
             self._destination.note.clear()
         else:
-            if access["code"] == _USE_NEEDED:
+            if access["code"] == USE_NEEDED:
+                require(spends_uses, USE_NEEDED, "each edition spends a use of the licence; call `sync` with `max_price` to allow that")
                 source = await self._spend_use(source, access["grant"], purpose, max_price)
+            await self._download(source)
+        return Fetched(self._destination.file, source.asset, source.content, source.use, access.get("edition"))
+
+    async def _choose(self, what: str, edition: int | None) -> tuple[Json, int | None]:
+        """Without an `edition`, it is the delivered file as corrected. A series that is named by its code gives its newest."""
+        if edition is not None:
+            check_edition_number(edition)
+            await self._session.require_editions("editions")
+        access = await AccessFinder(self._session, self._destination.note, edition).find(what)
+        if edition is None and access.get("edition") and access.get("grant"):
+            better = await self._better_edition(access, is_newest=what == access["asset"])
+            if better not in (None, access["edition"]):
+                return await self._choose(access["grant"], better)
+        return access, edition
+
+    async def _better_edition(self, access: Json, *, is_newest: bool) -> int | None:
+        editions, asset, grant = AsyncEditions(self._session), access["asset"], access["grant"]
+        originals = [(await editions.get(asset, access["edition"])).original]
+        if is_newest:
+            latest = await editions.list(asset, newest=True, limit=_NEWEST_TRIED_MAX, grant=grant)
+            originals += [one.original for one in latest if one.state == one.included == "OK"]
+        number = (await editions.get(asset, max(originals))).raw["latest"] or max(originals)
+        while not (one := await editions.get(asset, number, grant=grant)).state == one.included == "OK":
+            if not one.replaces or one.replaces >= number:
+                return None
+            number = one.replaces
+        return one.number
+
+    async def _download(self, source: Source) -> None:
+        """A service of an earlier release knows no editions, but still has the file that it delivered."""
+        try:
             await Download(self._session, source, self._destination, self._progress).run()
-        return Fetched(self._destination.file, source.asset, source.content, source.use)
-
-    async def _find(self, what: str) -> Json:
-        if what.startswith("L-"):
-            what = (await own_purchase(self._session, what))["order"] or (await AsyncListings(self._session).get(what)).asset
-        if what.startswith(("O-", "G-")):
-            return await self._access(**{"order" if what.startswith("O-") else "grant": what})
-        # A way that spends no use comes first.
-        best = await self._access(asset=what)
-        if best["code"] != "OK":
-            if owned := await self._as_new_owner(what):
-                return owned
-            for grant in await AsyncRights(self._session).list(what, holder=self._session.organisation, limit=_LICENCES_TRIED_MAX):
-                if grant.right != "USAGE":
-                    continue
-                access = await self._access(grant=grant.id)
-                if access["code"] == "OK":
-                    return access
-                if not best.get("grant") or (access["code"] == _USE_NEEDED != best["code"]):
-                    best = access
-        return best | {"code": await self._deeper_refusal(what) or best["code"]} if best["code"] in _LACKS_LICENCE else best
-
-    async def _as_new_owner(self, asset: str) -> Json | None:
-        signer = await self._session.signer()
-        access = await self._access(asset=asset, key=signer.public_key.id) if signer else {}
-        return access if (access.get("code"), access.get("basis")) == ("OK", "OWNER") else None
-
-    async def _deeper_refusal(self, asset: str) -> str | None:
-        """A licence is not the answer for an asset that is stopped, or for its owner."""
-        rights = await self._session.client.get("/v1/rights", asset=asset)
-        if rights["state"] != "OK":
-            return str(rights["state"])
-        return "OWNER_HAS_NO_DOWNLOAD" if any(one["organisation"] == self._session.organisation for one in rights["owners"]) else None
-
-    async def _access(self, **question: str) -> Json:
-        access, note = await self._session.client.get("/v1/access", **question), self._destination.note
-        if access["code"] != "OK" and note.get("use") and note.get("grant") == access.get("grant"):
-            return await self._session.client.get("/v1/access", **question, use=note["use"]) | {"use": note["use"]}
-        return access | {"use": None}
+        except SanquanError as error:
+            if not source.edition or error.code != "BAD_REQUEST":
+                raise
+            plain = await AccessFinder(self._session).find(source.grant or source.order or source.asset)
+            require(plain.get("fingerprint") == source.content, "EDITION_NOT_SERVED",
+                    f"the service of {source.seller} knows no editions; ask it to install a newer `sanquan serve`")
+            await self._download(replace(source, edition=None))
 
     async def _spend_use(self, source: Source, grant: str, purpose: str | None, max_price: Price | None) -> Source:
         use = await self._make_use(grant, purpose)

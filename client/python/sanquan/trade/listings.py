@@ -2,15 +2,17 @@
 
 import secrets
 from collections.abc import Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
-from typing import get_args
+from typing import Literal, get_args
 
 from .. import wire
 from ..amounts import Money, Price
 from ..codec import Json
-from ..errors import Refused
+from ..errors import Refused, require
 from .call_offer import CallOffer, read_call_offer
+from .plans import Plan, derived_listing
+from .series import Series
 from .session import Session, collect, segment
 from .values import Duration, HasId, duration_ms, duration_of, end_ms, id_of, sorted_actions, text_of, time_of
 
@@ -39,6 +41,12 @@ class Listing:
     calls: CallOffer | None = field(default=None, repr=False)  # the routes and their price, if `client.api` calls it
     sealed_only: bool = field(default=False, repr=False)  # only `sanquan buy` can order it
     first_fee: Money | None = field(default=None, repr=False)  # a fee per use, which an order pays for its first download
+    plan: Plan | None = field(default=None, repr=False)
+    successor: str | None = field(default=None, repr=False)  # the listing that has taken its place, to which orders are led
+    series: Series | None = field(default=None, repr=False)
+    undeliverable: datetime | None = field(default=None, repr=False)  # since when the seller's service says that it cannot deliver
+    trial_used: bool = field(default=False, repr=False)  # it is a trial, and you have had yours
+    customers: int | None = field(default=None, repr=False)  # the asset's running licences; only `get` tells their seller
 
     @property
     def order_price(self) -> Money | None:
@@ -72,6 +80,11 @@ class AsyncListings:
         query = {"q": words or None, "sector": sector and await self._session.sector_code(sector), "open": "true", "details": "true"}
         return await collect(self._client.items("/v1/market/listings", **query), self._read, limit)
 
+    async def plans(self, asset: str) -> list[Listing]:
+        """A product's listings that can be ordered now, the shortest term first."""
+        found = await collect(self._client.items("/v1/shop", "offers", asset=asset), lambda offer: self._load(offer["id"]), None)
+        return sorted(found, key=lambda listing: listing.term)
+
     async def get(self, listing: HasId | str) -> Listing:
         """One listing, whatever its status."""
         return await self._load(id_of(listing))
@@ -79,7 +92,7 @@ class AsyncListings:
     async def create(self, asset: str, *, grant: HasId | str, price: Price, term: Duration, exchange: str,
                      split: Sequence[Share] | None = None, until: datetime | Duration = "365d", actions: Sequence[wire.Action] = ("USE",),
                      purposes: Sequence[str] = (), constraints: Sequence[wire.Constraint] = (), exclusive: bool = False,
-                     reference: str | None = None, sealed_only: bool = False) -> Listing:
+                     reference: str | None = None, sealed_only: bool = False, plan: Plan | None = None) -> Listing:
         """Offers licences under your operating right. The exchange must approve the listing; `sell` does all the steps before it.
 
         By default, you get the whole price as the owner. A repeated `reference` returns the first listing.
@@ -88,18 +101,43 @@ class AsyncListings:
         name, parts = self._client.profile.organisation_id, get_args(wire.SplitPart)
         shares = sorted(split or [Share("OWNER", self._session.organisation, 10_000)],
                         key=lambda share: parts.index(share.part) if share.part in parts else 0)
-        try:
-            outcome = await self._client.send({"create_listing": {
-                "reference": reference or f"listing-{secrets.token_hex(12)}", "asset": asset, "grant": id_of(grant), "mode": "TRADE_MODE",
-                "price": (await self._session.currencies.read(price)).to_wire(), "exchange": name(exchange), "sealed_only": sealed_only,
-                "split": [{"part": one.part, "organisation": name(one.organisation), "basis_points": one.basis_points} for one in shares],
-                "actions": sorted_actions(actions), "constraints": list(constraints), "purposes": list(purposes), "exclusive": exclusive,
-                "licence_term_ms": duration_ms(term), "valid_until_ms": end_ms(until, await self._session.now_ms())}})
-        except Refused as refusal:
-            if refusal.code != "REFERENCE_USED" or (first := await self._load(refusal.facts["used_by"])).asset != asset:
-                raise
-            return first
-        return await self._load(outcome.subject, outcome.height)
+        terms: wire.CreateListing = {
+            "reference": reference or f"listing-{secrets.token_hex(12)}", "asset": asset, "grant": id_of(grant), "mode": "TRADE_MODE",
+            "price": (await self._session.currencies.read(price)).to_wire(), "exchange": name(exchange), "sealed_only": sealed_only,
+            "split": [{"part": one.part, "organisation": name(one.organisation), "basis_points": one.basis_points} for one in shares],
+            "actions": sorted_actions(actions), "constraints": list(constraints), "purposes": list(purposes), "exclusive": exclusive,
+            "licence_term_ms": duration_ms(term), "valid_until_ms": end_ms(until, await self._session.now_ms())}
+        if plan:
+            await self._session.require_editions("plans")
+            terms["plan"] = plan.to_wire()
+        return await self._submit(terms)
+
+    async def add_plan(self, beside: HasId | str, name: str, *, term: Duration, price: Price | None = None, trial: bool = False,
+                       history: Duration | Literal["all"] | None = None, subscription: bool | None = None,
+                       until: datetime | Duration | None = None, reference: str | None = None) -> Listing:
+        """Adds a plan beside one of your listings, with its other terms. The exchange must approve it.
+
+        A trial is free unless it has a `price`. A repeat returns the first listing, and a new `reference` lists the plan anew.
+        """
+        require(price or trial, "MISSING_FIELD", "pass a `price`; only a trial is free by default")
+        model = await self.get(beside)
+        plan = replace(model.plan or Plan(), name=name, trial=trial)
+        plan = replace(plan, history=plan.history if history is None else history,
+                       subscription=plan.subscription if subscription is None else subscription)
+        return await self._derive(model, plan.to_wire(), price, term, until, reference)
+
+    async def reprice(self, listing: HasId | str, *, price: Price | None = None, term: Duration | None = None,
+                      history: Duration | Literal["all"] | None = None, until: datetime | Duration | None = None,
+                      reference: str | None = None) -> Listing:
+        """Changes a listing's price or term by making its successor. The old one sells until the exchange has approved that.
+
+        Running licences keep their terms, and prices that were agreed on the old listing lapse. A repeat returns the first successor.
+        """
+        model = await self.get(listing)
+        plan = model.plan or Plan()
+        terms = (plan if history is None else replace(plan, history=history)).to_wire()
+        terms["replaces"] = model.id
+        return await self._derive(model, terms, price or model.price, model.term if term is None else term, until, reference)
 
     async def pause(self, listing: HasId | str) -> Listing:
         """Takes no orders until you `resume`."""
@@ -112,6 +150,25 @@ class AsyncListings:
     async def withdraw(self, listing: HasId | str) -> Listing:
         """Ends your listing for good."""
         return await self._change(listing, "DELIST")
+
+    async def _derive(self, model: Listing, plan: wire.Plan, price: Price | None, term: Duration, until: datetime | Duration | None,
+                      reference: str | None) -> Listing:
+        await self._session.require_editions("plans")
+        money = await self._session.currencies.read_optional(price)
+        terms = derived_listing(model.raw, plan, money.to_wire() if money and money.minor else None, duration_ms(term))
+        if until is not None:
+            terms["valid_until_ms"] = end_ms(until, await self._session.now_ms())
+        terms["reference"] = reference or terms["reference"]
+        return await self._submit(terms)
+
+    async def _submit(self, terms: wire.CreateListing) -> Listing:
+        try:
+            outcome = await self._client.send({"create_listing": terms})
+        except Refused as refusal:
+            if refusal.code != "REFERENCE_USED" or (first := await self._load(refusal.facts["used_by"])).asset != terms["asset"]:
+                raise
+            return first
+        return await self._load(outcome.subject, outcome.height)
 
     async def _change(self, listing: HasId | str, change: wire.ListingChange) -> Listing:
         outcome = await self._client.send({"change_listing": {"listing": id_of(listing), "change": change}})
@@ -131,4 +188,8 @@ class AsyncListings:
             purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about.get("media_type", ""),
             content=about.get("content", ""), download=_download_of(about), raw=raw, sealed_only=about.get("sealed_required", False),
             first_fee=await self._session.currencies.read_optional(about.get("first_fee")),
-            calls=await read_call_offer(raw["calls"], self._session.currencies) if raw.get("calls") else None)
+            calls=await read_call_offer(raw["calls"], self._session.currencies) if raw.get("calls") else None,
+            plan=Plan.from_json(about["plan"]) if "plan" in about else None, successor=about.get("successor") or None,
+            series=Series.from_json(about["series"]) if "series" in about else None, trial_used=about.get("trial_used", False),
+            undeliverable=time_of(about["undeliverable"]["since_ms"]) if "undeliverable" in about else None,
+            customers=int(about["customers"]) if "customers" in about else None)

@@ -12,9 +12,15 @@ from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from ..proof.trade import verify_trade
 from .escrow import Complaint, Deposit, read_complaint, read_deposit
+from .holdings import optional_holding
 from .listings import AsyncListings, Listing
+from .quotes import Quote, check_price, check_quote, is_same_plan, load_quote, own_purchase
 from .session import Session, collect, segment
 from .values import Duration, HasId, duration_ms, id_of, optional_time_of, time_of
+
+# Released programs may import check_price and own_purchase from here.
+__all__ = ["AsyncOrders", "Order", "OrderStatus", "check_price", "default_reference", "only_purpose", "own_purchase", "place_order",
+           "renewal_of"]
 
 OrderStatus = Literal["FUNDED", "DELIVERED", "DELIVERY_ACCEPTED", "COMPLAINED", "SETTLED", "REFUNDED"]
 _ACCEPTANCE_MS = duration_ms("7d")
@@ -25,8 +31,8 @@ class Order:
     """A purchase of a licence, or without a `listing` of the asset itself. The price waits in escrow until it is settled or refunded.
 
     `grant` is the licence, from the settlement on. `paid` has what each payee got, as far as you may see it.
-    `content` is the fingerprint that was ordered. The price of calls stays in escrow after the settlement, as a `deposit`.
-    `remedies` names what you can do now. `orders.list` leaves these three, `complaint` and `complaint_deadline` out.
+    `content` is the fingerprint that was ordered. The price of calls or of a subscription stays in escrow as a `deposit`.
+    `remedies` names what you can do now. `orders.list` leaves `content`, `complaint_deadline` and all that follows `raw` out.
     """
 
     id: str
@@ -50,25 +56,73 @@ class Order:
     deposit: Deposit | None = field(default=None, repr=False)
     complaint: Complaint | None = field(default=None, repr=False)  # while it is open
     remedies: tuple[str, ...] = field(default=(), repr=False)
+    edition: int | None = field(default=None, repr=False)  # of a series, that it delivers
+    renews: str | None = field(default=None, repr=False)  # the order whose licence it continues
+    begins: datetime | None = field(default=None, repr=False)  # when that licence ends
+    renewed_by: str | None = field(default=None, repr=False)
+    refunded: Money | None = field(default=None, repr=False)  # what the seller has given back with `orders.refund`
+    refundable: Money | None = field(default=None, repr=False)  # what it still can
 
 
-async def own_purchase(session: Session, listing: str) -> Json:
-    """What the node finds among our orders and licences for the listing's asset."""
-    return await session.client.get(f"/v1/market/listings/{segment(listing)}/purchase")
+async def renewal_of(session: Session, order: str) -> tuple[str, Order | None]:
+    """The reference under which every program renews an order, and the renewal that has it. Cancelled ones are passed over."""
+    reference, attempt = f"renew-{order}", 1
+    while (placed := await AsyncOrders(session).by_reference(reference)) and placed.status == "REFUNDED":
+        attempt += 1
+        reference = f"renew-{order}-{attempt}"
+    return reference, placed
+
+
+async def _reference_after_trial(session: Session, wanted: Listing) -> str | None:
+    """A trial does not stand in the way of a paid plan, which continues it."""
+    holding = await optional_holding(session, wanted.asset)
+    if not holding or (wanted.plan and wanted.plan.trial):
+        return None
+    for licence in holding.licences[-2:]:  # a repeat finds the paid licence behind the trial's
+        if licence.order and licence.listing and (plan := (await AsyncListings(session).get(licence.listing)).plan) and plan.trial:
+            reference, placed = await renewal_of(session, licence.order)
+            if placed.listing in (wanted.id, wanted.successor) if placed else licence.order == holding.renews:
+                return reference
+    return None
 
 
 async def default_reference(session: Session, listing: str) -> str:
     """The command line asks the same, so each finds the other's order."""
     own = await own_purchase(session, listing)
+    if own["already_bought"]:
+        wanted = await AsyncListings(session).get(listing)
+        if wanted.successor:  # an earlier call that named this listing may have been led there
+            own = await own_purchase(session, wanted.successor)
+        if own["already_bought"] and (reference := await _reference_after_trial(session, wanted)):
+            return reference
     held = f"order {own['order']} (listing {own['listing']}, reference {own['reference']!r})" if own["order"] else f"licence {own['grant']}"
     require(not own["already_bought"], "ALREADY_BOUGHT", f"you have {held} for this asset; pass a new `reference` to buy again")
     return str(own["reference"])
 
 
-async def check_price(session: Session, price: Money | None, max_price: Price | None) -> None:
-    limit = await session.currencies.read_optional(max_price)
-    require(not price or not limit or (price.currency == limit.currency and price.minor <= limit.minor),
-            "PRICE_ABOVE_LIMIT", f"the price is {price}, and your limit is {limit}")
+async def place_order(session: Session, quote: Quote, reference: str, purpose: str | None, deliver_within: Duration = "1h", *,
+                      must_renew: bool = False) -> Order:
+    """Orders what a checked quote says. A repeated reference returns the first order."""
+    listing = quote.listing
+    require(not listing.sealed_only, "SEALING_REQUIRED",
+            f"the seller delivers only sealed, and this package cannot open a copy; run `sanquan buy {listing.id} -o FILE`")
+    deliver_by = await session.now_ms() + duration_ms(deliver_within)
+    acceptance_ms = min(_ACCEPTANCE_MS, int(listing.raw.get("acceptance_ms_max", 0)) or _ACCEPTANCE_MS)
+    terms: wire.PlaceOrder = {"client_reference": reference, "listing": listing.id, "purpose": purpose or only_purpose(listing.purposes),
+                              "delivery_deadline_ms": deliver_by, "acceptance_deadline_ms": deliver_by + acceptance_ms,
+                              "negotiation": quote.negotiation or "", "renews": quote.renews or ""}
+    if price := quote.order_price:
+        terms["price"] = price.to_wire()
+    refusal = await session.would_refuse({"place_order": terms}) if quote.renews and not must_renew else None
+    if refusal and refusal.code == "NOT_RENEWABLE":  # a listing with other rights gives a licence of its own
+        terms["renews"] = ""
+    try:
+        order = (await session.client.send({"place_order": terms})).subject
+    except Refused as refused:
+        if refused.code != "REFERENCE_USED":
+            raise
+        order = refused.facts["used_by"]
+    return await AsyncOrders(session).get(order)
 
 
 def only_purpose(purposes: tuple[str, ...]) -> str:
@@ -84,19 +138,22 @@ class AsyncOrders:
                      max_price: Price | None = None, deliver_within: Duration = "1h") -> Order:
         """Orders a licence and moves its price into escrow. A repeated `reference` returns the first order and pays nothing.
 
-        Without one, it returns your open order for the asset, whichever listing that names. Pass a new one to buy the asset again.
+        Without one, it returns your open order for the asset, whichever listing that names. A new one renews your licence.
+        It uses any price that was agreed with you. An old listing leads to its successor, which needs `max_price` if it asks more.
         """
         used = reference or await default_reference(self._session, id_of(listing))
         order = await self.by_reference(used)
         if order is None:
-            offer = listing if isinstance(listing, Listing) else await AsyncListings(self._session).get(listing)
-            await check_price(self._session, offer.order_price, max_price)
-            require(not offer.sealed_only, "SEALING_REQUIRED",
-                    f"the seller delivers only sealed, and this package cannot open a copy; run `sanquan buy {offer.id} -o FILE`")
-            order = await self._place(offer, used, purpose or only_purpose(offer.purposes), duration_ms(deliver_within))
-        require(order.listing == id_of(listing) or not reference, "REFERENCE_USED",
+            quote = await self.quote(listing)
+            await check_quote(self._session, quote, max_price)
+            order = await place_order(self._session, quote, used, purpose, deliver_within)
+        require(not reference or await is_same_plan(self._session, listing, order.listing), "REFERENCE_USED",
                 f"{reference!r} belongs to order {order.id} of another listing")
         return order
+
+    async def quote(self, listing: HasId | str) -> Quote:
+        """What `create` would order for you now, and at which price."""
+        return await load_quote(self._session, listing)
 
     async def get(self, order: HasId | str) -> Order:
         """An order that you are a party to, as it is now."""
@@ -147,6 +204,28 @@ class AsyncOrders:
         """Pays the escrow out and gives the buyer its licence, or the asset. The price of calls becomes a deposit instead."""
         return await self._step(order, {"settle_order": {"order": id_of(order)}})
 
+    async def refund(self, order: HasId | str, *, money: Price | None = None, reason: str = "", reference: str | None = None) -> Order:
+        """Gives back `money`, or all that is left of a settled order's price, from your own balance. The licence runs on.
+
+        A repeat pays nothing. To give the same sum back a second time, pass a new `reference`.
+        """
+        await self._session.require_editions("refunds")
+        before = await self.get(order)
+        require(before.status == "SETTLED", "ORDER_STATUS", f"order {before.id} is not settled; orders.cancel refunds an undelivered one")
+        amount = await self._session.currencies.read_optional(money) or before.refundable
+        if not amount or not amount.minor:
+            if money is None and before.refunded:
+                return before
+            raise SanquanError("BAD_AMOUNT", f"a refund must be above zero, and {before.id} has {before.refundable or 'nothing'} left")
+        chosen = reference or f"refund-{before.id}-{'rest' if money is None else amount.minor}"
+        try:
+            return await self._step(order, {"refund_order": {"reference": chosen, "order": before.id, "money": amount.to_wire(),
+                                                             "reason": reason}})
+        except Refused as refusal:
+            if refusal.code != "REFERENCE_USED" or refusal.facts["used_by"] != before.id:
+                raise
+            return await self._load(before.id, refusal.outcome.height)
+
     async def deposits(self, *, ripe: bool = False, asset: str | None = None, limit: int | None = None) -> builtins.list[Deposit]:
         """The open and disputed deposits that you may see, or only the `ripe` ones."""
         deposits = self._client.items("/v1/deposits", "deposits", ripe="true" if ripe else None, asset=asset)
@@ -163,20 +242,6 @@ class AsyncOrders:
         require(trade.id == id_of(order), "BAD_ANSWER", "the node proved something else")
         return voucher
 
-    async def _place(self, listing: Listing, reference: str, purpose: str, delivery_ms: int) -> Order:
-        deliver_by = await self._session.now_ms() + delivery_ms
-        acceptance_ms = min(_ACCEPTANCE_MS, int(listing.raw.get("acceptance_ms_max", 0)) or _ACCEPTANCE_MS)
-        terms: wire.PlaceOrder = {"client_reference": reference, "listing": listing.id, "purpose": purpose,
-                                  "delivery_deadline_ms": deliver_by, "acceptance_deadline_ms": deliver_by + acceptance_ms}
-        if price := listing.order_price:
-            terms["price"] = price.to_wire()
-        try:
-            return await self._load((await self._client.send({"place_order": terms})).subject)
-        except Refused as refusal:
-            if refusal.code != "REFERENCE_USED":
-                raise
-            return await self._load(refusal.facts["used_by"])
-
     async def _step(self, order: HasId | str, operation: wire.Operation) -> Order:
         return await self._load(id_of(order), (await self._client.send(operation)).height)
 
@@ -187,8 +252,10 @@ class AsyncOrders:
         return await self._read(answer)
 
     async def _read(self, answer: Json) -> Order:
-        record, deposit = answer["order"], answer.get("deposit")
+        record, deposit, holding = answer["order"], answer.get("deposit"), answer.get("holding", {})
         price = await self._session.currencies.read_optional(record.get("price"))
+        refunded, refundable = [await self._session.currencies.read(one) if one and one["currency"] else None
+                                for one in (answer.get("refund", {}).get("refunded"), answer.get("refundable"))]
         paid: dict[str, int] = {}
         for part in (deposit or record)["paid"]:
             paid[part["organisation"]] = paid.get(part["organisation"], 0) + int(part["amount"])
@@ -201,4 +268,6 @@ class AsyncOrders:
             content=answer.get("ordered_content") or None, delivered=record["delivered"] or None,
             paid={payee: Money(price.currency, minor, price.places) for payee, minor in paid.items()} if price else {}, raw=answer,
             deposit=await read_deposit(deposit, self._session.currencies) if deposit else None, complaint=read_complaint(answer),
-            remedies=tuple(remedy["kind"] for remedy in answer.get("remedies", [])))
+            remedies=tuple(remedy["kind"] for remedy in answer.get("remedies", [])), edition=holding.get("edition") or None,
+            renews=holding.get("renews") or None, begins=optional_time_of(holding.get("begins_ms")),
+            renewed_by=holding.get("renewed_by") or None, refunded=refunded, refundable=refundable)

@@ -2,7 +2,7 @@
 
 import shlex
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 
 from .. import wire
@@ -10,11 +10,14 @@ from ..amounts import Price
 from ..errors import Refused, SanquanError, WrongContent, require
 from ..proof.trade import Trade, verify_trade
 from .destination import Destination, replace_file
-from .listings import AsyncListings
-from .orders import AsyncOrders, Order, check_price, default_reference
-from .service import Download, Progress, Source
+from .edition_folder import HeldEdition
+from .editions import AsyncEditions
+from .listings import Listing
+from .orders import AsyncOrders, Order, default_reference, place_order
+from .quotes import check_quote
+from .service import Download, Progress, SellerRequests, Source
 from .session import Session, segment
-from .values import Duration, HasId, time_of
+from .values import Duration, time_of
 
 
 @dataclass(frozen=True)
@@ -26,6 +29,53 @@ class Purchase:
     content: str = field(repr=False)
     voucher: Path | None = None
     trade: Trade | None = field(default=None, repr=False)
+    editions: tuple[HeldEdition, ...] = field(default=(), repr=False)  # what a series' folder has received
+
+
+@dataclass(frozen=True)
+class OrderWish:
+    reference: str | None
+    purpose: str | None
+    max_price: Price | None
+    deliver_within: Duration
+
+
+async def sells_editions(session: Session, listing: Listing) -> bool:
+    """A seller whose programs know neither plans nor editions goes on delivering the registered file of its live data."""
+    series = listing.series
+    if not series or not series.live or not series.newest or listing.calls:
+        return False
+    return bool(listing.plan or (await AsyncEditions(session).get(listing.asset, series.editions)).size)
+
+
+async def probe_listing(session: Session, listing: Listing, destination: Destination | None = None) -> None:
+    """Raises unless the seller can deliver what a new order would get, and the destination can take it."""
+    content = "" if listing.calls else listing.content
+    require(listing.calls or listing.download == "OK", listing.download,
+            f"{listing.id} gives no download; if its seller delivers in another way, use orders.create")
+    if listing.series and await sells_editions(session, listing):
+        require(listing.series.on_sale, "NO_EDITION_ON_SALE", f"no edition of {listing.asset} is on sale; wait for the next one")
+        content = (await AsyncEditions(session).get(listing.asset, listing.series.on_sale)).content
+    if destination:
+        await destination.holds(content)
+    await SellerRequests(session, Source(listing.seller, listing.asset, content)).probe()
+
+
+async def order_file(session: Session, listing: str, wish: OrderWish, destination: Destination | None = None) -> tuple[Order, str]:
+    """Pays only if the file can arrive. Returns the order and its reference, which is empty if the caller named the order."""
+    orders = AsyncOrders(session)
+    if listing.startswith("O-"):
+        return await orders.get(listing), ""
+    reference = wish.reference or await default_reference(session, listing)
+    if not await session.referenced("order", reference):
+        quote = await orders.quote(listing)
+        await check_quote(session, quote, wish.max_price)
+        require(not quote.listing.calls, "ACCESS_CALLS_ONLY", f"{listing} sells calls and no file; use `client.api`")
+        await probe_listing(session, quote.listing, destination)
+        placed = await place_order(session, quote, reference, wish.purpose, wish.deliver_within)
+        if placed.listing == quote.listing.id:  # otherwise another of our programs has used the reference meanwhile
+            return placed, reference
+    return await orders.create(listing, reference=wish.reference, purpose=wish.purpose, max_price=wish.max_price), reference
 
 
 async def _refunded_if_late(session: Session, order: Order) -> Order:
@@ -67,36 +117,44 @@ def settling_operations(order: Order) -> list[wire.Operation]:
     return operations
 
 
+async def settle(session: Session, order: Order) -> Order:
+    """Accepts and settles an order whose delivery the caller has checked."""
+    if order.status == "SETTLED":
+        return order
+    client = session.client
+    # An objection may delay the settlement, and the acceptance still stands.
+    outcome = await client.submit(await client.sign(await client.build(*settling_operations(order), atomic=False)))
+    await session.get_from(outcome.height, f"/v1/market/orders/{segment(order.id)}")
+    order = await AsyncOrders(session).get(order)
+    if order.status != "SETTLED":  # a refusal does not matter if somebody else settled first
+        raise await session.refusal(outcome)
+    return order
+
+
+async def close_purchase(session: Session, purchase: Purchase, voucher_file: Path) -> Purchase:
+    """Settles a purchase and saves its voucher."""
+    order = await settle(session, purchase.order)
+    voucher = await AsyncOrders(session).voucher(order)
+    replace_file(voucher_file, voucher)
+    return replace(purchase, order=order, voucher=voucher_file, trade=verify_trade(voucher, session.client.chain.id))
+
+
 class Buyer:
     def __init__(self, session: Session, destination: Destination, progress: Progress | None) -> None:
         self._session, self._destination, self._progress = session, destination, progress
-        self._orders, self._reference = AsyncOrders(session), ""
+        self._reference = ""
 
     async def order(self, listing: str, reference: str | None, purpose: str | None, max_price: Price | None,
                     deliver_within: Duration) -> Order:
-        """Pays only if the file can arrive."""
-        if listing.startswith("O-"):
-            return await self._orders.get(listing)
-        offer: HasId | str = listing
-        self._reference = reference or await default_reference(self._session, listing)
-        if not await self._session.referenced("order", self._reference):
-            offer = await AsyncListings(self._session).get(listing)
-            await check_price(self._session, offer.order_price, max_price)
-            require(not offer.calls, "ACCESS_CALLS_ONLY", f"{listing} sells calls and no file; use `client.api`")
-            require(offer.download == "OK", offer.download,
-                    f"{listing} gives no download; if its seller delivers in another way, use orders.create")
-            await self._destination.holds(offer.content)
-            await self._download(Source(offer.seller, offer.asset, offer.content)).probe()
-        return await self._orders.create(offer, reference=reference, purpose=purpose, max_price=max_price, deliver_within=deliver_within)
+        placed, self._reference = await order_file(self._session, listing, OrderWish(reference, purpose, max_price, deliver_within),
+                                                   self._destination)
+        return placed
 
     async def receive(self, order: Order) -> Purchase:
         return await (self._receive_sealed(order) if order.raw.get("sealed") else self._receive_plain(order))
 
     async def close(self, purchase: Purchase) -> Purchase:
-        order = purchase.order if purchase.order.status == "SETTLED" else await self._settle(purchase)
-        voucher, file = await self._orders.voucher(order), self._voucher_file(order)
-        replace_file(file, voucher)
-        return Purchase(order, purchase.file, purchase.content, file, verify_trade(voucher, self._session.client.chain.id))
+        return await close_purchase(self._session, purchase, self._voucher_file(purchase.order))
 
     async def _receive_plain(self, order: Order) -> Purchase:
         order = await still_running(self._session, order)
@@ -145,13 +203,3 @@ class Buyer:
 
     def _download(self, source: Source) -> Download:
         return Download(self._session, source, self._destination, self._progress)
-
-    async def _settle(self, purchase: Purchase) -> Order:
-        client, order = self._session.client, purchase.order
-        # An objection may delay the settlement, and the acceptance still stands.
-        outcome = await client.submit(await client.sign(await client.build(*settling_operations(order), atomic=False)))
-        await self._session.get_from(outcome.height, f"/v1/market/orders/{segment(order.id)}")
-        order = await self._orders.get(order)
-        if order.status != "SETTLED":  # a refusal does not matter if somebody else settled first
-            raise await self._session.refusal(outcome)
-        return order

@@ -13,9 +13,14 @@ from ..amounts import Money
 from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from .assets import Sale
+from .editions import edition_page
+from .kept_editions import keep_edition
 from .listings import AsyncListings
+from .plans import Plan
+from .publishing import date_in_name, size_of
 from .rights import OPERATING_ACTIONS
 from .served_files import ServedFiles
+from .series import period_of
 from .session import Session, segment
 from .values import duration_ms, fingerprint
 
@@ -28,7 +33,7 @@ _POLL_SECONDS = 0.5
 _SKIPPED: dict[str, wire.Stage] = {"aggregate": "AGGREGATED", "process": "PROCESSED"}
 _OWN_STEPS = ("grant", "license", *_SKIPPED, "offer")
 _ENDED = ("ASSET_REFUSED", "ASSET_CANCELLED")
-_OVERTAKEN = ("STAGE_ORDER", "REFERENCE_USED")  # another program, or the transaction of a killed one, came first
+_OVERTAKEN = ("STAGE_ORDER", "REFERENCE_USED", "EDITION_EXISTS")  # another program, or the transaction of a killed one, came first
 
 
 @dataclass(frozen=True)
@@ -40,6 +45,7 @@ class Description:
     level: wire.Level
     access: wire.AccessLevel
     identifier: str | None
+    updates: str | None = None
 
 
 @dataclass(frozen=True)
@@ -49,6 +55,7 @@ class Terms:
     purposes: list[str]
     exchange: str | None
     again: bool
+    plan: Plan | None = None
 
 
 def _text(text: str) -> wire.Text:
@@ -59,9 +66,13 @@ class Seller:
     def __init__(self, session: Session, terms: Terms) -> None:
         self._session, self._client, self._terms = session, session.client, terms
         self._height: int | None = None
+        self._first_edition: list[wire.Operation] = []  # describes edition 1 of a series, beside its first listing
 
     async def sell(self, file: Path, about: Description, wait_ms: int) -> Sale:
         require(self._terms.price.minor and self._terms.term_ms > 0, "BAD_REQUEST", "the price and the term must be above zero")
+        if self._terms.plan:
+            self._terms.plan.to_wire()  # a malformed history must register nothing
+            await self._session.require_editions("series and plans")
         folder, seller = self._client.profile.folder, self._session.organisation
         served = ServedFiles(folder, seller) if folder else None
         known = served.find(file) if served and not about.identifier else None
@@ -74,6 +85,8 @@ class Seller:
         require(sale.raw["asset"]["content"] == content, "NOT_AS_REGISTERED",
                 f"{file} differs from the registered asset {asset}; pass a new `identifier` to sell it as another")
         require(sale.raw["owners"] == [seller], "BAD_REQUEST", f"{asset} has other owners; continue with `sanquan sell`")
+        if about.updates:
+            await self._prepare_series(asset, file, content, served)
         if served:
             await served.add(asset, file)
         await self._check_listing(sale)
@@ -82,6 +95,17 @@ class Seller:
             await asyncio.sleep(_POLL_SECONDS)
             sale = await self._load(asset)
         return sale
+
+    async def _prepare_series(self, asset: str, file: Path, content: str, served: ServedFiles | None) -> None:
+        page = await edition_page(self._session, asset, 1)
+        require(page["series"]["live"], "NOT_AS_REGISTERED",
+                f"{asset} is a one-off file; to make it a series, run `sanquan sell --asset {asset} --updates FREQUENCY`")
+        if served:
+            copy = await asyncio.to_thread(keep_edition, served, self._client.chain, asset, file)
+            require(copy.content == content, "FILE_CHANGED", f"{file} is still being written")
+        if not page["series"]["newest"]:
+            self._first_edition = [{"record_collection": {"asset": asset, "content": content, "edition": {
+                "size": size_of(file), "name": file.name, "date": date_in_name(file)}}}]
 
     async def _registration(self, file: Path, content: str, about: Description) -> wire.RegisterAsset:
         seller = self._session.organisation
@@ -94,6 +118,8 @@ class Seller:
             "owners": [{"organisation": seller, "basis_points": 10_000}], "responsible_officer": seller, "content": content,
             "sector": await self._session.sector_code(about.sector), "region": record["region"], "level": about.level,
             "source_class": about.source or "ENTERPRISE_DATA"}
+        if about.updates:
+            registration["dataset"].update({"real_time": True, "accrual_periodicity": period_of(about.updates)})
         if about.description:
             registration["details"] = {"description": _text(about.description)}
         return registration
@@ -101,9 +127,8 @@ class Seller:
     async def _register(self, registration: wire.RegisterAsset) -> str:
         """A dry run finds an earlier registration without leaving a refusal on the ledger."""
         try:
-            trial = await self._client.dry_run(await self._client.build({"register_asset": registration}))
-            if not trial.accepted:
-                raise await self._session.refusal(trial)
+            if foreseen := await self._session.would_refuse({"register_asset": registration}):
+                raise foreseen
             outcome = await self._client.send({"register_asset": registration})
         except Refused as refusal:
             if refusal.code != "DUPLICATE_DATASET":
@@ -123,8 +148,9 @@ class Seller:
     async def _check_listing(self, sale: Sale) -> None:
         if sale.listing:
             listing, terms = await AsyncListings(self._session).get(sale.listing), self._terms
-            require((listing.price, duration_ms(listing.term)) == (terms.price, terms.term_ms), "NOT_AS_REGISTERED",
-                    f"listing {listing.id} has another price or term; withdraw it, and pass again=True")
+            is_another_plan = listing.plan and listing.plan.name != (terms.plan or Plan()).name
+            require(is_another_plan or (listing.price, duration_ms(listing.term)) == (terms.price, terms.term_ms), "NOT_AS_REGISTERED",
+                    f"listing {listing.id} has another price or term; use listings.reprice, or withdraw it and pass again=True")
 
     async def _advance(self, sale: Sale) -> Sale:
         """Signs each of our steps at most once, whatever the node says."""
@@ -134,8 +160,9 @@ class Seller:
             unsigned.remove("offer")
         while step := next((one.name for one in sale.steps if one.state == "ready" and one.name in unsigned), None):
             unsigned.remove(step)
+            first = self._first_edition if step == "offer" else []
             try:
-                self._height = (await self._client.send(self._operation(step, sale))).height
+                self._height = (await self._client.send(*first, self._operation(step, sale))).height
             except Refused as refusal:
                 if refusal.code not in _OVERTAKEN:
                     raise
@@ -167,7 +194,11 @@ class Seller:
                 f"listing {last.get('id')} was refused or withdrawn; pass again=True to list the file anew")
         require(terms.exchange or len(way["exchanges"]) == 1, "BAD_REQUEST", f"pass one of these as `exchange`: {way['exchanges']}")
         # The ledger takes a reference once, so two programs that saw the same last listing cannot both add one.
-        return {"reference": f"sell/{way['code']}/{last.get('id', '')}", "asset": way["code"], "grant": way["grant"], "mode": "TRADE_MODE",
-                "price": terms.price.to_wire(), "licence_term_ms": terms.term_ms, "valid_until_ms": until_ms, "actions": ["USE"],
-                "purposes": terms.purposes, "exchange": terms.exchange or way["exchanges"][0],
-                "split": [{"part": "OWNER", "organisation": self._session.organisation, "basis_points": 10_000}]}
+        listing: wire.CreateListing = {
+            "reference": f"sell/{way['code']}/{last.get('id', '')}", "asset": way["code"], "grant": way["grant"], "mode": "TRADE_MODE",
+            "price": terms.price.to_wire(), "licence_term_ms": terms.term_ms, "valid_until_ms": until_ms, "actions": ["USE"],
+            "purposes": terms.purposes, "exchange": terms.exchange or way["exchanges"][0],
+            "split": [{"part": "OWNER", "organisation": self._session.organisation, "basis_points": 10_000}]}
+        if terms.plan:
+            listing["plan"] = terms.plan.to_wire()
+        return listing

@@ -13,16 +13,17 @@ from .destination import file_errors, lock_file, replace_file
 class ServedFiles:
     def __init__(self, profile_folder: Path, seller: str) -> None:
         require(re.fullmatch(r"[\w-]+", seller), "BAD_REQUEST", f"{seller!r} is not an organisation id")
-        self._list = profile_folder / "serve" / seller / "files.toml"
+        self.folder = profile_folder / "serve" / seller
+        self._list = self.folder / "files.toml"
 
     def find(self, file: Path) -> Json | None:
         """The newest entry of a file."""
-        try:
-            entries = tomllib.loads(self._load()).get("files", [])
-        except ValueError as error:
-            raise SanquanError("BAD_PROFILE", f"{self._list} is malformed: {error}") from error
-        return next((entry for entry in reversed(entries)
-                     if "path" in entry and (self._list.parent / entry["path"]).resolve() == file.resolve()), None)
+        return next((entry for entry in self._newest_first()
+                     if "path" in entry and (self.folder / entry["path"]).resolve() == file.resolve()), None)
+
+    def salt_of(self, asset: str) -> str:
+        """The editions of an asset share its salt, so that a repeat has the same fingerprint."""
+        return next((entry["salt"] for entry in self._newest_first() if entry.get("asset") == asset and entry.get("salt")), "")
 
     async def add(self, asset: str, file: Path) -> None:
         with file_errors():
@@ -32,6 +33,12 @@ class ServedFiles:
                     # A string of JSON is one of TOML too, unless it holds DEL or an escaped surrogate.
                     code, path = (json.dumps(text, ensure_ascii=False).replace("\x7f", r"\u007f") for text in (asset, str(file.absolute())))
                     replace_file(self._list, f"{self._load()}\n[[files]]\nasset = {code}\npath = {path}\n".encode(), 0o600)
+
+    def _newest_first(self) -> list[Json]:
+        try:
+            return list(reversed(tomllib.loads(self._load()).get("files", [])))
+        except ValueError as error:
+            raise SanquanError("BAD_PROFILE", f"{self._list} is malformed: {error}") from error
 
     def _load(self) -> str:
         with file_errors():

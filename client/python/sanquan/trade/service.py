@@ -34,6 +34,7 @@ class Source:
     grant: str | None = None
     use: str | None = None
     is_owner: bool = False
+    edition: int | None = None  # instead of what the order delivered
 
 
 async def find_service(session: Session, seller: str) -> Node:
@@ -116,7 +117,7 @@ class SellerRequests:
 
     async def _request(self, span: str, calls: int | None = None) -> Request:
         source = self._source
-        query = {"order": source.order, "grant": source.grant, "use": source.use, "calls": calls}
+        query = {"order": source.order, "grant": source.grant, "use": source.use, "edition": source.edition, "calls": calls}
         target = target_of(f"/v1/files/{segment(source.asset)}", query)
         headers = {"Range": span} if span else {}
         if (source.order or source.grant or source.is_owner) and (signer := await self._session.signer()):

@@ -5,18 +5,22 @@ import re
 import time
 from collections.abc import AsyncGenerator, Awaitable, Callable
 from contextlib import aclosing
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import TypeVar
 from urllib.parse import quote
 
+from .. import wire
 from ..amounts import Currencies
 from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from ..keys import Signer
 from ..ledger_client import LedgerClient
+from ..references import KnownRules
 from ..transaction import Outcome
 
 T = TypeVar("T")
+
+_FIRST_EDITION_RULES = 4
 
 
 def segment(text: str) -> str:
@@ -40,6 +44,7 @@ class Session:
     now_ms: Callable[[], Awaitable[int]]
     signer: Callable[[], Awaitable[Signer | None]]
     timeout: float
+    rules: KnownRules = field(default_factory=KnownRules)
 
     @property
     def language(self) -> str:
@@ -52,6 +57,22 @@ class Session:
 
     async def refusal(self, outcome: Outcome) -> Refused:
         return Refused(outcome, self.language, await self.currencies.places_in(outcome.results))
+
+    async def would_refuse(self, operation: wire.Operation) -> Refused | None:
+        """The refusal that the operation would get now, without leaving it on the ledger."""
+        trial = await self.client.dry_run(await self.client.build(operation))
+        return None if trial.accepted else await self.refusal(trial)
+
+    async def has_editions(self) -> bool:
+        """Whether the ledger's rules know editions, plans, renewals and refunds."""
+        if self.rules.version < _FIRST_EDITION_RULES:
+            self.rules.version = int((await self.client.get("/v1/status")).get("rules", 1))
+        return self.rules.version >= _FIRST_EDITION_RULES
+
+    async def require_editions(self, what: str) -> None:
+        """`what` is a plural, such as "refunds"."""
+        require(await self.has_editions(), "UNSUPPORTED",
+                f"{what} need rules version {_FIRST_EDITION_RULES}; `sanquan status` shows this ledger's version")
 
     async def get_when(self, is_current: Callable[[Json], bool], path: str, /, **query: object) -> Json:
         """Reads until the answer shows what we know to have happened."""
@@ -67,13 +88,18 @@ class Session:
         return await self.get_when(lambda answer: int(answer["stamp"]["height"]) >= (height or 0), path, **query)
 
     async def record(self, key: str) -> Json | None:
+        entry = await self.entry(key)
+        return entry["record"] if entry else None
+
+    async def entry(self, key: str) -> Json | None:
+        """A record with its key, and with what the node shows beside it."""
         try:
             records = (await self.client.get("/v1/records", key=key))["records"]
         except SanquanError as error:
             if error.status != 404:
                 raise
             return None
-        return next((entry["record"] for entry in records if entry["key"] == key), None)
+        return next((entry for entry in records if entry["key"] == key), None)
 
     async def referenced(self, kind: str, reference: str) -> str | None:
         """The id of what this organisation made under a reference."""

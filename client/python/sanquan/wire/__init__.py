@@ -4,7 +4,9 @@ from .agreement import *  # noqa: F403
 from .calls import *  # noqa: F403
 from .common import *  # noqa: F403
 from .delivery import *  # noqa: F403
+from .edition import *  # noqa: F403
 from .escrow import *  # noqa: F403
+from .holding import *  # noqa: F403
 from .operations_party import *  # noqa: F403
 from .operations_asset import *  # noqa: F403
 from .operations_market import *  # noqa: F403

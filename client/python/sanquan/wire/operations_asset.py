@@ -284,10 +284,19 @@ class ProcessingStep(typing.TypedDict, total=False):
     standard: str
 
 
+class EditionNote(typing.TypedDict, total=False):
+    size: int | str
+    date: str
+    note: str
+    replaces: int
+    name: str
+
+
 class ProcessAsset(typing.TypedDict, total=False):
     asset: str
     grant: str
     steps: list[ProcessingStep]
+    edition: EditionNote
 
 
 class DeclareStageNotNeeded(typing.TypedDict, total=False):

@@ -9,6 +9,7 @@ from .common import Money
 from .common import Text
 from .operations_asset import Action
 from .operations_asset import Constraint
+from .operations_asset import EditionNote
 
 
 AgreementMode = typing.Literal[
@@ -36,6 +37,14 @@ class SplitShare(typing.TypedDict, total=False):
     basis_points: int
 
 
+class Plan(typing.TypedDict, total=False):
+    name: str
+    subscription: bool
+    history_ms: int | str
+    trial: bool
+    replaces: str
+
+
 class CreateListing(typing.TypedDict, total=False):
     reference: str
     asset: str
@@ -53,6 +62,7 @@ class CreateListing(typing.TypedDict, total=False):
     acceptance_ms_max: int | str
     calls: CallOffer
     sealed_only: bool
+    plan: Plan
 
 
 ListingChange = typing.Literal[
@@ -102,11 +112,13 @@ class PlaceOrder(typing.TypedDict, total=False):
     acceptance_deadline_ms: int | str
     purpose: str
     sealed_content: bytes | str
+    renews: str
 
 
 class RecordCollection(typing.TypedDict, total=False):
     asset: str
     content: bytes | str
+    edition: EditionNote
 
 
 class Deliver(typing.TypedDict, total=False):

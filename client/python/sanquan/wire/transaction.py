@@ -15,9 +15,14 @@ from .calls import CloseMeter
 from .common import Signature
 from .delivery import AddDeliveryKey
 from .delivery import PublishService
+from .edition import ChangeEdition
+from .edition import ChangeSeries
+from .edition import ReportDelivery
 from .escrow import WithdrawComplaint
 from .escrow import ReferComplaint
 from .escrow import SettleDeposit
+from .holding import MakePrivateOffer
+from .holding import RefundOrder
 from .operations_party import RegisterOrganisation
 from .operations_party import ClaimOrganisation
 from .operations_party import ConfirmOrganisation
@@ -200,6 +205,11 @@ class Operation(typing.TypedDict, total=False):
     withdraw_complaint: WithdrawComplaint
     refer_complaint: ReferComplaint
     settle_deposit: SettleDeposit
+    change_edition: ChangeEdition
+    change_series: ChangeSeries
+    report_delivery: ReportDelivery
+    make_private_offer: MakePrivateOffer
+    refund_order: RefundOrder
     open_meter: OpenMeter
     claim_meter: ClaimMeter
     close_meter: CloseMeter

@@ -6,10 +6,12 @@ import { awaitedDelivery, stillRunning } from "../files/purchase.js";
 import { PinnedRequests } from "../files/service.js";
 import { Balances } from "../trade/balances.js";
 import { type CallOffer, costOf } from "../trade/call_offer.js";
-import type { Listing } from "../trade/listings.js";
+import { runningLicences } from "../trade/holdings.js";
+import { type Listing, Listings } from "../trade/listings.js";
 import { Money, type Price } from "../trade/money.js";
-import { checkPrice, type Order, Orders, ownPurchase } from "../trade/orders.js";
+import { checkPrice, isSamePlan, type Order, Orders, ownPurchase } from "../trade/orders.js";
 import { settlingOperations } from "../trade/purchase_operations.js";
+import { countedUses } from "../trade/renewals.js";
 import { hasCode, type Session } from "../trade/session.js";
 import { type Duration, durationMs } from "../trade/values.js";
 import type { Operation } from "../transaction.js";
@@ -47,13 +49,23 @@ async function callsWithinLimit(session: Session, offer: CallOffer, price?: Mone
   return Math.min(calls, CALLS_MAX);
 }
 
+async function callsLeft(session: Session, grant: string): Promise<number | undefined> {
+  const { uses_left } = await session.get<{ uses_left?: string }>("/v1/access", { grant, calls: 1 });
+  return uses_left === undefined ? undefined : Number(uses_left);
+}
+
+/** Packages add up, and the older one ends first. */
+async function oldestWithCalls(session: Session, listing: Listing): Promise<Order | undefined> {
+  for (const { grant, order, listing: sold = "" } of await runningLicences(session, listing.asset)) {
+    if (order && (await isSamePlan(session, listing, sold)) && (await callsLeft(session, grant)) !== 0)
+      return new Orders(session).get(order);
+  }
+  return undefined;
+}
+
 async function callsOfLicence(session: Session, listing: Listing, grant?: string): Promise<number> {
-  const counts = listing.raw.terms.constraints
-    .filter(({ left_operand, operator }) => left_operand === "count" && ["lt", "lteq", "eq"].includes(operator))
-    .map(({ operator, right_operand }) => Number(right_operand[0]) - Number(operator === "lt"));
-  const access = grant ? await session.get<{ uses_left?: string }>("/v1/access", { grant, calls: 1 }) : {};
-  const left = Number(access.uses_left ?? Math.min(...counts));
-  const advice = "use meters.close, or pass a new `reference` to buy again";
+  const left = (grant ? await callsLeft(session, grant) : undefined) ?? countedUses(listing);
+  const advice = "use meters.close, or buy more with `renew` or a new `reference`";
   check(left > 0, "USE_COUNT_EXCEEDED", `the licence's calls are spent, or an open meter holds them; ${advice}`);
   return left;
 }
@@ -72,7 +84,7 @@ async function checkFunds(session: Session, costs: Money[]): Promise<void> {
 }
 
 /** The buyer's last steps of the order, which share a transaction with the meter. */
-async function stepsLeft(session: Session, placed: Order): Promise<Operation[]> {
+export async function stepsLeft(session: Session, placed: Order): Promise<Operation[]> {
   let order = await stillRunning(session, placed);
   const { id, seller, asset } = order;
   if (order.status === "FUNDED") {
@@ -93,23 +105,41 @@ async function referenceOfCalls(session: Session, listing: Listing): Promise<str
   const own = await ownPurchase(session, listing);
   const isFirst = !own.order && !own.already_bought;
   // A licence from another listing of the asset has other routes and prices, or is for its file.
-  return isFirst || own.listing === listing.id ? own.reference : `call-${listing.id}`;
+  return isFirst || (await isSamePlan(session, listing, own.listing)) ? own.reference : `call-${listing.id}`;
+}
+
+/** The order that we have with its listing, or otherwise the listing and the price of a new one. */
+async function findLicence(
+  session: Session,
+  named: Listing,
+  options: ApiOptions,
+): Promise<{ listing: Listing; reference: string; held?: Order; price?: Money }> {
+  const orders = new Orders(session);
+  const reference = options.reference || (await referenceOfCalls(session, named));
+  const held = (!options.reference && (await oldestWithCalls(session, named))) || (await orders.byReference(reference));
+  if (!held) return { ...(await orders.quote(named)), reference };
+  check(
+    await isSamePlan(session, named, held.listing),
+    "ALREADY_BOUGHT",
+    `"${reference}" belongs to an order of another listing; pass a new \`reference\` to buy the calls of ${named.id}`,
+  );
+  return {
+    listing: held.listing === named.id ? named : await new Listings(session).get(held.listing),
+    reference,
+    held,
+  };
 }
 
 /** Pays only if the limit and the balance allow a call, and the seller serves the API. */
-export async function openMeter(session: Session, listing: Listing, options: ApiOptions): Promise<OpenedMeter> {
-  const [{ client }, { calls: offer, seller, asset }, { purpose }] = [session, listing, options];
-  check(offer, "CALLS_NOT_OFFERED", `${listing.id} sells no calls; \`buy\` downloads its file`);
+export async function openMeter(session: Session, named: Listing, options: ApiOptions): Promise<OpenedMeter> {
+  const [{ client }, { seller, asset }, { purpose }] = [session, named, options];
+  const noCalls = `${named.id} sells no calls; \`buy\` downloads its file`;
+  check(named.calls, "CALLS_NOT_OFFERED", noCalls);
   const [lastsMs, most] = [durationMs(options.lasts ?? "1d"), options.calls ?? CALLS_MAX];
   check(Number.isInteger(most) && most > 0, "METER_TERMS", "a meter needs at least one call");
-  const reference = options.reference || (await referenceOfCalls(session, listing));
-  const held = await new Orders(session).byReference(reference);
-  check(
-    !held || held.listing === listing.id,
-    "ALREADY_BOUGHT",
-    `"${reference}" belongs to an order of another listing; pass a new \`reference\` to buy the calls of ${listing.id}`,
-  );
-  const price = held ? undefined : listing.price;
+  const { listing, held, price, reference } = await findLicence(session, named, options);
+  const { calls: offer } = listing;
+  check(offer, "CALLS_NOT_OFFERED", noCalls);
   const calls = Math.min(
     most,
     await callsWithinLimit(session, offer, price, options.limit),
@@ -118,7 +148,7 @@ export async function openMeter(session: Session, listing: Listing, options: Api
   const deposit = costOf(offer, calls);
   await checkFunds(session, [price ?? [], deposit ?? []].flat());
   await new PinnedRequests(session, { seller, asset, content: "" }).probe();
-  const order = held ?? (await new Orders(session).create(listing, { reference, purpose }));
+  const order = held ?? (await new Orders(session).create(named, { reference, purpose, maxPrice: price }));
   const key = generateKey(keyAlgorithm(client.chain));
   const open_meter = {
     reference: `meter-${randomBytes(12).toString("hex")}`,

@@ -7,7 +7,7 @@ import { attempt, check, WrongContent } from "../error.js";
 import { fingerprint, loadOptional, replaceFile, withFiles } from "./disk.js";
 
 export interface DownloadOptions {
-  /** The file to write. Run only one download to it at a time, because Node.js cannot lock files. */
+  /** The file to write, or the folder of a series. Run only one download to it at a time, because Node.js cannot lock files. */
   to: string;
   /** Replaces a file with other content. */
   overwrite?: boolean;
@@ -36,7 +36,11 @@ export class Destination {
   static use<T>(chain: Chain, options: DownloadOptions, work: (destination: Destination) => Promise<T>): Promise<T> {
     return withFiles(async () => {
       const { to } = options;
-      check(to && (statSync(to, { throwIfNoEntry: false })?.isFile() ?? true), "BAD_REQUEST", "`to` must name a file");
+      check(
+        to && !to.endsWith("/") && (statSync(to, { throwIfNoEntry: false })?.isFile() ?? true),
+        "BAD_REQUEST",
+        "`to` must name a file",
+      );
       const destination = new Destination(chain, options, await open(`${to}.part.json`, OPEN_FLAGS));
       try {
         const text = await destination.noteFile.readFile("utf8");

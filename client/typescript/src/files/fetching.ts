@@ -1,14 +1,14 @@
-// Downloading again. /v1/access says who serves the file, and whether a use must be spent first.
+// Downloading again: the file of a licence, or one of its editions.
 import { randomBytes } from "node:crypto";
 import { check } from "../error.js";
 import type { GrantRecord } from "../generated/decoded.js";
-import type { Query } from "../http/nodes.js";
-import { Listings } from "../trade/listings.js";
+import { checkEditionNumber, Editions } from "../trade/editions.js";
 import type { Price } from "../trade/money.js";
-import { checkPrice, Orders, ownPurchase } from "../trade/orders.js";
+import { checkPrice, Orders } from "../trade/orders.js";
 import { useOperation } from "../trade/purchase_operations.js";
-import { Rights } from "../trade/rights.js";
+import type { Edition } from "../trade/series.js";
 import { hasCode, type Session } from "../trade/session.js";
+import { type Access, AccessFinder, checkAccess, USE_NEEDED } from "./access.js";
 import type { Destination, DownloadOptions } from "./destination.js";
 import { Download, type Source } from "./service.js";
 
@@ -18,6 +18,8 @@ export interface FetchOptions extends DownloadOptions {
   purpose?: string;
   /** Whose service has an open asset; its largest owner's by default. */
   seller?: string;
+  /** The number of one edition. */
+  edition?: number;
 }
 
 export interface Fetched {
@@ -27,46 +29,26 @@ export interface Fetched {
   content: string;
   /** The reference of the use that it cost, if any. */
   use?: string;
+  /** Its number, if the asset has editions. */
+  edition?: number;
 }
 
-type Access = {
-  code: string;
-  basis?: string;
-  seller: string;
-  asset: string;
-  fingerprint: string;
-  order?: string;
-  grant?: string;
-  use?: string;
-};
-
-type Ownership = { state: string; owners: { organisation: string }[] };
-
-const LICENCES_TRIED_MAX = 32;
-const USE_NEEDED = "ACCESS_USE_NEEDED";
-const OWNER = "OWNER_HAS_NO_DOWNLOAD";
-const LACKS_LICENCE = ["ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED"];
-
-function adviceFor(code: string): string {
-  if (code === OWNER) return "; no former owner serves you the file, so ask one, or a co-owner, for it";
-  if (code === "ORDER_SEALED") return "; only `sanquan buy` continues a sealed order";
-  return LACKS_LICENCE.includes(code) ? "; listings.search finds a licence" : "";
-}
+const NEWEST_TRIED_MAX = 50;
 
 export class Fetcher {
   constructor(
     private readonly session: Session,
     private readonly destination: Destination,
-    private readonly options: FetchOptions,
+    private readonly options: FetchOptions & { spendsUses?: boolean },
   ) {}
 
   async fetch(what: string): Promise<Fetched> {
-    const { code, seller, asset, fingerprint, grant, use, ...access } = await this.find(what);
-    check(code === "OK" || code === USE_NEEDED, code, `${what} cannot be downloaded${adviceFor(code)}`);
-    check(code !== USE_NEEDED || grant, code, `${what} has not paid for a download; settle it first`);
+    const { access, edition } = await this.choose(what);
+    checkAccess(access, edition ? `edition ${edition} of ${what}` : what);
+    const { code, seller, asset, fingerprint, grant, use } = access;
     const order = access.order && !grant ? await new Orders(this.session).get(access.order) : undefined;
     // The seller may have recorded another fingerprint than the one that was ordered.
-    const content = order?.content ?? fingerprint;
+    const content = (edition ? undefined : order?.content) ?? fingerprint;
     const source = {
       seller: this.options.seller ?? seller,
       asset,
@@ -75,49 +57,67 @@ export class Fetcher {
       grant: grant || undefined,
       use,
       isOwner: access.basis === "OWNER",
+      edition,
     };
     if ((await this.destination.holds(content)) && order?.status !== "FUNDED") {
       this.destination.note = {};
     } else {
+      const mayDownload = code !== USE_NEEDED || this.options.spendsUses !== false;
+      check(mayDownload, code, "each edition spends a use of the licence; call `sync` with `maxPrice` to allow that");
       if (code === USE_NEEDED && grant) source.use = await this.spendUse(source, grant);
+      await this.download(source);
+    }
+    const number = access.edition ? { edition: access.edition } : {};
+    return { file: this.destination.file, asset, content, use: source.use, ...number };
+  }
+
+  /** Without an `edition`, it is the delivered file as corrected. A series that is named by its code gives its newest. */
+  private async choose(what: string): Promise<{ access: Access; edition?: number }> {
+    const find = (named: string, edition?: number) =>
+      new AccessFinder(this.session, this.destination.note, edition).find(named);
+    const { edition: asked } = this.options;
+    if (asked !== undefined) {
+      checkEditionNumber(asked);
+      await this.session.requireEditions("editions");
+      return { access: await find(what, asked), edition: asked };
+    }
+    const access = await find(what);
+    const edition = access.edition && access.grant ? await this.betterEdition(access, what) : undefined;
+    return edition && edition !== access.edition
+      ? { access: await find(access.grant ?? what, edition), edition }
+      : { access };
+  }
+
+  private async betterEdition({ asset, grant, edition = 1 }: Access, what: string): Promise<number | undefined> {
+    const editions = new Editions(this.session);
+    const isUsable = ({ state, included }: Edition) => state === "OK" && included === "OK";
+    let { original } = await editions.get(asset, edition);
+    if (what === asset) {
+      const latest = await editions.list(asset, { newest: true, limit: NEWEST_TRIED_MAX, grant });
+      original = Math.max(original, ...latest.filter(isUsable).map((one) => one.original));
+    }
+    for (let number = (await editions.get(asset, original)).raw.latest || original; ; ) {
+      const one = await editions.get(asset, number, { grant });
+      if (isUsable(one)) return number;
+      if (!one.replaces || one.replaces >= number) return undefined;
+      number = one.replaces;
+    }
+  }
+
+  /** A service of an earlier release knows no editions, but still has the file that it delivered. */
+  private async download(source: Source): Promise<void> {
+    try {
       await new Download(this.session, source, this.destination).run();
+    } catch (error) {
+      if (!source.edition || !hasCode(error, "BAD_REQUEST")) throw error;
+      const plain = await new AccessFinder(this.session).find(source.grant ?? source.order ?? source.asset);
+      check(
+        plain.fingerprint === source.content,
+        "EDITION_NOT_SERVED",
+        `the service of ${source.seller} knows no editions; ask it to install a newer \`sanquan serve\``,
+      );
+      await new Download(this.session, { ...source, edition: undefined }, this.destination).run();
     }
-    return { file: this.destination.file, asset, content, use: source.use };
-  }
-
-  private async find(named: string): Promise<Access> {
-    const { organisation } = this.session;
-    const what = named.startsWith("L-")
-      ? (await ownPurchase(this.session, named)).order || (await new Listings(this.session).get(named)).asset
-      : named;
-    if (what.startsWith("O-")) return this.access({ order: what });
-    if (what.startsWith("G-")) return this.access({ grant: what });
-    // A way that spends no use comes first.
-    let best = await this.access({ asset: what });
-    if (best.code === "OK") return best;
-    const owned = await this.access({ asset: what, key: this.session.client.identity?.signers.at(0)?.id });
-    if (owned.code === "OK" && owned.basis === "OWNER") return owned;
-    for (const { id, right } of await new Rights(this.session).list(what, {
-      holder: organisation,
-      limit: LICENCES_TRIED_MAX,
-    })) {
-      if (right !== "USAGE") continue;
-      const access = await this.access({ grant: id });
-      if (access.code === "OK") return access;
-      if (!best.grant || (access.code === USE_NEEDED && best.code !== USE_NEEDED)) best = access;
-    }
-    if (!LACKS_LICENCE.includes(best.code)) return best;
-    // A licence is not the answer for an asset that is stopped, or for its owner.
-    const { state, owners } = await this.session.get<Ownership>("/v1/rights", { asset: what });
-    if (state !== "OK") return { ...best, code: state };
-    return owners.some((owner) => owner.organisation === organisation) ? { ...best, code: OWNER } : best;
-  }
-
-  private async access(question: Query): Promise<Access> {
-    const access = await this.session.get<Access>("/v1/access", question);
-    const { grant, use } = this.destination.note;
-    if (access.code === "OK" || !use || grant !== access.grant) return { ...access, use: undefined };
-    return { ...(await this.session.get<Access>("/v1/access", { ...question, use })), use };
   }
 
   private async spendUse(source: Source, grant: string): Promise<string> {

@@ -3,12 +3,20 @@ import { Api } from "../calls/api.js";
 import { type ApiOptions, openMeter } from "../calls/licence.js";
 import { Client, type ClientOptions } from "../client.js";
 import type { Sale } from "../trade/assets.js";
+import { type EditionOptions, Editions } from "../trade/editions.js";
+import type { Renewal } from "../trade/renewals.js";
+import type { Edition } from "../trade/series.js";
 import { Session } from "../trade/session.js";
 import { type Id, idOf } from "../trade/values.js";
 import { Destination } from "./destination.js";
+import { EditionFolder } from "./edition_folder.js";
 import { type Fetched, Fetcher, type FetchOptions } from "./fetching.js";
+import { follow, type FollowOptions } from "./following.js";
+import { publish } from "./publishing.js";
 import { buy, type BuyOptions, type Purchase } from "./purchase.js";
+import { renew, type RenewOptions } from "./renewing.js";
 import { Seller, type SellOptions } from "./selling.js";
+import { type FolderUpdate, type HeldEdition, sync, type SyncOptions } from "./syncing.js";
 
 export class NodeClient extends Client {
   /** The profile's folder, where `sell` notes its files for `sanquan serve`. */
@@ -23,14 +31,16 @@ export class NodeClient extends Client {
    * Orders a licence, downloads the file, checks it, accepts, settles, and saves the voucher as TO.voucher.
    * After any error or crash, repeat the call: it continues, and never pays twice. Wrong bytes throw `WrongContent`.
    * `maxPrice` also covers a fee for the first download. In place of a listing, pass an order to continue it.
+   * For a series, `to` may be a folder such as "rain/", which then gets every edition that the licence includes.
    */
   buy(listing: Id, options: BuyOptions): Promise<Purchase> {
-    return Destination.use(this.chain, options, (destination) => buy(new Session(this), destination, listing, options));
+    return buy(new Session(this), listing, options);
   }
 
   /**
    * Downloads and checks the file of an order, a grant, a listing that you bought, or an asset that is open, licensed or sold to you.
    * A counted or paid licence spends one use. Repeating an interrupted call spends none.
+   * Without `edition`, you get the file as corrected, and for a series' code the newest edition that you may have.
    */
   fetch(what: Id, options: FetchOptions): Promise<Fetched> {
     return Destination.use(this.chain, options, (destination) =>
@@ -38,9 +48,43 @@ export class NodeClient extends Client {
     );
   }
 
+  /** Brings the folder `to` up to date with the editions that your licences include. */
+  async sync(asset: string, options: SyncOptions): Promise<FolderUpdate> {
+    const session = new Session(this);
+    await new Editions(session).series(asset);
+    return sync(session, await EditionFolder.open(options.to, asset), options);
+  }
+
+  /**
+   * As `sync`, again and again: it yields each new edition until you leave the loop or abort.
+   * It outlasts absent nodes and sellers, and throws when the licence has ended.
+   */
+  async *follow(asset: string, options: FollowOptions): AsyncGenerator<HeldEdition> {
+    const session = new Session(this);
+    await new Editions(session).series(asset);
+    yield* follow(session, asset, options);
+  }
+
+  /**
+   * Buys another term or package, which continues your holding. A higher price than last time needs `maxPrice` or `plan`.
+   * A repeat returns the same renewal until that one has begun to count. To pay further ahead, pass a new `reference`.
+   */
+  renew(asset: string, options: RenewOptions = {}): Promise<Renewal> {
+    return renew(new Session(this), asset, options);
+  }
+
+  /**
+   * Publishes the next edition of a series, or a correction, and keeps a copy for `sanquan serve`.
+   * A day in the file's name is the default `date`. A repeat returns the first edition.
+   */
+  publish(asset: string, file: string, options: EditionOptions = {}): Promise<Edition> {
+    return publish(new Session(this), { asset, file, profileFolder: this.folder }, options);
+  }
+
   /**
    * Buys the licence of a listing of calls unless you have it, and opens a meter. Close the answer when you are done.
    * After a crash, `meters.list` finds the meter and `meters.close` returns its deposit.
+   * A meter draws on one package, the oldest that has calls left.
    */
   async api(listing: Id, options: ApiOptions = {}): Promise<Api> {
     const session = new Session(this);

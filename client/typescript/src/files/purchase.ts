@@ -3,14 +3,18 @@ import { existsSync, readFileSync } from "node:fs";
 import { attempt, check, SanquanError, WrongContent } from "../error.js";
 import type { OrderRecord } from "../generated/decoded.js";
 import { type Trade, verifyTrade } from "../proof/trade.js";
-import { Listings } from "../trade/listings.js";
-import { checkPrice, defaultReference, type Order, type OrderOptions, Orders } from "../trade/orders.js";
+import { Editions } from "../trade/editions.js";
+import { type Listing, Listings } from "../trade/listings.js";
+import { defaultReference, type Order, type OrderOptions, Orders, placeOrder } from "../trade/orders.js";
 import { settlingOperations } from "../trade/purchase_operations.js";
+import { checkQuote } from "../trade/quotes.js";
 import { hasCode, type Session } from "../trade/session.js";
 import { type Id, idOf, segment } from "../trade/values.js";
-import type { Destination, DownloadOptions } from "./destination.js";
+import { Destination, type DownloadOptions } from "./destination.js";
 import { replaceFile } from "./disk.js";
-import { Download } from "./service.js";
+import { EditionFolder, namesFolder } from "./edition_folder.js";
+import { Download, PinnedRequests } from "./service.js";
+import { type HeldEdition, sync } from "./syncing.js";
 
 export interface BuyOptions extends OrderOptions, DownloadOptions {
   /** Stops before accepting, which would end your right to complain. */
@@ -25,29 +29,50 @@ export interface Purchase {
   /** The voucher's file, and what it proves. After `inspect`, there is none yet. */
   voucher?: string;
   trade?: Trade;
+  /** What a series' folder has received. */
+  editions?: HeldEdition[];
 }
 
-/** Pays only if the file can arrive. */
+/** A seller whose programs know neither plans nor editions goes on delivering the registered file of its live data. */
+async function sellsEditions(session: Session, { asset, series, plan, calls }: Listing): Promise<boolean> {
+  if (!series?.live || !series.newest || calls) return false;
+  return Boolean(plan ?? (await new Editions(session).get(asset, series.editions)).size);
+}
+
+/** Throws unless the seller can deliver what a new order would get, and the destination can take it. */
+export async function probeListing(session: Session, listing: Listing, destination?: Destination): Promise<void> {
+  const { id, seller, asset, series, calls, download } = listing;
+  if (calls) return new PinnedRequests(session, { seller, asset, content: "" }).probe();
+  check(
+    download === "OK",
+    download,
+    `${id} gives no download; if its seller delivers in another way, use orders.create`,
+  );
+  const edition = (await sellsEditions(session, listing)) ? series?.onSale : undefined;
+  check(edition !== 0, "NO_EDITION_ON_SALE", `no edition of ${asset} is on sale; wait for the next one`);
+  const { content } = edition ? await new Editions(session).get(asset, edition) : listing;
+  await destination?.holds(content);
+  await new PinnedRequests(session, { seller, asset, content }).probe();
+}
+
+/** Pays only if the file can arrive. The reference is empty for an order that the caller named. */
 async function place(
   session: Session,
-  destination: Destination,
   listing: Id,
-  reference: string,
   options: OrderOptions,
-): Promise<Order> {
-  if (!(await session.referenced("order", reference))) {
-    const offer = await new Listings(session).get(listing);
-    await checkPrice(session, offer.orderPrice, options.maxPrice);
-    check(!offer.calls, "ACCESS_CALLS_ONLY", `${offer.id} sells calls and no file; use \`client.api\``);
-    check(
-      offer.download === "OK",
-      offer.download,
-      `${offer.id} gives no download; if its seller delivers in another way, use orders.create`,
-    );
-    await destination.holds(offer.content);
-    await new Download(session, offer, destination).probe();
-  }
-  return new Orders(session).create(listing, options);
+  destination?: Destination,
+): Promise<{ placed: Order; reference: string }> {
+  const orders = new Orders(session);
+  if (idOf(listing).startsWith("O-")) return { placed: await orders.get(listing), reference: "" };
+  const reference = options.reference || (await defaultReference(session, listing));
+  if (await session.referenced("order", reference)) return { placed: await orders.create(listing, options), reference };
+  const quote = await orders.quote(listing);
+  await checkQuote(session, quote, options.maxPrice);
+  check(!quote.listing.calls, "ACCESS_CALLS_ONLY", `${quote.listing.id} sells calls and no file; use \`client.api\``);
+  await probeListing(session, quote.listing, destination);
+  const placed = await orders.get(await placeOrder(session, quote, { ...options, reference }));
+  // Another of our programs may have used the reference meanwhile.
+  return { placed: placed.listing === quote.listing.id ? placed : await orders.create(listing, options), reference };
 }
 
 /** Once the buyer has confirmed a sealed copy, the deadline for its key counts instead. */
@@ -151,23 +176,66 @@ function voucherFile(session: Session, destination: Destination, order: Order): 
   return isOurs ? file : destination.beside(`${order.id}.voucher`);
 }
 
-export async function buy(
-  session: Session,
-  destination: Destination,
-  listing: Id,
-  options: BuyOptions,
-): Promise<Purchase> {
-  const isOrder = idOf(listing).startsWith("O-");
-  const reference = isOrder ? "" : options.reference || (await defaultReference(session, listing));
-  const placed = isOrder
-    ? await new Orders(session).get(listing)
-    : await place(session, destination, listing, reference, options);
-  const purchase = placed.raw.sealed
-    ? await receiveSealed(session, destination, placed, reference)
-    : await receive(session, destination, placed);
-  if (options.inspect) return purchase;
-  const order = purchase.order.status === "SETTLED" ? purchase.order : await settle(session, purchase);
-  const [bytes, voucher] = [await new Orders(session).voucher(order), voucherFile(session, destination, order)];
+async function settled(session: Session, purchase: Purchase): Promise<Purchase> {
+  return purchase.order.status === "SETTLED" ? purchase : { ...purchase, order: await settle(session, purchase) };
+}
+
+async function withVoucher(session: Session, purchase: Purchase, voucher: string): Promise<Purchase> {
+  const bytes = await new Orders(session).voucher(purchase.order);
   await replaceFile(voucher, bytes);
-  return { ...purchase, order, voucher, trade: verifyTrade(bytes, session.client.chain.id).trade };
+  return { ...purchase, voucher, trade: verifyTrade(bytes, session.client.chain.id).trade };
+}
+
+/** Receives, accepts and settles an order. */
+export async function takeDelivery(session: Session, destination: Destination, placed: Order): Promise<Purchase> {
+  return settled(session, await receive(session, destination, placed));
+}
+
+/** Receives an order's edition into its folder. It is not noted there, so the next pass reports it among the new ones. */
+export async function takeIntoFolder(
+  session: Session,
+  folder: EditionFolder,
+  placed: Order,
+  options: Partial<BuyOptions>,
+): Promise<Purchase> {
+  const edition = await new Editions(session).get(placed.asset, placed.edition ?? 1);
+  const to = folder.fileOf(edition);
+  // A repeat must not bring back a file that was stopped or moved away since.
+  const purchase =
+    placed.status === "SETTLED"
+      ? { order: placed, file: to, content: edition.content }
+      : await Destination.use(session.client.chain, { ...options, to }, (one) => receive(session, one, placed));
+  if (options.inspect) return purchase;
+  return withVoucher(session, await settled(session, purchase), await folder.voucherFile(placed.id));
+}
+
+/** The series that a listing or an order sells, if any. */
+async function seriesSold(session: Session, listing: Id): Promise<string | undefined> {
+  if (idOf(listing).startsWith("O-")) {
+    const { asset, edition } = await new Orders(session).get(listing);
+    return edition ? asset : undefined;
+  }
+  const offer = await new Listings(session).get(listing);
+  return (await sellsEditions(session, offer)) ? offer.asset : undefined;
+}
+
+export async function buy(session: Session, listing: Id, options: BuyOptions): Promise<Purchase> {
+  const series = options.to && namesFolder(options.to) && (await seriesSold(session, listing));
+  if (series) {
+    const folder = await EditionFolder.open(options.to, series);
+    const purchase = await takeIntoFolder(session, folder, (await place(session, listing, options)).placed, options);
+    if (options.inspect) return purchase;
+    // `maxPrice` bounds the order, and is no consent to a fee for each further edition.
+    const { received } = await sync(session, folder, { ...options, maxPrice: undefined });
+    const file = received.find(({ edition }) => edition.number === purchase.order.edition)?.file ?? purchase.file;
+    return { ...purchase, file, editions: received };
+  }
+  return Destination.use(session.client.chain, options, async (destination) => {
+    const { placed, reference } = await place(session, listing, options, destination);
+    const purchase = placed.raw.sealed
+      ? await receiveSealed(session, destination, placed, reference)
+      : await receive(session, destination, placed);
+    if (options.inspect) return purchase;
+    return withVoucher(session, await settled(session, purchase), voucherFile(session, destination, placed));
+  });
 }

@@ -1,17 +1,23 @@
 // Selling a file that one organisation owns alone.
+import { stat } from "node:fs/promises";
 import { basename, extname } from "node:path";
 import { check, SanquanError } from "../error.js";
 import type { OrganisationRecord } from "../generated/decoded.js";
 import type { AccessLevel, Level, RegisterAsset, Text } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type RawSale, readSale, type Sale } from "../trade/assets.js";
+import { type EditionFile, editionOperation, editionPage } from "../trade/editions.js";
 import { Listings } from "../trade/listings.js";
 import type { Money, Price } from "../trade/money.js";
+import { planTerms } from "../trade/plans.js";
 import { grantOperation, nextSaleStep, offerOperation, stageOperation } from "../trade/sale_operations.js";
+import { type Frequency, periodOf } from "../trade/series.js";
 import { hasCode, type Session, subjectOf } from "../trade/session.js";
 import { type Duration, durationMs, segment, sleep } from "../trade/values.js";
 import type { Operation } from "../transaction.js";
-import { fingerprint } from "./disk.js";
+import { fingerprint, withFiles } from "./disk.js";
+import { keepEdition } from "./kept_editions.js";
+import { dateInName } from "./publishing.js";
 import { ServedFiles } from "./served_files.js";
 
 /** For co-owners, operators, fees and personal data, use `sanquan sell`. */
@@ -33,6 +39,12 @@ export interface SellOptions {
   access?: AccessLevel;
   /** The file's name by default. */
   identifier?: string;
+  /** Makes the file the first edition of a series, and the licence a subscription. `publish` adds the next ones. */
+  updates?: Frequency;
+  /** How far back a subscription includes editions. */
+  history?: Duration | "all";
+  /** The plan's name. `listings.addPlan` adds others. */
+  plan?: string;
   /** Lists the file anew after a refusal or a withdrawal. */
   again?: boolean;
   /** How long to wait for the offices. */
@@ -61,6 +73,8 @@ function hasEnded({ raw }: Sale): boolean {
 export class Seller {
   private last?: Outcome;
   private readonly termMs: number;
+  /** Describes edition 1 of a series. */
+  private firstEdition?: EditionFile;
 
   constructor(
     private readonly session: Session,
@@ -69,11 +83,16 @@ export class Seller {
   ) {
     this.termMs = durationMs(options.term);
     check(price.minor > 0 && this.termMs > 0, "BAD_REQUEST", "the price and the term must be above zero");
+    check(options.updates || !options.history, "BAD_REQUEST", "only a series has a `history`; pass `updates` too");
   }
 
   async sell(file: string, profileFolder?: string): Promise<Sale> {
     const { organisation } = this.session;
     const waitMs = durationMs(this.options.wait ?? "0s");
+    const { updates, plan } = this.options;
+    // A malformed history must register nothing.
+    planTerms({ history: this.options.history });
+    if (updates || plan) await this.session.requireEditions("series and plans");
     const served = profileFolder ? new ServedFiles(profileFolder, organisation) : undefined;
     let known = this.options.identifier ? undefined : await served?.find(file);
     if (known && this.options.again && hasEnded(await this.load(known.asset))) known = undefined;
@@ -91,6 +110,7 @@ export class Seller {
       "BAD_REQUEST",
       `${asset} has other owners; continue with \`sanquan sell\``,
     );
+    if (updates) await this.prepareSeries(asset, { file, content, salt: known?.salt }, served);
     await served?.add(asset, file);
     await this.checkListing(sale);
     for (const deadline = Date.now() + waitMs; ; sale = await this.load(asset)) {
@@ -100,9 +120,23 @@ export class Seller {
     }
   }
 
+  private async prepareSeries(
+    asset: string,
+    { file, content, salt }: { file: string; content: string; salt?: string },
+    served?: ServedFiles,
+  ): Promise<void> {
+    const { series } = await editionPage(this.session, asset, { limit: 1 });
+    const advice = `run \`sanquan sell ${file} --asset ${asset} --updates ${this.options.updates}\``;
+    check(series.live, "NOT_AS_REGISTERED", `${asset} is a one-off file; to make it a series, ${advice}`);
+    const copy = served && (await keepEdition(served.folder, this.session.client.chain, { asset, file, salt }));
+    check(!copy || copy.content === content, "FILE_CHANGED", `${file} is still being written`);
+    const { size } = copy ?? (await withFiles(() => stat(file)));
+    if (!series.newest) this.firstEdition = { content, size, name: basename(file), date: dateInName(file) };
+  }
+
   private async registration(file: string, content: string): Promise<RegisterAsset> {
     const { organisation } = this.session;
-    const { title, description, source, level = "GENERAL", access = "PUBLIC", identifier } = this.options;
+    const { title, description, source, level = "GENERAL", access = "PUBLIC", identifier, updates } = this.options;
     const path = `/v1/organisations/${segment(organisation)}`;
     const { name, kind, region } = (await this.session.get<{ organisation: OrganisationRecord }>(path)).organisation;
     check(source || kind !== "GOVERNMENT_BODY", "BAD_REQUEST", "a government body must name the data's `source`");
@@ -114,6 +148,7 @@ export class Seller {
         access,
         publisher: name?.en || name?.zh,
         media_type: MEDIA_TYPES[extname(file).toLowerCase()] ?? "application/octet-stream",
+        ...(updates && { real_time: true, accrual_periodicity: periodOf(updates) }),
       },
       details: description ? { description: textOf(description) } : undefined,
       owners: [{ organisation, basis_points: 10_000 }],
@@ -128,11 +163,9 @@ export class Seller {
 
   /** A dry run finds an earlier registration without leaving a refusal on the ledger. */
   private async register(register_asset: RegisterAsset): Promise<string> {
-    const { client } = this.session;
     try {
-      const transaction = await client.build([{ register_asset }]);
-      const { accepted, receipt } = await client.dryRun(transaction);
-      if (!accepted) throw await this.session.refusal({ id: transaction.id, accepted, receipt } as Outcome);
+      const refusal = await this.session.wouldRefuse({ register_asset });
+      if (refusal) throw refusal;
       this.last = await this.session.send({ register_asset });
       return subjectOf(this.last);
     } catch (error) {
@@ -155,11 +188,12 @@ export class Seller {
 
   private async checkListing({ listing }: Sale): Promise<void> {
     if (!listing) return;
-    const { price, termMs } = await new Listings(this.session).get(listing);
+    const { price, termMs, plan } = await new Listings(this.session).get(listing);
+    const isAnotherPlan = plan && plan.name !== (this.options.plan ?? "");
     check(
-      String(price) === String(this.price) && termMs === this.termMs,
+      isAnotherPlan || (String(price) === String(this.price) && termMs === this.termMs),
       "NOT_AS_REGISTERED",
-      `listing ${listing} has another price or term; withdraw it, and pass \`again\``,
+      `listing ${listing} has another price or term; use listings.reprice, or withdraw it and pass \`again\``,
     );
   }
 
@@ -171,9 +205,10 @@ export class Seller {
       const message = `${this.session.text(blocked.sentence)} See assets.steps("${sale.asset}").`;
       throw new SanquanError(blocked.refusal?.code ?? "REFUSED_BY_LEDGER", message);
     }
-    this.last = await this.session.send(this.operation(step, sale.raw)).catch((error) => {
+    const first = step === "offer" && this.firstEdition ? [editionOperation(sale.asset, this.firstEdition)] : [];
+    this.last = await this.session.send(...first, this.operation(step, sale.raw)).catch((error) => {
       // Another program, or the transaction of a killed one, came first.
-      if (hasCode(error, "STAGE_ORDER", "REFERENCE_USED")) return error.outcome;
+      if (hasCode(error, "STAGE_ORDER", "REFERENCE_USED", "EDITION_EXISTS")) return error.outcome;
       throw error;
     });
     return this.advance(await this.load(sale.asset), [...signed, step]);
@@ -182,7 +217,7 @@ export class Seller {
   private operation(step: string, way: RawSale): Operation {
     const terms = { seller: this.session.organisation, termMs: this.termMs };
     if (step !== "offer") return step === "grant" ? grantOperation(way, terms) : stageOperation(way, step);
-    const { again, exchange, purposes } = this.options;
+    const { again, exchange, purposes, updates, history, plan: name } = this.options;
     const { exchanges, last_listing: last } = way;
     check(
       again || (last?.status !== "DELISTED" && last?.status !== "LISTING_REVOKED"),
@@ -190,6 +225,8 @@ export class Seller {
       `listing ${last?.id} was refused or withdrawn; pass \`again\` to list the file anew`,
     );
     check(exchange || exchanges.length === 1, "BAD_REQUEST", `pass one of these as \`exchange\`: ${exchanges}`);
-    return offerOperation(way, { ...terms, price: this.price.toJSON(), exchange: exchange ?? exchanges[0], purposes });
+    const plan = updates || name ? planTerms({ name, subscription: Boolean(updates), history }) : undefined;
+    const price = this.price.toJSON();
+    return offerOperation(way, { ...terms, price, exchange: exchange ?? exchanges[0], purposes, plan });
   }
 }

@@ -8,7 +8,7 @@ import { loadOptional, withFiles } from "./disk.js";
 type Entry = { asset: string; path?: string; salt?: string };
 
 export class ServedFiles {
-  private readonly folder: string;
+  readonly folder: string;
   private readonly list: string;
 
   constructor(profileFolder: string, seller: string) {
@@ -19,9 +19,12 @@ export class ServedFiles {
 
   /** The newest entry of a file. */
   async find(file: string): Promise<Entry | undefined> {
-    const text = await loadOptional(this.list);
-    const { files = [] }: { files?: Entry[] } = withCode("BAD_PROFILE", `${this.list} is malformed`, () => parse(text));
-    return files.reverse().find(({ path }) => path && resolve(this.folder, path) === resolve(file));
+    return (await this.newestFirst()).find(({ path }) => path && resolve(this.folder, path) === resolve(file));
+  }
+
+  /** The editions of an asset share its salt, so that a repeat has the same fingerprint. */
+  async saltOf(asset: string): Promise<string | undefined> {
+    return (await this.newestFirst()).find((entry) => entry.asset === asset && entry.salt)?.salt;
   }
 
   /** Node.js cannot take the list's lock, so it appends in one write and never rewrites what others have added. */
@@ -31,5 +34,11 @@ export class ServedFiles {
       await mkdir(this.folder, { recursive: true, mode: 0o700 });
       await appendFile(this.list, `\n${stringify({ files: [{ asset, path: resolve(file) }] })}\n`, { mode: 0o600 });
     });
+  }
+
+  private async newestFirst(): Promise<Entry[]> {
+    const text = await loadOptional(this.list);
+    const { files = [] }: { files?: Entry[] } = withCode("BAD_PROFILE", `${this.list} is malformed`, () => parse(text));
+    return files.reverse();
   }
 }

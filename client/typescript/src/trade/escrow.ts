@@ -14,6 +14,8 @@ export type RawDeposit = decoded.DepositRecord & {
   /** Of the rest, unless somebody acts. */
   refund_basis_points?: number;
   ripe?: boolean;
+  subscription?: boolean;
+  due?: decoded.Money;
 };
 
 export type RawComplaint = {
@@ -22,7 +24,7 @@ export type RawComplaint = {
   hearing?: { referred?: boolean; decision_deadline_ms?: string; on_silence?: Complaint["onSilence"] };
 };
 
-/** The price of a licence for calls. The seller's claims draw it down. */
+/** The price of calls, which the seller's claims draw down, or of a subscription, which is released month by month. */
 export interface Deposit {
   order: string;
   status: "OPEN" | "DISPUTED" | "PAID_OUT" | "RETURNED";
@@ -33,6 +35,9 @@ export interface Deposit {
   termEnds?: Date;
   /** Whether `orders.settleDeposit` would pass now. */
   ripe: boolean;
+  subscription: boolean;
+  /** What `orders.settleDeposit` would release of a subscription now. */
+  due: Money;
 }
 
 export interface Complaint {
@@ -56,6 +61,8 @@ export async function readDeposit(session: Session, raw: RawDeposit): Promise<De
     rest: part(raw.rest),
     termEnds: optionalTimeOf(raw.term_ends_ms),
     ripe: raw.ripe ?? false,
+    subscription: raw.subscription ?? false,
+    due: part(raw.due),
   };
 }
 

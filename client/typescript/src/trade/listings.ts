@@ -1,12 +1,15 @@
 // `client.listings`: what is for sale.
 import { randomBytes } from "@noble/hashes/utils";
 import { toHex } from "../bytes.js";
+import { check } from "../error.js";
 import type * as decoded from "../generated/decoded.js";
-import type { Action, Constraint, ListingChange, SplitPart } from "../generated/wire.js";
+import type { Action, Constraint, CreateListing, ListingChange, SplitPart } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type CallOffer, readCallOffer } from "./call_offer.js";
 import type { Money, Price } from "./money.js";
+import { type Plan, planOperation, type PlanOptions, planTerms, readPlan } from "./plans.js";
 import { orderPrice } from "./purchase_operations.js";
+import { type RawSeries, readSeries, type Series } from "./series.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
 
@@ -20,6 +23,12 @@ type About = {
   has_service?: boolean;
   first_fee?: decoded.Money;
   sealed_required?: boolean;
+  plan?: decoded.Plan;
+  successor?: string;
+  series?: RawSeries;
+  undeliverable?: { since_ms: string; edition?: number };
+  trial_used?: boolean;
+  customers?: number | string;
 };
 type RawListing = decoded.ListingRecord & {
   terms: decoded.CreateListing;
@@ -58,6 +67,16 @@ export interface Listing {
   firstFee?: Money;
   /** What an order moves into escrow: the price and the first fee. */
   orderPrice?: Money;
+  plan?: Plan;
+  /** The listing that has taken its place, to which orders are led. */
+  successor?: string;
+  series?: Series;
+  /** Since when the seller's service says that it cannot deliver. Orders are refused meanwhile. */
+  undeliverable?: Date;
+  /** Whether it is a trial, and you have had yours. */
+  trialUsed: boolean;
+  /** The asset's running licences that you have sold. Only `get` tells its seller. */
+  customers?: number;
   raw: RawListing;
 }
 
@@ -79,7 +98,18 @@ export interface ListingOptions {
   exclusive?: boolean;
   /** Requires sealed delivery, to which each owner must consent with the statement `sealed-consent`. */
   sealedOnly?: boolean;
+  plan?: PlanOptions;
   /** A repeated one returns the first listing. */
+  reference?: string;
+}
+
+/** What is left out stays as in the listing that you name. */
+export interface PlanChange extends PlanOptions {
+  /** A new trial is free by default. */
+  price?: Price;
+  term?: Duration;
+  until?: Date | Duration;
+  /** A new one lists the same terms again, after a refusal or a withdrawal. */
   reference?: string;
 }
 
@@ -94,6 +124,12 @@ export class Listings {
     return readAll(found, (raw) => this.read(raw));
   }
 
+  /** A product's listings that can be ordered now, the shortest term first. */
+  async plans(asset: string): Promise<Listing[]> {
+    const offers = await this.session.list<{ id: string }>("/v1/shop", "offers", { asset });
+    return (await readAll(offers, (offer) => this.get(offer))).sort((a, b) => a.termMs - b.termMs);
+  }
+
   /** One listing, whatever its status. */
   get(listing: Id): Promise<Listing> {
     return this.load(idOf(listing));
@@ -102,7 +138,8 @@ export class Listings {
   /** Offers licences under your operating right. The exchange must approve the listing; `sell` does all the steps before it. */
   async create(asset: string, options: ListingOptions): Promise<Listing> {
     const { split = [{ part: "OWNER", organisation: this.session.organisation, basisPoints: 10_000 }] } = options;
-    const create_listing = {
+    if (options.plan) await this.session.requireEditions("plans");
+    return this.submit({
       reference: options.reference ?? `listing-${toHex(randomBytes(12))}`,
       asset,
       grant: idOf(options.grant),
@@ -119,15 +156,22 @@ export class Listings {
       sealed_only: options.sealedOnly,
       licence_term_ms: String(durationMs(options.term)),
       valid_until_ms: endMs(options.until ?? "365d", await this.session.client.ledgerTime()),
-    };
-    try {
-      const outcome = await this.session.send({ create_listing });
-      return await this.load(subjectOf(outcome), outcome);
-    } catch (error) {
-      const first = await this.load(firstUse(error));
-      if (first.asset !== asset) throw error;
-      return first;
-    }
+      plan: options.plan && planTerms(options.plan),
+    });
+  }
+
+  /** Adds a plan beside one of your listings, with its other terms. The exchange must approve it. A repeat returns the first. */
+  async addPlan(beside: Id, plan: PlanChange & { name: string; term: Duration }): Promise<Listing> {
+    check(plan.price || plan.trial, "MISSING_FIELD", "pass a `price`; only a trial is free by default");
+    return this.derive(await this.get(beside), { trial: false, ...plan }, false);
+  }
+
+  /**
+   * Changes a listing's price or term by making its successor. The old one sells until the exchange has approved that.
+   * Running licences keep their terms, and prices that were agreed on the old listing lapse. A repeat returns the first.
+   */
+  async reprice(listing: Id, change: PlanChange): Promise<Listing> {
+    return this.derive(await this.get(listing), change, true);
   }
 
   /** Takes no orders until you `resume`. */
@@ -142,6 +186,26 @@ export class Listings {
   /** Ends your listing for good. */
   withdraw(listing: Id): Promise<Listing> {
     return this.change(idOf(listing), "DELIST");
+  }
+
+  private async derive(model: Listing, change: PlanChange, replaces: boolean): Promise<Listing> {
+    await this.session.requireEditions("plans");
+    const price = await this.session.optionalMoney(change.price ?? (replaces ? model.price : undefined));
+    const termMs = change.term ? durationMs(change.term) : model.termMs;
+    const untilMs = change.until && Number(endMs(change.until, await this.session.client.ledgerTime()));
+    const wish = { ...change, price: price?.minor ? price.toJSON() : undefined, termMs, untilMs, replaces };
+    return this.submit(planOperation(model.raw, wish).create_listing);
+  }
+
+  private async submit(create_listing: CreateListing): Promise<Listing> {
+    try {
+      const outcome = await this.session.send({ create_listing });
+      return await this.load(subjectOf(outcome), outcome);
+    } catch (error) {
+      const first = await this.load(firstUse(error));
+      if (first.asset !== create_listing.asset) throw error;
+      return first;
+    }
   }
 
   private async change(listing: string, change: ListingChange): Promise<Listing> {
@@ -178,6 +242,12 @@ export class Listings {
       sealedOnly: about.sealed_required ?? false,
       firstFee: await this.session.optionalMoney(about.first_fee),
       orderPrice: await this.session.optionalMoney(orderPrice(terms.price, about.first_fee)),
+      plan: about.plan && readPlan(about.plan),
+      successor: about.successor || undefined,
+      series: about.series && readSeries(about.series),
+      undeliverable: about.undeliverable && timeOf(about.undeliverable.since_ms),
+      trialUsed: about.trial_used ?? false,
+      customers: about.customers === undefined ? undefined : Number(about.customers),
       raw,
     };
   }

@@ -1,5 +1,5 @@
 // `client.orders`: each step of an order. In Node.js, `client.buy` takes all of the buyer's steps in one call.
-import { check } from "../error.js";
+import { check, type SanquanError } from "../error.js";
 import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
 import { verifyTrade } from "../proof/trade.js";
@@ -12,10 +12,12 @@ import {
   readComplaint,
   readDeposit,
 } from "./escrow.js";
-import { type Listing, Listings } from "./listings.js";
+import { optionalHolding } from "./holdings.js";
+import { Listings } from "./listings.js";
 import { Money, type Price } from "./money.js";
-import { orderOperation } from "./purchase_operations.js";
-import { firstUse, type Plea, readAll, type Session, subjectOf } from "./session.js";
+import { orderOperation, renewalReference } from "./purchase_operations.js";
+import { checkPrice, checkQuote, loadQuote, ownPurchase, type Quote } from "./quotes.js";
+import { firstUse, hasCode, type Plea, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, type Id, idOf, optionalTimeOf, segment, timeOf } from "./values.js";
 
 export type OrderStatus = Exclude<decoded.OrderStatus, "ORDER_STATUS_UNSPECIFIED">;
@@ -26,6 +28,9 @@ type RawOrder = RawComplaint & {
   sealed?: decoded.SealedOrderRecord;
   deposit?: RawDeposit;
   remedies?: { kind: string }[];
+  holding?: decoded.HoldingRecord;
+  refund?: decoded.RefundRecord;
+  refundable?: decoded.Money;
   stamp?: { time_ms: string };
 };
 
@@ -51,12 +56,21 @@ export interface Order {
   delivered?: string;
   /** What each payee got, as far as you may see it. */
   paid: Record<string, Money>;
-  /** The price of calls, from the settlement on. `orders.list` leaves it, `complaint` and `remedies` out. */
+  /** The price of calls or of a subscription, from the settlement on. `orders.list` leaves it, `complaint` and `remedies` out. */
   deposit?: Deposit;
   /** While it is open. */
   complaint?: Complaint;
   /** What you can do now, such as "refer-complaint". */
   remedies: string[];
+  /** The edition of a series that it delivers. `orders.list` leaves this and the following out. */
+  edition?: number;
+  /** The order whose licence it continues, and when that one ends. */
+  renews?: string;
+  begins?: Date;
+  renewedBy?: string;
+  /** What the seller has given back with `orders.refund`, and what it still can. */
+  refunded?: Money;
+  refundable?: Money;
   raw: RawOrder;
 }
 
@@ -70,28 +84,85 @@ export interface OrderOptions {
   deliverWithin?: Duration;
 }
 
-type OwnPurchase = { already_bought: boolean; reference: string; order: string; listing: string; grant: string };
+export interface RefundOptions {
+  /** All that is left by default. */
+  money?: Price;
+  reason?: string;
+  /** A repeated one pays nothing. Without one, an order gets each sum back only once. */
+  reference?: string;
+}
 
-/** What the node finds among our orders and licences for the listing's asset. */
-export function ownPurchase(session: Session, listing: Id): Promise<OwnPurchase> {
-  return session.get<OwnPurchase>(`/v1/market/listings/${segment(idOf(listing))}/purchase`);
+// Released programs may import these names from here.
+export { checkPrice, ownPurchase };
+
+/** An earlier call that named this listing may have been led to its successor. */
+async function ownPurchaseOfPlan(session: Session, listing: Id): ReturnType<typeof ownPurchase> {
+  const own = await ownPurchase(session, listing);
+  const successor = own.already_bought && (await new Listings(session).get(listing)).successor;
+  return successor ? ownPurchase(session, successor) : own;
+}
+
+/** A trial does not stand in the way of a paid plan, which continues it. */
+async function referenceAfterTrial(session: Session, listing: Id, held: string): Promise<string | undefined> {
+  const listings = new Listings(session);
+  const wanted = await listings.get(listing);
+  const holding = await optionalHolding(session, wanted.asset);
+  // A repeat finds the paid licence behind the trial's.
+  for (const { order, listing: sold } of holding?.licences.slice(-2) ?? []) {
+    if (!order || !sold || !held || wanted.plan?.trial || !(await listings.get(sold)).plan?.trial) continue;
+    const { reference, placed } = await renewalOf(session, order);
+    if (placed ? [wanted.id, wanted.successor].includes(placed.listing) : order === holding?.renews) return reference;
+  }
+  return undefined;
 }
 
 /** The command line asks the same, so each finds the other's order. */
 export async function defaultReference(session: Session, listing: Id): Promise<string> {
-  const { already_bought, reference, order, grant, ...earlier } = await ownPurchase(session, listing);
+  const { already_bought, reference, order, grant, ...earlier } = await ownPurchaseOfPlan(session, listing);
+  if (!already_bought) return reference;
+  const afterTrial = await referenceAfterTrial(session, listing, order);
   const held = order ? `order ${order} (listing ${earlier.listing}, reference "${reference}")` : `licence ${grant}`;
-  check(!already_bought, "ALREADY_BOUGHT", `you have ${held} for this asset; pass a new \`reference\` to buy again`);
-  return reference;
+  check(afterTrial, "ALREADY_BOUGHT", `you have ${held} for this asset; pass a new \`reference\` to buy again`);
+  return afterTrial;
 }
 
-export async function checkPrice(session: Session, price?: Money, maxPrice?: Price): Promise<void> {
-  const limit = await session.optionalMoney(maxPrice);
+/** The reference under which every program renews an order, and the renewal that has it. Cancelled ones are passed over. */
+export async function renewalOf(session: Session, order: string): Promise<{ reference: string; placed?: Order }> {
+  for (let attempt = 1; ; attempt++) {
+    const reference = renewalReference(order, attempt);
+    const placed = await new Orders(session).byReference(reference);
+    if (placed?.status !== "REFUNDED") return { reference, placed };
+  }
+}
+
+/** Orders what a checked quote says, and returns the order's id. A repeated reference returns the first order's. */
+export async function placeOrder(
+  session: Session,
+  { listing, price, negotiation, renews }: Quote,
+  options: OrderOptions & { reference: string; mustRenew?: boolean },
+): Promise<string> {
   check(
-    !price || !limit || (price.currency === limit.currency && price.minor <= limit.minor),
-    "PRICE_ABOVE_LIMIT",
-    `the price is ${price}, and your limit is ${limit}`,
+    !listing.sealedOnly,
+    "SEALING_REQUIRED",
+    `the seller delivers only sealed, and this package cannot open a copy; run \`sanquan buy ${listing.id} -o FILE\``,
   );
+  const terms = {
+    reference: options.reference,
+    purpose: options.purpose || onlyPurpose(listing.purposes),
+    nowMs: await session.client.ledgerTime(),
+    deliverWithinMs: durationMs(options.deliverWithin ?? "1h"),
+    agreed: negotiation ? { negotiation, price: price?.toJSON() } : undefined,
+  };
+  const renewal = orderOperation(listing.raw, { ...terms, renews });
+  // A listing with other rights gives a licence of its own.
+  const standsAlone = renews && !options.mustRenew && hasCode(await session.wouldRefuse(renewal), "NOT_RENEWABLE");
+  return session.send(standsAlone ? orderOperation(listing.raw, terms) : renewal).then(subjectOf, firstUse);
+}
+
+/** Whether both listings are the same, or have the same latest successor. */
+export async function isSamePlan(session: Session, one: Id, other: string): Promise<boolean> {
+  const latest = async (listing: Id) => (await new Listings(session).get(listing)).successor ?? idOf(listing);
+  return idOf(one) === other || (other !== "" && (await latest(one)) === (await latest(other)));
 }
 
 export function onlyPurpose(purposes: string[]): string {
@@ -102,14 +173,20 @@ export function onlyPurpose(purposes: string[]): string {
 export class Orders {
   constructor(private readonly session: Session) {}
 
-  /** Orders a licence and moves its price into escrow. To buy an asset again, pass a new `reference`. */
+  /** What `create` would order for you now, and at which price. */
+  quote(listing: Id): Promise<Quote> {
+    return loadQuote(this.session, listing);
+  }
+
+  /**
+   * Orders a licence and moves its price into escrow, at any price that was agreed with you. An old listing leads to its
+   * successor, which needs `maxPrice` if it asks more. To buy an asset again, pass a new `reference`: that renews your licence.
+   */
   async create(listing: Id, options: OrderOptions = {}): Promise<Order> {
     const reference = options.reference || (await defaultReference(this.session, listing));
-    const order =
-      (await this.byReference(reference)) ??
-      (await this.place(await new Listings(this.session).get(listing), reference, options));
+    const order = (await this.byReference(reference)) ?? (await this.place(listing, reference, options));
     check(
-      order.listing === idOf(listing) || !options.reference,
+      !options.reference || (await isSamePlan(this.session, listing, order.listing)),
       "REFERENCE_USED",
       `"${reference}" belongs to order ${order.id} of another listing`,
     );
@@ -175,6 +252,24 @@ export class Orders {
     return this.step(order, { settle_order: { order: idOf(order) } });
   }
 
+  /** Gives back all or a part of a settled order's price from your own balance. The licence runs on. */
+  async refund(order: Id, { money, reason, reference }: RefundOptions = {}): Promise<Order> {
+    await this.session.requireEditions("refunds");
+    const before = await this.get(order);
+    const { id, status, refunded, refundable } = before;
+    check(status === "SETTLED", "ORDER_STATUS", `order ${id} is not settled; orders.cancel refunds an undelivered one`);
+    if (money === undefined && refunded && !refundable?.minor) return before;
+    const sum = (await this.session.optionalMoney(money)) ?? refundable;
+    check(sum?.minor, "BAD_AMOUNT", `a refund must be above zero, and order ${id} has ${refundable ?? "nothing"} left`);
+    const chosen = reference ?? `refund-${id}-${money === undefined ? "rest" : sum.minor}`;
+    const refund_order = { reference: chosen, order: id, money: sum.toJSON(), reason };
+    const outcome = await this.session.send({ refund_order }).catch((error) => {
+      if (firstUse(error) !== id) throw error;
+      return (error as SanquanError).outcome;
+    });
+    return this.load(id, outcome);
+  }
+
   /** The open and disputed deposits that you may see, or only the `ripe` ones. */
   async deposits({ ripe, asset, limit }: { ripe?: boolean; asset?: string; limit?: number } = {}): Promise<Deposit[]> {
     const found = await this.session.list<RawDeposit>(
@@ -199,20 +294,10 @@ export class Orders {
     return voucher;
   }
 
-  private async place(listing: Listing, reference: string, options: OrderOptions): Promise<Order> {
-    await checkPrice(this.session, listing.orderPrice, options.maxPrice);
-    check(
-      !listing.sealedOnly,
-      "SEALING_REQUIRED",
-      `the seller delivers only sealed, and this package cannot open a copy; run \`sanquan buy ${listing.id} -o FILE\``,
-    );
-    const operation = orderOperation(listing.raw, {
-      reference,
-      purpose: options.purpose || onlyPurpose(listing.purposes),
-      nowMs: await this.session.client.ledgerTime(),
-      deliverWithinMs: durationMs(options.deliverWithin ?? "1h"),
-    });
-    return this.load(await this.session.send(operation).then(subjectOf, firstUse));
+  private async place(listing: Id, reference: string, options: OrderOptions): Promise<Order> {
+    const quote = await this.quote(listing);
+    await checkQuote(this.session, quote, options.maxPrice);
+    return this.load(await placeOrder(this.session, quote, { ...options, reference }));
   }
 
   private async step(order: Id, operation: Operation): Promise<Order> {
@@ -226,7 +311,7 @@ export class Orders {
   }
 
   private async read(raw: RawOrder): Promise<Order> {
-    const { order, deposit, remedies = [] } = raw;
+    const { order, deposit, holding, remedies = [] } = raw;
     const price = await this.session.optionalMoney(order.price);
     const paid: Record<string, Money> = {};
     for (const { organisation, amount } of (deposit ?? order).paid) {
@@ -254,6 +339,12 @@ export class Orders {
       deposit: deposit && (await readDeposit(this.session, deposit)),
       complaint: readComplaint(raw),
       remedies: remedies.map(({ kind }) => kind),
+      edition: holding?.edition || undefined,
+      renews: holding?.renews || undefined,
+      begins: optionalTimeOf(holding?.begins_ms),
+      renewedBy: holding?.renewed_by || undefined,
+      refunded: await this.session.optionalMoney(raw.refund?.refunded),
+      refundable: await this.session.optionalMoney(raw.refundable?.currency ? raw.refundable : undefined),
       raw,
     };
   }

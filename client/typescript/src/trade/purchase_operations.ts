@@ -11,10 +11,18 @@ export function orderPrice<Sum extends Money>(price?: Sum, firstFee?: Sum): Sum 
   return { ...price, amount: String(BigInt(price.amount ?? 0) + BigInt(firstFee.amount ?? 0)) };
 }
 
-/** Orders a listing at its own price. `nowMs` is the ledger's time. */
+/** Orders a listing at its own price, or at the `agreed` one. `nowMs` is the ledger's time. */
 export function orderOperation(
   listing: { id: string; terms: { price?: Money }; acceptance_ms_max?: string; about?: { first_fee?: Money } },
-  terms: { reference: string; purpose: string; nowMs: number; deliverWithinMs: number },
+  terms: {
+    reference: string;
+    purpose: string;
+    nowMs: number;
+    deliverWithinMs: number;
+    agreed?: { negotiation: string; price?: Money };
+    /** The order whose licence this one continues. */
+    renews?: string;
+  },
 ): Operation {
   const deliverBy = terms.nowMs + terms.deliverWithinMs;
   const acceptanceMs = Math.min(ACCEPTANCE_MS, Number(listing.acceptance_ms_max) || ACCEPTANCE_MS);
@@ -22,12 +30,19 @@ export function orderOperation(
     place_order: {
       client_reference: terms.reference,
       listing: listing.id,
-      price: orderPrice(listing.terms.price, listing.about?.first_fee),
+      price: orderPrice((terms.agreed ?? listing.terms).price, listing.about?.first_fee),
       purpose: terms.purpose,
       delivery_deadline_ms: String(deliverBy),
       acceptance_deadline_ms: String(deliverBy + acceptanceMs),
+      ...(terms.agreed && { negotiation: terms.agreed.negotiation }),
+      ...(terms.renews && { renews: terms.renews }),
     },
   };
+}
+
+/** The reference under which every program renews an order. Each cancelled renewal uses up one `attempt`. */
+export function renewalReference(order: string, attempt = 1): string {
+  return attempt === 1 ? `renew-${order}` : `renew-${order}-${attempt}`;
 }
 
 /** The steps that a delivered order still lacks. `received` is the fingerprint that the buyer has checked. */

@@ -1,5 +1,5 @@
 // The operations by which a sole owner sells a file. The node says which step is ready, and we write its operation ourselves.
-import type { Money, Stage } from "../generated/wire.js";
+import type { Money, Plan, Stage } from "../generated/wire.js";
 import type { Operation } from "../transaction.js";
 import type { RawSale } from "./assets.js";
 import { OPERATING_ACTIONS } from "./rights.js";
@@ -14,10 +14,12 @@ interface Terms {
 }
 
 interface Offer extends Terms {
-  price: Money;
+  /** Absent for a free trial. */
+  price?: Money;
   exchange: string;
   purposes?: string[];
   sealedOnly?: boolean;
+  plan?: Plan;
 }
 
 const DAY_MS = 86_400_000;
@@ -69,7 +71,8 @@ export function stageOperation(
 }
 
 /** A listing for a year, or for as long as the grant allows. */
-export function offerOperation(way: Way, { seller, termMs, price, exchange, purposes, sealedOnly }: Offer): Operation {
+export function offerOperation(way: Way, offer: Offer): Operation {
+  const { seller, termMs, price, exchange, purposes, sealedOnly, plan } = offer;
   const now = Number(way.stamp.time_ms);
   const spare = Math.max(Number(way.grant_until_ms) - now - termMs, 0);
   const offerMs = Math.min(OFFER_MS, spare - Math.min(Math.floor(spare / 2), SETTLING_MS));
@@ -79,7 +82,7 @@ export function offerOperation(way: Way, { seller, termMs, price, exchange, purp
       reference: `sell/${way.code}/${way.last_listing?.id ?? ""}`,
       asset: way.code,
       grant: way.grant,
-      mode: "TRADE_MODE",
+      mode: price ? "TRADE_MODE" : "AUTHORISE_MODE",
       price,
       licence_term_ms: String(termMs),
       valid_until_ms: String(now + offerMs),
@@ -87,7 +90,8 @@ export function offerOperation(way: Way, { seller, termMs, price, exchange, purp
       purposes,
       exchange,
       ...(sealedOnly && { sealed_only: true }),
-      split: [{ part: "OWNER", organisation: seller, basis_points: 10_000 }],
+      ...(plan && { plan }),
+      split: price ? [{ part: "OWNER", organisation: seller, basis_points: 10_000 }] : [],
     },
   };
 }

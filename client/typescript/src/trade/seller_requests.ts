@@ -15,6 +15,8 @@ export type Source = {
   grant?: string;
   use?: string;
   isOwner?: boolean;
+  /** Asks for this edition instead of what the order delivered. */
+  edition?: number;
 };
 
 export interface SellerRequest {
@@ -166,8 +168,8 @@ export class SellerRequests {
   }
 
   private async fileRequest(range: string, more?: Query): Promise<SellerRequest> {
-    const [{ chain, signer }, { seller, asset, order, grant, use, isOwner }] = [this.link, this.source];
-    const target = targetOf({ path: `/v1/files/${segment(asset)}`, query: { order, grant, use, ...more } });
+    const [{ chain, signer }, { seller, asset, order, grant, use, isOwner, edition }] = [this.link, this.source];
+    const target = targetOf({ path: `/v1/files/${segment(asset)}`, query: { order, grant, use, edition, ...more } });
     const [request, timeMs] = [this.request(target), Date.now() + this.clockOffsetMs];
     if (range) request.headers.Range = range;
     if (signer && (order || grant || isOwner))

@@ -19,13 +19,15 @@ type Result = { code: string; en?: string; zh?: string; facts?: Fact[]; would_pa
 export type Plea = { reason: string; evidence?: string };
 
 export const PATIENCE_MS = 30_000;
+const FIRST_EDITION_RULES = 4;
+const chainsWithEditions = new WeakSet<Chain>();
 const knownPlaces = new WeakMap<Chain, Map<string, number>>();
 
 export function hasCode(error: unknown, ...codes: string[]): error is SanquanError {
   return error instanceof SanquanError && codes.includes(error.code);
 }
 
-export function textsIn(facts: Fact[] = []): Record<string, string> {
+export function textsIn(facts: Pick<Fact, "name" | "value">[] = []): Record<string, string> {
   return Object.fromEntries(facts.map(({ name, value }) => [name, value]));
 }
 
@@ -46,8 +48,29 @@ export class Session {
     return { reason, evidence: evidence ?? hexDigest(contentHash(this.client.chain), utf8(reason)) };
   }
 
+  /** Whether the ledger's rules know editions, plans, renewals and refunds. A ledger never returns to earlier rules. */
+  async hasEditions(): Promise<boolean> {
+    if (chainsWithEditions.has(this.client.chain)) return true;
+    const { rules = 1 } = await this.get<{ rules?: number | string }>("/v1/status");
+    if (Number(rules) >= FIRST_EDITION_RULES) chainsWithEditions.add(this.client.chain);
+    return chainsWithEditions.has(this.client.chain);
+  }
+
+  /** `what` is a plural, such as "refunds". */
+  async requireEditions(what: string): Promise<void> {
+    const advice = `${what} need rules version ${FIRST_EDITION_RULES}; \`sanquan status\` shows this ledger's version`;
+    check(await this.hasEditions(), "UNSUPPORTED", advice);
+  }
+
   send(...operations: Operation[]): Promise<Outcome> {
     return this.client.send(operations, { wait: "final" });
+  }
+
+  /** The refusal that the operation would get now, without leaving it on the ledger. */
+  async wouldRefuse(operation: Operation): Promise<SanquanError | undefined> {
+    const transaction = await this.client.build([operation]);
+    const { accepted, receipt } = await this.client.dryRun(transaction);
+    return accepted ? undefined : this.refusal({ id: transaction.id, accepted, receipt } as Outcome);
   }
 
   async file(path: string, query?: Query): Promise<Uint8Array> {

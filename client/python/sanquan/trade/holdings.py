@@ -1,0 +1,104 @@
+"""`client.holdings`: a customer's licences and packages for one asset, taken together."""
+
+import builtins
+from dataclasses import dataclass, field
+from datetime import datetime
+
+from ..codec import Json
+from .session import Session, collect, segment
+from .values import text_of, time_of
+
+
+@dataclass(frozen=True)
+class HeldLicence:
+    """A licence that the owners gave directly has no `order` and no `listing`. `plan` is the plan's name, or empty."""
+
+    grant: str
+    order: str | None
+    listing: str | None
+    plan: str
+    start: datetime
+    until: datetime
+    uses_left: int | None
+
+
+@dataclass(frozen=True)
+class Holding:
+    """`until` is when the last licence ends, and `uses_left` counts all running packages together.
+
+    `renews` is the order that a renewal would continue, and `listing` is that order's listing or its successor.
+    """
+
+    asset: str
+    title: str
+    running: bool
+    until: datetime
+    uses_left: int | None
+    subscription: bool
+    renews: str | None = field(repr=False)
+    listing: str | None = field(repr=False)
+    licences: tuple[HeldLicence, ...] = field(repr=False)  # oldest first, with those that have ended
+    raw: Json = field(repr=False, compare=False)
+
+
+@dataclass(frozen=True)
+class Customer:
+    """The holder of a running licence."""
+
+    holder: str
+    until: datetime
+    order: str | None
+    listing: str | None
+
+
+def _uses_left(raw: Json) -> int | None:
+    return int(raw["uses_left"]) if "uses_left" in raw else None
+
+
+def _read_licence(raw: Json) -> HeldLicence:
+    return HeldLicence(raw["grant"], raw.get("order") or None, raw.get("listing") or None, raw.get("plan", {}).get("name", ""),
+                       time_of(raw["from_ms"]), time_of(raw["until_ms"]), _uses_left(raw))
+
+
+class AsyncHoldings:
+    def __init__(self, session: Session) -> None:
+        self._session, self._client = session, session.client
+
+    async def list(self, *, asset: str | None = None, limit: int | None = None) -> list[Holding]:
+        """What this organisation has licences for, whether they run or have ended."""
+        await self._session.require_editions("holdings")
+        return await collect(self._client.items("/v1/holdings", asset=asset), self._read, limit)
+
+    async def get(self, asset: str) -> Holding | None:
+        """None if you never had a licence for the asset."""
+        return next((holding for holding in await self.list(asset=asset) if holding.asset == asset), None)
+
+    async def customers(self, asset: str, *, limit: int | None = None) -> builtins.list[Customer]:
+        """Who has a running licence for an asset that you own or sell."""
+        async def read(raw: Json) -> Customer:
+            return Customer(raw["holder"], time_of(raw["until_ms"]), raw.get("order") or None, raw.get("listing") or None)
+
+        await self._session.require_editions("lists of customers")
+        return await collect(self._client.items(f"/v1/assets/{segment(asset)}/customers"), read, limit)
+
+    async def _read(self, raw: Json) -> Holding:
+        return Holding(asset=raw["asset"], title=text_of(raw.get("title"), self._session.language), running=raw["running"],
+                       until=time_of(raw["until_ms"]), uses_left=_uses_left(raw), subscription=raw["subscription"],
+                       renews=raw.get("renews") or None, listing=raw.get("listing") or None,
+                       licences=tuple(map(_read_licence, raw["licences"])), raw=raw)
+
+
+async def optional_holding(session: Session, asset: str) -> Holding | None:
+    """None also under rules that know no holdings, where every licence stands alone."""
+    return await AsyncHoldings(session).get(asset) if await session.has_editions() else None
+
+
+async def running_licences(session: Session, asset: str) -> list[HeldLicence]:
+    """Oldest first."""
+    if not await session.has_editions():
+        return []
+    answer = await session.client.get("/v1/holdings", asset=asset)
+    # A licence that was settled a moment ago has begun, even if our clock is slow.
+    now = time_of(str(max(await session.now_ms(), int(answer["stamp"]["time_ms"]))))
+    licences = (_read_licence(raw) for holding in answer["holdings"] if holding["asset"] == asset for raw in holding["licences"])
+    return [licence for licence in licences if licence.start <= now < licence.until]

@@ -1,0 +1,144 @@
+// `client.holdings`: a customer's licences and packages for one asset, taken together.
+import type * as decoded from "../generated/decoded.js";
+import type { Session } from "./session.js";
+import { segment, timeOf } from "./values.js";
+
+type RawLicence = {
+  grant: string;
+  order?: string;
+  listing?: string;
+  plan?: decoded.Plan;
+  from_ms: string;
+  until_ms: string;
+  uses_left?: string;
+};
+
+export type RawHolding = {
+  asset: string;
+  title?: decoded.Text;
+  until_ms: string;
+  running: boolean;
+  uses_left?: string;
+  renews?: string;
+  listing?: string;
+  subscription: boolean;
+  licences: RawLicence[];
+};
+
+type RawCustomer = { holder: string; until_ms: string; order?: string; listing?: string };
+
+export interface HeldLicence {
+  grant: string;
+  /** A licence that the owners gave directly has no order and no listing. */
+  order?: string;
+  listing?: string;
+  /** The plan's name, or empty. */
+  plan: string;
+  start: Date;
+  until: Date;
+  usesLeft?: number;
+}
+
+export interface Holding {
+  asset: string;
+  title: string;
+  running: boolean;
+  /** When the last licence ends. */
+  until: Date;
+  /** Of all running packages together. */
+  usesLeft?: number;
+  subscription: boolean;
+  /** The order that a renewal would continue. */
+  renews?: string;
+  /** That order's listing, or its successor. */
+  listing?: string;
+  /** Oldest first, with those that have ended. */
+  licences: HeldLicence[];
+  raw: RawHolding;
+}
+
+/** The holder of a running licence. */
+export interface Customer {
+  holder: string;
+  until: Date;
+  order?: string;
+  listing?: string;
+}
+
+function optionalCount(count?: string): number | undefined {
+  return count === undefined ? undefined : Number(count);
+}
+
+function readLicence({ grant, order, listing, plan, from_ms, until_ms, uses_left }: RawLicence): HeldLicence {
+  return {
+    grant,
+    order: order || undefined,
+    listing: listing || undefined,
+    plan: plan?.name ?? "",
+    start: timeOf(from_ms),
+    until: timeOf(until_ms),
+    usesLeft: optionalCount(uses_left),
+  };
+}
+
+export class Holdings {
+  constructor(private readonly session: Session) {}
+
+  /** What this organisation has licences for, whether they run or have ended. */
+  async list({ asset, limit }: { asset?: string; limit?: number } = {}): Promise<Holding[]> {
+    await this.session.requireEditions("holdings");
+    const found = await this.session.list<RawHolding>("/v1/holdings", "holdings", { asset }, limit);
+    return found.map((raw) => ({
+      asset: raw.asset,
+      title: this.session.text(raw.title),
+      running: raw.running,
+      until: timeOf(raw.until_ms),
+      usesLeft: optionalCount(raw.uses_left),
+      subscription: raw.subscription,
+      renews: raw.renews || undefined,
+      listing: raw.listing || undefined,
+      licences: raw.licences.map(readLicence),
+      raw,
+    }));
+  }
+
+  /** Undefined if you never had a licence for the asset. */
+  async get(asset: string): Promise<Holding | undefined> {
+    return (await this.list({ asset })).find((holding) => holding.asset === asset && holding.licences.length > 0);
+  }
+
+  /** Who has a running licence for an asset that you own or sell. */
+  async customers(asset: string, { limit }: { limit?: number } = {}): Promise<Customer[]> {
+    await this.session.requireEditions("lists of customers");
+    const found = await this.session.list<RawCustomer>(
+      `/v1/assets/${segment(asset)}/customers`,
+      "customers",
+      {},
+      limit,
+    );
+    return found.map(({ holder, until_ms, order, listing }) => ({
+      holder,
+      until: timeOf(until_ms),
+      order: order || undefined,
+      listing: listing || undefined,
+    }));
+  }
+}
+
+/** Undefined also under rules that know no holdings, where every licence stands alone. */
+export async function optionalHolding(session: Session, asset: string): Promise<Holding | undefined> {
+  return (await session.hasEditions()) ? new Holdings(session).get(asset) : undefined;
+}
+
+/** Oldest first. */
+export async function runningLicences(session: Session, asset: string): Promise<HeldLicence[]> {
+  if (!(await session.hasEditions())) return [];
+  const { holdings, stamp } = await session.get<{ holdings: RawHolding[]; stamp: { time_ms: string } }>(
+    "/v1/holdings",
+    { asset },
+  );
+  // A licence that was settled a moment ago has begun, even if our clock is slow.
+  const now = Math.max(await session.client.ledgerTime(), Number(stamp.time_ms));
+  const licences = holdings.filter((one) => one.asset === asset).flatMap((one) => one.licences.map(readLicence));
+  return licences.filter(({ start, until }) => start.getTime() <= now && now < until.getTime());
+}
