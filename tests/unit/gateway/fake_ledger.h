@@ -83,6 +83,8 @@ class FakeLedger final : public LedgerService {
         }
     }
     MapView& view() { return *view_; }
+    // Set it before anybody reads.
+    void set_state_time(TimeMs time) { state_time_ = time; }
     // From now on a block changes the state after each look at it and after each range that is read. A state that lies
     // more than `held` blocks back can only be read key by key, as one that StateStore has folded.
     void change_while_read(std::uint64_t held, std::function<void(MapView&, Height)> change) {
@@ -227,7 +229,7 @@ class FakeLedger final : public LedgerService {
         const std::lock_guard lock(mutex_);
         StateSnapshot snapshot;
         snapshot.height = Height{state_height_};
-        snapshot.time = TimeMs{1'000};
+        snapshot.time = state_time_;
         snapshot.root.octets[0] = static_cast<std::uint8_t>(8 + state_height_);
         snapshot.view = view_;
         snapshot.scan = [this, view = view_, at = state_height_](ByteView prefix, ByteView cursor,
@@ -392,6 +394,7 @@ class FakeLedger final : public LedgerService {
     Chain chain_;
     mutable std::shared_ptr<MapView> view_ = std::make_shared<MapView>();
     mutable std::uint64_t state_height_ = 1;
+    TimeMs state_time_{1'000};
     std::uint64_t held_states_ = 0;
     std::function<void(MapView&, Height)> change_;
     Code refusal_ = Code::kOk;

@@ -157,6 +157,16 @@ class KeptLedger final : public LedgerService {
     std::vector<Step> steps_;
 };
 
+inline Answer answer_of(const Router& router, Call call) {
+    const Route* route = router.find(call).value();
+    const auto answer = std::make_shared<std::promise<Answer>>();
+    auto awaited = answer->get_future();
+    route->handler(std::move(call),
+                   [answer](Answer given) { answer->set_value(std::move(given)); });
+    REQUIRE(awaited.wait_for(std::chrono::minutes(1)) == std::future_status::ready);
+    return awaited.get();
+}
+
 class RoutedLedger {
   public:
     KeptLedger& ledger() { return ledger_; }
@@ -169,13 +179,7 @@ class RoutedLedger {
         if (!who.empty()) {
             call.certificate_key = testing::key_of(who).public_key();
         }
-        const Route* route = router_->find(call).value();
-        const auto answer = std::make_shared<std::promise<Answer>>();
-        auto awaited = answer->get_future();
-        route->handler(std::move(call),
-                       [answer](Answer given) { answer->set_value(std::move(given)); });
-        REQUIRE(awaited.wait_for(std::chrono::minutes(1)) == std::future_status::ready);
-        return awaited.get();
+        return answer_of(*router_, std::move(call));
     }
     // Asks again while an index is being built, and requires a success.
     std::string text(const std::string& who, const std::string& target) {

@@ -1,0 +1,101 @@
+// Goal: the API shows editions, plans, holdings and refunds as the rules made them, and only to those who may see them.
+// Method: subscriptions.table plays operations in a world, and asks the routes about a copy of its state.
+#include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+#include <boost/json/value.hpp>
+#include <fstream>
+#include <sstream>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "ledger/model/delivery_keys.h"
+#include "tests/unit/contracts/script.h"
+#include "tests/unit/gateway/kept_ledger.h"
+
+namespace sanquan::node {
+namespace {
+
+using contracts::testing::World;
+
+// `who` is an organisation, "ORGANISATION.server" for its delivery key, or "-" for a stranger.
+void sign_in(const std::string& who, FakeLedger& ledger, Call& call) {
+    if (who == "-") {
+        return;
+    }
+    const SigningKey key = testing::key_of(who);
+    const std::string organisation = who.substr(0, who.find('.'));
+    ledger.add_member(organisation, key);
+    if (organisation != who) {
+        auto& entries = ledger.view().entries;
+        entries[keys::delivery_key(key.id().view())] =
+            entries.extract(keys::key(key.id().view())).mapped();
+    }
+    call.certificate_key = key.public_key();
+}
+
+Answer answer_in(const World& world, const std::string& who, const std::string& target) {
+    FakeLedger ledger;
+    ledger.set_state_time(world.time());
+    for (const auto& [key, value] : world.state().writes()) {
+        if (value) {
+            ledger.view().entries[key] = *value;
+        }
+    }
+    Call call;
+    call.method = "GET";
+    call.received = world.time();
+    REQUIRE(parse_target(target, call));
+    sign_in(who, ledger, call);
+    AdmissionGate gate{{10, 10, 10, 1e9, 1e9}};
+    return answer_of(*make_router(ledger, gate, GatewayConfig()).value(), std::move(call));
+}
+
+// The value at a JSON pointer; "absent" if there is none.
+std::string text_at(const boost::json::value& document, const std::string& pointer) {
+    boost::json::error_code error;
+    const boost::json::value* found = document.find_pointer(pointer, error);
+    if (found == nullptr) {
+        return "absent";
+    }
+    return found->is_string() ? std::string(found->as_string()) : boost::json::serialize(*found);
+}
+
+// In the pointer, one "/*" stands for every item of a list; "none" says that the list is empty.
+std::string texts_at(const boost::json::value& document, const std::string& pointer) {
+    const auto star = pointer.find("/*");
+    if (star == std::string::npos) {
+        return text_at(document, pointer);
+    }
+    boost::json::error_code error;
+    const boost::json::value* list = document.find_pointer(pointer.substr(0, star), error);
+    if (list == nullptr) {
+        return "absent";
+    }
+    std::string texts;
+    for (const auto& item : list->as_array()) {
+        texts += "," + text_at(item, pointer.substr(star + 2));
+    }
+    return texts.empty() ? "none" : texts.substr(1);
+}
+
+std::string ask_route(const World& world, const std::vector<std::string>& arguments) {
+    const Answer answer = answer_in(world, arguments.at(0), arguments.at(1));
+    if (answer.status != 200) {
+        return text_at(boost::json::parse(answer.body), "/code");
+    }
+    return arguments.size() == 2 ? "OK" : texts_at(boost::json::parse(answer.body), arguments[2]);
+}
+
+TEST_CASE("the routes of subscriptions answer as their table says", "[gateway][editions]") {
+    contracts::testing::Vocabulary words;
+    words.questions["get"] = ask_route;
+    words.functions["get"] = ask_route;
+    const std::ifstream table(SANQUAN_SOURCE_DIR "/tests/unit/gateway/subscriptions.table");
+    std::ostringstream lines;
+    lines << table.rdbuf();
+    CHECK_FALSE(run_text("subscriptions.table", lines.str(), words).empty());
+}
+
+}  // namespace
+}  // namespace sanquan::node
