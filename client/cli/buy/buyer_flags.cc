@@ -5,6 +5,8 @@
 #include <string_view>
 #include <utility>
 
+#include "client/support/money_text.h"
+#include "client/support/shell_word.h"
 #include "ledger/base/number.h"
 #include "ledger/display/time_text.h"
 
@@ -56,7 +58,8 @@ void add_duration_flag(Subcommand& command, const std::string& name, const std::
 void add_file_flags(Subcommand& command, const Context& context, FileFlags& flags,
                     trade::ReceiveOptions& options, std::string& purpose) {
     command.add_options({
-        {"-o,--out", &options.out, "Where to save the file", "文件保存位置", mandatory()},
+        {"-o,--out", &options.out, "Where to save the file, or a folder for a series' editions",
+         "文件保存位置；系列的各版次可存入目录", mandatory()},
         {"--as", &flags.as, "Your organisation (alias or id)", "本方机构（别名或编号）",
          mandatory()},
         {"--purpose", &purpose, "What you will use the data for", "数据的用途"},
@@ -77,6 +80,35 @@ void add_file_flags(Subcommand& command, const Context& context, FileFlags& flag
         command, "--limit-rate",
         context.say("Bytes per second at most, such as 500K", "每秒最多接收的字节数，如 500K"),
         options.bytes_per_second_max);
+}
+
+void add_order_flags(Subcommand& command, const Context& context, trade::PurchaseOptions& options) {
+    add_duration_flag(
+        command, "--deliver-within",
+        context.say("Without a delivery in this time, you can have your money back (default: 1h)",
+                    "交付期限，逾期未交付可取回价款（默认 1h）"),
+        options.deliver_within);
+    add_duration_flag(
+        command, "--accept-within",
+        context.say("Your time to accept or complain (default: 7d, or what the listing allows)",
+                    "验收或投诉的期限（默认 7d，且不超过挂牌的规定）"),
+        options.accept_within);
+    command.add_options({{"--order-anyway", &options.order_anyway,
+                          "Order even if the file cannot be downloaded or saved now",
+                          "即使目前无法下载或保存文件，也照常下单"}});
+}
+
+std::string money_flag_text(const Context& context, const wire::Money& money) {
+    // Without a decimal point, the flag takes minor units.
+    std::string text = decimal_text(trade::amount_of(money).to_string(),
+                                    context.directory().exponent(money.currency()).value_or(0));
+    std::erase(text, ',');
+    return text + ':' + (money.currency().empty() ? "CNY" : money.currency());
+}
+
+std::string program_words(const Context& context) {
+    return "sanquan" +
+           flag_with("profile", context.profile_dir == "." ? "" : context.profile_dir.string());
 }
 
 Result<std::optional<TypedMoney>> parse_money_flag(const Context& context,

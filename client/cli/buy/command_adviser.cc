@@ -2,6 +2,8 @@
 
 #include <iostream>
 
+#include "client/cli/buy/buyer_flags.h"
+#include "client/cli/buy/holding_text.h"
 #include "client/cli/buy/offer_text.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/receipt_text.h"
@@ -24,6 +26,27 @@ std::string unclosed_meter_advice(const Context& context, const trade::ObstacleF
         "back the rest alone:{2}",
         "计量账户 {0} 已终止，但卖方尚未将其关闭。{1} 之后，本方可自行取回余款：{2}", facts.meter,
         time_text(facts.time, context.zone), close_command(context, facts.meter, as));
+}
+
+std::string no_licence_advice(const Context& context, const trade::ObstacleFacts& facts) {
+    return context.say(
+        "{0} cannot be downloaded; `sanquan market search` finds a licence to buy. If an "
+        "office revoked yours, `sanquan waiting` shows how to appeal",
+        "无法下载 {0}；可用 `sanquan market search` "
+        "查找在售的许可。许可被主管部门撤销的，可用 `sanquan waiting` 查看如何申诉",
+        facts.subject);
+}
+
+std::string used_up_advice(const Context& context, const trade::ObstacleFacts& facts,
+                           const std::string& as) {
+    return context.say(
+        "the licence of order {0} allows no more calls. To buy another, add --reference "
+        "after-{0} and a --limit that covers it, or renew:\n    {1}",
+        "订单 {0} 的许可已不能继续调用。如需再次购买，请加上 --reference "
+        "after-{0} 并指定足够的 --limit，或者续订：\n    {1}",
+        facts.subject,
+        renew_command(context, as, *facts.offer, /*names_plan=*/false,
+                      /*names_price=*/false));
 }
 
 }  // namespace
@@ -68,8 +91,9 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
                                 "另一挂牌的订单 {0} 已使用该编号；请更换 --reference",
                                 facts.subject);
         case trade::BuyObstacle::kOutputNotFile:
-            return context_.say("-o needs the name of a file, not a folder, a device or a pipe",
-                                "-o 须为文件名，不能是目录、设备或管道");
+            return context_.say(
+                "-o needs the name of a file, not a device or a pipe; only a series fills a folder",
+                "-o 须为文件名，不能是设备或管道；只有系列才能存入目录");
         case trade::BuyObstacle::kOutputExists:
             return context_.say("{0}; choose another -o, or add --overwrite",
                                 "{0}；请用 -o 指定其他文件名，或加上 --overwrite", facts.subject);
@@ -77,12 +101,7 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
             return context_.say("cannot write {0}; choose another --voucher",
                                 "无法写入 {0}；请更换 --voucher", facts.subject);
         case trade::BuyObstacle::kNoLicence:
-            return context_.say(
-                "{0} cannot be downloaded; `sanquan market search` finds a licence to buy. If an "
-                "office revoked yours, `sanquan waiting` shows how to appeal",
-                "无法下载 {0}；可用 `sanquan market search` "
-                "查找在售的许可。许可被主管部门撤销的，可用 `sanquan waiting` 查看如何申诉",
-                facts.subject);
+            return no_licence_advice(context_, facts);
         case trade::BuyObstacle::kUseSpent:
             return context_.say("To spend another use, delete {0} and run the command again.",
                                 "如需再消耗一次使用次数，请删除 {0} 后重新运行本命令。",
@@ -90,6 +109,13 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
         case trade::BuyObstacle::kUseKept:
             return context_.say("The same command resumes without spending another use.",
                                 "再次运行本命令可续传，不再消耗使用次数。");
+        case trade::BuyObstacle::kFolderDamaged:
+        case trade::BuyObstacle::kFolderTaken:
+        case trade::BuyObstacle::kDearer:
+        case trade::BuyObstacle::kWouldOverlap:
+        case trade::BuyObstacle::kChoosePlan:
+        case trade::BuyObstacle::kNotRenewedUnasked:
+            return holding_advice(context_, obstacle, facts, as_);
     }
     return {};
 }
@@ -147,12 +173,7 @@ std::string CommandAdviser::advise(trade::CallObstacle obstacle,
                                 "订单 {0} 未予验收；参见 `sanquan trade show {0} --as {1}`",
                                 facts.subject, id_);
         case trade::CallObstacle::kLicenceUsedUp:
-            return context_.say(
-                "the licence of order {0} allows no more calls. To buy another, add --reference "
-                "after-{0} and a --limit that covers it",
-                "订单 {0} 的许可已不能继续调用。如需再次购买，请加上 --reference "
-                "after-{0}，并指定足够的 --limit",
-                facts.subject);
+            return used_up_advice(context_, facts, as_);
         case trade::CallObstacle::kLicenceEnded:
             return context_.say(
                 "To take back the rest of the deposit:{0}\n  To buy another licence, add "
@@ -175,11 +196,8 @@ std::string CommandAdviser::explain(const trade::Sent& refused) const {
 }
 
 std::string close_command(const Context& context, const std::string& what, const std::string& as) {
-    return "\n    " +
-           visible("sanquan" +
-                   flag_with("profile",
-                             context.profile_dir == "." ? "" : context.profile_dir.string()) +
-                   " meters close " + shell_word(what) + flag_with("as", as));
+    return "\n    " + visible(program_words(context) + " meters close " + shell_word(what) +
+                              flag_with("as", as));
 }
 
 }  // namespace sanquan::cli::buy

@@ -1,39 +1,27 @@
-// `sanquan fetch`: downloads a file under a right that the user already has.
+// `sanquan fetch`: downloads a file, or a series' editions, under a right that the user already has.
+#include <cstdint>
 #include <memory>
+#include <string>
 
 #include "client/cli/buy/commands.h"
+#include "client/cli/buy/folder_dialogue.h"
+#include "client/cli/buy/holding_text.h"
 #include "client/cli/buy/purchase_text.h"
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/shell/command.h"
 #include "client/support/aliases.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
-#include "client/trade/buy/fetch.h"
+#include "client/trade/buy/edition_folder.h"
+#include "client/trade/buy/follow.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli::buy {
 namespace {
 
-struct FetchFlags : FileFlags, trade::FetchOptions {
+struct FetchFlags : FileFlags, trade::FollowOptions {
     std::string pay_text;
-};
-
-class FetchDialogue final : public trade::FetchListener {
-  public:
-    FetchDialogue(const Context& context, const FetchFlags& flags)
-        : context_(context), flags_(flags) {}
-
-    Status confirm_use(const wire::RecordUse& use) override {
-        tell(context_,
-             context_.say("This download spends one use of licence {0} ({1}).",
-                          "本次下载消耗许可 {0} 的一次使用次数（{1}）。", visible(use.grant()),
-                          trade::price_words(context_, use.paid())));
-        return confirm(context_, flags_, context_.say("Go on?", "是否继续？"));
-    }
-
-  private:
-    const Context& context_;
-    const FetchFlags& flags_;
+    std::string renew_text;
 };
 
 std::string unaccepted_advice(Context& context, const FetchFlags& flags,
@@ -49,13 +37,8 @@ std::string unaccepted_advice(Context& context, const FetchFlags& flags,
         flag_with("as", flags.as));
 }
 
-Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
-    SANQUAN_TRY_ASSIGN(flags.max_price, parse_money_flag(context, flags.max_price_text));
-    SANQUAN_TRY_ASSIGN(flags.pay, parse_money_flag(context, flags.pay_text));
-    if (!flags.from.empty()) {
-        SANQUAN_TRY_ASSIGN(flags.from, organisation_named(context, flags.from));
-    }
-    FetchDialogue dialogue(context, flags);
+Status fetch_file(Context& context, const FetchFlags& flags, trade::Buyer& buyer) {
+    FolderDialogue dialogue(context, buyer, flags);
     const trade::FetchReport report = trade::fetch(buyer, flags, dialogue);
     const std::string advice =
         report.unaccepted ? unaccepted_advice(context, flags, *report.unaccepted) : "";
@@ -68,17 +51,61 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     if (!report.outcome) {
         return advice.empty() ? report.outcome : trade::with_advice(report.outcome.error(), advice);
     }
-    show(context,
-         {{"asset", report.what.asset},
-          {"seller", report.what.seller},
-          {"order", report.what.order},
-          {"grant", report.what.grant},
-          {"use", report.what.use},
-          {"file", flags.out.string()},
-          {"bytes", output_size(flags)},
-          {"content", to_hex(report.content)}},
-         output_line(context, flags) + advice);
+    boost::json::object result{
+        {"asset", report.what.asset},      {"seller", report.what.seller},
+        {"order", report.what.order},      {"grant", report.what.grant},
+        {"use", report.what.use},          {"file", flags.out.string()},
+        {"bytes", output_size(flags.out)}, {"content", to_hex(report.content)}};
+    std::string text = output_line(context, flags.out);
+    if (report.edition != 0) {
+        result["edition"] = report.edition;
+        text += context.say("It is edition {0}.\n", "该文件为第 {0} 版。\n", report.edition);
+    }
+    show(context, result, text + advice);
     return {};
+}
+
+Status fetch_folder(Context& context, const FetchFlags& flags, trade::Buyer& buyer) {
+    FolderDialogue dialogue(context, buyer, flags, flags.follows);
+    SANQUAN_TRY(trade::follow_series(buyer, flags, dialogue));
+    boost::json::object result;
+    result["folder"] = flags.out.string();
+    const std::string text = dialogue.conclude(flags.out, result);
+    show(context, result, text);
+    return {};
+}
+
+Status check_output_fits(const Context& context, const FetchFlags& flags, bool is_folder) {
+    if (is_folder && flags.edition != 0) {
+        return fail(Code::kBadRequest,
+                    context.say("--edition saves one file; give -o a file's name",
+                                "--edition 只保存一个文件；请用 -o 指定文件名"));
+    }
+    if (!is_folder && (flags.follows || flags.renew_up_to)) {
+        return fail(Code::kBadRequest,
+                    context.say("--follow and --renew-up-to fill a folder; end -o with a slash",
+                                "--follow 和 --renew-up-to 须存入目录；请在 -o 的末尾加上斜杠"));
+    }
+    return {};
+}
+
+Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
+    SANQUAN_TRY_ASSIGN(flags.max_price, parse_money_flag(context, flags.max_price_text));
+    SANQUAN_TRY_ASSIGN(flags.pay, parse_money_flag(context, flags.pay_text));
+    SANQUAN_TRY_ASSIGN(flags.renew_up_to, parse_money_flag(context, flags.renew_text));
+    if (!flags.from.empty()) {
+        SANQUAN_TRY_ASSIGN(flags.from, organisation_named(context, flags.from));
+    }
+    const bool is_folder = trade::names_folder(flags.out);
+    SANQUAN_TRY(check_output_fits(context, flags, is_folder));
+    Status fetched =
+        is_folder ? fetch_folder(context, flags, buyer) : fetch_file(context, flags, buyer);
+    const Code code = fetched ? Code::kOk : fetched.error().code;
+    if (!trade::lacks_licence(code) && (code != Code::kPriceAboveLimit || !flags.renew_up_to)) {
+        return fetched;
+    }
+    const auto asset = trade::find_asset_of(buyer, flags.what);
+    return asset ? with_renewal_advice(context, buyer, flags, *asset, fetched.error()) : fetched;
 }
 
 }  // namespace
@@ -88,15 +115,26 @@ void add_fetch(Subcommand& app, Context& context) {
     auto* command = app.add_command(
         "fetch", "Download a file under your licence, as its new owner, or from the open channel",
         "凭已有许可、以新所有权人身份或从开放渠道下载文件",
-        "sanquan fetch ASSET -o rain.csv --as lake-ferry");
+        "sanquan fetch ASSET -o rain.csv --as lake-ferry\n"
+        "  sanquan fetch ASSET -o rain/ --follow --renew-up-to 300.00:CNY --as lake-ferry");
     command->add_note(
-        "A counted or paid licence spends one use per download, and none for resuming.\n\n",
-        "计次或按次付费的许可，每次下载消耗一次使用次数，续传不消耗。\n\n");
+        "A counted or paid licence spends one use per download, and none for resuming.\n"
+        "A folder gets every edition that your licence includes. Its top level holds the files to "
+        "use.\n\n",
+        "计次或按次付费的许可，每次下载消耗一次使用次数，续传不消耗。\n指定目录时，下载许可包含的全"
+        "部版次；目录顶层即为当前应使用的文件。\n\n");
     command->add_options(
         {{"what", &flags->what, "Asset code, or the id of your order, grant or listing",
           "资产编码，或本方的订单、授权、挂牌编号", mandatory()}});
     add_file_flags(*command, context, *flags, *flags, flags->purpose);
     command->add_options({
+        {"--edition", &flags->edition, "This edition (default: the newest that you may have)",
+         "指定版次（默认为本方可获得的最新版次）", from_to(1U, UINT32_MAX - 1)},
+        {"--follow", &flags->follows, "Keep running, and fetch each edition as it appears",
+         "持续运行，每有新版次即下载", not_with("--edition")},
+        {"--renew-up-to", &flags->renew_text,
+         "Renew shortly before the licence ends, if that costs at most this",
+         "许可即将届满时自动续订，每次续订不超过此金额", not_with("--edition")},
         {"--from", &flags->from, "Who serves an open file (default: its largest owner)",
          "提供开放文件的机构（默认为份额最大的所有权人）"},
         {"--pay", &flags->pay_text, "Total for one use (default: the price that the licence names)",

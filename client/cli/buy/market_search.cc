@@ -8,6 +8,7 @@
 
 #include "client/cli/buy/commands.h"
 #include "client/cli/buy/offer_text.h"
+#include "client/cli/queries/edition_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
@@ -47,7 +48,8 @@ std::string beginning_of(const std::string& text) {
 
 bool is_served(const boost::json::object& listing) {
     return member_is_true(listing, "about.has_service") &&
-           (sells_calls(listing) || member_text(listing, "about.download") == "OK");
+           (sells_calls(listing) || (member_text(listing, "about.download") == "OK" &&
+                                     member_object(listing, "about.undeliverable").empty()));
 }
 
 std::vector<std::string> listing_row(const Context& context, const boost::json::object& listing) {
@@ -72,6 +74,15 @@ std::vector<std::string> listing_row(const Context& context, const boost::json::
     std::string licence = value_text(context, "licence_term_ms", terms["licence_term_ms"]);
     for (const auto& constraint : member_objects(terms, "constraints")) {
         licence += separator + value_text(context, "constraints", constraint);
+    }
+    if (wire::Plan plan;
+        about.contains("plan") && read_record(member_object(about, "plan"), plan)) {
+        const std::string words = plan_text(context, plan);
+        licence.append(words.empty() ? "" : separator).append(words);
+    }
+    if (const std::string period = member_text(about, "series.frequency");
+        !period.empty() && member_is_true(about, "series.live")) {
+        licence.append(separator).append(frequency_text(context, period));
     }
     if (member_is_true(about, "sealed_required")) {
         licence.append(separator).append(context.say("sealed only", "仅限密封交付"));
@@ -104,9 +115,11 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
          context.say("seller", "卖方"), context.say("price", "价格"),
          context.say("licence", "许可"), context.say("description", "描述")}};
     bool can_buy = false;
+    bool are_series = true;
     std::string to_call;
     const auto take = [&](const boost::json::object& listing) {
         can_buy = can_buy || (is_served(listing) && !sells_calls(listing));
+        are_series = are_series && member_is_true(listing, "about.plan.subscription");
         if (to_call.empty() && is_served(listing) && sells_calls(listing)) {
             to_call = call_command(context, listing, flags.as.empty() ? "ORG" : flags.as);
         }
@@ -128,10 +141,11 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
         std::cout << table(context, rows) << std::flush;
     }
     if (!context.json && can_buy) {
-        std::cerr << context.say("To buy: sanquan buy {0} -o FILE{1}\n",
-                                 "购买：sanquan buy {0} -o 文件名{1}\n",
-                                 rows.size() == 2 ? rows[1][0] : context.say("LISTING", "挂牌编号"),
-                                 flag_with("as", flags.as.empty() ? "ORG" : flags.as));
+        std::cerr << context.say(
+            "To buy: sanquan buy {0} -o {2}{1}\n", "购买：sanquan buy {0} -o {2}{1}\n",
+            rows.size() == 2 ? rows[1][0] : context.say("LISTING", "挂牌编号"),
+            flag_with("as", flags.as.empty() ? "ORG" : flags.as),
+            are_series ? context.say("FOLDER/", "目录/") : context.say("FILE", "文件名"));
     }
     if (!context.json && !to_call.empty()) {
         std::cerr << context.say("To call an API: {0}\n", "调用接口：{0}\n", to_call);

@@ -3,7 +3,9 @@
 #include <optional>
 #include <string_view>
 
+#include "client/cli/buy/holding_text.h"
 #include "client/cli/queries/call_price.h"
+#include "client/cli/queries/edition_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
@@ -35,6 +37,12 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
          {"licence_term_ms", "actions", "exclusive", "purposes", "constraints"}) {
         add_member(terms, field);
     }
+    if (const std::string plan = plan_text(context, offer.plan); !plan.empty()) {
+        text += context.say("  plan: {0}\n", "  套餐: {0}\n", plan);
+    }
+    if (offer.is_series) {
+        add("series", series_text(context, member_object(offer.about, "series")));
+    }
     add("price", paint(context, 'b',
                        sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
                                                   : trade::price_words(context, offer.price)));
@@ -48,7 +56,13 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
                             "价格已含首次下载的使用费 {0}。\n",
                             trade::price_words(context, *offer.first_fee));
     }
-    return text;
+    if (offer.is_undeliverable) {
+        text += paint(context, 'y',
+                      context.say("The seller's service has reported that it cannot deliver all of "
+                                  "this offer.\n",
+                                  "卖方的交付服务已报告：该挂牌目前无法完整交付。\n"));
+    }
+    return text + changed_terms_text(context, offer) + running_licence_text(context, offer);
 }
 
 std::string calls_price_words(const Context& context, const boost::json::object& listing) {

@@ -3,6 +3,7 @@
 #include <filesystem>
 #include <system_error>
 
+#include "client/cli/buy/holding_text.h"
 #include "client/cli/queries/order_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/shell_word.h"
@@ -14,13 +15,11 @@ namespace {
 
 std::string buy_command(const Context& context, const PurchaseFlags& flags,
                         const std::string& listing, const std::string& reference) {
-    return visible(
-        "sanquan" +
-        flag_with("profile", context.profile_dir == "." ? "" : context.profile_dir.string()) +
-        " buy " + shell_word(listing) + flag_with("out", flags.out.string()) +
-        flag_with("as", flags.as) + flag_with("purpose", flags.purpose) +
-        flag_with("reference", reference) + flag_with("voucher", flags.voucher.string()) +
-        (flags.sealed ? " --sealed" : ""));
+    return visible(program_words(context) + " buy " + shell_word(listing) +
+                   flag_with("out", flags.out.string()) + flag_with("as", flags.as) +
+                   flag_with("purpose", flags.purpose) + flag_with("reference", reference) +
+                   flag_with("voucher", flags.voucher.string()) +
+                   (flags.sealed ? " --sealed" : ""));
 }
 
 std::string continuing_command(const Context& context, const PurchaseFlags& flags,
@@ -33,8 +32,8 @@ std::string continuing_command(const Context& context, const PurchaseFlags& flag
 // The earlier purchase's id makes a reference that no earlier purchase has used, and that is the same whenever it is suggested.
 std::string again_advice(const Context& context, const PurchaseFlags& flags,
                          const std::string& id) {
-    if (flags.names_order()) {
-        return {};
+    if (flags.names_order() || flags.again_advice) {
+        return flags.again_advice.value_or("");
     }
     return context.say("To buy again on purpose, name a new reference:\n    {0}",
                        "如确需再次购买，请指定新的业务编号：\n    {0}",
@@ -66,16 +65,16 @@ std::string dispute_advice(const Context& context, const PurchaseFlags& flags,
 
 }  // namespace
 
-std::uint64_t output_size(const trade::ReceiveOptions& flags) {
+std::uint64_t output_size(const std::filesystem::path& file) {
     std::error_code error;
-    const std::uint64_t size = std::filesystem::file_size(flags.out, error);
+    const std::uint64_t size = std::filesystem::file_size(file, error);
     return error ? 0 : size;
 }
 
-std::string output_line(const Context& context, const trade::ReceiveOptions& flags) {
+std::string output_line(const Context& context, const std::filesystem::path& file) {
     return context.say("{0} ({1}) has the registered fingerprint.\n",
-                       "{0}（{1}）与登记的指纹一致。\n", visible(flags.out.string()),
-                       trade::size_words(static_cast<double>(output_size(flags))));
+                       "{0}（{1}）与登记的指纹一致。\n", visible(file.string()),
+                       trade::size_words(static_cast<double>(output_size(file))));
 }
 
 std::string sealed_notice(const Context& context) {
@@ -87,6 +86,25 @@ std::string sealed_notice(const Context& context) {
         "本订单为密封交付。数据有误时，本命令将自动举证并取回价款。\n举证会将所收数据中的 16 KiB "
         "永久留在账本上。\n投诉逾期无人裁定的，价款付给卖方；对质量的投诉也是如此。\n"
         "自第 4 版规则起，本方及时提请监管方处理的，价款须待裁定。");
+}
+
+std::string subscription_notice(const Context& context) {
+    return context.say(
+        "This command accepts the newest edition once its fingerprint is right.\nThe price stays "
+        "in escrow, and the seller is paid month by month. If the editions stop, you can complain "
+        "about the rest.",
+        "最新版次的指纹核对无误后，本命令即予验收。\n价款作为预付款托管，按月付给卖方；停止更新的，"
+        "本方可就余额投诉。");
+}
+
+std::string agreeing_advice(const Context& context, const PurchaseFlags& flags,
+                            const trade::Offer& offer) {
+    const std::string command =
+        flags.must_renew
+            ? renew_command(context, flags.as, offer, /*names_plan=*/true, /*names_price=*/true)
+            : buy_command(context, flags, offer.id, flags.reference) +
+                  flag_with("max-price", money_flag_text(context, offer.price));
+    return context.say("To agree:\n    {0}", "如同意，请运行：\n    {0}", command);
 }
 
 std::string unpaid_fee_advice(const Context& context, const BuyerFlags& flags,
@@ -207,7 +225,7 @@ std::string order_advice(Context& context, const PurchaseFlags& flags, const tra
             "Order {0} is accepted, but not settled yet. To finish it later:\n    {1}",
             "订单 {0} 已验收，尚未结算。稍后可用此命令完成：\n    {1}", id, command);
     }
-    if (status == wire::COMPLAINED) {
+    if (order.is_disputed()) {
         return dispute_advice(context, flags, order);
     }
     if (status == wire::REFUNDED) {

@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstdint>
+#include <filesystem>
+#include <optional>
 #include <string>
 
 #include "client/cli/buy/buyer_flags.h"
@@ -9,15 +11,19 @@
 
 namespace sanquan::cli::buy {
 
-struct PurchaseFlags : FileFlags, trade::PurchaseOptions {};
+struct PurchaseFlags : FileFlags, trade::PurchaseOptions {
+    // Takes the place of the advice to buy again under a new reference.
+    std::optional<std::string> again_advice;
+};
 
 // The output's size in bytes, and a line that tells people about it.
-std::uint64_t output_size(const trade::ReceiveOptions& flags);
-std::string output_line(const Context& context, const trade::ReceiveOptions& flags);
+std::uint64_t output_size(const std::filesystem::path& file);
+std::string output_line(const Context& context, const std::filesystem::path& file);
 
 // What the buyer must know before the command signs anything.
 std::string acceptance_notice(const Context& context, const PurchaseFlags& flags);
 std::string sealed_notice(const Context& context);
+std::string subscription_notice(const Context& context);
 
 // Where the money is, what happens if the buyer does nothing, and the command that goes on.
 std::string order_advice(Context& context, const PurchaseFlags& flags, const trade::Order& order);
@@ -25,6 +31,10 @@ std::string order_advice(Context& context, const PurchaseFlags& flags, const tra
 // The complaint's command, its deadline, and the cost of silence.
 std::string complaint_advice(Context& context, const PurchaseFlags& flags,
                              const trade::Order& order);
+
+// The command that takes terms which are worse than the buyer expects.
+std::string agreeing_advice(const Context& context, const PurchaseFlags& flags,
+                            const trade::Offer& offer);
 
 // The command that accepts an inspected file.
 std::string acceptance_advice(const Context& context, const PurchaseFlags& flags,

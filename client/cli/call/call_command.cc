@@ -23,8 +23,10 @@
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 #include "client/support/write_file.h"
+#include "client/trade/buy/fetch.h"
 #include "client/trade/call/caller.h"
 #include "client/trade/call/deposits.h"
+#include "client/trade/call/packages.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli::call {
@@ -172,9 +174,9 @@ Status with_deposit_advice(const Context& context, const OneCallFlags& flags, tr
     return advice.empty() ? called : trade::with_advice(called.error(), advice);
 }
 
-Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
-                trade::CallRequest& request) {
-    SANQUAN_TRY_ASSIGN(const trade::Offer offer, trade::load_call_offer(buyer, flags.listing));
+Status call_offer(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
+                  const trade::Offer& offer, trade::CallRequest request) {
+    flags.listing = offer.id;
     if (flags.target.empty()) {
         show(context, offer.listing,
              listing_text(context, offer) +
@@ -186,12 +188,26 @@ Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     SANQUAN_TRY_ASSIGN(flags.limit, buy::parse_money_flag(context, flags.limit_text));
     CallDialogue dialogue(context, flags);
-    SANQUAN_TRY_ASSIGN(const auto caller, trade::Caller::open(buyer, flags, offer, dialogue));
+    SANQUAN_TRY_ASSIGN(const auto caller, open_caller(context, buyer, flags, offer, dialogue));
     auto wait = std::make_unique<Wait>("waiting for the seller's answer", "正在等待卖方应答");
     return caller->call(request, [&](const trade::CallAnswer& answer) {
         wait.reset();
         return show_answer(context, flags, request, answer);
     });
+}
+
+// A package may run out with this very call, while the next one is on the listing's successor.
+Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
+                const trade::CallRequest& request) {
+    SANQUAN_TRY_ASSIGN(const trade::Offer offer,
+                       trade::choose_call_offer(buyer, flags.listing, flags.reference));
+    Status called = call_offer(context, flags, buyer, offer, request);
+    if (called || offer.successor.empty() || !trade::lacks_licence(called.error().code)) {
+        return called;
+    }
+    const auto next = trade::choose_call_offer(buyer, offer.id, flags.reference);
+    return next && next->id != offer.id ? call_offer(context, flags, buyer, *next, request)
+                                        : called;
 }
 
 Status run_complaint(const Context& context, const OneCallFlags& flags, trade::Buyer& buyer) {
@@ -255,7 +271,7 @@ void add_call_command(Subcommand& app, Context& context) {
                        "lake-ferry\n  sanquan call LISTING forecast -d @question.json -H "
                        "'Content-Type: application/json' --as lake-ferry"));
     on_call(command, context, [&context, flags]() -> Status {
-        SANQUAN_TRY_ASSIGN(trade::CallRequest request, make_request(context, *flags));
+        SANQUAN_TRY_ASSIGN(const trade::CallRequest request, make_request(context, *flags));
         return buy::run_as_buyer(context, *flags, [&](trade::Buyer& buyer) {
             if (!flags->complaint.empty()) {
                 return run_complaint(context, *flags, buyer);

@@ -113,6 +113,20 @@ void CallDialogue::on_meter_opened(const std::string& meter, std::uint64_t calls
                                      "已开立计量账户 {0}，可调用 {1} 次。", visible(meter), calls));
 }
 
+Result<std::unique_ptr<trade::Caller>> open_caller(const Context& context, trade::Buyer& buyer,
+                                                   const CallFlags& flags,
+                                                   const trade::Offer& offer,
+                                                   CallDialogue& dialogue) {
+    auto caller = trade::Caller::open(buyer, flags, offer, dialogue);
+    if (caller || caller.error().code != Code::kPriceAboveLimit) {
+        return caller;
+    }
+    return trade::with_advice(
+        caller.error(),
+        context.say("To agree, name the new listing:\n    {0}", "如同意，请指定新的挂牌：\n    {0}",
+                    buy::call_command(context, offer.listing, flags.as)));
+}
+
 std::string deposit_advice(const Context& context, const trade::Order& order,
                            const std::string& as) {
     if (order.is_disputed()) {

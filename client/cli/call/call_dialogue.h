@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <string>
 
 #include "client/cli/buy/buyer_flags.h"
 #include "client/cli/shell/command.h"
+#include "client/trade/call/caller.h"
 #include "client/trade/call/meter_supply.h"
 
 namespace sanquan::cli::call {
@@ -37,5 +39,11 @@ class CallDialogue final : public trade::CallListener {
 // What is left of the order's deposit, and the command that complains about it; empty if there is none.
 std::string deposit_advice(const Context& context, const trade::Order& order,
                            const std::string& as);
+
+// Caller::open, which also says how to agree if the listing's successor is dearer.
+Result<std::unique_ptr<trade::Caller>> open_caller(const Context& context, trade::Buyer& buyer,
+                                                   const CallFlags& flags,
+                                                   const trade::Offer& offer,
+                                                   CallDialogue& dialogue);
 
 }  // namespace sanquan::cli::call

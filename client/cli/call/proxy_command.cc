@@ -12,6 +12,7 @@
 #include "client/support/http/loopback.h"
 #include "client/support/visible.h"
 #include "client/trade/call/caller.h"
+#include "client/trade/call/packages.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::call {
@@ -113,11 +114,13 @@ void announce_proxy(const Context& context, const ProxyFlags& flags, const trade
 }
 
 Status run_proxy(Context& context, ProxyFlags& flags, trade::Buyer& buyer) {
-    SANQUAN_TRY_ASSIGN(const trade::Offer offer, trade::load_call_offer(buyer, flags.listing));
+    SANQUAN_TRY_ASSIGN(const trade::Offer offer,
+                       trade::choose_call_offer(buyer, flags.listing, flags.reference));
+    flags.listing = offer.id;
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     SANQUAN_TRY_ASSIGN(flags.limit, buy::parse_money_flag(context, flags.limit_text));
     CallDialogue dialogue(context, flags);
-    SANQUAN_TRY_ASSIGN(const auto caller, trade::Caller::open(buyer, flags, offer, dialogue));
+    SANQUAN_TRY_ASSIGN(const auto caller, open_caller(context, buyer, flags, offer, dialogue));
     if (offer.becomes_deposit) {
         SANQUAN_TRY_ASSIGN(const auto order, trade::load_order(buyer, caller->meter()->order));
         buy::tell(context, deposit_advice(context, order, flags.as));

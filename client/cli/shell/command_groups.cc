@@ -7,9 +7,9 @@ std::vector<CommandGroup> command_groups() {
     return {
         {"For everyday use",
          "日常使用",
-         {"status", "console", "waiting", "sell",  "publish", "edition",   "offer",
-          "refund", "serve",   "buy",     "fetch", "call",    "proxy",     "meters",
-          "asset",  "right",   "market",  "trade", "trades",  "statement", "explain"}},
+         {"status", "console", "waiting", "sell",  "publish",  "edition",   "offer",  "refund",
+          "serve",  "buy",     "fetch",   "renew", "holdings", "call",      "proxy",  "meters",
+          "asset",  "right",   "market",  "trade", "trades",   "statement", "explain"}},
         {"For members",
          "成员机构",
          {"join", "org", "key", "agreement", "tender", "bid-commitment", "draft", "sign",

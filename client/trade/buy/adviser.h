@@ -4,6 +4,7 @@
 #pragma once
 
 #include <string>
+#include <vector>
 
 #include "client/trade/ledger.h"
 
@@ -28,6 +29,12 @@ enum class BuyObstacle {
     kNoLicence,          // what was asked for
     kUseSpent,           // path of the download's note
     kUseKept,
+    kFolderDamaged,      // path of its state
+    kFolderTaken,        // path
+    kDearer,             // offer, with its `earlier`
+    kWouldOverlap,       // offer
+    kChoosePlan,         // asset, plans
+    kNotRenewedUnasked,  // asset
 };
 
 enum class CallObstacle {
@@ -41,7 +48,7 @@ enum class CallObstacle {
     kNotDelivered,    // order
     kRefunded,        // order
     kNotAccepted,     // order
-    kLicenceUsedUp,   // order
+    kLicenceUsedUp,   // order, offer
     kLicenceEnded,    // order, meter
     kMeterNotClosed,  // meter, time
 };
@@ -51,6 +58,7 @@ struct ObstacleFacts {
     const Offer* offer = nullptr;
     std::string meter = {};
     TimeMs time = {};
+    const std::vector<Offer>* plans = nullptr;
 };
 
 class Adviser {

@@ -1,19 +1,15 @@
 #include "client/trade/buy/agreed_price.h"
 
 #include <boost/json/object.hpp>
-#include <cstddef>
 #include <string>
 #include <utility>
 
-#include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
+#include "client/trade/buy/holding.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::trade {
 namespace {
-
-// BOUND: a node could hand out cursors for ever.
-constexpr std::size_t kNegotiationPagesMax = 10'000;
 
 // Each negotiation leaves a reference of its buyer, so most buyers need not look through all negotiations.
 bool has_never_negotiated(Buyer& buyer) {
@@ -26,27 +22,33 @@ bool has_never_negotiated(Buyer& buyer) {
 // The record is empty if there is none. Nodes of every release answer these requests.
 Result<wire::NegotiationRecord> load_best_negotiation(Buyer& buyer, const std::string& listing) {
     wire::NegotiationRecord best;
-    std::string cursor;
-    for (std::size_t pages = 0; pages < kNegotiationPagesMax; ++pages) {
-        std::string target = "/v1/records?limit=200&key=negotiation/";
-        target.append(cursor.empty() ? "" : "&cursor=").append(client::percent_encode(cursor));
-        SANQUAN_TRY_ASSIGN(const auto page, buyer.ledger.get(target));
-        for (const auto& entry : member_objects(page, "records")) {
-            wire::NegotiationRecord one;
-            SANQUAN_TRY(read_record(member_object(entry, "record"), one));
-            const bool is_usable = one.state() == wire::FINALIZED && !one.used() &&
-                                   one.consumer() == buyer.id() && one.listing() == listing;
-            if (is_usable &&
-                (best.id().empty() || amount_of(one.price()) < amount_of(best.price()))) {
-                best = std::move(one);
-            }
-        }
-        cursor = member_text(page, "next_cursor");
-        if (cursor.empty()) {
-            return best;
+    SANQUAN_TRY_ASSIGN(const auto entries,
+                       load_all_pages(buyer, "/v1/records?limit=200&key=negotiation/", "records"));
+    for (const auto& entry : entries) {
+        wire::NegotiationRecord one;
+        SANQUAN_TRY(read_record(member_object(entry, "record"), one));
+        const bool is_usable = one.state() == wire::FINALIZED && !one.used() &&
+                               one.consumer() == buyer.id() && one.listing() == listing;
+        if (is_usable && (best.id().empty() || amount_of(one.price()) < amount_of(best.price()))) {
+            best = std::move(one);
         }
     }
-    return fail(Code::kBadAnswer, "the node's list of negotiations does not end");
+    return best;
+}
+
+// The node knows private offers too. An older node has none, and a buyer with very many orders gets no answer.
+Result<wire::NegotiationRecord> load_agreement(Buyer& buyer, const std::string& listing) {
+    wire::NegotiationRecord agreed;
+    const auto own = load_own_purchase(buyer, listing);
+    if (!own && info(own.error().code).group == CodeGroup::kOperating) {
+        return tl::unexpected(own.error());
+    }
+    if (!own || !own->agreed) {
+        return has_never_negotiated(buyer) ? agreed : load_best_negotiation(buyer, listing);
+    }
+    agreed.set_id(member_text(*own->agreed, "negotiation"));
+    SANQUAN_TRY(from_json(member_object(*own->agreed, "price"), *agreed.mutable_price()));
+    return agreed;
 }
 
 void replace_listed_price(Offer& offer, const wire::Money& agreed) {
@@ -61,10 +63,10 @@ void replace_listed_price(Offer& offer, const wire::Money& agreed) {
 }  // namespace
 
 Result<Offer> load_agreed_offer(Buyer& buyer, Offer offer) {
-    if (!offer.terms.has_price() || has_never_negotiated(buyer)) {
+    if (!offer.terms.has_price() || offer.listed_price) {
         return offer;
     }
-    SANQUAN_TRY_ASSIGN(const auto agreed, load_best_negotiation(buyer, offer.id));
+    SANQUAN_TRY_ASSIGN(const auto agreed, load_agreement(buyer, offer.id));
     if (agreed.id().empty()) {
         return offer;
     }

@@ -7,7 +7,7 @@
 
 namespace sanquan::trade {
 
-// The offer for a new order: at the lowest price of the buyer's concluded and unused negotiations, if it has any.
+// The offer for a new order: at the lowest price of the buyer's unused negotiations and private offers, if it has any.
 Result<Offer> load_agreed_offer(Buyer& buyer, Offer offer);
 
 // The offer at the price of an order that was placed on it.

@@ -7,6 +7,7 @@
 
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
+#include "client/trade/buy/editions.h"
 #include "client/trade/buy/offer.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -24,15 +25,23 @@ struct Access {
     Code code = Code::kOk;
     client::Download what;
     Bytes content;
+    std::uint32_t edition = 0;
 
     [[nodiscard]] bool needs_use() const { return code == Code::kAccessUseNeeded; }
 };
 
-Result<Access> load_access(Buyer& buyer, const IncomingFile& file, const std::string& question,
+// What all questions about one download share.
+struct Asking {
+    const IncomingFile* file = nullptr;  // it may have noted a use
+    std::uint32_t edition = 0;
+};
+
+Result<Access> load_access(Buyer& buyer, const Asking& asking, const std::string& question,
                            const std::string& use = {}) {
     SANQUAN_TRY_ASSIGN(
         const auto answer,
         buyer.ledger.get("/v1/access?" + question +
+                         (asking.edition == 0 ? "" : "&edition=" + std::to_string(asking.edition)) +
                          (use.empty() ? "" : "&use=" + client::percent_encode(use))));
     Access access;
     access.code = find_code(member_text(answer, "code")).value_or(Code::kBadAnswer);
@@ -41,18 +50,15 @@ Result<Access> load_access(Buyer& buyer, const IncomingFile& file, const std::st
     access.what.grant = member_text(answer, "grant");
     access.what.order = access.what.grant.empty() ? member_text(answer, "order") : "";
     access.content = from_hex(member_text(answer, "fingerprint")).value_or(Bytes());
-    const std::string noted = file.use_under(access.what.grant);
+    access.what.edition = asking.edition;
+    access.edition = static_cast<std::uint32_t>(member_number(answer, "edition"));
+    const std::string noted =
+        asking.file == nullptr ? std::string() : asking.file->use_under(access.what.grant);
     if (access.code != Code::kOk && use.empty() && !noted.empty()) {
-        return load_access(buyer, file, question, noted);
+        return load_access(buyer, asking, question, noted);
     }
     access.what.use = use;
     return access;
-}
-
-// Whether another licence is all that is missing.
-bool lacks_licence(Code code) {
-    return code == Code::kAccessNotOpen || code == Code::kGrantExpired ||
-           code == Code::kGrantRevoked || code == Code::kUseCountExceeded;
 }
 
 // A licence is not the answer for an asset that is stopped, or for its owner.
@@ -69,14 +75,13 @@ Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code co
 }
 
 // Prefers a way that spends no use: the open channel, ownership, an unmetered licence, or a download that has begun.
-Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
-                                    const std::string& code) {
+Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const std::string& code) {
     const std::string asset = "asset=" + client::percent_encode(code);
     // An owner's download must be signed, so the ledger offers it only for a key.
     const SigningKey* key = buyer.ledger.member().key;
     SANQUAN_TRY_ASSIGN(
         Access best,
-        load_access(buyer, file, key == nullptr ? asset : asset + "&key=" + key->id().hex()));
+        load_access(buyer, asking, key == nullptr ? asset : asset + "&key=" + key->id().hex()));
     if (best.code == Code::kOk) {
         return best;
     }
@@ -90,7 +95,8 @@ Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
     for (const auto& grant : grants) {
         SANQUAN_TRY_ASSIGN(
             Access access,
-            load_access(buyer, file, "grant=" + client::percent_encode(member_text(grant, "id"))));
+            load_access(buyer, asking,
+                        "grant=" + client::percent_encode(member_text(grant, "id"))));
         if (access.code == Code::kOk) {
             return access;
         }
@@ -104,18 +110,20 @@ Result<Access> find_access_to_asset(Buyer& buyer, const IncomingFile& file,
     return best;
 }
 
-Result<Access> find_access(Buyer& buyer, const IncomingFile& file, std::string what) {
+Result<Access> find_access(Buyer& buyer, const Asking& asking, std::string what) {
     if (what.starts_with("L-")) {
         SANQUAN_TRY_ASSIGN(const Offer offer, load_offer(buyer, what));
         SANQUAN_TRY_ASSIGN(const OwnPurchase own, load_own_purchase(buyer, what));
-        what = own.order.empty() ? offer.terms.asset() : own.order;
+        // Whoever has renewed downloads under the newest licence, which includes the most.
+        const bool is_by_order = !own.order.empty() && (own.grant.empty() || !offer.is_series);
+        what = is_by_order ? own.order : offer.terms.asset();
     }
     if (what.starts_with("O-") || what.starts_with("G-")) {
         return load_access(
-            buyer, file,
+            buyer, asking,
             (what.starts_with("O-") ? "order=" : "grant=") + client::percent_encode(what));
     }
-    return find_access_to_asset(buyer, file, what);
+    return find_access_to_asset(buyer, asking, what);
 }
 
 // The least price that the constraint lets one use have.
@@ -205,10 +213,8 @@ Status receive_by(Buyer& buyer, const FetchOptions& options, IncomingFile& file,
                        buyer.adviser.advise(obstacle, {file.beside(".part.json")}));
 }
 
-Status fetch_into(FetchReport& report, Buyer& buyer, const FetchOptions& options,
-                  FetchListener& listener) {
-    SANQUAN_TRY_ASSIGN(const auto file, IncomingFile::open(buyer, options.out, options.size_max));
-    SANQUAN_TRY_ASSIGN(Access access, find_access(buyer, *file, options.what));
+Status fetch_by(FetchReport& report, Buyer& buyer, const FetchOptions& options, IncomingFile& file,
+                Access access, FetchListener& listener) {
     if (lacks_licence(access.code)) {
         return buyer.stop(access.code, BuyObstacle::kNoLicence, {options.what});
     }
@@ -221,7 +227,7 @@ Status fetch_into(FetchReport& report, Buyer& buyer, const FetchOptions& options
         what.seller = options.from;
     }
     bool is_funded = false;
-    if (!what.order.empty()) {
+    if (!what.order.empty() && what.edition == 0) {
         SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer, what.order));
         // After a withdrawal of consent, the ledger names the cleaned content instead of the delivered one.
         if (order.status() != wire::SETTLED || access.content == order.record.delivered()) {
@@ -230,16 +236,80 @@ Status fetch_into(FetchReport& report, Buyer& buyer, const FetchOptions& options
         }
         is_funded = order.status() == wire::FUNDED;
     }
-    SANQUAN_TRY_ASSIGN(const bool is_present, check_output(buyer, options, *file, access.content));
-    Status received = is_present && !is_funded
-                          ? file->keep()
-                          : receive_by(buyer, options, *file, access, listener);
+    SANQUAN_TRY_ASSIGN(const bool is_present, check_output(buyer, options, file, access.content));
+    Status received =
+        is_present && !is_funded ? file.keep() : receive_by(buyer, options, file, access, listener);
     report.what = what;
     report.content = access.content;
+    report.edition = access.edition;
     return received;
 }
 
+// An order that is named, or not settled yet, gives what it delivers.
+Result<std::optional<Edition>> find_later_edition(Buyer& buyer, const FetchOptions& options,
+                                                  const Access& access) {
+    if (options.edition != 0 || options.what.starts_with("O-") || !access.what.order.empty() ||
+        access.what.asset.empty() || lacks_licence(access.code)) {
+        return std::nullopt;
+    }
+    SANQUAN_TRY_ASSIGN(const auto newest,
+                       find_newest_edition(buyer, access.what.asset, access.what.grant));
+    return newest && newest->record.content() != access.content ? newest : std::nullopt;
+}
+
+Status fetch_into(FetchReport& report, Buyer& buyer, const FetchOptions& options,
+                  FetchListener& listener) {
+    SANQUAN_TRY_ASSIGN(const auto file, IncomingFile::open(buyer, options.out, options.size_max));
+    SANQUAN_TRY_ASSIGN(Access access,
+                       find_access(buyer, {file.get(), options.edition}, options.what));
+    SANQUAN_TRY_ASSIGN(const auto later, find_later_edition(buyer, options, access));
+    if (later) {
+        SANQUAN_TRY_ASSIGN(access, find_access(buyer, {file.get(), later->number()}, options.what));
+        Status fetched = fetch_by(report, buyer, options, *file, access, listener);
+        // An older service knows no editions, and an older program records batches that nobody serves.
+        const Code code = fetched ? Code::kOk : fetched.error().code;
+        if (code != Code::kBadRequest &&
+            (code != Code::kEditionNotServed || later->record.size() != 0)) {
+            return fetched;
+        }
+        buyer.session.warn(buyer.session.say(
+            "The seller's service does not have edition {0}, so this is the file that you bought.",
+            "卖方的交付服务没有第 {0} 版，现下载本方购买时的文件。", later->number()));
+        SANQUAN_TRY_ASSIGN(access, find_access(buyer, {file.get()}, options.what));
+    }
+    return fetch_by(report, buyer, options, *file, std::move(access), listener);
+}
+
 }  // namespace
+
+bool lacks_licence(Code code) {
+    return code == Code::kAccessNotOpen || code == Code::kGrantExpired ||
+           code == Code::kGrantRevoked || code == Code::kUseCountExceeded;
+}
+
+// A stop may concern only the edition that this question is about, so each download reports its own.
+Status check_right_to_download(Buyer& buyer, const std::string& asset) {
+    SANQUAN_TRY_ASSIGN(const Access access, find_access_to_asset(buyer, {}, asset));
+    if (lacks_licence(access.code)) {
+        return buyer.stop(access.code, BuyObstacle::kNoLicence, {asset});
+    }
+    return access.code == Code::kOwnerHasNoDownload || access.what.asset.empty()
+               ? fail(access.code, asset)
+               : Status();
+}
+
+Result<std::string> find_asset_of(Buyer& buyer, const std::string& what) {
+    if (what.starts_with("L-")) {
+        SANQUAN_TRY_ASSIGN(const Offer offer, load_offer(buyer, what));
+        return offer.terms.asset();
+    }
+    if (!what.starts_with("O-") && !what.starts_with("G-")) {
+        return what;
+    }
+    SANQUAN_TRY_ASSIGN(const Access access, find_access(buyer, {}, what));
+    return access.what.asset.empty() ? fail(access.code, what)
+                                     : Result<std::string>(access.what.asset);
+}
 
 FetchReport fetch(Buyer& buyer, const FetchOptions& options, FetchListener& listener) {
     FetchReport report;

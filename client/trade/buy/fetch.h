@@ -1,6 +1,7 @@
 // Downloads a file that the user already has a right to: by an order, a licence, ownership or the open channel.
 #pragma once
 
+#include <cstdint>
 #include <optional>
 #include <string>
 
@@ -13,6 +14,8 @@ namespace sanquan::trade {
 struct FetchOptions : ReceiveOptions {
     std::string what;  // an order, a grant, a listing or an asset
     std::string from;  // the id of who serves it; empty: whom the ledger names
+    std::uint32_t edition =
+        0;  // 0: the newest that the licence includes, or what a named order delivered
     // For the use that a counted or paid licence needs.
     std::optional<TypedMoney> pay;
     std::optional<TypedMoney> max_price;
@@ -33,10 +36,18 @@ struct FetchReport {
     Status outcome;
     client::Download what;
     Bytes content;
+    std::uint32_t edition = 0;  // 0 if the asset has none
     // A download under an open order starts the time to complain, even if it fails.
     std::optional<Order> unaccepted;
 };
 
 FetchReport fetch(Buyer& buyer, const FetchOptions& options, FetchListener& listener);
+
+// Whether another licence is all that is missing.
+bool lacks_licence(Code code);
+// Fails as a fetch of the asset would if the user has no right to it at all.
+Status check_right_to_download(Buyer& buyer, const std::string& asset);
+// The asset of an order, a grant or a listing. Anything else is taken for an asset's code.
+Result<std::string> find_asset_of(Buyer& buyer, const std::string& what);
 
 }  // namespace sanquan::trade

@@ -6,6 +6,7 @@
 #include "client/support/answer.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/meter_messages.h"
 
 namespace sanquan::trade {
 namespace {
@@ -15,6 +16,9 @@ constexpr std::uint64_t kWeekMs = 604'800'000;
 Status check_orderable(const Buyer& buyer, const Offer& offer) {
     if (offer.ordering != Code::kOk) {
         return buyer.stop(offer.ordering, BuyObstacle::kListingClosed, {.offer = &offer});
+    }
+    if (offer.is_trial_used) {
+        return fail(Code::kTrialUsed, buyer.session.say("nothing was ordered", "未下单"));
     }
     if (offer.terms.mode() == wire::EXCHANGE_MODE || offer.terms.mode() == wire::COOPERATION_MODE) {
         return fail(Code::kAgreementRequired);
@@ -64,6 +68,22 @@ Result<std::string> choose_purpose(const Buyer& buyer, const OrderOptions& optio
     return buyer.stop(Code::kPurposeNotOffered, BuyObstacle::kPurposeNeeded, {.offer = &offer});
 }
 
+bool exceeds(const wire::Money& price, const wire::Money& known) {
+    return !amount_of(price).is_zero() &&
+           (price.currency() != known.currency() || amount_of(price) > amount_of(known));
+}
+
+// Prices are for different numbers of calls, so it compares a number that both divide.
+bool has_dearer_calls(const wire::CallOffer& calls, const wire::CallOffer& known) {
+    if (!calls.has_price() || calls.price().currency() != known.price().currency()) {
+        return calls.has_price();
+    }
+    const std::uint64_t count = std::uint64_t{calls.per_calls()} * known.per_calls();
+    const auto cost = cost_of_calls(calls, count);
+    const auto known_cost = cost_of_calls(known, count);
+    return !cost || !known_cost || *cost > *known_cost;
+}
+
 }  // namespace
 
 Result<Offer> load_offer(Buyer& buyer, const std::string& listing) {
@@ -88,6 +108,11 @@ Result<Offer> load_offer(Buyer& buyer, const std::string& listing) {
     offer.sealed = find_code(member_text(offer.about, "sealed")).value_or(Code::kSealedNotOffered);
     offer.requires_sealing = member_is_true(offer.about, "sealed_required");
     offer.becomes_deposit = member_is_true(offer.about, "deposit");
+    SANQUAN_TRY(read_record(member_object(offer.about, "plan"), offer.plan));
+    offer.successor = member_text(offer.about, "successor");
+    offer.is_series = member_is_true(offer.about, "series.live") && !offer.calls;
+    offer.is_undeliverable = offer.about.contains("undeliverable") && !offer.calls;
+    offer.is_trial_used = member_is_true(offer.about, "trial_used");
     SANQUAN_TRY(read_order_price(offer));
     return offer;
 }
@@ -104,13 +129,28 @@ std::optional<std::uint64_t> counted_uses(const wire::CreateListing& terms) {
     return most;
 }
 
+bool is_dearer(const Offer& offer, const Offer& earlier) {
+    return exceeds(offer.price, earlier.price) ||
+           offer.terms.licence_term_ms() < earlier.terms.licence_term_ms() ||
+           counted_uses(offer.terms).value_or(UINT64_MAX) <
+               counted_uses(earlier.terms).value_or(UINT64_MAX) ||
+           (offer.calls && earlier.calls && has_dearer_calls(*offer.calls, *earlier.calls));
+}
+
 Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing) {
     SANQUAN_TRY_ASSIGN(
         auto answer,
         buyer.ledger.get("/v1/market/listings/" + client::percent_encode(listing) + "/purchase"));
-    return OwnPurchase{answer["already_bought"] != boost::json::value(false),
-                       member_text(answer, "reference"), member_text(answer, "order"),
-                       member_text(answer, "listing"), member_text(answer, "grant")};
+    OwnPurchase own;
+    own.is_already_bought = answer["already_bought"] != boost::json::value(false);
+    own.reference = member_text(answer, "reference");
+    own.order = member_text(answer, "order");
+    own.listing = member_text(answer, "listing");
+    own.grant = member_text(answer, "grant");
+    if (answer.contains("agreed")) {
+        own.agreed = member_object(answer, "agreed");
+    }
+    return own;
 }
 
 Status check_max_price(const Session& session, const std::optional<TypedMoney>& limit,
@@ -130,7 +170,12 @@ Result<wire::PlaceOrder> make_order(Buyer& buyer, const OrderOptions& options, c
                                     const std::string& reference) {
     SANQUAN_TRY(check_orderable(buyer, offer));
     SANQUAN_TRY(check_max_price(buyer.session, options.max_price, offer.price));
+    if (offer.earlier && !options.max_price && !options.is_asked &&
+        is_dearer(offer, *offer.earlier)) {
+        return buyer.stop(Code::kPriceAboveLimit, BuyObstacle::kDearer, {.offer = &offer});
+    }
     wire::PlaceOrder order;
+    order.set_renews(offer.renews);
     order.set_client_reference(reference);
     order.set_listing(offer.id);
     order.set_negotiation(offer.negotiation);

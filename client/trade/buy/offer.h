@@ -4,6 +4,7 @@
 #include <boost/json/object.hpp>
 #include <chrono>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -31,15 +32,33 @@ struct Offer {
     // With an agreed price (agreed_price.h), `terms`, `price` and `listing` hold that one instead.
     std::optional<wire::Money> listed_price;
     std::string negotiation;  // that a new order uses
+    wire::Plan plan;
+    std::string successor;  // the latest listing that has taken its place
+    bool is_series = false;
+    bool is_undeliverable = false;  // its seller's service has said so
+    bool is_trial_used = false;
+    // The rest is for a new order (quote.h).
+    std::shared_ptr<const Offer> earlier;  // the terms that the buyer knows, and expects
+    std::optional<TimeMs> held_until;      // when the buyer's running licence ends
+    std::string renews;                    // the order whose licence the new one continues
+    Code renewing = Code::kOk;             // why it cannot
     // As the API has them, for display.
     boost::json::object listing;
     boost::json::object about;
+
+    // Listings that have replaced each other share this id.
+    [[nodiscard]] const std::string& latest_id() const {
+        return successor.empty() ? id : successor;
+    }
 };
 
 Result<Offer> load_offer(Buyer& buyer, const std::string& listing);
 
 // The uses or calls that one licence allows, if it counts them.
 std::optional<std::uint64_t> counted_uses(const wire::CreateListing& terms);
+
+// Whether the offer asks more than `earlier`, or gives less time or fewer uses.
+bool is_dearer(const Offer& offer, const Offer& earlier);
 
 // What a purchase without a reference does. The node chooses, from the buyer's orders and licences for the listing's asset.
 struct OwnPurchase {
@@ -48,6 +67,8 @@ struct OwnPurchase {
     std::string order;  // empty for a new one, and for a licence that came without an order
     std::string listing;
     std::string grant;
+    // The buyer's best agreed price, or an empty object. Older nodes do not say.
+    std::optional<boost::json::object> agreed;
 };
 
 Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing);
@@ -59,6 +80,8 @@ struct OrderOptions {
     std::chrono::milliseconds deliver_within = std::chrono::hours(1);
     std::chrono::milliseconds accept_within{};  // 0: a week, or what the listing allows
     bool sealed = false;
+    bool is_asked = false;    // a person sees the price and answers, so a rise needs no `max_price`
+    bool must_renew = false;  // the licence may not run beside the buyer's present one
 };
 
 // kPriceAboveLimit, kBadAmount.

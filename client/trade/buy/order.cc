@@ -27,6 +27,7 @@ Result<Order> load_order(Buyer& buyer, const std::string& id) {
                                          order.record.acceptance_deadline_ms())};
     order.time = {member_number(answer, "stamp.time_ms")};
     wire::DepositStatus_Parse(member_text(answer, "deposit.status"), &order.deposit);
+    order.edition = static_cast<std::uint32_t>(member_number(answer, "holding.edition"));
     order.shown = answer;
     return order;
 }

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <boost/json/object.hpp>
+#include <cstdint>
 #include <string>
 #include <vector>
 
@@ -19,6 +20,7 @@ struct Order {
     wire::SealedOrderRecord seal;  // empty unless the order is sealed
     TimeMs time;                   // of the block that all this was read from
     wire::DepositStatus deposit = wire::DEPOSIT_STATUS_UNSPECIFIED;
+    std::uint32_t edition = 0;  // of a series: the one that it delivers
     boost::json::object shown;  // the whole answer of the API
 
     [[nodiscard]] const std::string& id() const { return record.id(); }

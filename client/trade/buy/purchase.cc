@@ -1,5 +1,6 @@
 #include "client/trade/buy/purchase.h"
 
+#include <algorithm>
 #include <memory>
 #include <system_error>
 #include <tuple>
@@ -12,6 +13,9 @@
 #include "client/support/progress.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/agreed_price.h"
+#include "client/trade/buy/edition_folder.h"
+#include "client/trade/buy/holding.h"
+#include "client/trade/buy/quote.h"
 #include "client/trade/buy/voucher_file.h"
 #include "ledger/crypto/digest.h"
 
@@ -27,10 +31,13 @@ class Purchase {
           options_(options),
           listener_(listener),
           report_(report),
-          order_(report.order) {}
+          order_(report.order),
+          offer_(report.offer),
+          target_(options) {}
 
     Status run() {
         SANQUAN_TRY_ASSIGN(order_, options_.names_order() ? load_named_order() : obtain_order());
+        SANQUAN_TRY(folder_ ? aim_into_folder() : Status());
         if (options_.sealed && !order_.is_sealed()) {
             listener_.on_not_sealed(order_);
         }
@@ -55,9 +62,60 @@ class Purchase {
     Status choose_reference() {
         report_.own.reference = options_.reference;
         if (reference().empty()) {
-            SANQUAN_TRY_ASSIGN(report_.own, load_own_purchase(buyer_, options_.listing));
+            SANQUAN_TRY_ASSIGN(report_.own, load_own_purchase(buyer_, offer_.id));
+            // An earlier run may have followed the listing to its successor.
+            if (!offer_.successor.empty() && report_.own.listing != offer_.id) {
+                SANQUAN_TRY_ASSIGN(report_.own, load_own_purchase(buyer_, offer_.successor));
+            }
         }
+        SANQUAN_TRY(report_.own.is_already_bought ? look_past_holding() : Status());
         return report_.own.is_already_bought ? fail(Code::kAlreadyBought) : Status();
+    }
+
+    // A renewal on this plan is the same purchase, and a trial does not stand in the way of a paid plan.
+    Status look_past_holding() {
+        OwnPurchase& own = report_.own;
+        if (own.grant.empty() || own.order.empty()) {
+            own.is_already_bought = !own.reference.starts_with(kRenewalPrefix);
+            return {};
+        }
+        SANQUAN_TRY_ASSIGN(const Holding holding, load_holding(buyer_, offer_.terms.asset()));
+        const HeldLicence* latest = holding.licence_of(holding.renews);
+        if (latest == nullptr) {
+            return {};
+        }
+        if (latest->plan.trial() && !offer_.plan.trial()) {
+            SANQUAN_TRY_ASSIGN(const RenewalOrder renewal, find_renewal(buyer_, holding.renews));
+            own = OwnPurchase();
+            own.reference = renewal.reference;
+        } else if (own.reference.starts_with(kRenewalPrefix)) {
+            SANQUAN_TRY_ASSIGN(const Offer bought, load_offer(buyer_, own.listing));
+            own.is_already_bought = bought.latest_id() != offer_.latest_id();
+        }
+        return {};
+    }
+
+    // Takes the lock that keeps a second command waiting. Which file a folder gets depends on the order.
+    Status open_output() {
+        report_.fills_folder = offer_.is_series && names_folder(options_.out);
+        if (report_.fills_folder) {
+            SANQUAN_TRY_ASSIGN(folder_,
+                               EditionFolder::open(buyer_, options_.out, offer_.terms.asset()));
+        } else {
+            file_ = IncomingFile::open(buyer_, options_.out, options_.size_max);
+        }
+        return {};
+    }
+
+    Status aim_into_folder() {
+        SANQUAN_TRY_ASSIGN(const Edition edition, load_edition(buyer_, order_.record.asset(),
+                                                               std::max(order_.edition, 1U)));
+        report_.file = target_.out = folder_->file_of(edition);
+        file_ = IncomingFile::open(buyer_, target_.out, options_.size_max);
+        if (options_.voucher.empty()) {
+            SANQUAN_TRY_ASSIGN(report_.voucher, folder_->voucher_file(order_.id()));
+        }
+        return {};
     }
 
     Status load_file_offer(const std::string& listing) {
@@ -67,34 +125,38 @@ class Purchase {
                             : Status();
     }
 
-    // The file's lock comes before the order is read, because another run may be finishing it.
+    // The order is read again under the output's lock, because another run may be finishing it.
     Result<Order> load_named_order() {
-        file_ = IncomingFile::open(buyer_, options_.out, options_.size_max);
-        SANQUAN_TRY_ASSIGN(Order order, load_order(buyer_, options_.listing));
+        SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer_, options_.listing));
         if (order.record.buyer() != buyer_.id()) {
             return fail(Code::kOrderUnknown, session_.say("you are not the buyer of order {0}",
                                                           "本方不是订单 {0} 的买方", order.id()));
         }
         SANQUAN_TRY(check_max_price(session_, options_.max_price, order.record.price()));
         SANQUAN_TRY(order.buys_ownership() ? Status() : load_file_offer(order.record.listing()));
-        return order;
+        SANQUAN_TRY(open_output());
+        return load_order(buyer_, order.id());
     }
 
     Result<Order> obtain_order() {
         SANQUAN_TRY(load_file_offer(options_.listing));
         SANQUAN_TRY(choose_reference());
-        file_ = IncomingFile::open(buyer_, options_.out, options_.size_max);
+        SANQUAN_TRY(open_output());
         SANQUAN_TRY_ASSIGN(std::string id, find_order(buyer_, reference()));
         if (id.empty()) {
             SANQUAN_TRY_ASSIGN(id, order_anew());
         }
         SANQUAN_TRY_ASSIGN(Order order, load_order(buyer_, id));
         // The seller may have listed the asset anew since the order was placed.
-        if (order.record.listing() != options_.listing) {
-            if (!options_.reference.empty() || order.record.asset() != offer_.terms.asset()) {
+        if (order.record.listing() != offer_.id) {
+            if (order.buys_ownership() || order.record.asset() != offer_.terms.asset()) {
                 return buyer_.stop(Code::kReferenceUsed, BuyObstacle::kReferenceTaken, {id});
             }
-            SANQUAN_TRY_ASSIGN(offer_, load_offer(buyer_, order.record.listing()));
+            SANQUAN_TRY_ASSIGN(Offer ordered, load_offer(buyer_, order.record.listing()));
+            if (!options_.reference.empty() && ordered.latest_id() != offer_.latest_id()) {
+                return buyer_.stop(Code::kReferenceUsed, BuyObstacle::kReferenceTaken, {id});
+            }
+            offer_ = std::move(ordered);
             has_shown_terms_ = false;
             listener_.on_other_listing(order);
         }
@@ -102,22 +164,32 @@ class Purchase {
     }
 
     Status check_deliverable() {
-        SANQUAN_TRY_ASSIGN(IncomingFile * incoming, file());
-        SANQUAN_TRY(check_output(buyer_, options_, *incoming, offer_.content));
-        SANQUAN_TRY(check_voucher_path(buyer_, report_.voucher, options_.out));
+        if (!folder_) {
+            SANQUAN_TRY_ASSIGN(IncomingFile * incoming, file());
+            SANQUAN_TRY(check_output(buyer_, target_, *incoming, offer_.content));
+        }
+        if (!folder_ || !options_.voucher.empty()) {
+            SANQUAN_TRY(check_voucher_path(buyer_, report_.voucher, target_.out));
+        }
         client::Download what;
         what.seller = offer_.seller;
         what.asset = offer_.terms.asset();
-        return check_seller(buyer_, what, offer_.content);
+        SANQUAN_TRY(check_seller(buyer_, what, offer_.content));
+        // The service has just shown the ordered file, but a new subscriber would miss another edition.
+        return offer_.is_undeliverable && offer_.is_series && !offer_.held_until
+                   ? fail(Code::kNotDeliverable, offer_.id)
+                   : Status();
     }
 
     Result<std::string> order_anew() {
         if (!options_.complaint.empty()) {
             return no_such_order(session_, reference());
         }
-        SANQUAN_TRY_ASSIGN(offer_, load_agreed_offer(buyer_, offer_));
+        SANQUAN_TRY_ASSIGN(offer_, load_successor(buyer_, offer_));
+        offer_.earlier = options_.earlier ? options_.earlier : offer_.earlier;
+        const Status quoted = complete_quote(buyer_, options_, reference(), offer_);
         show_terms(options_.sealed || offer_.requires_sealing);
-        SANQUAN_TRY(make_order(buyer_, options_, offer_, reference()));
+        SANQUAN_TRY(quoted);
         if (const Status checked = options_.order_anyway ? Status() : check_deliverable();
             !checked) {
             return with_advice(checked.error(),
@@ -142,6 +214,10 @@ class Purchase {
         if (status() == wire::SETTLED) {
             report_.was_settled = true;
             SANQUAN_TRY(keep_voucher());
+            // A repeat must not bring back an edition that was stopped or moved away since.
+            if (folder_ || options_.must_renew) {
+                return {};
+            }
             SANQUAN_TRY(follow_cleaned_content());
             return obtain_file();
         }
@@ -187,13 +263,13 @@ class Purchase {
     Status obtain_file() {
         SANQUAN_TRY_ASSIGN(IncomingFile * incoming, file());
         SANQUAN_TRY_ASSIGN(const bool is_present,
-                           check_output(buyer_, options_, *incoming, order_.content));
+                           check_output(buyer_, target_, *incoming, order_.content));
         if (order_.is_sealed()) {
-            return receive_sealed(buyer_, options_, *incoming, order_, listener_);
+            return receive_sealed(buyer_, target_, *incoming, order_, listener_);
         }
         return is_present && status() != wire::FUNDED
                    ? Status()
-                   : receive_file(buyer_, options_, *incoming, download_of(order_), order_.content);
+                   : receive_file(buyer_, target_, *incoming, download_of(order_), order_.content);
     }
 
     // This buyer's node may be a moment behind the seller's.
@@ -216,7 +292,7 @@ class Purchase {
 
     Status check_not_ended() const {
         if (status() == wire::REFUNDED && order_.is_sealed()) {
-            return tl::unexpected(end_refunded(session_, options_, order_));
+            return tl::unexpected(end_refunded(session_, target_, order_));
         }
         if (status() == wire::REFUNDED || status() == wire::COMPLAINED) {
             return fail(status() == wire::REFUNDED ? Code::kOrderRefunded : Code::kOrderDisputed);
@@ -231,7 +307,7 @@ class Purchase {
     }
 
     Status keep_voucher() {
-        SANQUAN_TRY(check_voucher_path(buyer_, report_.voucher, options_.out));
+        SANQUAN_TRY(check_voucher_path(buyer_, report_.voucher, target_.out));
         SANQUAN_TRY_ASSIGN(report_.proven, save_voucher(buyer_, order_.id(), report_.voucher));
         return {};
     }
@@ -240,7 +316,7 @@ class Purchase {
     Result<Bytes> load_evidence(const std::string& reason) const {
         std::error_code ignored;
         for (const char* suffix : {".rejected", ""}) {
-            const std::string name = options_.out.string() + suffix;
+            const std::string name = target_.out.string() + suffix;
             if (std::filesystem::is_regular_file(name, ignored)) {
                 SANQUAN_TRY_ASSIGN(
                     const std::string digest,
@@ -275,7 +351,9 @@ class Purchase {
     PurchaseListener& listener_;
     PurchaseReport& report_;
     Order& order_;
-    Offer offer_;
+    Offer& offer_;
+    ReceiveOptions target_;  // with the file's name, also if the options name a folder
+    std::unique_ptr<EditionFolder> folder_;
     Result<std::unique_ptr<IncomingFile>> file_;
     bool has_shown_terms_ = false;
 };
@@ -284,6 +362,7 @@ class Purchase {
 
 PurchaseReport purchase(Buyer& buyer, const PurchaseOptions& options, PurchaseListener& listener) {
     PurchaseReport report;
+    report.file = options.out;
     report.voucher =
         options.voucher.empty() ? options.out.string() + ".voucher" : options.voucher.string();
     report.outcome = Purchase(buyer, options, listener, report).run();

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <filesystem>
+#include <memory>
 #include <optional>
 #include <string>
 
@@ -16,13 +17,15 @@
 
 namespace sanquan::trade {
 
+// For a series, `out` may be a folder. It gets the ordered edition and the voucher; folder_pass.h brings the rest.
 struct PurchaseOptions : OrderOptions, ReceiveOptions {
-    std::string listing;            // or an order to finish, such as that of a whole asset
-    std::string reference;          // empty: the node finds one for the asset
-    std::string complaint;          // a reason to complain instead of accepting
-    std::filesystem::path voucher;  // empty: beside the file
-    bool inspect = false;           // stop before accepting
-    bool order_anyway = false;      // even if the file cannot be downloaded or saved now
+    std::string listing;                   // or an order to finish, such as that of a whole asset
+    std::string reference;                 // empty: the node finds one for the asset
+    std::string complaint;                 // a reason to complain instead of accepting
+    std::filesystem::path voucher;         // empty: beside the file
+    bool inspect = false;                  // stop before accepting
+    bool order_anyway = false;             // even if the file cannot be downloaded or saved now
+    std::shared_ptr<const Offer> earlier;  // the terms that the buyer expects; empty: the listing's
 
     [[nodiscard]] bool names_order() const { return listing.starts_with("O-"); }
 };
@@ -47,9 +50,12 @@ class PurchaseListener : public SealedListener {
 struct PurchaseReport {
     Status outcome;
     OwnPurchase own;
+    Offer offer;
     Order order;               // without an id, unless the purchase has one
     bool has_ordered = false;  // in this run
     bool was_settled = false;  // before this run
+    bool fills_folder = false;
+    std::filesystem::path file;
     std::filesystem::path voucher;
     std::optional<VerifiedTrade> proven;  // once the voucher is saved
 };

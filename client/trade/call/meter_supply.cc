@@ -7,6 +7,9 @@
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/trade/buy/agreed_price.h"
+#include "client/trade/buy/holding.h"
+#include "client/trade/buy/quote.h"
+#include "client/trade/call/packages.h"
 #include "ledger/model/meter_messages.h"
 #include "ledger/model/wire_keys.h"
 
@@ -58,12 +61,27 @@ std::uint64_t MeterSupply::calls_for(Amount money) const {
     return least;
 }
 
-Status MeterSupply::take_limit() {
+// A renewal has had its own limit, so its price does not count against this one.
+Status MeterSupply::adopt_renewal(const std::string& reference) {
+    if (!reference.starts_with(kRenewalPrefix) || budget_.licences.contains(reference)) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const std::string id, find_order(buyer_, reference));
+    if (!id.empty()) {
+        budget_.licences[reference] = Amount();
+    }
+    return {};
+}
+
+Status MeterSupply::take_limit(const std::string& reference) {
     if (options_.limit) {
         budget_.limit = options_.limit->amount;
         budget_.currency = options_.limit->currency;
     }
-    for (const wire::Money& price : {offer_.terms.price(), calls_.price()}) {
+    const bool is_prepaid =
+        reference.starts_with(kRenewalPrefix) && budget_.licences.contains(reference);
+    for (const wire::Money& price :
+         {is_prepaid ? wire::Money() : offer_.terms.price(), calls_.price()}) {
         if (!amount_of(price).is_zero() && price.currency() != budget_.currency) {
             SANQUAN_TRY_ASSIGN(const Offer agreed, load_agreed_offer(buyer_, offer_));
             return buyer_.stop(Code::kCallLimitNeeded, CallObstacle::kLimitNeeded,
@@ -76,7 +94,8 @@ Status MeterSupply::take_limit() {
 // An order uses its negotiation up, so afterwards only the order tells what counts against the limit.
 Status MeterSupply::load_licence_offer(const std::string& reference) {
     SANQUAN_TRY_ASSIGN(const std::string id, find_order(buyer_, reference));
-    if (id.empty()) {
+    is_ordered_ = !id.empty();
+    if (!is_ordered_) {
         SANQUAN_TRY_ASSIGN(licence_offer_, load_agreed_offer(buyer_, offer_));
         return {};
     }
@@ -88,30 +107,35 @@ Status MeterSupply::load_licence_offer(const std::string& reference) {
 // A licence is of no use unless the limit also leaves room for one call.
 Status MeterSupply::check_limit_covers(const std::string& reference, Amount paid) const {
     CallBudget after = budget_;
-    after.licences[reference] = amount_of(licence_offer_.terms.price());
+    if (!is_ordered_ || !after.licences.contains(reference)) {
+        after.licences[reference] = amount_of(licence_offer_.terms.price());
+    }
     SANQUAN_TRY_ASSIGN(after.spent, after.spent.plus(paid));
     SANQUAN_TRY_ASSIGN(const Amount committed, after.committed());
     return committed <= after.limit && calls_for(after.left_after({})) > 0 ? Status()
                                                                            : limit_reached();
 }
 
-Result<wire::PlaceOrder> MeterSupply::make_licence_order(const std::string& reference) {
+OrderOptions MeterSupply::order_options() const {
     OrderOptions options;
     options.purpose = options_.purpose;
-    return make_order(buyer_, options, licence_offer_, reference);
+    return options;
 }
 
 Result<std::string> MeterSupply::order_licence(const std::string& reference) {
-    SANQUAN_TRY_ASSIGN(const auto order, make_licence_order(reference));
+    SANQUAN_TRY_ASSIGN(const auto order,
+                       make_order(buyer_, order_options(), licence_offer_, reference));
     SANQUAN_TRY_ASSIGN(const PlacedOrder placed, place_order(buyer_, order));
     return placed.id;
 }
 
 // ORDER: the price is in the budget before the order is placed, so that a kill cannot hide it from the limit.
 Status MeterSupply::agree(const std::string& reference, bool is_ordered) {
+    const Status quoted =
+        is_ordered ? Status() : complete_quote(buyer_, order_options(), reference, licence_offer_);
     listener_.on_terms(licence_offer_);
+    SANQUAN_TRY(quoted);
     if (!is_ordered) {
-        SANQUAN_TRY(make_licence_order(reference));
         SANQUAN_TRY(check_call_service(buyer_, offer_));
     }
     SANQUAN_TRY(listener_.confirm_calls(licence_offer_, {budget_.limit, budget_.currency}));
@@ -170,7 +194,7 @@ Result<std::uint64_t> MeterSupply::load_uses_left(const Order& order) {
         return left;
     }
     return buyer_.stop(has_ended ? code : Code::kUseCountExceeded, CallObstacle::kLicenceUsedUp,
-                       {id});
+                       {id, &offer_});
 }
 
 // All or nothing, so that a licence under which no meter can open is neither accepted nor paid.
@@ -206,7 +230,7 @@ Result<std::string> MeterSupply::open_meter(const Order& order, Amount money) {
     return id;
 }
 
-Status MeterSupply::open_next(const std::string& reference) {
+Status MeterSupply::open_next(std::string reference) {
     SANQUAN_TRY_ASSIGN(const std::optional<Meter> last, close_latest());
     const Meter latest = last.value_or(Meter());
     SANQUAN_TRY_ASSIGN(
@@ -217,11 +241,18 @@ Status MeterSupply::open_next(const std::string& reference) {
             return buyer_.stop(Code::kCallWindowFull, CallObstacle::kWindowFull,
                                {.offer = &offer_});
         }
+        if (options_.reference.empty()) {
+            SANQUAN_TRY_ASSIGN(reference, choose_package(buyer_, offer_, budget_, reference));
+            SANQUAN_TRY(adopt_renewal(reference));
+        }
         SANQUAN_TRY(load_licence_offer(reference));
         SANQUAN_TRY(check_limit_covers(reference, latest.paid));
         SANQUAN_TRY_ASSIGN(const Order order, obtain_order(reference));
+        // ORDER: a run that finds the meter after a kill must know which licence it rests on.
+        if (std::exchange(budget_.reference, reference) != reference) {
+            SANQUAN_TRY(save_budget(folder_, budget_));
+        }
         SANQUAN_TRY_ASSIGN(id, open_meter(order, budget_.left_after(latest.paid)));
-        budget_.reference = reference;
     }
     SANQUAN_TRY_ASSIGN(budget_.spent, budget_.spent.plus(latest.paid));
     budget_.previous_claimed = latest.claimed;
@@ -249,14 +280,15 @@ MeterSupply::Current MeterSupply::describe() {
 
 MeterSupply::Current MeterSupply::start() {
     SANQUAN_TRY_ASSIGN(const OpenFile lock, take_turn());
-    const Amount earlier_limit = budget_.limit;
-    SANQUAN_TRY(take_limit());
-    if (!budget_.licences.empty() && budget_.limit != earlier_limit) {
-        SANQUAN_TRY(save_budget(folder_, budget_));
-    }
     std::string reference = options_.reference.empty() ? budget_.reference : options_.reference;
     if (reference.empty()) {
         SANQUAN_TRY_ASSIGN(reference, choose_reference(buyer_, offer_.id));
+    }
+    SANQUAN_TRY(adopt_renewal(reference));
+    const Amount earlier_limit = budget_.limit;
+    SANQUAN_TRY(take_limit(reference));
+    if (!budget_.licences.empty() && budget_.limit != earlier_limit) {
+        SANQUAN_TRY(save_budget(folder_, budget_));
     }
     if (reference != budget_.meter_order_reference) {
         SANQUAN_TRY(open_next(reference));

@@ -67,20 +67,21 @@ class MeterSupply {
 
   private:
     Result<OpenFile> take_turn();
-    Status take_limit();
+    Status adopt_renewal(const std::string& reference);
+    Status take_limit(const std::string& reference);
     Status check_limit_covers(const std::string& reference, Amount paid) const;
     [[nodiscard]] tl::unexpected<Error> limit_reached() const;
     [[nodiscard]] std::uint64_t calls_for(Amount money) const;
 
     Status load_licence_offer(const std::string& reference);
-    Result<wire::PlaceOrder> make_licence_order(const std::string& reference);
+    [[nodiscard]] OrderOptions order_options() const;
     Result<std::string> order_licence(const std::string& reference);
     Status agree(const std::string& reference, bool is_ordered);
     Result<Order> obtain_order(const std::string& reference);
     Result<std::optional<Meter>> close_latest();
     Result<std::uint64_t> load_uses_left(const Order& order);
     Result<std::string> open_meter(const Order& order, Amount money);
-    Status open_next(const std::string& reference);
+    Status open_next(std::string reference);
     Current describe();
 
     Buyer& buyer_;
@@ -91,7 +92,8 @@ class MeterSupply {
     CallWindow& window_;
     std::filesystem::path folder_;
     CallBudget budget_;
-    Offer licence_offer_;  // `offer_` at the price of the licence in hand
+    Offer licence_offer_;      // `offer_` at the price of the licence in hand
+    bool is_ordered_ = false;  // that licence has an order
 };
 
 }  // namespace sanquan::trade

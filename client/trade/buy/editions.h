@@ -1,0 +1,60 @@
+// The editions of an asset, as its buyer reads them.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "client/trade/buy/buyer.h"
+#include "ledger/codec/edition.pb.h"
+
+namespace sanquan::trade {
+
+struct Edition {
+    wire::EditionRecord record;
+    Code state = Code::kOk;     // whether anybody may have it now
+    Code included = Code::kOk;  // in the licence that was asked about
+
+    [[nodiscard]] std::uint32_t number() const { return record.number(); }
+    [[nodiscard]] bool is_stopped() const {
+        return state == Code::kEditionStopped || state == Code::kContentWithdrawn;
+    }
+    // A stop of the whole asset does not count here.
+    [[nodiscard]] bool is_held_back() const {
+        return is_stopped() || state == Code::kEditionWaiting;
+    }
+};
+
+struct SeriesState {
+    bool is_live = false;
+    std::uint32_t count = 0;
+    std::uint32_t revisions = 0;  // rises when an edition that was already recorded changes
+    std::optional<TimeMs> overdue_since;
+    TimeMs time;  // when it was read
+
+    // A one-off file that was corrected has editions too.
+    [[nodiscard]] bool has_editions() const { return is_live || count > 1; }
+};
+
+struct EditionPage {
+    std::vector<Edition> editions;
+    SeriesState series;
+    std::uint32_t next = 0;  // where the next page begins; 0 on the last one
+};
+
+// `query` holds the parameters of the API. With a `grant`, each edition says whether that licence includes it.
+Result<EditionPage> load_editions(Buyer& buyer, const std::string& asset, const std::string& query,
+                                  const std::string& grant = {});
+Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32_t number,
+                             const std::string& grant = {});
+
+// Its cost does not depend on the number of editions.
+Result<SeriesState> load_series_state(Buyer& buyer, const std::string& asset);
+
+// The latest correction of the newest edition that the licence includes. Without a grant, of the newest that is on sale.
+// Nothing if the asset has no editions, or if the node is too old to know them.
+Result<std::optional<Edition>> find_newest_edition(Buyer& buyer, const std::string& asset,
+                                                   const std::string& grant);
+
+}  // namespace sanquan::trade
