@@ -64,7 +64,13 @@ Verdict check_edition_approval(const ReadView& view, const Context& context,
         const bool lifts_its_own =
             context.sender == edition.stop().by() && edition.stop().upheld_by().empty() &&
             require_freezer(view, context, keys::asset(edition.asset())).passed();
-        return lifts_its_own || hears_edition_appeal(view, context, edition)
+        if (lifts_its_own) {
+            const bool waits_again = !std::ranges::all_of(edition.awaits(), [&](int office) {
+                return is_awaited_office(view, context, edition, office);
+            });
+            return waits_again ? require_room_to_wait(view, edition.asset()) : kPass;
+        }
+        return hears_edition_appeal(view, context, edition)
                    ? kPass
                    : refuse(Code::kNotReviewAuthority, {fact("sender", context.sender)},
                             {fact("role", keys::word(wire::LEADING_GROUP))});

@@ -24,6 +24,9 @@ namespace {
 constexpr std::size_t kEditionDateBytesMax = 40;
 constexpr std::size_t kEditionNameBytesMax = 200;
 
+// BOUND: a daily series can wait for two months.
+constexpr int kWaitingEditionsMax = 64;
+
 // Keeps `number` in the ascending list, or out of it.
 void keep_listed(google::protobuf::RepeatedField<std::uint32_t>& list, std::uint32_t number,
                  bool belongs) {
@@ -55,6 +58,13 @@ Verdict require_edition(const ReadView& view, std::string_view code, std::uint32
                : refuse(Code::kEditionUnknown,
                         {fact("asset", code), fact("edition", std::uint64_t{number})},
                         {fact("at_most", std::uint64_t{count})});
+}
+
+Verdict require_room_to_wait(const ReadView& view, std::string_view code) {
+    return series_of(view, code)->waiting_size() < kWaitingEditionsMax
+               ? kPass
+               : refuse(Code::kEditionsWaiting, {fact("asset", code)},
+                        {fact("at_most", std::uint64_t{kWaitingEditionsMax})});
 }
 
 Verdict require_publisher(const ReadView& view, const Context& context, const std::string& code) {

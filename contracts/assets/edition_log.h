@@ -17,6 +17,9 @@ Verdict check_edition_note(const wire::EditionNote& note);
 // kEditionUnknown.
 Verdict require_edition(const ReadView& view, std::string_view code, std::uint32_t number);
 
+// kEditionsWaiting, if no further edition can wait for an office.
+Verdict require_room_to_wait(const ReadView& view, std::string_view code);
+
 // The owners signed, or the sender is a publisher whom they named. kNotThePublisher, or the codes of
 // require_owner_signatures for an owner.
 Verdict require_publisher(const ReadView& view, const Context& context, const std::string& code);

@@ -15,13 +15,6 @@
 namespace sanquan::contracts {
 namespace {
 
-// BOUND: a daily series can wait for two months.
-constexpr int kWaitingEditionsMax = 64;
-
-bool has_room_to_wait(const ReadView& view, const std::string& code) {
-    return series_of(view, code)->waiting_size() < kWaitingEditionsMax;
-}
-
 // A job that runs twice must not publish twice. The same bytes may still be the data of another day.
 Verdict require_new_edition(const ReadView& view, const Context& context,
                             const wire::RecordCollection& batch) {
@@ -77,10 +70,8 @@ Verdict check_collected_edition(const ReadView& view, const Context& context,
     } else if (!is_edition_without_note(view, context, batch)) {
         return kPass;
     }
-    return has_room_to_wait(view, code) || edition_reviewers(view, context, code).empty()
-               ? kPass
-               : refuse(Code::kEditionsWaiting, {fact("asset", code)},
-                        {fact("at_most", std::uint64_t{kWaitingEditionsMax})});
+    return edition_reviewers(view, context, code).empty() ? kPass
+                                                          : require_room_to_wait(view, code);
 }
 
 void collect_edition(Overlay& overlay, const Context& context, const wire::RecordCollection& batch,

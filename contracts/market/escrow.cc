@@ -1,7 +1,6 @@
 #include "contracts/market/escrow.h"
 
 #include <algorithm>
-#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -9,6 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/market/deposit_payouts.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/holding.h"
@@ -43,53 +43,6 @@ Amount fraction_of(Amount amount, std::uint64_t part, std::uint64_t whole) {
     const Amount each = amount.divided_by(whole);
     const Amount remainder = *amount.minus(*each.times(whole));
     return *each.times(part)->plus(remainder.times(part).value_or(Amount()).divided_by(whole));
-}
-
-// Writes the record, closes it when nothing is left, and keeps the escrow in step.
-void store_deposit(Overlay& overlay, const std::string& order, wire::DepositRecord& deposit,
-                   TimeMs now) {
-    if (const Amount rest = rest_of_deposit(deposit); rest.is_zero()) {
-        if (is_running(deposit.status())) {
-            deposit.set_status(wire::DEPOSIT_PAID_OUT);
-        }
-        deposit.set_closed_ms(now.value);
-        deposit.clear_open_meters();
-        overlay.erase(keys::escrow(order));
-    } else {
-        wire::EscrowRecord escrow;
-        *escrow.mutable_money() = make_money(deposit.price().currency(), rest);
-        store(overlay, keys::escrow(order), escrow);
-    }
-    store(overlay, keys::deposit(order), deposit);
-}
-
-// Each payee gets what it lacks of its part of all that was drawn, so that many small claims pay what one large one would.
-void pay_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
-                      wire::DepositRecord& deposit, Amount amount, std::vector<Fact>& facts) {
-    if (amount.is_zero()) {
-        return;
-    }
-    const std::string& currency = order.price().currency();
-    const Amount total = *amount_of(deposit.drawn()).plus(amount);
-    deposit.mutable_drawn()->set_amount(total.encode());
-    facts.push_back(fact("drawn", price_text(make_money(currency, amount))));
-    const Parts dues = parts_of_order(overlay, context, order, total);
-    // The seller chose the size of the claim, so it waits when there is not enough for all.
-    for (const bool is_seller : {false, true}) {
-        for (int i = 0; i < deposit.paid_size(); ++i) {
-            wire::SettlementPart& paid = *deposit.mutable_paid(i);
-            const Amount before = *Amount::decode(paid.amount());
-            const Amount due = *Amount::decode(dues[static_cast<std::size_t>(i)].amount());
-            const Amount part = std::min(amount, due.minus(before).value_or(Amount()));
-            if ((paid.organisation() == order.seller()) == is_seller && !part.is_zero()) {
-                credit(overlay, paid.organisation(), currency, part);
-                paid.set_amount(before.plus(part)->encode());
-                amount = *amount.minus(part);
-                facts.push_back(fact(wire::SplitPart_Name(paid.part()) + " " + paid.organisation(),
-                                     price_text(make_money(currency, part))));
-            }
-        }
-    }
 }
 
 // The price of the time that remains at `until` stays in escrow. Stopped time earns nothing, and neither does
@@ -138,23 +91,14 @@ Amount months_due_of(const ReadView& view, const Context& context, const wire::O
     if (!is_running(deposit.status()) || !is_subscription(view, order)) {
         return {};
     }
+    // Otherwise one edition during the complaint would earn the months without any.
+    if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        const Amount disputed = amount_of(dispute_of(view, order).price());
+        return rest_of_deposit(deposit).minus(disputed).value_or(Amount());
+    }
     const TimeMs due = next_edition_due(*series_of(view, order.asset()));
     return earned_by_time(view, context, order, deposit, due.value == 0 ? context.time : due,
                           parameter(view, context, Parameter::kSubscriptionMonthMs));
-}
-
-// What each share of the deposit will still get if nothing more goes back to the buyer.
-std::vector<Amount> outstanding_parts(const ReadView& view, const Context& context,
-                                      const wire::OrderRecord& order,
-                                      const wire::DepositRecord& deposit) {
-    const Amount total = *amount_of(deposit.price()).minus(amount_of(deposit.refunded()));
-    std::vector<Amount> parts;
-    for (const wire::SettlementPart& due : parts_of_order(view, context, order, total)) {
-        const Bytes& paid = deposit.paid(static_cast<int>(parts.size())).amount();
-        parts.push_back(
-            Amount::decode(due.amount())->minus(*Amount::decode(paid)).value_or(Amount()));
-    }
-    return parts;
 }
 
 // Money goes back only when the seller has had its time to claim the calls that it answered before they `ended`.
@@ -268,35 +212,15 @@ Outcome release_months(Overlay& overlay, const Context& context, const wire::Ord
 Amount part_in_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                        const std::string& payee) {
     const auto deposit = find_deposit(view, order.id());
-    if (!deposit || !is_running(deposit->status())) {
-        return {};
-    }
-    const std::vector<Amount> parts = outstanding_parts(view, context, order, *deposit);
-    Amount sum;
-    for (int i = 0; i < deposit->paid_size(); ++i) {
-        if (deposit->paid(i).organisation() == payee) {
-            sum = *sum.plus(parts[static_cast<std::size_t>(i)]);
-        }
-    }
-    return sum;
+    return deposit && is_running(deposit->status())
+               ? outstanding_part(view, context, order, *deposit, payee)
+               : Amount();
 }
 
 void advance_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                           const std::string& payee, Amount amount, std::vector<Fact>& facts) {
     wire::DepositRecord deposit = *find_deposit(overlay, order.id());
-    const std::vector<Amount> parts = outstanding_parts(overlay, context, order, deposit);
-    const std::string& currency = order.price().currency();
-    facts.push_back(fact("drawn", price_text(make_money(currency, amount))));
-    deposit.mutable_drawn()->set_amount(amount_of(deposit.drawn()).plus(amount)->encode());
-    credit(overlay, payee, currency, amount);
-    for (int i = 0; i < deposit.paid_size(); ++i) {
-        wire::SettlementPart& paid = *deposit.mutable_paid(i);
-        if (paid.organisation() == payee) {
-            const Amount part = std::min(amount, parts[static_cast<std::size_t>(i)]);
-            paid.set_amount(Amount::decode(paid.amount())->plus(part)->encode());
-            amount = *amount.minus(part);
-        }
-    }
+    pay_ahead(overlay, context, order, deposit, payee, amount, facts);
     store_deposit(overlay, order.id(), deposit, context.time);
 }
 
@@ -360,8 +284,8 @@ Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::Ord
     const Amount kept = rest.share_rounded_up(kBasisPointsWhole - refund_basis_points);
     // What the seller has refunded from its own balance is not returned a second time.
     const Amount returned = std::min(*rest.minus(kept), refundable(overlay, order));
-    pay_from_deposit(overlay, context, order, deposit, *rest.minus(kept)->minus(returned),
-                     outcome.facts);
+    repay_refunds(overlay, context, order, deposit, *rest.minus(kept)->minus(returned),
+                  outcome.facts);
     if (!returned.is_zero()) {
         credit(overlay, order.buyer(), currency, returned);
         deposit.mutable_refunded()->set_amount(
