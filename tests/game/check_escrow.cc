@@ -1,6 +1,8 @@
 // Checks of the escrow, the split and the hearing of both sides.
 #include <algorithm>
 
+#include "ledger/codec/holding.pb.h"
+#include "ledger/model/holding_keys.h"
 #include "tests/game/calls.h"
 #include "tests/game/checks.h"
 
@@ -41,7 +43,10 @@ bool wins_by_silence(Board& board, const wire::OrderRecord& order, bool is_buyer
     const char* step = is_buyer_honest ? "settle_order" : "cancel_order";
     trial.play("%: % { order: '%' }",
                {other, order.status() == wire::SETTLED ? "settle_deposit" : step, order.id()});
-    const bool is_refunded = board.balance(order.buyer()) == had + held;
+    const auto given_back = board.read<wire::RefundRecord>(keys::refund(order.id())).refunded();
+    const std::uint64_t owed =
+        std::min(held, fen(order.price().amount()) - fen(given_back.amount()));
+    const bool is_refunded = board.balance(order.buyer()) == had + owed;
     return in_escrow(board, order.id()) < held && is_refunded != is_buyer_honest;
 }
 

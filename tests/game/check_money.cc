@@ -253,6 +253,7 @@ std::uint64_t named_by(const Board& board, const Move& move, const std::string& 
         const bool has_signed = party == agreement.proposer() || move.signers.contains(party);
         named += has_signed && party == licence.holder() ? fen(licence.price().amount()) : 0;
     }
+    named += move.signers.contains(party) ? fen(operation.refund_order().money().amount()) : 0;
     if (party == move.sender) {
         named +=
             fen(operation.record_use().paid().amount()) +

@@ -2,6 +2,10 @@
 
 #include <algorithm>
 
+#include "ledger/codec/edition.pb.h"
+#include "ledger/codec/holding.pb.h"
+#include "ledger/model/edition_keys.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/key_possession.h"
 #include "tests/support/sample_genesis.h"
 
@@ -91,6 +95,13 @@ Move make_order(const Board& board, const std::string& buyer, const std::string&
         {buyer, board.transactions(), listing,
          terms.has_price() ? "price " + cny(fen(terms.price().amount())) : "",
          board.now_ms() + 60 * kSecondMs, board.now_ms() + 120 * kSecondMs});
+}
+
+Bytes content_to_deliver(const Board& board, const wire::OrderRecord& order) {
+    const auto edition = board.read<wire::HoldingRecord>(keys::holding(order.id())).edition();
+    return edition == 0
+               ? board.asset(order.asset()).content()
+               : board.read<wire::EditionRecord>(keys::edition(order.asset(), edition)).content();
 }
 
 Move make_sale(const Board& board, const std::string& owners, const std::string& asset,

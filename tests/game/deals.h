@@ -30,6 +30,8 @@ std::string split_of(const Board& board, const std::string& asset, const std::st
 Move make_listing(const Board& board, const std::string& right, std::uint64_t price,
                   std::uint64_t owners_points = 2'500);
 Move make_order(const Board& board, const std::string& buyer, const std::string& listing);
+// The edition that an order of a series names, or else the asset's content.
+Bytes content_to_deliver(const Board& board, const wire::OrderRecord& order);
 Move make_sale(const Board& board, const std::string& owners, const std::string& asset,
                const std::string& buyer, std::uint64_t price);
 // All owners sell the asset with its delivery.

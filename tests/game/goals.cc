@@ -113,8 +113,14 @@ void Goals::choose_purchase(Plot& plot) {
     if (dice_.one_in(3)) {
         agenda_.emplace_back(kProduct);
     }
+    // Older rules throw no die here, so that their seeds keep their games.
+    const bool stays = board_.has_five_rules() && dice_.one_in(3);
     agenda_.insert(agenda_.end(), 1 + dice_.below(2U), ways_to_buy());
+    if (stays) {
+        agenda_.push_back(ways_to_subscribe());
+    }
     for (int upsets = 1 + dice_.below(2); upsets > 0; --upsets) {
+        agenda_.insert(agenda_.end(), stays ? 3 : 0, ways_to_stay());
         agenda_.push_back(dice_.one_in(3) ? dice_.pick(effects()) : ways_to_upset());
         agenda_.push_back(ways_to_go_on());
     }

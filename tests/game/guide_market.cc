@@ -52,7 +52,7 @@ Guide::Step Guide::fulfil_order() {
     if (Step step = next_sealed_step(board_, dice_, order)) {
         return step;
     }
-    const Bytes content = board_.asset(order.asset()).content();
+    const Bytes content = content_to_deliver(board_, order);
     if (order.status() == wire::FUNDED) {
         return in(0) > order.delivery_deadline_ms()
                    ? make_move("%: cancel_order { order: '%' }", {order.buyer(), id})

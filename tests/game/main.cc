@@ -171,8 +171,9 @@ bool has_traded(Tally& tally, const Options& options) {
         operations.insert(operations.end(), {"open_meter", "claim_meter", "close_meter"});
     }
     if (options.rules > kFirstRulesWithCalls && !options.upgrade) {
-        operations.insert(operations.end(), {"order_ownership", "settle_deposit", "refer_complaint",
-                                             "withdraw_complaint"});
+        operations.insert(operations.end(),
+                          {"order_ownership", "settle_deposit", "refer_complaint",
+                           "withdraw_complaint", "refund_order", "make_private_offer"});
     }
     for (const char* operation : operations) {
         if (tally.answers[operation][Code::kOk] == 0) {

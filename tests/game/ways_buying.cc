@@ -11,16 +11,6 @@ namespace {
 
 constexpr std::uint64_t kUseFee = 500;
 
-Move draft_listing(Plot& plot, std::uint64_t price) {
-    const std::string seller =
-        plot.dice.one_in(2) ? "PC" : first_of(owners_of(plot.board.asset(plot.target)));
-    const std::string right = plot.right_on(plot.target, seller);
-    Move move = make_listing(plot.board, right, price, plot.dice.number({2'500, 4'500}));
-    move.operation.mutable_create_listing()->set_licence_term_ms(
-        plot.dice.number({200 * kSecondMs, 30 * kDayMs}));
-    return move;
-}
-
 void constrain(Move& listing, const char* operand, const char* relation, std::uint64_t value,
                const char* unit = "") {
     auto& constraint = *listing.operation.mutable_create_listing()->add_constraints();
@@ -30,38 +20,11 @@ void constrain(Move& listing, const char* operand, const char* relation, std::ui
     constraint.set_unit(unit);
 }
 
-Trial::Answer list_and_order(Plot& plot, const Move& listing, std::uint64_t first_fee = 0) {
-    if (listing.sender.empty()) {  // the seller got no right
-        return {Code::kRoleRequired, ""};
-    }
-    const std::string id = plot.play(listing).subject;
-    plot.play("EX: change_listing { listing: '%' change: APPROVE }", {id});
-    const bool is_hostile = plot.board.is_honest(listing.sender) != plot.dice.one_in(4);
-    Move order = make_order(plot.board, is_hostile ? "US2" : "US", id);
-    if (first_fee > 0) {
-        wire::Money& price = *order.operation.mutable_place_order()->mutable_price();
-        price.set_currency("CNY");
-        price.set_amount(Amount(fen(price.amount()) + first_fee).encode());
-    }
-    return plot.play(order);
-}
-
 bool deliver_order(Plot& plot, const std::string& id) {
     const auto order = plot.board.order(id);
     return !id.empty() &&
            plot.play("%: deliver { order: '%' delivered: % }",
-                     {order.seller(), id, literal(plot.board.asset(order.asset()).content())});
-}
-
-bool complete_order(Plot& plot, const std::string& id) {
-    deliver_order(plot, id);
-    const auto order = plot.board.order(id);
-    if (order.delivered().empty()) {
-        return false;
-    }
-    plot.play("%: accept_delivery { order: '%' received: % }",
-              {order.buyer(), id, literal(order.delivered())});
-    return static_cast<bool>(plot.play("%: settle_order { order: '%' }", {order.seller(), id}));
+                     {order.seller(), id, literal(content_to_deliver(plot.board, order))});
 }
 
 bool claim_some(Plot& plot, const std::string& id) {
@@ -175,6 +138,43 @@ constexpr auto kWaysToGoOn =
     std::to_array<Way>({{"next steps", go_on}, {"next steps after a wait", wait_and_collect}});
 
 }  // namespace
+
+Move draft_listing(Plot& plot, std::uint64_t price) {
+    const std::string seller =
+        plot.dice.one_in(2) ? "PC" : first_of(owners_of(plot.board.asset(plot.target)));
+    const std::string right = plot.right_on(plot.target, seller);
+    Move move = make_listing(plot.board, right, price, plot.dice.number({2'500, 4'500}));
+    move.operation.mutable_create_listing()->set_licence_term_ms(
+        plot.dice.number({200 * kSecondMs, 30 * kDayMs}));
+    return move;
+}
+
+Trial::Answer list_and_order(Plot& plot, const Move& listing, std::uint64_t first_fee) {
+    if (listing.sender.empty()) {  // the seller got no right
+        return {Code::kRoleRequired, ""};
+    }
+    const std::string id = plot.play(listing).subject;
+    plot.play("EX: change_listing { listing: '%' change: APPROVE }", {id});
+    const bool is_hostile = plot.board.is_honest(listing.sender) != plot.dice.one_in(4);
+    Move order = make_order(plot.board, is_hostile ? "US2" : "US", id);
+    if (first_fee > 0) {
+        wire::Money& price = *order.operation.mutable_place_order()->mutable_price();
+        price.set_currency("CNY");
+        price.set_amount(Amount(fen(price.amount()) + first_fee).encode());
+    }
+    return plot.play(order);
+}
+
+bool complete_order(Plot& plot, const std::string& id) {
+    deliver_order(plot, id);
+    const auto order = plot.board.order(id);
+    if (order.delivered().empty()) {
+        return false;
+    }
+    plot.play("%: accept_delivery { order: '%' received: % }",
+              {order.buyer(), id, literal(order.delivered())});
+    return static_cast<bool>(plot.play("%: settle_order { order: '%' }", {order.seller(), id}));
+}
 
 Trial::Answer order_file(Plot& plot) {
     Trial::Answer order =

@@ -5,7 +5,7 @@ sanquan_test(unit_rights SOURCES odrl_test.cc portions_test.cc rights_table_test
 sanquan_test(unit_alerts SOURCES alerts_test.cc DEPENDS sanquan_reports LABELS unit)
 add_library(sanquan_contract_world STATIC world.cc)
 target_link_libraries(sanquan_contract_world PUBLIC sanquan_contracts sanquan_sample_genesis)
-add_library(sanquan_contract_script STATIC asset_words.cc market_words.cc meter_words.cc node_words.cc party_words.cc script.cc sealed_words.cc server_words.cc world_run.cc)
+add_library(sanquan_contract_script STATIC asset_words.cc edition_words.cc market_words.cc meter_words.cc node_words.cc party_words.cc script.cc sealed_words.cc server_words.cc world_run.cc)
 target_link_libraries(sanquan_contract_script PUBLIC sanquan_contract_world sanquan_reports sanquan_test_main)
 sanquan_unite(sanquan_contract_script)
 sanquan_unoptimised(sanquan_contract_script)

@@ -2,8 +2,13 @@
 // whose threshold is two, at admission and in blocks.
 #include "contracts/admission.h"
 #include "contracts/apply_block.h"
+#include "contracts/core/records.h"
 #include "ledger/codec/block.pb.h"
+#include "ledger/codec/edition.pb.h"
+#include "ledger/codec/state_asset.pb.h"
+#include "ledger/model/edition_keys.h"
 #include "ledger/model/key_possession.h"
+#include "ledger/model/state_keys.h"
 #include "ledger/model/wire_keys.h"
 #include "tests/support/catch.h"
 #include "tests/unit/contracts/signed_transaction.h"
@@ -86,7 +91,7 @@ TEST_CASE("a delivery key signs no other operation", "[contracts][delivery_key]"
                                           duo.block().time, duo.state);
         CHECK((key ? Code::kOk : key.error().code) ==
               (other.has_deliver() || other.has_release_key() || other.has_claim_meter() ||
-                       other.has_settle_deposit()
+                       other.has_settle_deposit() || other.has_report_delivery()
                    ? Code::kOk
                    : Code::kDeliveryKeyOnly));
     }
@@ -99,6 +104,42 @@ TEST_CASE("a delivery key closes a meter only as its seller", "[contracts][deliv
     CHECK(duo.admit(duo.body({close})) == Code::kDeliveryKeyOnly);
     close.mutable_close_meter()->set_all_claimed(true);
     CHECK(duo.admit(duo.body({close})) == Code::kOk);
+}
+
+TEST_CASE("a delivery key publishes editions only while the owners allow that",
+          "[contracts][delivery_key]") {
+    const DuoServer duo;
+    wire::Operation publish;
+    publish.mutable_record_collection()->set_asset("A");
+    publish.mutable_record_collection()->set_content(Bytes(kDigestBytes, 'x'));
+    publish.mutable_record_collection()->mutable_edition()->set_size(1);
+    wire::AssetRecord asset;
+    asset.add_owners()->set_organisation("X-OW");
+    wire::SeriesRecord series;
+    *series.mutable_allowed_by() = asset.owners();
+    wire::Publisher& publisher = *series.add_publishers();
+    publisher.set_organisation("X-DUO");
+    const auto admitted = [&](const std::vector<wire::Operation>& operations) {
+        Overlay overlay(duo.state);
+        store(overlay, keys::asset("A"), asset);
+        store(overlay, keys::series("A"), series);
+        return find_signing_key(duo.body(operations),
+                                sanquan::testing::key_of("server").id().view(), 1, duo.block().time,
+                                overlay)
+            .has_value();
+    };
+    CHECK(duo.admit(duo.body({publish})) == Code::kDeliveryKeyOnly);
+    CHECK_FALSE(admitted({publish}));
+    publisher.set_by_server(true);
+    CHECK(admitted({publish}));
+    CHECK_FALSE(admitted({publish, sanquan::testing::issue("X-OW", 5, "a")}));
+
+    wire::Operation bare = publish;
+    bare.mutable_record_collection()->clear_edition();
+    CHECK_FALSE(admitted({bare}));
+
+    asset.mutable_owners(0)->set_organisation("X-NEW");
+    CHECK_FALSE(admitted({publish}));
 }
 
 TEST_CASE("a delivery key signs alone, and for its own organisation", "[contracts][delivery_key]") {

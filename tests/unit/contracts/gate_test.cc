@@ -28,7 +28,7 @@ constexpr auto kWayNames = std::to_array<std::string_view>({
     "priced_licence", "priced_use", "priced_call",
     "free_licence", "free_call", "free_download", "free_use",
     "paid_call", "paid_download", "paid_use", "owners_download",
-    "sample", "open_channel",
+    "sample", "open_channel", "edition",
     "sale", "operating_right",
 });
 // clang-format on
@@ -37,7 +37,7 @@ static_assert(kWayNames.size() == static_cast<std::size_t>(Way::kCount), "name t
 // A cell is '.' if the way stays open, and otherwise the number of the code that refuses it.
 struct GateEvent {
     consteval GateEvent(std::string_view steps, std::string_view cells,
-                        std::array<std::string_view, 4> codes)
+                        std::array<std::string_view, 5> codes)
         : name(steps) {
         std::size_t filled = 0;
         for (const char cell : cells) {
@@ -60,33 +60,33 @@ struct GateEvent {
 // clang-format off
 constexpr std::array<GateEvent, static_cast<std::size_t>(Reason::kCount)> kRefusalReasons = {{
     //                       market priced free paid public other
-    {"seller_frozen",       "1111   111    111. 11.1 11     11", {"PARTY_FROZEN"}},
-    {"listing_barred",      ".111   .11    .... .... ..     ..", {"SUBJECT_FROZEN"}},
-    {"asset_stopped",       "1111   111    1111 1111 11     11", {"ASSET_SUSPENDED"}},
-    {"verdict",             "1111   111    1111 11.1 11     1.", {"REVIEW_NEGATIVE"}},
-    {"source_stopped",      "1111   111    1111 11.1 11     11", {"PARENT_GRANT_ENDED"}},
-    {"source_ended",        "1111   111    1111 .... 11     11", {"PARENT_GRANT_ENDED"}},
-    {"not_cleared",         "1111   111    .... .... 11     ..", {"REVIEW_EXPIRED"}},
-    {"later_franchise",     "1122   211    222. .... ..     .2", {"FRANCHISE_NEEDED", "FRANCHISE_REQUIRED"}},
-    {"seller_dismissed",    "1111   111    111. .... ..     .1", {"GRANT_REVOKED"}},
-    {"least_price",         "1111   111    1... .... ..     1.", {"BELOW_LEAST_PRICE"}},
-    {"asset_statement",     "1111   111    1111 11.1 11     1.", {"ANSWER_OVERDUE"}},
-    {"seller_statement",    "1111   111    111. .... ..     1.", {"ANSWER_OVERDUE"}},
-    {"no_title",            "1111   111    111. .... 11     11", {"COPY_NEEDS_CONSENT"}},
-    {"consent_withdrawn",   "1111   111    1111 11.1 11     11", {"CONTENT_WITHDRAWN"}},
-    {"inherited_statement", "1111   111    1111 11.1 11     1.", {"ANSWER_OVERDUE"}},
+    {"seller_frozen",       "1111   111    111. 11.1 111    11", {"PARTY_FROZEN"}},
+    {"listing_barred",      ".111   .11    .... .... ...    ..", {"SUBJECT_FROZEN"}},
+    {"asset_stopped",       "1111   111    1111 1111 111    11", {"ASSET_SUSPENDED"}},
+    {"verdict",             "1111   111    1111 11.1 111    1.", {"REVIEW_NEGATIVE"}},
+    {"source_stopped",      "1111   111    1111 11.1 111    11", {"PARENT_GRANT_ENDED"}},
+    {"source_ended",        "1111   111    1111 .... 111    11", {"PARENT_GRANT_ENDED"}},
+    {"not_cleared",         "1111   111    .... .... 111    ..", {"REVIEW_EXPIRED"}},
+    {"later_franchise",     "1122   211    222. .... ...    .2", {"FRANCHISE_NEEDED", "FRANCHISE_REQUIRED"}},
+    {"seller_dismissed",    "1111   111    111. .... ...    .1", {"GRANT_REVOKED"}},
+    {"least_price",         "1111   111    1... .... ...    1.", {"BELOW_LEAST_PRICE"}},
+    {"asset_statement",     "1111   111    1111 11.1 111    1.", {"ANSWER_OVERDUE"}},
+    {"seller_statement",    "1111   111    111. .... ...    1.", {"ANSWER_OVERDUE"}},
+    {"no_title",            "1111   111    111. .... 111    11", {"COPY_NEEDS_CONSENT"}},
+    {"consent_withdrawn",   "1111   111    1111 11.1 111    11", {"CONTENT_WITHDRAWN"}},
+    {"inherited_statement", "1111   111    1111 11.1 111    1.", {"ANSWER_OVERDUE"}},
 }};
 
 constexpr std::array<GateEvent, 8> kChangesOfHands = {{
     //                       market priced free paid public other
-    {"nothing",             "....   ...    .... .... ..     ..", {}},
-    {"delisted",            ".1..   ...    .... .... ..     ..", {"LISTING_STATUS"}},
-    {"franchise_ended",     "1111   111    1111 .... 11     11", {"PARENT_GRANT_ENDED"}},
-    {"asset_sold",          ".111   ...    .... ...2 3.     4.", {"SPLIT_PAYEE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER"}},
-    {"shares_sold",         ".111   ...    .... ...2 3.     4.", {"NO_OWNER_SHARE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER"}},
-    {"seller_buys",         ".111   ...    .... ...2 3.     4.", {"SPLIT_PAYEE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER"}},
-    {"seller_sells_out",    "1111   111    111. ...2 3.     41", {"GRANT_REVOKED", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER"}},
-    {"source_sold",         ".111   ...    .... .... ..     ..", {"NO_OWNER_SHARE"}},
+    {"nothing",             "....   ...    .... .... ...    ..", {}},
+    {"delisted",            ".1..   ...    .... .... ...    ..", {"LISTING_STATUS"}},
+    {"franchise_ended",     "1111   111    1111 .... 111    11", {"PARENT_GRANT_ENDED"}},
+    {"asset_sold",          ".111   ...    .... ...2 3.5    4.", {"SPLIT_PAYEE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
+    {"shares_sold",         ".111   ...    .... ...2 3.5    4.", {"NO_OWNER_SHARE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
+    {"seller_buys",         ".111   ...    .... ...2 3.5    4.", {"SPLIT_PAYEE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
+    {"seller_sells_out",    "1111   111    111. ...2 3.5    41", {"GRANT_REVOKED", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
+    {"source_sold",         ".111   ...    .... .... ...    ..", {"NO_OWNER_SHARE"}},
 }};
 // clang-format on
 

@@ -18,6 +18,8 @@
 #include "contracts/policy/forms.h"
 #include "contracts/policy/statement_index.h"
 #include "contracts/rights/sources.h"
+#include "ledger/codec/edition.pb.h"
+#include "ledger/codec/holding.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_office.pb.h"
@@ -228,6 +230,20 @@ const std::map<std::string, std::size_t> kBytes = {
     {"Constraint.operator", 16},
     {"NodesRecord.names", 32},  // those of a genesis; later ones are longer and fewer
     {"RegionRecord.name_zh", kName},
+    {"EditionRecord.date", 40},  // edition_log.cc
+    {"EditionRecord.name", 200},
+    {"EditionRecord.note", kName},
+    {"EditionRecord.publisher", kId},
+    {"EditionRecord.withdrawal", kName},
+    {"EditionStop.appeal", kName},
+    {"EditionStop.upheld_by", kId},
+    {"SeriesRecord.graded_as", kDigest},
+    {"SeriesRecord.reviewed_as", kDigest},
+    {"Plan.name", 64},  // plans.cc
+    {"Plan.replaces", kId},
+    {"PlanRecord.successor", kId},
+    {"HoldingRecord.renews", kId},
+    {"HoldingRecord.renewed_by", kId},
 };
 
 constexpr std::size_t kVotes = 512;            // cast_vote.cc, ratify_freeze.cc
@@ -260,6 +276,13 @@ const std::map<std::string, std::size_t> kCounts = {
     {"ContentVerdictsRecord.assets", 16},  // record_verdicts.cc
     {"CollectionRecord.contents", 32},
     {"BatchesRecord.days", 32},
+    {"EditionRecord.awaits", 4},
+    {"SeriesRecord.reviewers", 4},
+    {"SeriesRecord.waiting", 64 + 1},  // and the output of a processing
+    {"SeriesRecord.appealed", 64},
+    {"SeriesRecord.publishers", 8},
+    {"SeriesRecord.allowed_by", limits::kOwnersMax},
+    {"RefundRecord.borne", 33},
     {"ChannelRecord.bodies", 128},
     {"CollectedRecord.datasets", 128},  // combination.sector_datasets and region_datasets
     {"NamedOfficerRecord.owners", limits::kOwnersMax},
@@ -334,7 +357,8 @@ void fill_field(Message& message, const FieldDescriptor& field) {
                 reflection.SetUInt64(&message, &field, ~0ULL);
                 break;
             case FieldDescriptor::CPPTYPE_UINT32:
-                reflection.SetUInt32(&message, &field, ~0U);
+                field.is_repeated() ? reflection.AddUInt32(&message, &field, ~0U)
+                                    : reflection.SetUInt32(&message, &field, ~0U);
                 break;
             case FieldDescriptor::CPPTYPE_BOOL:
                 reflection.SetBool(&message, &field, true);
@@ -391,7 +415,8 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
           wire::PledgeRecord::descriptor()->file(), wire::OrderRecord::descriptor()->file(),
           wire::AgreementRecord::descriptor()->file(), wire::StatementRecord::descriptor()->file(),
           wire::PilotRecord::descriptor()->file(), wire::ServiceRecord::descriptor()->file(),
-          wire::MeterRecord::descriptor()->file()}) {
+          wire::MeterRecord::descriptor()->file(), wire::EditionRecord::descriptor()->file(),
+          wire::HoldingRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {

@@ -22,6 +22,9 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
     question.is_sealed = named.contains("sealed");
     question.is_for_calls = named.contains("calls");
     question.meter = named["meter"];
+    if (named.contains("edition")) {
+        question.edition = static_cast<std::uint32_t>(std::stoul(named["edition"]));
+    }
     if (named.contains("key")) {
         question.key = sanquan::testing::key_of(named["key"]).id().bytes();
     }

@@ -61,6 +61,8 @@ TEST_CASE("a refusal does not tell strangers who trades", "[contracts][market]")
         {"NOT_THE_EXCHANGE", "settle_order { order: 'O' }"},
         {"NOT_THE_BUYER",
          "record_application { order: 'O' title { en: 'T' } output: " + digest + "}"},
+        {"NOT_THE_SELLER",
+         "refund_order { reference: 'r' order: 'O' money { currency: 'CNY' amount: '1' } }"},
         {"NOT_THE_EXCHANGE", "issue_voucher { order: 'O' }"},
         {"NEGOTIATION_STEP",
          "negotiate { negotiation: 'N' listing: 'L' message: TERMINATE reason: 'r' }"},

@@ -11,5 +11,6 @@ Vocabulary market_words();
 Vocabulary sealed_words();
 Vocabulary server_words();
 Vocabulary meter_words();
+Vocabulary edition_words();
 
 }  // namespace sanquan::contracts::testing
