@@ -28,9 +28,10 @@ Status run_approve(Context& context, const ApproveFlags& flags) {
     }
     for (const std::string& name : flags.names) {
         if (std::error_code ignored; !is_case(name) && !std::filesystem::exists(name, ignored)) {
-            return fail(Code::kBadRequest,
-                        context.say("'{0}' is not an asset code, a listing id or a file",
-                                    "“{0}”不是资产编码、挂牌编号或文件", name));
+            return fail(
+                Code::kBadRequest,
+                context.say("'{0}' is not an asset code, a listing id, an edition or a file",
+                            "“{0}”不是资产编码、挂牌编号、版次或文件", name));
         }
     }
     if (decides || std::ranges::any_of(flags.names, is_case)) {
@@ -69,9 +70,10 @@ void add_approve_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ApproveFlags>();
     auto* command = app.add_command(
         "approve",
-        "Decide the gradings, certificates, reviews, listings and applications that wait for your "
+        "Decide the gradings, certificates, reviews, listings, editions and applications that wait "
+        "for your "
         "office",
-        "办理本机构的待审批事项：分级、发证、审查、挂牌和入会申请",
+        "办理本机构的待审批事项：分级、发证、审查、挂牌、版次和入会申请",
         "sanquan approve --as sector-authority\n"
         "  sanquan approve 530000S0100000001S --evidence report.pdf --as secrecy-authority\n"
         "  sanquan approve LISTING --refuse --reason 'the title misleads' --as data-exchange\n"
@@ -87,8 +89,9 @@ void add_approve_command(Subcommand& app, Context& context) {
         "事项在显示之后，或在列为“编码@标记”之后发生变更的，不予签名。\n");
     command->add_options({
         {"cases", &flags->names,
-         "Asset codes, listing ids or application files (default: ask about each waiting case)",
-         "资产编码、挂牌编号或申请文件（默认逐项询问全部待办事项）"},
+         "Asset codes, listing ids, editions as CODE/NUMBER, or application files (default: ask "
+         "about each waiting case)",
+         "资产编码、挂牌编号、版次（资产编码/版次编号）或申请文件（默认逐项询问全部待办事项）"},
         {"--as", &flags->as, "The office (alias or id)", "办理机构（别名或编号）", mandatory()},
         {"--wait", &flags->wait, "Wait until a case is there and its public notice has ended",
          "等待事项到达且公示期满"},

@@ -86,7 +86,7 @@ class CaseSession {
     Result<std::optional<OfficerAnswer>> ask_about(const OfficeCase& one, bool more_follow) const {
         const std::string question = context_.say(
             "y approve · n REASON refuse · {0}s skip{1}?", "y 批准 · n 理由 拒绝 · {0}s 跳过{1}？",
-            one.is_listing()
+            one.subject != one.code
                 ? ""
                 : context_.say("l LEVEL approve at that level · ", "l 级别 按该级别批准 · "),
             more_follow ? context_.say(" · a show all the rest · q sign and stop",

@@ -8,6 +8,7 @@
 #include "client/cli/approve/office_case.h"
 #include "client/cli/policy/form_text.h"
 #include "client/cli/queries/call_price.h"
+#include "client/cli/queries/edition_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
@@ -90,9 +91,48 @@ void add_asset_lines(const Context& context, const OfficeCase& one, LabelledLine
                                    : ""));
     lines.add("access", "开放程度", plain_word(context, wire::AccessLevel_Name(asset.access())));
     lines.add("dataset", "数据集", dataset.identifier() + ", " + dataset.media_type());
-    lines.add(
-        "fingerprint", "内容指纹",
-        asset.content().empty() ? context.say("none yet", "尚未登记") : to_hex(asset.content()));
+    if (dataset.real_time()) {
+        lines.add("series", "连续更新", frequency_text(context, dataset.accrual_periodicity()));
+    }
+    if (!one.is_edition()) {
+        lines.add("fingerprint", "内容指纹",
+                  asset.content().empty() ? context.say("none yet", "尚未登记")
+                                          : to_hex(asset.content()));
+    }
+}
+
+void add_edition_lines(const Context& context, const OfficeCase& one, LabelledLines& lines) {
+    const wire::EditionRecord& edition = one.edition;
+    const std::string number = std::to_string(edition.number());
+    lines.add("edition", "版次",
+              edition.replaces() == 0
+                  ? number
+                  : context.say("{0}, which corrects edition {1}", "第 {0} 版，更正第 {1} 版",
+                                number, edition.replaces()));
+    lines.add("date", "数据日期", edition.date());
+    lines.add("file", "文件名", edition.name());
+    lines.add("bytes", "字节数", edition.size() == 0 ? "" : std::to_string(edition.size()));
+    lines.add("note", "版次说明", edition.note());
+    lines.add("publisher", "发布方", context.directory().organisation(edition.publisher()));
+    lines.add("fingerprint", "内容指纹", one.is_edition() ? to_hex(edition.content()) : "");
+    if (one.is_appeal()) {
+        lines.add("stopped by", "叫停方", context.directory().organisation(edition.stop().by()));
+        lines.add("its reason", "叫停理由", edition.stop().reason());
+        lines.add("appeal", "申诉理由", edition.stop().appeal());
+        lines.add("if you refuse", "拒绝即表示",
+                  context.say("uphold the stop for good", "维持叫停，且为最终裁定"));
+    }
+}
+
+std::string replaced_listing_text(const Context& context, const OfficeCase& one) {
+    if (one.replaced.id().empty()) {
+        return one.plan.replaces();
+    }
+    const wire::CreateListing& terms = one.replaced.terms();
+    return context.say("{0}, {1} for {2}", "{0}，价格 {1}，期限 {2}", one.replaced.id(),
+                       terms.has_price() ? value_text(context, "price", to_json(terms.price()))
+                                         : context.say("free", "免费"),
+                       duration_text(terms.licence_term_ms(), context.chinese));
 }
 
 void add_split_lines(const Context& context, const wire::CreateListing& terms,
@@ -188,6 +228,14 @@ std::string approval_text(const Context& context, const OfficeCase& one, TimeMs 
     if (one.is_listing()) {
         acts.emplace_back(context.say("open the listing for orders", "准予挂牌，买方即可下单"));
     }
+    if (!one.plan.replaces().empty()) {
+        acts.emplace_back(context.say("delist the one that it replaces", "被取代的挂牌同时下架"));
+    }
+    if (one.edition.number() != 0) {
+        acts.emplace_back(one.is_appeal() ? context.say("lift the stop", "解除叫停")
+                                          : context.say("agree that licensees get this edition",
+                                                        "同意向被许可方提供该版次"));
+    }
     return listed(acts, [](const std::string& act) { return act; });
 }
 
@@ -203,6 +251,11 @@ std::string case_lines(const Context& context, const OfficeCase& one, TimeMs unt
     add_asset_lines(context, one, lines);
     if (one.is_listing()) {
         add_listing_lines(context, one.listing, lines);
+        lines.add("plan", "套餐", plan_text(context, one.plan));
+        lines.add("replaces", "取代", replaced_listing_text(context, one));
+    }
+    if (one.edition.number() != 0) {
+        add_edition_lines(context, one, lines);
     }
     if (one.asset.open_objections() > 0) {
         lines.add("objections", "异议",
@@ -210,6 +263,16 @@ std::string case_lines(const Context& context, const OfficeCase& one, TimeMs unt
                               one.asset.open_objections()));
     }
     lines.add("if you approve", "批准即表示", approval_text(context, one, until));
+    const auto is_secrecy = [](const auto& review) { return review.kind() == wire::SECRECY; };
+    if (one.dataset.real_time() &&
+        (one.needs_grading || std::ranges::any_of(one.reviews, is_secrecy))) {
+        lines.add(
+            "later editions", "后续版次",
+            context.say(
+                "this covers them too. To be sure to see each: sanquan edition review-each {0}",
+                "本次批准同样适用于后续版次。如需逐期审查：sanquan edition review-each {0}",
+                one.code));
+    }
     return lines.text();
 }
 

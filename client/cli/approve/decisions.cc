@@ -98,7 +98,10 @@ Status check_answer_fits(const Context& context, const OfficeCase& one,
     const char* problem = nullptr;
     if (regrades && one.is_listing()) {
         problem = context.say("a listing has no level of its own", "挂牌没有单独的级别");
-    } else if (refuses && !one.is_listing() && !is_open_registration(one) && one.reviews.empty()) {
+    } else if (regrades && one.is_edition()) {
+        problem = context.say("an edition has no level of its own", "版次没有单独的级别");
+    } else if (refuses && one.subject == one.code && !is_open_registration(one) &&
+               one.reviews.empty()) {
         problem = context.say(
             "a certified asset cannot be refused; skip it, or see `sanquan asset change-status "
             "--help`",
@@ -130,6 +133,12 @@ std::vector<wire::Operation> decision_operations(const Chain& chain, const Offic
             change.set_seen(
                 Bytes(asset_as_seen(chain, one.asset, one.dataset, one.description).view()));
         }
+    } else if (one.is_edition()) {
+        auto& change = *operation.mutable_change_edition();
+        change.set_asset(one.code);
+        change.set_edition(one.edition.number());
+        change.set_change(approves ? wire::APPROVE_EDITION : wire::STOP_EDITION);
+        change.set_reason(answer.reason);
     } else if (!approves && is_open_registration(one)) {
         auto& ruling = *operation.mutable_change_asset_status();
         ruling.set_asset(one.code);

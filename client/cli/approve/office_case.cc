@@ -2,11 +2,13 @@
 
 #include <algorithm>
 #include <boost/json/array.hpp>
+#include <cstdint>
 #include <functional>
 #include <utility>
 
 #include "client/support/answer.h"
 #include "client/support/pages.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_as_seen.h"
 #include "ledger/model/asset_code.h"
@@ -41,6 +43,9 @@ json::array step_names(const OfficeCase& one) {
     if (one.is_listing()) {
         names.emplace_back("approve");
     }
+    if (one.is_edition()) {
+        names.emplace_back(one.is_appeal() ? "edition-appeal" : "edition-review");
+    }
     return names;
 }
 
@@ -62,7 +67,26 @@ void add_owed_step(OfficeCase& one, const json::object& step) {
     one.ripe.value = std::max(one.ripe.value, member_number(step, "not_before_ms"));
 }
 
-// One entry of the queue is an asset. Each of its waiting listings is a case of its own.
+Status read_listing_step(const json::object& step, OfficeCase& offer) {
+    SANQUAN_TRY(from_json(member_object(step, "listing_record"), offer.listing));
+    SANQUAN_TRY(from_json(member_object(step, "plan"), offer.plan));
+    SANQUAN_TRY(from_json(member_object(step, "replaced_record"), offer.replaced));
+    offer.subject = offer.listing.id();
+    if (!is_listing_id(offer.subject) || offer.listing.terms().asset() != offer.code) {
+        return fail(Code::kBadAnswer, "a step of " + offer.code + " lacks its listing");
+    }
+    return {};
+}
+
+Status read_edition_step(const json::object& step, OfficeCase& one) {
+    SANQUAN_TRY(from_json(member_object(step, "edition_record"), one.edition));
+    if (one.edition.number() == 0 || one.edition.asset() != one.code) {
+        return fail(Code::kBadAnswer, "a step of " + one.code + " lacks its edition");
+    }
+    return {};
+}
+
+// One entry of the queue is an asset. Each of its waiting listings and editions is a case of its own.
 Result<std::vector<OfficeCase>> cases_of_entry(const json::object& entry) {
     OfficeCase about;
     about.code = about.subject = member_text(entry, "code");
@@ -72,15 +96,18 @@ Result<std::vector<OfficeCase>> cases_of_entry(const json::object& entry) {
     SANQUAN_TRY(from_json(member_object(entry, "description"), about.description));
     std::vector<OfficeCase> cases{about};
     for (const json::object& step : member_objects(entry, "steps")) {
-        if (member_text(step, "step") != "approve") {
+        const std::string name = member_text(step, "step");
+        if (name == "approve") {
+            SANQUAN_TRY(read_listing_step(step, cases.emplace_back(about)));
+        } else if (name == "edition-review" || name == "edition-appeal") {
+            OfficeCase& one = cases.emplace_back(about);
+            SANQUAN_TRY(read_edition_step(step, one));
+            one.subject = fmt::format("{0}/{1}", one.code, one.edition.number());
+        } else {
             add_owed_step(cases.front(), step);
-            continue;
-        }
-        OfficeCase& offer = cases.emplace_back(about);
-        SANQUAN_TRY(from_json(member_object(step, "listing_record"), offer.listing));
-        offer.subject = offer.listing.id();
-        if (!is_listing_id(offer.subject) || offer.listing.terms().asset() != about.code) {
-            return fail(Code::kBadAnswer, "a step of " + about.code + " lacks its listing");
+            if (step.contains("edition_record")) {
+                SANQUAN_TRY(read_edition_step(step, cases.front()));
+            }
         }
     }
     std::erase_if(cases, [](const OfficeCase& one) { return step_names(one).empty(); });
@@ -118,7 +145,8 @@ std::string OfficeCase::name() const {
     for (const json::value& step : step_names(*this)) {
         owed.append(step.get_string().c_str()).push_back('\0');
     }
-    const Digest terms = hash(HashAlgorithm::kSha256, {encode(listing)});
+    const Digest terms =
+        hash(HashAlgorithm::kSha256, {encode(listing), encode(plan), encode(edition)});
     // The mark is only a name, so it is the same under every suite.
     const Digest seen = asset_as_seen(Chain(), asset, dataset, description);
     const Digest mark = hash(HashAlgorithm::kSha256, {seen.view(), terms.view(), owed});
@@ -131,7 +159,12 @@ bool OfficeCase::has_name(const std::string& typed) const {
 
 std::string subject_of_name(const std::string& typed) {
     std::string subject = typed.substr(0, typed.find('@'));
-    return is_listing_id(subject) || parse_asset_code(subject) ? subject : std::string();
+    const auto slash = subject.find('/');
+    const bool has_number =
+        slash == std::string::npos || parse_whole<std::uint32_t>(subject.substr(slash + 1));
+    return is_listing_id(subject) || (parse_asset_code(subject.substr(0, slash)) && has_number)
+               ? subject
+               : std::string();
 }
 
 Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClient& ledger,
@@ -166,7 +199,8 @@ Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClien
         return queue;
     }
     for (const std::string& subject : subjects) {
-        const std::string filter = (is_listing_id(subject) ? "listing=" : "asset=") + subject;
+        const std::string filter =
+            (is_listing_id(subject) ? "listing=" : "asset=") + subject.substr(0, subject.find('/'));
         const Status found = missing.contains(subject)
                                  ? walk_cases(context, ledger, kQueueTarget + filter + '&', take)
                                  : Status();
@@ -189,6 +223,12 @@ json::object office_case_json(const OfficeCase& one, TimeMs now) {
                        {"description", to_json(one.description)}};
     if (one.is_listing()) {
         shown["listing"] = to_json(one.listing);
+    }
+    if (one.plan.ByteSizeLong() != 0) {
+        shown["plan"] = to_json(one.plan);
+    }
+    if (one.edition.number() != 0) {
+        shown["edition"] = to_json(one.edition);
     }
     return shown;
 }

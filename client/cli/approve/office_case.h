@@ -1,4 +1,4 @@
-// An office's queue, read from /v1/steps. A case is one asset or one listing, with all that the office owes it.
+// An office's queue, read from /v1/steps. A case is one asset, listing or edition, with all that the office owes it.
 #pragma once
 
 #include <boost/json/object.hpp>
@@ -9,6 +9,7 @@
 
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
+#include "ledger/codec/edition.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 
@@ -16,7 +17,7 @@ namespace sanquan::cli {
 
 // SECURITY: what is shown and what is signed both come from these fields, so a node cannot make them differ.
 struct OfficeCase {
-    std::string subject;  // the asset's code, or the listing's id
+    std::string subject;  // the asset's code, the listing's id, or CODE/NUMBER for an edition
     std::string code;
     wire::AssetRecord asset;
     wire::Dataset dataset;
@@ -25,9 +26,17 @@ struct OfficeCase {
     bool needs_certificate = false;
     std::vector<wire::RecordReview> reviews;  // kind and sector
     wire::ListingRecord listing;              // empty unless the subject is a listing
-    TimeMs ripe;  // the end of the public notice, if the case waits for it
+    wire::Plan plan;                          // of that listing
+    wire::ListingRecord replaced;             // the listing whose place it takes
+    wire::EditionRecord edition;  // the subject, or the correction that the asset's review lets out
+    TimeMs ripe;                  // the end of the public notice, if the case waits for it
 
-    [[nodiscard]] bool is_listing() const { return subject != code; }
+    [[nodiscard]] bool is_edition() const { return subject.find('/') != std::string::npos; }
+    [[nodiscard]] bool is_listing() const { return subject != code && !is_edition(); }
+    // The leading group decides on a stopped edition.
+    [[nodiscard]] bool is_appeal() const {
+        return is_edition() && edition.status() == wire::EDITION_STOPPED;
+    }
     // "SUBJECT@MARK". The mark changes with the case, so that a script can name a case as it was listed.
     [[nodiscard]] std::string name() const;
     // Whether `typed` is that name, or the bare subject.

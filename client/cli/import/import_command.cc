@@ -98,6 +98,9 @@ Status import_catalogue(Context& context, imports::ImportFlags& flags) {
     if (!report) {
         return fail(Code::kIo, "cannot write " + flags.report);
     }
+    if (!flags.is_check && flags.out.empty() && catalogue.obstacles.empty()) {
+        imports::warn_of_quota(job);
+    }
     Status sent =
         flags.dry_run || !catalogue.obstacles.empty() ? Status() : imports::send_differences(job);
     if (report.is_open()) {

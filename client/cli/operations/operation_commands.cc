@@ -262,6 +262,9 @@ void add_operation_commands(Subcommand& app, Context& context) {
             }
         }
     }
+    add_edition_commands(app, context);
+    add_offer_command(app, context);
+    add_refund_command(app, context);
 }
 
 }  // namespace sanquan::cli

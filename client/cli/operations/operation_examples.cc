@@ -85,6 +85,8 @@ std::string typed_value(FieldKind kind, const json::value& value, const json::ob
     switch (kind) {
         case FieldKind::kText:
         case FieldKind::kContent:
+        case FieldKind::kRegisteredId:
+        case FieldKind::kSubject:
         case FieldKind::kSector:
         case FieldKind::kRegion:
         case FieldKind::kTime:

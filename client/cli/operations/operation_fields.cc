@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "client/cli/operations/document_aliases.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/shell/input.h"
 #include "client/support/aliases.h"
@@ -135,8 +136,11 @@ Result<json::value> parse_value(Context& context, const FieldFlag& field, const 
         case FieldKind::kOperations:
             return json::value(json::string(text));
         case FieldKind::kOrganisation:
+        case FieldKind::kRegisteredId:
         case FieldKind::kSigners:
             return organisation_named(context, text).map(as_json);
+        case FieldKind::kSubject:
+            return subject_with_id(text, aliases_of(context)).map(as_json);
         case FieldKind::kSector:
             return context.directory().sector_code(text).map(as_json);
         case FieldKind::kRegion:
@@ -191,6 +195,10 @@ Result<json::array> parse_values(Context& context, const client::Profile& profil
                                read_operations(document).map_error([&](const Error& error) {
                                    return in_file(error, text, document);
                                }));
+            const IdOfAlias id_of = aliases_of(context);
+            for (json::value& operation : operations) {
+                SANQUAN_TRY(replace_aliases(operation, id_of));
+            }
             list.insert(list.end(), operations.begin(), operations.end());
             continue;
         }

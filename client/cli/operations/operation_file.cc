@@ -97,10 +97,11 @@ OperationFile::OperationFile(const client::Profile& profile, SigningKeysOf keys_
     : profile_(profile),
       keys_of_(std::move(keys_of)),
       defaults_(std::move(defaults)),
-      ledger_time_(ledger_time) {}
+      ledger_time_(ledger_time),
+      id_of_([&profile](const std::string& text) { return profile.organisation_id(text); }) {}
 
 Result<BuiltTransaction> OperationFile::build_line(const std::string& text) {
-    SANQUAN_TRY_ASSIGN(const auto document, read_document(text, defaults_));
+    SANQUAN_TRY_ASSIGN(auto document, read_document(text, defaults_));
     if (document.settings.sender.empty()) {
         return fail(Code::kBadRequest, "no sender: give --as ORG, or \"as\" in the document");
     }
@@ -108,7 +109,8 @@ Result<BuiltTransaction> OperationFile::build_line(const std::string& text) {
     built.sender = profile_.organisation_id(document.settings.sender);
     built.signers.push_back(built.sender);
     for (const auto& organisation : document.settings.also) {
-        built.signers.push_back(profile_.organisation_id(organisation));
+        SANQUAN_TRY_ASSIGN(std::string cosigner, id_of_(organisation));
+        built.signers.push_back(std::move(cosigner));
     }
     client::TransactionBuilder builder(profile_.chain, built.sender);
     builder.rules(rules_);
@@ -124,7 +126,8 @@ Result<BuiltTransaction> OperationFile::build_line(const std::string& text) {
                             ? TimeMs{document.valid_until_ms}
                             : TimeMs{now.value + document.settings.valid_ms});
     std::size_t number = 0;
-    for (const auto& entry : document.operations) {
+    for (auto& entry : document.operations) {
+        SANQUAN_TRY(replace_aliases(entry, id_of_));
         wire::Operation operation;
         const std::string path = "operations[" + std::to_string(number++) + "]";
         SANQUAN_TRY(from_json(entry, operation, path));

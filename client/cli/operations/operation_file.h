@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/cli/operations/document_aliases.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/profile.h"
 #include "client/lib/transaction_builder.h"
@@ -46,6 +47,9 @@ class OperationFile {
     // Makes paid uses carry a reference; see TransactionBuilder::rules().
     void follow_rules(client::RulesOf rules) { rules_ = std::move(rules); }
 
+    // Lets cosigners and the fields of operations be aliases, also those that the profile lacks.
+    void know_aliases(IdOfAlias id_of) { id_of_ = std::move(id_of); }
+
     // kBadRequest and the codes of strict JSON and of json_format, with the place in the document.
     Result<BuiltTransaction> build_line(const std::string& document);
     // As above, signed by the keys of every signer; kNoSigningKey.
@@ -59,6 +63,7 @@ class OperationFile {
     SubmitDefaults defaults_;
     TimeMs ledger_time_;
     client::RulesOf rules_;
+    IdOfAlias id_of_;
 };
 
 // Names every wrong date and media type: kBadFieldForm. `path` leads the message, as in "operations[0].".

@@ -34,9 +34,10 @@ const google::protobuf::FieldDescriptor* field_at(const OperationCommand& comman
 
 const std::vector<OperationGroup>& operation_groups() {
     static const std::vector<OperationGroup> kAll = {
-        groups::org(),    groups::govern(),    groups::node(),       groups::draft(),
-        groups::tender(), groups::asset(),     groups::right(),      groups::market(),
-        groups::trade(),  groups::agreement(), groups::statements(), groups::stops()};
+        groups::org(),    groups::govern(), groups::node(),      groups::draft(),
+        groups::tender(), groups::asset(),  groups::edition(),   groups::right(),
+        groups::market(), groups::trade(),  groups::agreement(), groups::statements(),
+        groups::stops()};
     return kAll;
 }
 

@@ -15,7 +15,9 @@ enum class FieldKind {
     kTexts,         // one or more
     kFlag,          // present: true
     kOrganisation,  // alias or id
-    kSigners,       // one or more of these, in the order that the ledger asks for
+    kRegisteredId,  // likewise, but examples show the id
+    kSubject,       // a record's key, in which organisation/ may have an alias
+    kSigners,       // one or more aliases or ids, in the order that the ledger asks for
     kSector,        // code or name
     kRegion,        // code or name
     kMoney,         // 125.00:CNY, or 12500:CNY in minor units
@@ -63,7 +65,7 @@ struct OperationSample {
 // Everything that the CLI knows about one operation.
 struct OperationEntry {
     OperationSample sample;
-    std::string_view command = "";  // empty: the operation can only be written in a file
+    std::string_view command = "";  // empty: its command is written by hand, or it needs a file
     const char* about = "";
     const char* about_zh = "";
     std::vector<FieldFlag> fields = {};

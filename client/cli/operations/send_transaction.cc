@@ -7,6 +7,7 @@
 #include "client/cli/shell/receipt_text.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/aliases.h"
+#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 #include "client/support/write_file.h"
@@ -133,7 +134,8 @@ Status write_for_signers(Context& context, const PartlySigned& partly,
 }
 
 Status send_transaction(Context& context, const client::SignedTransaction& transaction,
-                        const std::string& wait, std::chrono::milliseconds timeout) {
+                        const std::string& wait, std::chrono::milliseconds timeout,
+                        const RemarkOn& remark) {
     SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(wait));
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
     auto submitted = ledger.submit(transaction, stage, timeout);
@@ -142,12 +144,18 @@ Status send_transaction(Context& context, const client::SignedTransaction& trans
             submitted.error().context += '\n' + repeat_advice(context, repeat);
         }
     }
-    SANQUAN_TRY_ASSIGN(const auto answer, std::move(submitted));
-    show(
-        context, answer.body,
-        receipt_text(context, answer.body) + (answer.stage != "admitted" && answer.accepted
-                                                  ? revoked_keys_text(context, body_of(transaction))
-                                                  : ""));
+    SANQUAN_TRY_ASSIGN(auto answer, std::move(submitted));
+    std::string text = receipt_text(context, answer.body);
+    if (answer.stage != "admitted" && answer.accepted) {
+        text += revoked_keys_text(context, body_of(transaction));
+        if (const auto results = member_objects(answer.body, "receipt.results");
+            remark && !results.empty()) {
+            const Remark added = remark(member_text(results.front(), "subject"));
+            answer.body.insert(added.members.begin(), added.members.end());
+            text += added.text;
+        }
+    }
+    show(context, answer.body, text);
     if (answer.stage != "admitted" && !answer.accepted) {
         context.exit = ExitCode::kRefused;
     }
@@ -187,7 +195,7 @@ Status send_operations(Context& context, std::vector<wire::Operation> operations
         return write_for_signers(context, partly, options.out);
     }
     SANQUAN_TRY_ASSIGN(const auto whole, sign_whole(context, transaction, signers));
-    return send_transaction(context, whole, options.wait);
+    return send_transaction(context, whole, options.wait, kSendTimeout, options.remark);
 }
 
 }  // namespace sanquan::cli

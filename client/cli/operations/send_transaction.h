@@ -2,8 +2,10 @@
 // or writing the transaction to a file for those whose keys are on other machines.
 #pragma once
 
+#include <boost/json/object.hpp>
 #include <chrono>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -15,12 +17,21 @@ namespace sanquan::cli {
 // How long a transaction stays valid that others sign as well: the ledger admits ten minutes from a block's time on
 // (admission.validity_window_ms). What takes longer is a draft on the ledger.
 constexpr std::uint64_t kCosignedValidityMs = 540'000;
+constexpr std::chrono::seconds kSendTimeout{30};
+
+// What a command adds to the receipt of its accepted operation: members for programs, and lines for people.
+struct Remark {
+    boost::json::object members;
+    std::string text;
+};
+using RemarkOn = std::function<Remark(const std::string& subject)>;
 
 struct SendOptions {
     std::string as;                 // alias or id, as the others
     std::vector<std::string> also;  // sign too
     std::string wait = "sealed";
     std::filesystem::path out;  // write here instead of sending
+    RemarkOn remark = nullptr;
 };
 
 // --as (required), --also, --wait and --out.
@@ -38,8 +49,8 @@ std::string command_for_signed(const Context& context, const wire::TransactionBo
 
 // Sends, waits and shows what came of it; the exit code says whether it was accepted.
 Status send_transaction(Context& context, const client::SignedTransaction& transaction,
-                        const std::string& wait,
-                        std::chrono::milliseconds timeout = std::chrono::seconds(30));
+                        const std::string& wait, std::chrono::milliseconds timeout = kSendTimeout,
+                        const RemarkOn& remark = nullptr);
 
 // A transaction with the signatures of this machine.
 struct PartlySigned {

@@ -3,6 +3,7 @@
 #include <iostream>
 
 #include "client/cli/operations/commands.h"
+#include "client/cli/operations/document_aliases.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/signing_terms.h"
@@ -44,6 +45,7 @@ Status sign(Context& context, const SignFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     OperationFile source(profile, signing_keys(context), flags.defaults, context.ledger_time());
+    source.know_aliases(aliases_of(context));
     SANQUAN_TRY_ASSIGN(auto built, source.build_file(flags.file, document));
     SigningTerms terms(context, built.transaction);
     SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());

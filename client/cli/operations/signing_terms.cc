@@ -59,10 +59,11 @@ std::string total_line(const Context& context, const wire::Money& money,
 std::string price_lines(const Context& context, const wire::Operation& operation) {
     std::string text = total_line(context, operation.issue_money().money()) +
                        total_line(context, operation.make_counter_entry().money()) +
-                       total_line(context, operation.redeem_money().money());
+                       total_line(context, operation.redeem_money().money()) +
+                       total_line(context, operation.refund_order().money());
     for (const wire::Money* price :
          {&operation.create_listing().price(), &operation.negotiate().price(),
-          &operation.reveal_bid().price()}) {
+          &operation.reveal_bid().price(), &operation.make_private_offer().price()}) {
         text += total_line(context, *price, "price: ", "价格：");
     }
     const wire::GrantRight& grant = operation.grant_right();

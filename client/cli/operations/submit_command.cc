@@ -4,12 +4,16 @@
 #include <fstream>
 #include <iostream>
 #include <map>
+#include <optional>
+#include <utility>
 
 #include "client/cli/operations/commands.h"
+#include "client/cli/operations/document_aliases.h"
 #include "client/cli/operations/line_feed.h"
 #include "client/cli/operations/operation_examples.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/operations/operation_table.h"
+#include "client/cli/operations/quota_guard.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/operations/transaction_file.h"
@@ -128,11 +132,37 @@ class RepeatableLines {
     std::map<std::uint64_t, std::string> commands_;
 };
 
+client::SubmitResult unsent_result(const client::SubmitTask& task, const Error& refusal) {
+    client::SubmitResult unsent;
+    unsent.number = task.number;
+    unsent.id = task.transaction.id;
+    unsent.response = tl::unexpected(refusal);
+    return unsent;
+}
+
+void print_totals(const Context& context, const SubmitTotals& totals, bool has_dependent_lines) {
+    const std::string admitted = totals.admitted == 0
+                                     ? ""
+                                     : context.say("{0} admitted (no receipt yet), ",
+                                                   "{0} 已受理（尚无回执），", totals.admitted);
+    std::cerr << context.say("{0} sent, {1}{2} accepted, {3} refused by rules, {4} failed\n",
+                             "{0} 已发送，{1}{2} 已接受，{3} 被规则拒绝，{4} 失败\n", totals.sent,
+                             admitted, totals.accepted, totals.refused, totals.failed);
+    if (totals.admitted > 0 && has_dependent_lines) {
+        std::cerr << context.say(
+            "warning: some lines depend on others; use --wait final to keep their order\n",
+            "警告：部分行相互依赖；如需保证顺序，请使用 --wait final\n");
+    }
+}
+
 Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& input) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
     SANQUAN_TRY_ASSIGN(const auto stage, client::parse_stage(flags.wait));
     OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
+    source.know_aliases(aliases_of(context));
+    QuotaGuard quotas(context);
+    quotas.foresee(input, source);
     RepeatableLines repeatable(context, source);
     client::BulkOptions options;
     options.wait = stage;
@@ -148,6 +178,7 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
         wait.restart();
         const std::uint64_t open_before = totals.open;
         json::object line = result_line(result, totals);
+        quotas.note(line);
         repeatable.finish(result.number, totals.open > open_before, line);
         feed.order().finish(result.number, totals.open > open_before);
         if (context.json) {
@@ -157,9 +188,16 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
         }
         progress.update(std::to_string(totals.sent));
     };
-    const auto next = [&] {
-        const bool stops = flags.stop_on_refusal && totals.refused + totals.failed > 0;
-        return repeatable.note(stops ? std::nullopt : feed.next(done));
+    const auto next = [&]() -> std::optional<client::SubmitTask> {
+        while (!flags.stop_on_refusal || totals.refused + totals.failed == 0) {
+            auto task = feed.next(done);
+            const auto refusal = task ? quotas.hold(*task) : std::nullopt;
+            if (!refusal) {
+                return repeatable.note(std::move(task));
+            }
+            done(unsent_result(*task, *refusal));
+        }
+        return std::nullopt;
     };
     // A pipe may pause at any line, and the lines before it must not wait for a bundle to fill.
     const auto send = input.tellg() < 0 ? client::submit_all : client::submit_bundled;
@@ -167,19 +205,7 @@ Status submit_lines(Context& context, const SubmitFlags& flags, std::istream& in
     std::cout.flush();
     SANQUAN_TRY(feed.failure());
     if (!context.json) {
-        const std::string admitted = totals.admitted == 0
-                                         ? ""
-                                         : context.say("{0} admitted (no receipt yet), ",
-                                                       "{0} 已受理（尚无回执），", totals.admitted);
-        std::cerr << context.say("{0} sent, {1}{2} accepted, {3} refused by rules, {4} failed\n",
-                                 "{0} 已发送，{1}{2} 已接受，{3} 被规则拒绝，{4} 失败\n",
-                                 totals.sent, admitted, totals.accepted, totals.refused,
-                                 totals.failed);
-        if (totals.admitted > 0 && feed.order().saw_conflict()) {
-            std::cerr << context.say(
-                "warning: some lines depend on others; use --wait final to keep their order\n",
-                "警告：部分行相互依赖；如需保证顺序，请使用 --wait final\n");
-        }
+        print_totals(context, totals, feed.order().saw_conflict());
     }
     if (totals.refused + totals.failed > 0) {
         context.exit = totals.open > 0 ? ExitCode::kFailed : ExitCode::kRefused;
@@ -224,11 +250,16 @@ Status submit_one(Context& context, const SubmitFlags& flags) {
         return submit_signed(context, flags, document);
     }
     OperationFile source(*profile, signing_keys(context), flags.defaults, context.ledger_time());
+    source.know_aliases(aliases_of(context));
     source.follow_rules(rules_of_ledger(context));
     SANQUAN_TRY_ASSIGN(auto built, source.build_file(flags.file, document));
     SigningTerms terms(context, built.transaction);
     SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());
     terms.print();
+    if (!QuotaGuard(context).admits(built)) {
+        context.exit = ExitCode::kRefused;
+        return {};
+    }
     SANQUAN_TRY_ASSIGN(const auto transaction,
                        sign_whole(context, built.transaction, built.signers));
     return send_transaction(context, transaction, flags.wait,
@@ -287,6 +318,7 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
     SANQUAN_TRY_ASSIGN(const std::string document, read_input(flags.file));
     const auto keys_of = signing_keys(context);
     OperationFile source(*profile, keys_of, flags.defaults, context.ledger_time());
+    source.know_aliases(aliases_of(context));
     SANQUAN_TRY_ASSIGN(auto built, source.build_file(flags.file, document));
     SigningTerms terms(context, built.transaction);
     SANQUAN_TRY_ASSIGN(built.transaction, terms.name_sales());

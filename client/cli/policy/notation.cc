@@ -4,6 +4,7 @@
 #include <string_view>
 #include <utility>
 
+#include "client/cli/operations/document_aliases.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/aliases.h"
@@ -25,7 +26,7 @@ constexpr std::pair<std::string_view, const char*> kIdKinds[] = {
 Result<std::string> subject_key(Context& context, const std::string& typed,
                                 const wire::Form& form) {
     if (typed == "network" || typed.find('/') != std::string::npos) {
-        return typed;
+        return subject_with_id(typed, aliases_of(context));
     }
     for (const auto& [start, kind] : kIdKinds) {
         if (typed.starts_with(start)) {

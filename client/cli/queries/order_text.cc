@@ -7,6 +7,7 @@
 
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
+#include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -49,6 +50,13 @@ std::string deposit_fate_text(const Context& context, const boost::json::object&
                            "按目前情况，余额的 {1}% 将在 {0} 之后退还买方。\n", after,
                            decimal_text(std::to_string(refund), 2));
     }
+    if (member_is_true(deposit, "subscription") &&
+        member_text(deposit, "status") == "DEPOSIT_OPEN") {
+        return context.say(
+            "Without a complaint, it goes to the seller month by month while editions come, and "
+            "the last of it after {0}.\n",
+            "如无投诉且版次持续发布，余额按月付给卖方，最后一笔在 {0} 之后支付。\n", after);
+    }
     return member_text(deposit, "status") == "DEPOSIT_DISPUTED"
                ? context.say("As things stand, the complaint ends without a refund after {0}.\n",
                              "按目前情况，投诉将在 {0} 之后了结，不予退款。\n", after)
@@ -82,6 +90,41 @@ std::string silence_text(const Context& context, const boost::json::object& hear
                                          "款项须待投诉裁定后处理。\n");
 }
 
+std::string holding_lines(const Context& context, const boost::json::object& holding) {
+    std::string lines;
+    if (const std::uint64_t edition = member_number(holding, "edition"); edition != 0) {
+        lines += context.say("Its delivery is edition {0}.\n", "本订单交付第 {0} 版。\n", edition);
+    }
+    if (const std::string earlier = member_text(holding, "renews"); !earlier.empty()) {
+        lines += context.say("It renews order {0}, and its paid term counts from {1}.\n",
+                             "本订单续订订单 {0}，付费期限自 {1} 起算。\n", visible(earlier),
+                             time_text({member_number(holding, "begins_ms")}, context.zone));
+    }
+    if (const std::string later = member_text(holding, "renewed_by"); !later.empty()) {
+        lines += context.say("Order {0} was placed to renew it.\n", "续订本订单的订单：{0}。\n",
+                             visible(later));
+    }
+    return lines;
+}
+
+std::string refund_lines(const Context& context, const boost::json::object& answer) {
+    const boost::json::object& given = member_object(answer, "refund.refunded");
+    if (given.empty()) {
+        return {};
+    }
+    std::string lines =
+        context.say("The buyer has been refunded {0}, and {1} more could be.\n",
+                    "已向买方退款 {0}，尚可退 {1}。\n", value_text(context, "refunded", given),
+                    value_text(context, "refundable", member_object(answer, "refundable")));
+    for (const auto& part : member_objects(answer, "refund.borne")) {
+        lines += context.say(
+            "    {0} came from {1}\n", "    其中 {0} 由{1}承担\n",
+            context.directory().money(member_text(part, "amount"), member_text(given, "currency")),
+            context.directory().organisation(member_text(part, "organisation")));
+    }
+    return lines;
+}
+
 }  // namespace
 
 std::string deposit_text(const Context& context, const boost::json::object& deposit) {
@@ -98,7 +141,9 @@ std::string deposit_text(const Context& context, const boost::json::object& depo
 
 std::string order_outlook(const Context& context, const boost::json::object& answer,
                           const std::string& as) {
-    std::string lines = deposit_text(context, member_object(answer, "deposit")) +
+    std::string lines = holding_lines(context, member_object(answer, "holding")) +
+                        refund_lines(context, answer) +
+                        deposit_text(context, member_object(answer, "deposit")) +
                         silence_text(context, member_object(answer, "hearing"));
     if (const std::uint64_t added_ms = member_number(answer, "licence.added_ms"); added_ms > 0) {
         lines += context.say("The licence has gained {0}, during which it could not be used.\n",

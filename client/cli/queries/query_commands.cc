@@ -4,10 +4,12 @@
 #include <cstdint>
 #include <iostream>
 #include <set>
+#include <utility>
 #include <vector>
 
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/commands.h"
+#include "client/cli/queries/edition_text.h"
 #include "client/cli/queries/order_text.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
@@ -17,6 +19,7 @@
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
+#include "client/support/shell_word.h"
 
 namespace sanquan::cli {
 namespace {
@@ -51,10 +54,35 @@ Status ask_asset(Context& context, const QueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const auto answer,
                        ledger.get("/v1/assets/" + client::percent_encode(flags.first)));
-    show(context, answer,
-         context.json
-             ? ""
-             : answer_text(context, answer) + load_asset_steps_text(context, ledger, flags.first));
+    if (context.json) {
+        show(context, answer, "");
+        return {};
+    }
+    json::object records = answer;
+    records.stable_erase("series");
+    std::string editions = series_outlook(context, member_object(answer, "series"));
+    if (!editions.empty()) {
+        editions += "    sanquan edition list " + shell_word(flags.first) +
+                    flag_with("as", flags.as) + '\n';
+    }
+    std::cout << answer_text(context, records) << editions
+              << load_asset_steps_text(context, ledger, flags.first);
+    return {};
+}
+
+Status ask_listing(Context& context, const QueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       ledger.get("/v1/market/listings/" + client::percent_encode(flags.first)));
+    if (context.json) {
+        show(context, answer, "");
+        return {};
+    }
+    json::object about = member_object(answer, "about");
+    const std::string product = take_product_lines(context, about);
+    json::object records = answer;
+    records["about"] = std::move(about);
+    std::cout << answer_text(context, records) << product;
     return {};
 }
 
@@ -63,7 +91,9 @@ Status ask_order(Context& context, const QueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto answer,
                        ledger.get("/v1/market/orders/" + client::percent_encode(flags.first)));
     json::object records = answer;
-    records.stable_erase("remedies");
+    for (const char* told : {"remedies", "holding", "refund", "refundable"}) {
+        records.stable_erase(told);
+    }
     show(context, answer,
          context.json ? ""
                       : answer_text(context, records) + order_outlook(context, answer, flags.as));
@@ -328,8 +358,8 @@ constexpr Query kQueries[] = {
     {"agreement", "show", "Show an agreement, its legs and its payments",
      "查看协议及其给付和收付款", "agreement", "AGREEMENT-ID --as platform-company", "", nullptr,
      &ask_agreement},
-    {"market", "show", "Show a listing", "查看一个挂牌", "listing", "LISTING",
-     "/v1/market/listings/{}"},
+    {"market", "show", "Show a listing", "查看一个挂牌", "listing", "LISTING", "", nullptr,
+     &ask_listing},
     {"draft", "show", "Show a draft and the content digest to sign", "查看一个待签文件及其内容",
      "draft", "DRAFT --as data-exchange", "/v1/drafts/{}"},
     {"record", "show", "Show a record by its key, or all records under a key that ends with /",
@@ -355,8 +385,8 @@ constexpr List kListQueries[] = {
      "本方订单（审计方可见全部）；全部交易见 `sanquan trades`", "/v1/market/orders?", "orders",
      "--as data-exchange"},
     {.group = "trade",
-     .english = "List the packages and entry fees that are still in escrow",
-     .chinese = "仍在托管中的套餐和开通费预付款",
+     .english = "List the subscriptions, packages and entry fees that are still in escrow",
+     .chinese = "仍在托管中的订阅、套餐和开通费预付款",
      .path = "/v1/deposits?",
      .member = "deposits",
      .example = "--as platform-company",

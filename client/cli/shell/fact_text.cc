@@ -109,6 +109,25 @@ std::string review_advice(const Context& context, const json::object& result) {
                       sector.empty() ? "" : " --sector " + visible(sector));
 }
 
+// A one-off file is its asset's only content, so it is reviewed and taken off sale as a whole.
+std::string edition_advice(const Context& context, const json::object& result) {
+    const std::string instead = fact_named(result, "would_pass", "operation");
+    if (instead == "record_review") {
+        return context.say(
+            "      This edition is the asset's whole content, so review the asset: sanquan asset "
+            "review --help\n",
+            "      该版次即资产的全部内容，请对资产作出审查结论：sanquan asset review --help\n");
+    }
+    if (instead == "change_listing") {
+        return context.say(
+            "      This edition is the asset's whole content, so delist it: sanquan market change "
+            "--listing LISTING --change DELIST --reason REASON\n",
+            "      该版次即资产的全部内容，请将其下架：sanquan market change --listing 挂牌编号 "
+            "--change DELIST --reason 理由\n");
+    }
+    return {};
+}
+
 // Refusals that come from a form or a requirement name it, whatever their code.
 std::string policy_advice(const Context& context, const json::object& result) {
     std::string text;
@@ -159,6 +178,9 @@ std::string fact_lines(const Context& context, const json::object& result, std::
 }
 
 std::string refusal_advice(const Context& context, Code code, const json::object& result) {
+    if (member_text(result, "rule") == "edition.change") {
+        return edition_advice(context, result);
+    }
     if (code == Code::kReviewMissing || code == Code::kReviewExpired ||
         code == Code::kNotReviewAuthority) {
         return review_advice(context, result);

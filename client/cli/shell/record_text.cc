@@ -63,6 +63,7 @@ constexpr auto kPartyFields = std::to_array<std::string_view>({"accused",
                                                                "proposer",
                                                                "provider",
                                                                "recipient",
+                                                               "upheld_by",
                                                                "registered_by",
                                                                "rejections",
                                                                "resolved_by",
@@ -80,15 +81,15 @@ constexpr auto kPartyFields = std::to_array<std::string_view>({"accused",
                                                                "to",
                                                                "winner"});
 constexpr auto kWordFields = std::to_array<std::string_view>(
-    {"access",     "action",         "actions",          "change",        "channel",
-     "copy_title", "dispute_status", "effective_status", "kind",          "level",
-     "message",    "mode",           "not_needed",       "on_silence",    "operation",
-     "part",       "profile",        "provider_kind",    "right",         "role",
-     "roles",      "security_level", "source_class",     "sources_level", "stage",
-     "state",      "status",         "status_before"});
+    {"access",        "awaits",    "reviewers",  "action",         "actions",
+     "change",        "channel",   "copy_title", "dispute_status", "effective_status",
+     "kind",          "level",     "message",    "mode",           "not_needed",
+     "on_silence",    "operation", "part",       "profile",        "provider_kind",
+     "right",         "role",      "roles",      "security_level", "source_class",
+     "sources_level", "stage",     "state",      "status",         "status_before"});
 constexpr auto kDurationFields = std::to_array<std::string_view>(
     {"acceptance_ms", "acceptance_ms_max", "added_ms", "anchor_age_ms", "at_most_ms", "delivery_ms",
-     "franchise_term_ms", "licence_term_ms", "notice_ms"});
+     "franchise_term_ms", "history_ms", "period_ms", "licence_term_ms", "notice_ms"});
 
 bool is_listed(const auto& fields, std::string_view field) {
     return std::ranges::find(fields, field) != fields.end();
@@ -97,6 +98,9 @@ bool is_listed(const auto& fields, std::string_view field) {
 std::string scalar_text(const Context& context, std::string_view field, const std::string& text) {
     if (const auto whole = parse_whole<std::uint64_t>(text)) {
         const std::uint64_t number = *whole;
+        if (field == "history_ms" && number == UINT64_MAX) {
+            return context.say("all earlier editions", "全部历史版次");
+        }
         if (field.ends_with("_ms") && number == UINT64_MAX) {
             return context.say("no end yet", "尚无截止时间");
         }

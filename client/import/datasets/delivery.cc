@@ -1,16 +1,21 @@
 #include "client/import/datasets/delivery.h"
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 #include <fstream>
 #include <functional>
+#include <map>
+#include <tuple>
 #include <utility>
+#include <vector>
 
 #include "client/import/datasets/normalise.h"
 #include "client/support/answer.h"
 #include "client/support/batcher.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
+#include "client/support/quota_trial.h"
 #include "client/support/signing_keys.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
@@ -185,7 +190,86 @@ Status note_results(const Batch& batch, const Result<std::vector<json::object>>&
     return fail(code, results ? "the receipt lacks results" : results.error().context);
 }
 
+// Leaves out what a quota would refuse, and notes that refusal as if the ledger had given it.
+class QuotaSieve {
+  public:
+    explicit QuotaSieve(const CatalogueImport& job) : job_(job) {}
+
+    Batch sift(Batch batch) {
+        Batch untried = without_spent(std::move(batch));
+        // An office's quota is far beyond one batch, so its first refusal is early enough.
+        if (job_.ledger.sender_registers_owners) {
+            return untried;
+        }
+        Trial trial;
+        for (const wire::Operation& operation : untried.operations) {
+            trial.add(operation);
+        }
+        const auto results = trial.run(job_.ledger.client.value(), job_.ledger.sender);
+        Batch fitting;
+        for (std::size_t i = 0; i < untried.items.size(); ++i) {
+            if (i < results.size() && note(quota_need(untried.operations[i]), results[i])) {
+                untried.items[i](Delivery::kRefused, results[i]);
+            } else {
+                fitting.operations.push_back(std::move(untried.operations[i]));
+                fitting.items.push_back(std::move(untried.items[i]));
+            }
+        }
+        return fitting;
+    }
+
+    // Whether a quota gave this result.
+    bool note(const std::string& need, const json::object& result) {
+        if (refusing_quota(result)) {
+            spent_.emplace(need, result);
+        }
+        return refusing_quota(result).has_value();
+    }
+
+  private:
+    [[nodiscard]] Batch without_spent(Batch batch) const {
+        Batch rest;
+        for (std::size_t i = 0; i < batch.items.size(); ++i) {
+            if (const auto known = spent_.find(quota_need(batch.operations[i]));
+                known != spent_.end()) {
+                batch.items[i](Delivery::kRefused, known->second);
+            } else {
+                rest.operations.push_back(std::move(batch.operations[i]));
+                rest.items.push_back(std::move(batch.items[i]));
+            }
+        }
+        return rest;
+    }
+
+    const CatalogueImport& job_;
+    std::map<std::string, json::object> spent_;  // the refusal, by need
+};
+
 }  // namespace
+
+void warn_of_quota(const CatalogueImport& job) {
+    if (!job.ledger.client || job.ledger.sender.empty() || job.ledger.sender_registers_owners) {
+        return;
+    }
+    Trial trial;
+    // The failure only ends the walk when the trial is full.
+    std::ignore = deliver_all(job, kSentBatch, [&](const Batch& batch) -> Status {
+        const bool fits = std::ranges::all_of(
+            batch.operations,
+            [&](const wire::Operation& operation) { return trial.add(operation); });
+        return fits ? Status() : fail(Code::kTooLong);
+    });
+    const auto results = trial.run(*job.ledger.client, job.ledger.sender);
+    const auto first = std::ranges::find_if(
+        results, [](const json::object& result) { return refusing_quota(result).has_value(); });
+    if (first != results.end()) {
+        job.session.warn(
+            job.session.say("warning: a quota has room for only {0} of these changes, and the "
+                            "others stay unsent. {1}",
+                            "警告：额度仅够提交其中 {0} 项，其余不予提交。{1}",
+                            first - results.begin(), quota_advice(job.session, *first)));
+    }
+}
 
 Status write_differences(const CatalogueImport& job) {
     std::ofstream stream(job.flags.out);
@@ -210,18 +294,27 @@ Status send_differences(const CatalogueImport& job) {
     SANQUAN_TRY_ASSIGN(const auto keys, signing_keys(job.session)(job.ledger.sender));
     Progress progress(job.session, job.session.say("Sending", "正在提交"));
     std::size_t sent = 0;
-    return deliver_all(job, kSentBatch, [&](Batch batch) -> Status {
+    QuotaSieve sieve(job);
+    return deliver_all(job, kSentBatch, [&](Batch whole) -> Status {
+        const Batch batch = sieve.sift(std::move(whole));
+        if (batch.items.empty()) {
+            return {};
+        }
         client::TransactionBuilder builder(profile->chain, job.ledger.sender);
         builder.ledger_time(job.session.ledger_time());
-        for (wire::Operation& operation : batch.operations) {
-            builder.add(std::move(operation));
+        for (const wire::Operation& operation : batch.operations) {
+            builder.add(operation);
         }
         SANQUAN_TRY_ASSIGN(const auto body, builder.build());
         SANQUAN_TRY_ASSIGN(const auto transaction, client::sign_transaction(body, keys));
         sent += batch.items.size();
         progress.update(std::to_string(sent));
-        return note_results(batch,
-                            submit_batch(*job.ledger.client, transaction, batch.items.size()));
+        const auto results = submit_batch(*job.ledger.client, transaction, batch.items.size());
+        SANQUAN_TRY(note_results(batch, results));
+        for (std::size_t i = 0; i < batch.items.size(); ++i) {
+            sieve.note(quota_need(batch.operations[i]), (*results)[i]);
+        }
+        return {};
     });
 }
 

@@ -4,6 +4,7 @@
 
 #include "client/import/datasets/normalise.h"
 #include "client/import/datasets/pair_table.h"
+#include "client/support/alias_cache.h"
 #include "client/support/visible.h"
 #include "client/support/write_file.h"
 #include "ledger/display/csv_writer.h"
@@ -25,10 +26,13 @@ std::string table_key(const std::string& path) {
     return path_key(names);
 }
 
-Result<std::string> named_owner(const CatalogueImport& job, const std::string& name,
-                                const std::string& place) {
+Result<std::string> named_owner(const CatalogueImport& job, AliasCache& aliases,
+                                const std::string& name, const std::string& place) {
     const auto profile = job.session.profile();
     std::string id = profile ? (*profile)->organisation_id(name) : name;
+    if (job.ledger.client) {
+        SANQUAN_TRY_ASSIGN(id, aliases.id_of(name));
+    }
     if (job.ledger.client ? job.ledger.organisations.contains(id)
                           : check_organisation_id(id).has_value()) {
         return id;
@@ -47,11 +51,12 @@ Result<std::map<std::string, std::string>> load_owners_table(const CatalogueImpo
     }
     SANQUAN_TRY_ASSIGN(const auto rows,
                        load_pair_table(job.flags.owners, {"publisher", "提供单位"}, job.session));
+    AliasCache aliases(job.session);
     for (const PairRow& row : rows) {
         if (row.value.empty()) {
             continue;
         }
-        SANQUAN_TRY_ASSIGN(const auto id, named_owner(job, row.value, row.place));
+        SANQUAN_TRY_ASSIGN(const auto id, named_owner(job, aliases, row.value, row.place));
         if (owners.try_emplace(table_key(row.key), id).first->second != id) {
             return fail(
                 Code::kBadRequest,
@@ -155,7 +160,8 @@ Status assign_owners(const CatalogueImport& job) {
     SANQUAN_TRY_ASSIGN(const auto owners, load_owners_table(job));
     std::string fallback;
     if (!job.flags.owner.empty()) {
-        SANQUAN_TRY_ASSIGN(fallback, named_owner(job, job.flags.owner, "--owner"));
+        AliasCache aliases(job.session);
+        SANQUAN_TRY_ASSIGN(fallback, named_owner(job, aliases, job.flags.owner, "--owner"));
     }
     auto unused = owners;
     for (auto& [key, publisher] : job.catalogue.publishers) {

@@ -1,6 +1,7 @@
 #include "client/import/trades/party_names.h"
 
 #include "client/import/sheets/cell_values.h"
+#include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -21,7 +22,9 @@ Status PartyNames::load_register() {
         for (const auto& entry : member_objects(*page, "organisations")) {
             for (const char* name : {"organisation.name.zh", "organisation.name.en"}) {
                 ids_by_name_[upper_cell(member_text(entry, name))].insert(member_text(entry, "id"));
+                spellings_.insert(alias_for_name(member_text(entry, name)));
             }
+            spellings_.insert(member_text(entry, "id"));
         }
         progress.update(std::to_string(ids_by_name_.size()));
         cursor = member_text(*page, "next_cursor");
@@ -39,6 +42,15 @@ Result<std::string> PartyNames::id_of(const std::string& cell) {
     }
     const auto found = ids_by_name_.find(upper_cell(cell));
     if (found == ids_by_name_.end()) {
+        if (!cell.empty() && alias_for_name(cell) == cell &&
+            (spellings_.contains(cell) || spellings_.contains(id_for_alias(cell)))) {
+            return aliases_.id_of(cell).map_error([](Error error) {
+                // Only this code makes it a fault of the row.
+                error.code =
+                    error.code == Code::kBadRequest ? Code::kBadOrganisationId : error.code;
+                return error;
+            });
+        }
         return fail(Code::kBadOrganisationId,
                     session_.say("no organisation has this id or name; see sanquan org list",
                                  "没有此编号或名称的机构；可用 sanquan org list 查询"));

@@ -1,4 +1,4 @@
-// Finds the organisation that a cell means: an id, an alias of the profile, or a registered name in either language.
+// Finds the organisation that a cell means: an id, an alias, or a registered name in either language.
 #pragma once
 
 #include <map>
@@ -6,6 +6,7 @@
 #include <string>
 
 #include "client/lib/ledger_client.h"
+#include "client/support/alias_cache.h"
 #include "client/support/session.h"
 
 namespace sanquan::imports {
@@ -13,7 +14,7 @@ namespace sanquan::imports {
 class PartyNames {
   public:
     PartyNames(Session& session, client::LedgerClient& ledger)
-        : session_(session), ledger_(ledger) {}
+        : session_(session), ledger_(ledger), aliases_(session) {}
 
     // The first name loads the register. kBadOrganisationId when no organisation has the name, or several do.
     Result<std::string> id_of(const std::string& cell);
@@ -24,6 +25,9 @@ class PartyNames {
     Session& session_;
     client::LedgerClient& ledger_;
     std::map<std::string, std::set<std::string>> ids_by_name_;
+    // The ids and aliases in the register. Only a cell that fits one is worth the look-up of an alias.
+    std::set<std::string> spellings_;
+    AliasCache aliases_;
 };
 
 }  // namespace sanquan::imports

@@ -1,5 +1,6 @@
 #include "client/import/trades/trade_batches.h"
 
+#include <algorithm>
 #include <functional>
 #include <map>
 #include <set>
@@ -247,9 +248,29 @@ Status TradeBatches::submit(const Batch& batch) {
 
 Status TradeBatches::send(std::vector<TradeRow>& trades) {
     Progress progress(session_, session_.say("Sending rows", "发送中"));
+    const TradeRow* spent = nullptr;
     return deliver_rows(
         trades, progress, [](const TradeRow& trade) { return trade.is_to_send(); },
-        [this](const Batch& batch) { return submit(batch); });
+        [&](const Batch& batch) -> Status {
+            // Each dry run saw only its own batch, so the quota may run out all the same.
+            if (spent != nullptr) {
+                for (TradeRow* trade : batch.items) {
+                    trade->mark(TradeStatus::kRefused,
+                                session_.say("not sent, because today's quota ran out at row {0}; "
+                                             "run the same command after 00:00 UTC",
+                                             "今日额度在第 {0} 行用完，本行未发送；请在北京时间 "
+                                             "8:00 之后重新执行同一命令",
+                                             spent->number),
+                                spent->code);
+                }
+                return {};
+            }
+            SANQUAN_TRY(submit(batch));
+            const auto first = std::ranges::find(batch.items, std::string(text(Code::kDailyQuota)),
+                                                 &TradeRow::code);
+            spent = first == batch.items.end() ? nullptr : *first;
+            return {};
+        });
 }
 
 }  // namespace sanquan::imports

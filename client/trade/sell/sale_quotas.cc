@@ -1,16 +1,13 @@
 #include "client/trade/sell/sale_quotas.h"
 
 #include <algorithm>
-#include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
+#include <boost/json/object.hpp>
 #include <utility>
 
 #include "client/support/answer.h"
+#include "client/support/quota_trial.h"
 #include "client/trade/sell/co_owner_draft.h"
 #include "ledger/base/amount.h"
-#include "ledger/base/limits.h"
-#include "ledger/codec/json_format.h"
-#include "ledger/model/weight.h"
 
 namespace sanquan::trade {
 namespace {
@@ -25,29 +22,18 @@ void make_sole_owner(const SellingParty& party, wire::RegisterAsset& registratio
 
 // Whether it has held back a sale.
 bool try_turns(const SellingParty& party, Ledger& ledger, std::span<const SaleTurn> turns) {
-    boost::json::array operations;
+    Trial trial;
     std::vector<std::size_t> turn_of_operation;
-    std::size_t bytes = 0;
-    std::size_t weight = 0;
-    for (std::size_t at = 0; at < turns.size() && weight < limits::kWeightPerTransactionMax; ++at) {
+    bool has_room = true;
+    for (std::size_t at = 0; at < turns.size() && has_room; ++at) {
         for (const wire::Operation& operation : turns[at].moves.operations) {
-            boost::json::object written = to_json(operation);
-            bytes += boost::json::serialize(written).size() + 1;
-            weight += weight_of(operation);
-            if (weight < limits::kWeightPerTransactionMax &&
-                operations.size() < limits::kOperationsPerTransactionMax &&
-                bytes < limits::kTransactionBytesMax) {
-                operations.emplace_back(std::move(written));
-                turn_of_operation.push_back(at);
-            }
+            has_room = trial.add(operation);
+            turn_of_operation.resize(trial.size(), at);
         }
     }
-    boost::json::object trial;
-    trial["sender"] = party.id;
-    trial["operations"] = std::move(operations);
     // A trial that the node declines must not prevent the sales; the first real refusal then holds back the rest.
     const auto answer =
-        ledger.post("/v1/transactions:dry-run", trial).value_or(boost::json::object());
+        ledger.post(kDryRunTarget, trial.request(party.id)).value_or(boost::json::object());
     const auto results = member_objects(answer, "receipt.results");
     for (std::size_t at = 0; at < std::min(results.size(), turn_of_operation.size()); ++at) {
         const auto code = find_code(member_text(results[at], "code"));

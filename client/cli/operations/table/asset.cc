@@ -232,7 +232,7 @@ OperationEntry process_asset() {
             "kind": "STEP_TRANSFORMATION", "tool": "pandas", "tool_version": "1.5.3",
             "input": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08",
             "output": "60303ae22b998861bce3b28f33eec1be758a213c86c93c076dbe9f558c11c752",
-            "operator": "X-PLATFORM-COMPANY", "standard": "GB/T 36344-2018"}]})";
+            "operator": "X-PLATFORM-COMPANY", "standard": "GBT-36344-2018"}]})";
     return {.sample = {"process_asset", kPlatform, "", kExample}};
 }
 

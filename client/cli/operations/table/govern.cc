@@ -116,7 +116,7 @@ OperationEntry freeze() {
             "Freeze an asset, organisation or listing at once; the leading group must ratify it",
         .about_zh = "紧急冻结资产、机构或挂牌；须经领导小组追认",
         .fields = {
-            {"subject", "subject", K::kText, kMust, "asset/CODE, organisation/ID or listing/ID",
+            {"subject", "subject", K::kSubject, kMust, "asset/CODE, organisation/ID or listing/ID",
              "asset/编码、organisation/编号 或 listing/编号"},
             kReason,
             kEvidence,
@@ -131,7 +131,7 @@ OperationEntry lift_freeze() {
             .command = "lift-freeze",
             .about = "Lift a freeze",
             .about_zh = "解除冻结",
-            .fields = {{"subject", "subject", K::kText, kMust, "What is frozen", "被冻结对象"},
+            .fields = {{"subject", "subject", K::kSubject, kMust, "What is frozen", "被冻结对象"},
                        kReason}};
 }
 
@@ -142,7 +142,7 @@ OperationEntry ratify_freeze() {
             .command = "ratify-freeze",
             .about = "Leading group: ratify a freeze, or a suspension (--subject suspension/CODE)",
             .about_zh = "领导小组成员：追认冻结或暂停（--subject suspension/资产代码）",
-            .fields = {{"subject", "subject", K::kText, kMust, "What is frozen", "被冻结对象"},
+            .fields = {{"subject", "subject", K::kSubject, kMust, "What is frozen", "被冻结对象"},
                        {"until", "expires_ms", K::kTime, kMust,
                         "When the freeze expires, such as +30m", "冻结至何时，如 +30m"}}};
 }

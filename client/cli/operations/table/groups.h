@@ -16,6 +16,7 @@ OperationGroup node();
 OperationGroup draft();
 OperationGroup tender();
 OperationGroup asset();
+OperationGroup edition();
 OperationGroup right();
 OperationGroup market();
 OperationGroup trade();

@@ -54,7 +54,19 @@ OperationEntry create_listing() {
              "仅接受密封交付的订单；须经所有权人同意密封交付"},
             {"exchange", "exchange", K::kOrganisation, kMust, "Where it is listed",
              "挂牌的交易中心"},
-            {"purpose", "purposes", K::kTexts, kMay, "Allowed purposes", "允许的用途"}}};
+            {"purpose", "purposes", K::kTexts, kMay, "Allowed purposes", "允许的用途"},
+            {"plan", "plan.name", K::kText, kMay, "Name of the plan, such as month",
+             "套餐名称，如 month"},
+            {"subscription", "plan.subscription", K::kFlag, kMay,
+             "Include the editions that appear during the term", "包含许可期内发布的版次"},
+            {"history", "plan.history_ms", K::kDuration, kMay,
+             "Also include the editions of this time before the order, such as 90d",
+             "另含下单前该时段内的版次，如 90d"},
+            {"trial", "plan.trial", K::kFlag, kMay, "Each buyer gets it once",
+             "每个买方限购一次（试用）"},
+            {"replaces", "plan.replaces", K::kText, kMay,
+             "Your listing that stays on sale until this one is approved",
+             "被取代的本方挂牌；本挂牌获批前其继续在售"}}};
 }
 
 OperationEntry change_listing() {
@@ -89,13 +101,22 @@ OperationEntry negotiate() {
              "随首个 REQUEST 给出，发送方内唯一"}}};
 }
 
+// `sanquan offer` signs it.
+OperationEntry make_private_offer() {
+    constexpr auto kExample = R"({
+        "reference": "offer-1", "listing": "LISTING", "buyer": "X-INFORMATISATION-AUTHORITY",
+        "price": {"currency": "CNY", "amount": "9000"}, "valid_until_ms": "+14d"})";
+    return {.sample = {"make_private_offer", kPlatform, "", kExample},
+            .fields = {{"to", "buyer", K::kOrganisation}}};
+}
+
 }  // namespace
 
 OperationGroup market() {
     return {"market",
             "Listings and negotiations",
             "挂牌与协商",
-            {create_listing(), change_listing(), negotiate()}};
+            {create_listing(), change_listing(), negotiate(), make_private_offer()}};
 }
 
 }  // namespace sanquan::cli::groups

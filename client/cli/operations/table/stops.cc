@@ -7,6 +7,7 @@ namespace {
 constexpr FieldFlag kStopName = {
     .flag = "stop",
     .path = "subject",
+    .kind = K::kSubject,
     .required = kMust,
     .about =
         "The stop, as `sanquan stops list` names it, such as statement/ID or review/CODE/ETHICS",

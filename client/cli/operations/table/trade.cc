@@ -22,6 +22,8 @@ OperationEntry place_order() {
             {"listing", "listing", K::kText, kMust, "Listing id", "挂牌编号"},
             {"negotiation", "negotiation", K::kText, kMay, "Id of a finalized negotiation",
              "已达成的协商编号"},
+            {"renews", "renews", K::kText, kMay,
+             "Your settled order whose licence this one continues", "本订单所续订的已结算订单"},
             {"price", "price", K::kMoney, kMay, "Price; none in AUTHORISE_MODE",
              "价格；AUTHORISE_MODE 下省略"},
             {"deliver-by", "delivery_deadline_ms", K::kTime, kMust,
@@ -354,17 +356,25 @@ OperationEntry transfer_shares() {
              "Your own reference, unique per sender", "业务编号，同一发送方不得重复"}}};
 }
 
+// `sanquan refund` signs it.
+OperationEntry refund_order() {
+    constexpr auto kExample = R"({
+        "reference": "refund-1", "order": "ORDER", "money": {"currency": "CNY", "amount": "2000"},
+        "reason": "a day was missing"})";
+    return {.sample = {"refund_order", kPlatform, "", kExample}};
+}
+
 }  // namespace
 
 OperationGroup trade() {
     return {"trade",
             "Orders, delivery, settlement, ownership sales",
             "订单、交付、结算、所有权买卖",
-            {place_order(), record_collection(), deliver(), confirm_copy(), release_key(),
-             prove_bad_chunk(), accept_delivery(), complain(), withdraw_complaint(),
-             refer_complaint(), resolve_complaint(), settle_order(), settle_deposit(),
-             cancel_order(), record_application(), issue_voucher(), trade_ownership(),
-             order_ownership(), transfer_shares()}};
+            {place_order(),        record_collection(), deliver(),           confirm_copy(),
+             release_key(),        prove_bad_chunk(),   accept_delivery(),   complain(),
+             withdraw_complaint(), refer_complaint(),   resolve_complaint(), settle_order(),
+             settle_deposit(),     cancel_order(),      refund_order(),      record_application(),
+             issue_voucher(),      trade_ownership(),   order_ownership(),   transfer_shares()}};
 }
 
 }  // namespace sanquan::cli::groups

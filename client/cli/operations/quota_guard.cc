@@ -1,0 +1,163 @@
+#include "client/cli/operations/quota_guard.h"
+
+#include <algorithm>
+#include <set>
+
+#include "client/cli/shell/confirm.h"
+#include "client/support/answer.h"
+#include "client/support/reader.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr auto kSpentQuotaTrusted = std::chrono::seconds(2);
+// A trial is a courtesy, so a silent node must not delay the sending for long.
+constexpr auto kTrialNodeWait = std::chrono::seconds(2);
+
+bool is_refused_by_quota(const boost::json::object& result) {
+    return refusing_quota(result).has_value();
+}
+
+// Only a bank books money, and its quota is far beyond what a trial can hold.
+bool is_bank_booking(const wire::Operation& operation) {
+    return operation.has_issue_money() || operation.has_redeem_money();
+}
+
+wire::TransactionBody parsed_body(const Bytes& bytes) {
+    wire::TransactionBody body;
+    return body.ParseFromString(bytes) ? body : wire::TransactionBody();
+}
+
+Trial trial_of(const wire::TransactionBody& body) {
+    Trial trial;
+    for (const wire::Operation& operation : body.operations()) {
+        trial.add(operation);
+    }
+    return trial;
+}
+
+std::string needs_of(const wire::TransactionBody& body) {
+    std::set<std::string> needs;
+    for (const wire::Operation& operation : body.operations()) {
+        needs.insert(quota_need(operation));
+    }
+    std::string all = body.sender();
+    for (const std::string& need : needs) {
+        all.append(" ").append(need);
+    }
+    return all;
+}
+
+}  // namespace
+
+std::vector<boost::json::object> QuotaGuard::try_as(const std::string& sender, const Trial& trial) {
+    auto ledger = open_ledger(context_, sender);
+    if (!ledger) {
+        return {};
+    }
+    const auto status = ledger->get("/v1/status", kTrialNodeWait);
+    return status || status.error().code == Code::kRateLimited ? trial.run(*ledger, sender)
+                                                               : std::vector<boost::json::object>();
+}
+
+bool QuotaGuard::admits(const BuiltTransaction& built) {
+    const wire::TransactionBody body = parsed_body(built.transaction.body);
+    if (body.operations_size() < 2 || std::ranges::all_of(body.operations(), is_bank_booking)) {
+        return true;
+    }
+    const auto results = try_as(built.sender, trial_of(body));
+    const auto first = std::ranges::find_if(results, is_refused_by_quota);
+    if (first == results.end()) {
+        return true;
+    }
+    context_.warn(context_.say("warning: a quota would refuse {0} of these {1} operations. {2}",
+                               "警告：这 {1} 项操作中有 {0} 项将因超出额度被拒绝。{2}",
+                               std::ranges::count_if(results, is_refused_by_quota),
+                               body.operations_size(), quota_advice(context_, *first)));
+    return !can_ask(context_) || ask_yes(context_.say("Send them anyway?", "仍要发送吗？"));
+}
+
+void QuotaGuard::foresee(std::istream& input, OperationFile& source) {
+    const auto start = input.tellg();
+    if (start < 0) {
+        return;
+    }
+    Trial trial;
+    std::string sender;
+    std::vector<std::uint64_t> line_of_operation;
+    std::uint64_t line = 0;
+    bool goes_on = true;
+    for (std::string text; goes_on && std::getline(input, text);) {
+        ++line;
+        if (text.find_first_not_of(" \t\r") == std::string::npos) {
+            continue;
+        }
+        // A trial has one sender, and another one's line might free a place.
+        const auto built = source.build_line(text);
+        if (!built || (!sender.empty() && built->sender != sender)) {
+            break;
+        }
+        sender = built->sender;
+        const wire::TransactionBody body = parsed_body(built->transaction.body);
+        for (const wire::Operation& operation : body.operations()) {
+            goes_on = goes_on && !is_bank_booking(operation) && trial.add(operation);
+            line_of_operation.resize(trial.size(), line);
+        }
+    }
+    input.clear();
+    input.seekg(start);
+    const auto results =
+        trial.size() < 2 ? std::vector<boost::json::object>() : try_as(sender, trial);
+    if (const auto first = std::ranges::find_if(results, is_refused_by_quota);
+        first != results.end()) {
+        first_doubtful_line_ =
+            line_of_operation.at(static_cast<std::size_t>(first - results.begin()));
+        context_.warn(context_.say(
+            "warning: line {0} would pass a quota. Lines of which nothing fits are not sent. {1}",
+            "警告：第 {0} 行将超出额度，完全超出额度的行不予发送。{1}", first_doubtful_line_,
+            quota_advice(context_, *first)));
+    }
+}
+
+std::optional<Error> QuotaGuard::hold(const client::SubmitTask& task) {
+    wire::SignedTransaction envelope;
+    if (task.number < first_doubtful_line_ || !envelope.ParseFromString(task.transaction.raw)) {
+        return std::nullopt;
+    }
+    if (std::chrono::steady_clock::now() > spent_until_) {
+        spent_.clear();
+    }
+    const wire::TransactionBody body = parsed_body(envelope.body());
+    const std::string needs = needs_of(body);
+    if (const auto known = spent_.find(needs); known != spent_.end()) {
+        return known->second;
+    }
+    const auto results = try_as(body.sender(), trial_of(body));
+    const auto first = std::ranges::find_if(results, is_refused_by_quota);
+    const bool is_all_refused = std::ranges::all_of(results, is_refused_by_quota);
+    if (first == results.end() || (!is_all_refused && body.mode() != wire::ATOMIC)) {
+        return std::nullopt;
+    }
+    const Error refusal =
+        fail(refusing_quota(*first).value_or(Code::kDailyQuota),
+             context_.say("not sent. {0}", "未发送。{0}", quota_advice(context_, *first)))
+            .value();
+    if (is_all_refused) {
+        if (spent_.empty()) {
+            spent_until_ = std::chrono::steady_clock::now() + kSpentQuotaTrusted;
+        }
+        spent_.emplace(needs, refusal);
+    }
+    return refusal;
+}
+
+void QuotaGuard::note(const boost::json::object& answer) {
+    if (member_is_true(answer, "accepted")) {
+        spent_.clear();
+    } else if (std::ranges::any_of(member_objects(answer, "receipt.results"),
+                                   is_refused_by_quota)) {
+        first_doubtful_line_ = 0;
+    }
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,157 @@
+// `sanquan refund`: a seller gives back some of a settled order's price.
+//
+// The reference comes from the order and the sum, so the same command line can never pay twice.
+#include <boost/json/object.hpp>
+#include <memory>
+#include <string>
+
+#include "client/cli/operations/commands.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/cli/operations/used_reference.h"
+#include "client/cli/shell/confirm.h"
+#include "client/cli/shell/record_text.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/pages.h"
+#include "client/support/reader.h"
+#include "client/support/shell_word.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct RefundFlags {
+    std::string order;
+    std::string money;
+    std::string reason;
+    std::string reference;
+    bool yes = false;
+    SendOptions sending;
+};
+
+Status check_refundable(const Context& context, const RefundFlags& flags, const std::string& seller,
+                        const boost::json::object& answer) {
+    if (member_text(answer, "order.seller") != seller) {
+        return fail(
+            Code::kNotTheSeller,
+            context.say("only {0} can refund order {1}", "只有{0}可以退还订单 {1} 的价款",
+                        context.directory().organisation(member_text(answer, "order.seller")),
+                        flags.order));
+    }
+    const std::string status = member_text(answer, "order.status");
+    if (status != "SETTLED") {
+        const std::string command =
+            "sanquan trade show " + flags.order + flag_with("as", flags.sending.as);
+        return fail(
+            Code::kOrderStatus,
+            context.say("only a settled order can be refunded, and this one is {0}; see `{1}`",
+                        "只有已结算的订单可以退款，而该订单的状态为{0}；请查看 `{1}`",
+                        word_text(context, status), command));
+    }
+    if (!answer.contains("refundable")) {
+        return fail(Code::kUnknownField,
+                    context.say("refunds need rules version 4; see `sanquan status`",
+                                "退款需要第 4 版规则；请查看 `sanquan status`"));
+    }
+    return {};
+}
+
+Result<wire::Operation> make_refund(const Context& context, const RefundFlags& flags,
+                                    const boost::json::object& answer) {
+    wire::Operation operation;
+    wire::RefundOrder& refund = *operation.mutable_refund_order();
+    refund.set_order(flags.order);
+    refund.set_reason(flags.reason);
+    std::string sum = "rest";
+    if (flags.money.empty()) {
+        SANQUAN_TRY(from_json(member_object(answer, "refundable"), *refund.mutable_money()));
+    } else {
+        SANQUAN_TRY_ASSIGN(const TypedMoney money, context.directory().parse_money(flags.money));
+        refund.mutable_money()->set_currency(money.currency);
+        refund.mutable_money()->set_amount(money.amount.encode());
+        sum = money.amount.to_string() + money.currency;
+    }
+    refund.set_reference(flags.reference.empty() ? "refund-" + flags.order + '-' + sum
+                                                 : flags.reference);
+    return operation;
+}
+
+void show_earlier_refund(const Context& context, const RefundFlags& flags,
+                         const boost::json::object& answer) {
+    const boost::json::object& left = member_object(answer, "refundable");
+    const boost::json::object& given = member_object(answer, "refund.refunded");
+    show(
+        context,
+        {{"already_done", true}, {"order", flags.order}, {"refunded", given}, {"refundable", left}},
+        member_text(left, "amount") == "0"
+            ? context.say("Nothing is left to refund of order {0}, so nothing was sent.\n",
+                          "订单 {0} 已无可退金额，未发送任何内容。\n", flags.order)
+            : context.say("This refund was made before, so nothing was sent. You have given back "
+                          "{0} in all.\nTo refund the same sum again, add a new --reference.\n",
+                          "该笔退款此前已办理，未发送任何内容。累计已退 {0}。\n"
+                          "如需再退相同金额，请用 --reference 指定新的业务编号。\n",
+                          value_text(context, "refunded", given)));
+}
+
+Status run_refund(Context& context, const RefundFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const std::string seller = profile->organisation_id(flags.sending.as);
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        get_page(ledger, "/v1/market/orders/" + client::percent_encode(flags.order)));
+    SANQUAN_TRY(check_refundable(context, flags, seller, answer));
+    SANQUAN_TRY_ASSIGN(const wire::Operation operation, make_refund(context, flags, answer));
+    SANQUAN_TRY_ASSIGN(const std::string used_by, load_reference_use(ledger, seller, operation));
+    if (used_by == flags.order ||
+        (flags.money.empty() && member_text(answer, "refundable.amount") == "0")) {
+        show_earlier_refund(context, flags, answer);
+        return {};
+    }
+    const std::string sum = value_text(context, "money", to_json(operation.refund_order().money()));
+    const std::string buyer = context.directory().organisation(member_text(answer, "order.buyer"));
+    if (!flags.yes && flags.sending.out.empty() && can_ask(context) &&
+        !ask_yes(context.say("Give {0} back to {1}? This cannot be undone.",
+                             "向{1}退款 {0}？此操作不可撤销。", sum, buyer))) {
+        context.warn(context.say("Nothing was signed.", "未作任何签名。"));
+        context.exit = ExitCode::kRefused;
+        return {};
+    }
+    SendOptions sending = flags.sending;
+    sending.remark = [&](const std::string& order) {
+        return Remark{{{"order", order}},
+                      context.say("{1} got {0} back. Its licence runs on.\n",
+                                  "已向{1}退款 {0}，其许可继续有效。\n", sum, buyer)};
+    };
+    return send_operation(context, operation, sending);
+}
+
+}  // namespace
+
+void add_refund_command(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<RefundFlags>();
+    auto* command =
+        app.add_command("refund", "Give a buyer back all or part of a settled order's price",
+                        "向买方退还已结算订单的全部或部分价款",
+                        "sanquan refund ORDER --money 20.00:CNY --reason 'a day was missing' --as "
+                        "platform-company");
+    command->add_note(
+        "The money comes from your own balance. Another payee bears its part only if it signs too "
+        "(--also).\nThe licence runs on. Repeating the command does not refund twice.\n",
+        "退款从本方余额支付；其他收款方仅在共同签名（--also）时分担其份额。\n"
+        "许可继续有效。重复执行同一命令不会重复退款。\n");
+    command->add_options({
+        {"order", &flags->order, "Order id", "订单编号", mandatory()},
+        {"--money", &flags->money, "The sum, such as 200.00:CNY (default: all that is left)",
+         "退款金额，如 200.00:CNY（默认为全部可退金额）"},
+        {"--reason", &flags->reason, "Why; the ledger records it", "理由，记入账本"},
+        {"--reference", &flags->reference,
+         "Your own reference, for a second refund of the same sum",
+         "业务编号；再次退还相同金额时须指定"},
+        {"--yes", &flags->yes, "Do not ask", "不再询问"},
+    });
+    add_send_flags(command, flags->sending);
+    on_call(command, context, [&context, flags] { return run_refund(context, *flags); });
+}
+
+}  // namespace sanquan::cli

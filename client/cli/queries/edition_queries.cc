@@ -1,0 +1,137 @@
+#include "client/cli/queries/edition_queries.h"
+
+#include <algorithm>
+#include <iostream>
+#include <memory>
+#include <utility>
+#include <vector>
+
+#include "client/cli/queries/edition_text.h"
+#include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/reader.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::uint32_t kEditionPageMax = 500;
+
+struct EditionQueryFlags {
+    std::string asset;
+    std::uint32_t number = 0;
+    std::string as;
+    std::string order;
+    std::uint32_t limit = 30;
+    std::uint32_t before = 0;
+    bool all = false;
+
+    [[nodiscard]] std::string licence_query() const {
+        return order.empty() ? order : "order=" + client::percent_encode(order) + '&';
+    }
+};
+
+std::string editions_target(const std::string& asset) {
+    return "/v1/assets/" + client::percent_encode(asset) + "/editions";
+}
+
+struct EditionList {
+    boost::json::object series;
+    std::vector<boost::json::object> editions;  // ascending
+    std::uint64_t before = 0;                   // earlier editions exist below this number
+};
+
+Result<EditionList> load_newest_editions(Context& context, const EditionQueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    Progress progress(context, context.say("reading the editions", "正在读取版次"));
+    const std::string target =
+        fmt::format("{0}?{1}newest=true&limit={2}", editions_target(flags.asset),
+                    flags.licence_query(), flags.all ? kEditionPageMax : flags.limit);
+    EditionList list;
+    list.before = flags.before;
+    do {
+        const std::uint64_t asked = list.before;
+        SANQUAN_TRY_ASSIGN(
+            const auto page,
+            get_page(ledger, asked == 0 ? target : fmt::format("{0}&before={1}", target, asked)));
+        list.series = member_object(page, "series");
+        for (boost::json::object& edition : member_objects(page, "editions")) {
+            list.editions.push_back(std::move(edition));
+        }
+        list.before = member_number(page, "next_before");
+        if (asked != 0 && list.before >= asked) {
+            return fail(Code::kBadAnswer, "the list of editions does not end");
+        }
+        progress.update(std::to_string(list.editions.size()));
+    } while (flags.all && list.before != 0);
+    std::ranges::reverse(list.editions);
+    return list;
+}
+
+Status print_editions(Context& context, const EditionQueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const EditionList list, load_newest_editions(context, flags));
+    if (context.json) {
+        for (const boost::json::object& edition : list.editions) {
+            show(context, edition, "");
+        }
+    } else {
+        const bool has_story =
+            member_is_true(list.series, "live") || member_number(list.series, "editions") > 1;
+        std::cout << (list.editions.empty() ? context.say("no editions\n", "没有版次\n")
+                                            : editions_table(context, list.editions))
+                  << (has_story ? series_outlook(context, list.series) : "");
+    }
+    if (list.before != 0) {
+        std::cerr << context.say("for earlier editions, add --before {0} or --all\n",
+                                 "查看更早的版次请加 --before {0} 或 --all\n", list.before);
+    }
+    return {};
+}
+
+Status print_edition(Context& context, const EditionQueryFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto answer, load_edition_answer(ledger, flags.asset, flags.number,
+                                                              flags.licence_query()));
+    show(context, answer,
+         context.json ? "" : edition_page(context, member_object(answer, "edition")));
+    return {};
+}
+
+}  // namespace
+
+Result<boost::json::object> load_edition_answer(client::LedgerClient& ledger,
+                                                const std::string& asset, std::uint32_t number,
+                                                const std::string& query) {
+    return get_page(ledger, fmt::format("{0}/{1}{2}{3}", editions_target(asset), number,
+                                        query.empty() ? "" : "?", query));
+}
+
+void add_edition_queries(Subcommand& group, Context& context) {
+    const auto flags = std::make_shared<EditionQueryFlags>();
+    auto* list = group.add_command("list", "List an asset's newest editions", "列出资产的最新版次",
+                                   "sanquan edition list 530000S0100000001S --as regulator");
+    auto* one = group.add_command("show", "Show one edition", "查看一个版次",
+                                  "sanquan edition show 530000S0100000001S 1 --as regulator");
+    for (Subcommand* command : {list, one}) {
+        command->add_options({{"asset", &flags->asset, "Asset code", "资产编码", mandatory()}});
+    }
+    one->add_options(
+        {{"edition", &flags->number, "The edition's number", "版次编号", mandatory()}});
+    for (Subcommand* command : {list, one}) {
+        command->add_options({
+            {"--as", &flags->as, "Organisation to query as (alias or id)",
+             "查询方机构（别名或编号）"},
+            {"--order", &flags->order, "Also say what the licence of this order includes",
+             "同时显示该订单的许可是否包含各版次", only_with("--as")},
+        });
+    }
+    list->add_options({
+        {"--limit", &flags->limit, "Editions to list", "列出的版次数",
+         from_to(1U, kEditionPageMax)},
+        {"--before", &flags->before, "Only editions below this number", "仅列出该编号之前的版次"},
+        {"--all", &flags->all, "List all editions", "列出全部版次"},
+    });
+    on_call(list, context, [&context, flags] { return print_editions(context, *flags); });
+    on_call(one, context, [&context, flags] { return print_edition(context, *flags); });
+}
+
+}  // namespace sanquan::cli
