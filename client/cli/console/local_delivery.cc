@@ -88,8 +88,9 @@ Result<boost::json::object> LocalDelivery::perform(const ServerRequest& request)
     if (is("keys", 3)) {
         return make_keys(words[0], words[2]);
     }
-    if (!is("samples", 3) && !is("files", 6)) {
-        return fail(Code::kBadRequest, "a seller has start, keys, files and samples");
+    const bool is_edition = is("editions", 6);
+    if (!is("samples", 3) && !is("files", 6) && !is_edition) {
+        return fail(Code::kBadRequest, "a seller has start, keys, files, editions and samples");
     }
     SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context_, words[0]));
     SANQUAN_TRY_ASSIGN(const Chain chain, context_.chain());
@@ -103,7 +104,7 @@ Result<boost::json::object> LocalDelivery::perform(const ServerRequest& request)
         return fail(Code::kBadRequest, "size and offset are numbers of bytes");
     }
     SANQUAN_TRY(save_upload_piece(folder, chain.content_hash(),
-                                  {words[2], words[3], *size, *offset, request.body}));
+                                  {words[2], words[3], *size, *offset, request.body, is_edition}));
     return boost::json::object();
 }
 

@@ -6,6 +6,7 @@
 // grammar: POST /delivery/SELLER/start      runs the service if its keys are here -> {"here": BOOL}
 //          POST /delivery/SELLER/keys/ALGORITHM    -> {"key", "tls_key", "address"}, for the browser to publish
 //          POST /delivery/SELLER/files/ASSET/FINGERPRINT/SIZE/OFFSET    a piece of the file
+//          POST /delivery/SELLER/editions/ASSET/FINGERPRINT/SIZE/OFFSET a piece of an edition
 //          POST /delivery/SELLER/samples/ASSET                          the sample
 #pragma once
 

@@ -6,6 +6,7 @@
 #include <fstream>
 
 #include "client/seller/fingerprints.h"
+#include "client/seller/kept_editions.h"
 #include "client/seller/samples.h"
 #include "client/support/open_file.h"
 #include "ledger/base/ids.h"
@@ -41,6 +42,22 @@ Status check_upload(const std::filesystem::path& folder, HashAlgorithm algorithm
     return ::fsync(file.descriptor()) == 0 ? Status() : fail(Code::kIo, last_system_error());
 }
 
+// A series grows for years, so its editions stay out of the list of files.
+Status keep_upload(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                   const std::filesystem::path& part, const UploadPiece& piece) {
+    const auto kept =
+        seller::keep_edition(folder, algorithm, {piece.asset, part, {}, piece.content},
+                             [](std::uint64_t) { return true; });
+    std::error_code ignored;
+    std::filesystem::remove(part, ignored);
+    if (kept) {
+        return {};
+    }
+    return kept.error().code == Code::kFileChanged
+               ? fail(Code::kWrongContent, "the file has another fingerprint")
+               : tl::unexpected(kept.error());
+}
+
 }  // namespace
 
 Status save_upload_piece(const std::filesystem::path& folder, HashAlgorithm algorithm,
@@ -58,6 +75,9 @@ Status save_upload_piece(const std::filesystem::path& folder, HashAlgorithm algo
     SANQUAN_TRY(append_upload(part, piece));
     if (piece.offset + piece.bytes.size() < piece.size) {
         return {};
+    }
+    if (piece.is_edition) {
+        return keep_upload(folder, algorithm, part, piece);
     }
     std::error_code error;
     if (Status checked = check_upload(folder, algorithm, part, piece.content); !checked) {

@@ -1,4 +1,6 @@
-// The files that a browser hands to `sanquan console`: uploads/FINGERPRINT in the seller's service folder. Any thread.
+// The files that a browser hands to `sanquan console`. Any thread.
+//
+// A file becomes uploads/FINGERPRINT in the seller's service folder. An edition joins the service's kept editions.
 #pragma once
 
 #include <cstdint>
@@ -17,9 +19,10 @@ struct UploadPiece {
     std::uint64_t size = 0;
     std::uint64_t offset = 0;
     ByteView bytes;
+    bool is_edition = false;
 };
 
-// Pieces come in order, and offset 0 starts anew. The last one has the file checked and listed for `sanquan serve`.
+// Pieces come in order, and offset 0 starts anew. The last one has the file checked and handed to `sanquan serve`.
 // kBadRequest, kWrongContent, kIo.
 Status save_upload_piece(const std::filesystem::path& folder, HashAlgorithm algorithm,
                          const UploadPiece& piece);
