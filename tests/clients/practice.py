@@ -11,6 +11,7 @@ from trade_fixture import SELLER, TERMS, Trade
 
 ROOT = Path(__file__).resolve().parents[2]
 RAIN = b"Monday,12 mm\n"
+SUBSCRIBER = "lake-port"  # the tests of series have a buyer of their own, because they count its licences
 
 
 def examples(name, language):

@@ -11,7 +11,7 @@ if not sys.argv[1:] or sys.argv[1].startswith("-"):
     sys.exit(__doc__)
 environment.enter()
 os.environ["SANQUAN_BIN"] = os.path.abspath(sys.argv[1])
-GROUPS = {"--trade": ["trade_test", "calls_test"], "--suite": ["suite_test"]}
-USUAL = ["offline_test", "faults_test", "history_test", "totals_test", "ledger_test", "examples_test"]
+GROUPS = {"--trade": ["trade_test", "calls_test", "series_test"], "--suite": ["suite_test"]}
+USUAL = ["offline_test", "faults_test", "history_test", "totals_test", "editions_test", "ledger_test", "examples_test"]
 modules = next((GROUPS[word] for word in sys.argv if word in GROUPS), USUAL)
 unittest.main(None, argv=[sys.argv[0], *modules, *(word for word in sys.argv[2:] if word not in GROUPS)])

@@ -16,7 +16,7 @@ from .trade.call_licence import MeterOpener, MeterTerms
 from .trade.cases import AsyncCases
 from .trade.destination import Destination, names_folder
 from .trade.edition_folder import EditionFolder, HeldEdition
-from .trade.editions import AsyncEditions
+from .trade.editions import STANDARD, AsyncEditions
 from .trade.fetching import Fetched, Fetcher
 from .trade.following import Follower
 from .trade.holdings import AsyncHoldings
@@ -180,13 +180,14 @@ class AsyncClient(LedgerClient):
         return await renew(self._session, asset, RenewalWish(plan, max_price, reference, purpose), Downloads(progress=progress), folder)
 
     async def publish(self, asset: str, file: str | Path, *, date: str | None = None, note: str = "",
-                      replaces: int | None = None) -> Edition:
+                      replaces: int | None = None, standard: str = STANDARD) -> Edition:
         """Publishes the next edition of a series, or a correction, and keeps a copy for `sanquan serve`. A repeat returns the first.
 
         `date` is what the data is about. By default it is the corrected edition's, or the one in the file's name, or today.
-        A one-off file's present edition is always replaced, and the secrecy authority then reviews the asset again.
+        A one-off file's present edition is always replaced, as your own processing under `standard`. The secrecy authority
+        then reviews the asset again.
         """
-        return await publish(self._session, asset, Path(file), date, note, replaces)
+        return await publish(self._session, asset, Path(file), date, note, replaces, standard)
 
     async def api(self, listing: HasId | str, *, limit: Price | None = None, calls: int | None = None, lasts: Duration = "1d",
                   purpose: str | None = None, reference: str | None = None) -> AsyncApi:

@@ -2,7 +2,7 @@
 
 Method: we start a network and run the *.test.mjs files against it. With --long, we change every byte of its
 vouchers, add a network with SM3 and four validators, and put the cases of tests/vectors to the package.
-With --trade, we also sell and buy through a real `sanquan serve`, with killed buyers, wrong bytes and paid calls.
+With --trade, we also sell and buy through a real `sanquan serve`, with killed buyers, wrong bytes, paid calls and a series.
 """
 
 import json
@@ -18,7 +18,7 @@ sys.path[:0] = [str(ROOT), str(ROOT / "tests/e2e"), str(ROOT / "tests/clients")]
 
 from guarantees.play import Play  # noqa: E402
 from network import Network  # noqa: E402
-from practice import Practice, examples, shared_market  # noqa: E402
+from practice import SUBSCRIBER, Practice, examples, shared_market  # noqa: E402
 
 from tests.vectors import ecdsa_test, ed25519_test  # noqa: E402
 
@@ -42,8 +42,9 @@ def run_on_network(validators, hashes, **settings):
 
 def run_examples(market, fence):
     folder = market.network.directory
-    (folder / "node_modules/@sanquan").mkdir(parents=True)
-    (folder / "node_modules/@sanquan/client").symlink_to(HERE.parent)
+    if not (folder / "node_modules").exists():
+        (folder / "node_modules/@sanquan").mkdir(parents=True)
+        (folder / "node_modules/@sanquan/client").symlink_to(HERE.parent)
     (folder / "readme.mjs").write_text(examples("client/typescript/README.md", fence))
     return subprocess.check_output(["node", "readme.mjs"], cwd=folder, text=True, timeout=120)
 
@@ -57,6 +58,9 @@ class Package(unittest.TestCase):
 
     def test_totals(self):
         run("totals")
+
+    def test_editions(self):
+        run("editions")
 
     def test_names(self):
         run("names")
@@ -81,6 +85,13 @@ class Package(unittest.TestCase):
         run("calls", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PER_CALL=market.per_call, SANQUAN_PACKAGE=market.package,
             SANQUAN_BESIDE_PACKAGE=market.beside_package)
         self.assertIn("1 CNY 0.01 CNY 9.99", run_examples(market, "javascript"))
+
+    @unittest.skipUnless("--trade" in sys.argv, "needs --trade")
+    def test_trade_of_series(self):
+        market = shared_market(BIN)
+        market.join(SUBSCRIBER, deposit="10,000.00:CNY")
+        run("series", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PACKAGE=market.package)
+        self.assertIn("000002-river-2026-12-28.csv", run_examples(market, "mjs"))
 
     @long_only
     def test_sm3_network(self):

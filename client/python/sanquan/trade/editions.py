@@ -13,7 +13,9 @@ from .series import Edition, Series
 from .session import Session, segment
 from .values import HasId, id_of
 
+STANDARD = "GBT-36344-2018"  # data quality indicators; a policy may require that each processing step cites a standard
 _PAGE_SIZE = 200
+_REPEATS_SOUGHT_MAX = 100
 _POLL_SECONDS = 0.1
 
 
@@ -68,7 +70,7 @@ class AsyncEditions:
         return edition
 
     async def record(self, asset: str, *, content: str, size: int, date: str = "", note: str = "", name: str = "",
-                     replaces: int | None = None) -> Edition:
+                     replaces: int | None = None, standard: str = STANDARD) -> Edition:
         """Records a file's fingerprint as the next edition of a series, or as the correction of a one-off file.
 
         A repeat returns the first edition. Your delivery service must have the file; `client.publish` sees to both.
@@ -76,14 +78,18 @@ class AsyncEditions:
         if replaces is not None:
             check_edition_number(replaces)
         about: wire.EditionNote = {"size": size, "date": date, "note": note, "name": name, "replaces": replaces or 0}
-        page = await edition_page(self._session, asset, 1, newest="true")
+        page = await edition_page(self._session, asset, _REPEATS_SOUGHT_MAX, newest="true")
         if page["series"]["live"]:
+            # The ledger would take the same bytes again after midnight, a withdrawal or a further correction.
+            for one in map(Edition.from_json, page["editions"]):
+                if one.content == content and (one.replaces == replaces if replaces else date in ("", one.date)):
+                    return one
             return await self._publish(asset, {"record_collection": {"asset": asset, "content": content, "edition": about}})
         present = (await self._client.get(f"/v1/assets/{segment(asset)}"))["asset"]["content"]
         if present == content and page["editions"] and page["editions"][0]["content"] == content:
             return Edition.from_json(page["editions"][0])
         step: wire.ProcessingStep = {"kind": "STEP_TRANSFORMATION", "tool": "sanquan publish", "tool_version": "1", "input": present,
-                                     "output": content, "operator": self._session.organisation}
+                                     "output": content, "operator": self._session.organisation, "standard": standard}
         return await self._publish(asset, {"process_asset": {"asset": asset, "steps": [step], "edition": about}})
 
     async def withdraw(self, asset: str, number: int, *, reason: str) -> Edition:

@@ -1,7 +1,6 @@
 """The copies from which `sanquan serve` delivers editions, even after the original has changed (docs/DELIVERY.md)."""
 
 import os
-import re
 import secrets
 import shutil
 import sys
@@ -39,7 +38,6 @@ def _flush(path: Path) -> None:
 
 def keep_edition(served: ServedFiles, chain: Chain, asset: str, file: Path) -> KeptCopy:
     """The fingerprint is that of the copy, so it holds even if the file changes afterwards."""
-    require(re.fullmatch(r"[\w-]+", asset), "BAD_REQUEST", f"{asset!r} is not an asset's code")
     editions, salt = served.folder / "editions", served.salt_of(asset)
     draft = editions / ".unfinished" / secrets.token_hex(16)
     with file_errors():

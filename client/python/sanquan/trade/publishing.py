@@ -5,13 +5,13 @@ import datetime
 import re
 from pathlib import Path
 
-from ..errors import Refused
+from ..errors import Refused, require
 from .destination import file_errors
 from .editions import AsyncEditions
 from .kept_editions import keep_edition
 from .series import Edition
 from .served_files import ServedFiles
-from .session import Session
+from .session import Session, segment
 from .values import fingerprint
 
 # Six digits alone are more often a number than a month, so a month needs a separator.
@@ -35,16 +35,27 @@ def size_of(file: Path) -> int:
         return file.stat().st_size
 
 
-async def publish(session: Session, asset: str, file: Path, date: str | None, note: str, replaces: int | None) -> Edition:
+async def publish(session: Session, asset: str, file: Path, date: str | None, note: str, replaces: int | None,
+                  standard: str) -> Edition:
     editions, chain, folder = AsyncEditions(session), session.client.chain, session.client.profile.folder
     series = await editions.series(asset)  # an asset that does not exist must leave no folder behind
     if date is None:
         date = date_in_name(file) if series.live and not replaces else ""
-    copy = await asyncio.to_thread(keep_edition, ServedFiles(folder, session.organisation), chain, asset, file) if folder else None
+    served = ServedFiles(folder, session.organisation) if folder else None
+    if not served or not served.salt_of(asset):
+        # SECURITY: without a salt, anybody could test guesses about people against the public fingerprint.
+        source = (await session.client.get(f"/v1/assets/{segment(asset)}"))["asset"]["source_class"]
+        require(source != "PERSONAL_DATA", "BAD_REQUEST",
+                f"personal data needs a salt, and this profile has none; run `sanquan publish {asset} FILE` once")
+    copy = await asyncio.to_thread(keep_edition, served, chain, asset, file) if served else None
     content, size = (copy.content, copy.size) if copy else (await asyncio.to_thread(fingerprint, file, chain=chain), size_of(file))
     try:
-        return await editions.record(asset, content=content, size=size, date=date, note=note, name=file.name, replaces=replaces)
+        edition = await editions.record(asset, content=content, size=size, date=date, note=note, name=file.name, replaces=replaces,
+                                        standard=standard)
     except Refused:  # after any other error, the transaction may still take effect
         if copy and copy.is_new:
             copy.discard()
         raise
+    if copy and copy.is_new and edition.is_stopped:  # a repeat must not bring back what the service has deleted
+        copy.discard()
+    return edition

@@ -23,7 +23,13 @@ class ServedFiles:
 
     def salt_of(self, asset: str) -> str:
         """The editions of an asset share its salt, so that a repeat has the same fingerprint."""
-        return next((entry["salt"] for entry in self._newest_first() if entry.get("asset") == asset and entry.get("salt")), "")
+        require(re.fullmatch(r"[\w-]+", asset), "BAD_REQUEST", f"{asset!r} is not an asset's code")
+        listed = (entry["salt"] for entry in self._newest_first() if entry.get("asset") == asset and entry.get("salt"))
+        kept = (file.read_text("ascii", "replace").strip() for file in sorted((self.folder / "editions" / asset).glob("*.salt")))
+        with file_errors():
+            salt: str = next(listed, "") or next(kept, "")
+        require(re.fullmatch("([0-9a-f]{64})?", salt), "BAD_PROFILE", f"the salt of {asset} in {self.folder} is malformed")
+        return salt
 
     async def add(self, asset: str, file: Path) -> None:
         with file_errors():

@@ -1,11 +1,14 @@
 // Publishing a file as an edition. The service gets its copy first, so the ledger never names what cannot be delivered.
 import { stat } from "node:fs/promises";
 import { basename, parse } from "node:path";
-import { SanquanError } from "../error.js";
+import { check, SanquanError } from "../error.js";
+import type { AssetRecord } from "../generated/decoded.js";
 import { type EditionOptions, Editions } from "../trade/editions.js";
 import type { Edition } from "../trade/series.js";
 import type { Session } from "../trade/session.js";
+import { segment } from "../trade/values.js";
 import { fingerprint, withFiles } from "./disk.js";
+import { isStopped } from "./edition_folder.js";
 import { discardCopy, keepEdition } from "./kept_editions.js";
 import { ServedFiles } from "./served_files.js";
 
@@ -19,6 +22,13 @@ export function dateInName(file: string): string | undefined {
   return date && new Date(date).toJSON()?.startsWith(date) ? date : undefined;
 }
 
+/** SECURITY: without a salt, anybody could test guesses about people against the public fingerprint. */
+async function checkNeedsNoSalt(session: Session, asset: string): Promise<void> {
+  const { source_class } = (await session.get<{ asset: AssetRecord }>(`/v1/assets/${segment(asset)}`)).asset;
+  const advice = `personal data needs a salt, and this profile has none; run \`sanquan publish ${asset} FILE\` once`;
+  check(source_class !== "PERSONAL_DATA", "BAD_REQUEST", advice);
+}
+
 export async function publish(
   session: Session,
   { asset, file, profileFolder }: { asset: string; file: string; profileFolder?: string },
@@ -29,17 +39,22 @@ export async function publish(
   const { live } = await editions.series(asset);
   const date = options.date ?? (live && !options.replaces ? dateInName(file) : undefined);
   const note = { ...options, date, name: basename(file) };
-  if (!profileFolder) {
+  const served = profileFolder ? new ServedFiles(profileFolder, session.organisation) : undefined;
+  const salt = await served?.saltOf(asset);
+  if (!salt) await checkNeedsNoSalt(session, asset);
+  if (!served) {
     const { size } = await withFiles(() => stat(file));
     return editions.record(asset, { ...note, size, content: await fingerprint(file, "", chain) });
   }
-  const served = new ServedFiles(profileFolder, session.organisation);
-  const copy = await keepEdition(served.folder, chain, { asset, file, salt: await served.saltOf(asset) });
-  try {
-    return await editions.record(asset, { ...note, size: copy.size, content: copy.content });
-  } catch (error) {
-    // Without a receipt, the transaction may still take effect.
-    if (copy.isNew && error instanceof SanquanError && error.outcome) await discardCopy(copy);
-    throw error;
-  }
+  const copy = await keepEdition(served.folder, chain, { asset, file, salt });
+  const edition = await editions
+    .record(asset, { ...note, size: copy.size, content: copy.content })
+    .catch(async (error) => {
+      // Without a receipt, the transaction may still take effect.
+      if (copy.isNew && error instanceof SanquanError && error.outcome) await discardCopy(copy);
+      throw error;
+    });
+  // A repeat must not bring back what the service has deleted.
+  if (copy.isNew && isStopped(edition)) await discardCopy(copy);
+  return edition;
 }

@@ -1,5 +1,6 @@
 // The list that tells `sanquan serve` which local file is which asset (docs/DELIVERY.md).
-import { appendFile, mkdir } from "node:fs/promises";
+import { existsSync } from "node:fs";
+import { appendFile, mkdir, readdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { parse, stringify } from "smol-toml";
 import { check, withCode } from "../error.js";
@@ -24,7 +25,12 @@ export class ServedFiles {
 
   /** The editions of an asset share its salt, so that a repeat has the same fingerprint. */
   async saltOf(asset: string): Promise<string | undefined> {
-    return (await this.newestFirst()).find((entry) => entry.asset === asset && entry.salt)?.salt;
+    check(/^[\w-]+$/.test(asset), "BAD_REQUEST", `"${asset}" is not an asset's code`);
+    const listed = (await this.newestFirst()).find((entry) => entry.asset === asset && entry.salt)?.salt;
+    const editions = join(this.folder, "editions", asset);
+    if (listed || !existsSync(editions)) return listed;
+    const kept = (await withFiles(() => readdir(editions))).sort().find((name) => name.endsWith(".salt"));
+    return kept && (await loadOptional(join(editions, kept))).trim();
   }
 
   /** Node.js cannot take the list's lock, so it appends in one write and never rewrites what others have added. */

@@ -30,6 +30,8 @@ export interface EditionOptions {
   note?: string;
   /** The edition that it corrects. A one-off file's present edition is always replaced. */
   replaces?: number;
+  /** The standard that the correction of a one-off file follows; GBT-36344-2018, on data quality, by default. */
+  standard?: string;
 }
 
 /** A file as the ledger records it. */
@@ -42,6 +44,9 @@ export interface EditionFile extends EditionOptions {
 
 export type RawEditionPage = { series: RawSeries; editions: RawEdition[]; next_after?: number };
 
+// A policy may require that each processing step cites a standard.
+const STANDARD = "GBT-36344-2018";
+const REPEATS_SOUGHT_MAX = 100;
 const PAGE_SIZE = 200;
 const POLL_MS = 100;
 
@@ -68,12 +73,12 @@ export async function editionPage(session: Session, asset: string, query: Editio
 /** Adds an edition to a series. With `oneOff`, it corrects a one-off file whose fingerprint is now `oneOff.content`. */
 export function editionOperation(
   asset: string,
-  { content, size = 0, date, note, replaces, name }: EditionFile,
+  { content, size = 0, date, note, replaces, name, standard = STANDARD }: EditionFile,
   oneOff?: { content: string; publisher: string },
 ): Operation {
   const edition: EditionNote = { size: String(size), date, note, replaces, name };
   if (!oneOff) return { record_collection: { asset, content, edition } };
-  const tool = { kind: "STEP_TRANSFORMATION" as const, tool: "sanquan publish", tool_version: "1" };
+  const tool = { kind: "STEP_TRANSFORMATION" as const, tool: "sanquan publish", tool_version: "1", standard };
   const steps = [{ ...tool, input: oneOff.content, output: content, operator: oneOff.publisher }];
   return { process_asset: { asset, steps, edition } };
 }
@@ -110,8 +115,14 @@ export class Editions {
    */
   async record(asset: string, file: EditionFile): Promise<Edition> {
     if (file.replaces !== undefined) checkEditionNumber(file.replaces);
-    const { series, editions } = await editionPage(this.session, asset, { newest: true, limit: 1 });
-    if (series.live) return this.publish(asset, editionOperation(asset, file));
+    const { series, editions } = await editionPage(this.session, asset, { newest: true, limit: REPEATS_SOUGHT_MAX });
+    if (series.live) {
+      // The ledger would take the same bytes again after midnight, a withdrawal or a further correction.
+      const isSame = ({ content, date, replaces }: Edition) =>
+        content === file.content && (file.replaces ? replaces === file.replaces : date === (file.date || date));
+      const first = editions.map(readEdition).find(isSame);
+      return first ?? this.publish(asset, editionOperation(asset, file));
+    }
     const { content } = (await this.session.get<{ asset: AssetRecord }>(`/v1/assets/${segment(asset)}`)).asset;
     const present = editions.at(0);
     if (present?.content === file.content && content === file.content) return readEdition(present);
