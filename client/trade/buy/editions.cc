@@ -61,7 +61,7 @@ Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32
     return read_edition(member_object(answer, "edition"));
 }
 
-Result<SeriesState> load_series_state(Buyer& buyer, const std::string& asset) {
+Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset) {
     SANQUAN_TRY_ASSIGN(const EditionPage page,
                        load_editions(buyer, asset, "limit=1&after=" + std::to_string(UINT32_MAX)));
     return page.series;

@@ -26,7 +26,7 @@ struct Edition {
     }
 };
 
-struct SeriesState {
+struct SeriesHead {
     bool is_live = false;
     std::uint32_t count = 0;
     std::uint32_t revisions = 0;  // rises when an edition that was already recorded changes
@@ -39,7 +39,7 @@ struct SeriesState {
 
 struct EditionPage {
     std::vector<Edition> editions;
-    SeriesState series;
+    SeriesHead series;
     std::uint32_t next = 0;  // where the next page begins; 0 on the last one
 };
 
@@ -50,7 +50,7 @@ Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32
                              const std::string& grant = {});
 
 // Its cost does not depend on the number of editions.
-Result<SeriesState> load_series_state(Buyer& buyer, const std::string& asset);
+Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset);
 
 // The latest correction of the newest edition that the licence includes. Without a grant, of the newest that is on sale.
 // Nothing if the asset has no editions, or if the node is too old to know them.

@@ -245,7 +245,7 @@ class FolderPass {
 
 Result<std::string> find_series(Buyer& buyer, const FetchOptions& options) {
     SANQUAN_TRY_ASSIGN(std::string asset, find_asset_of(buyer, options.what));
-    const auto series = load_series_state(buyer, asset);
+    const auto series = load_series_head(buyer, asset);
     if (series && series->has_editions()) {
         return asset;
     }

@@ -33,7 +33,7 @@ struct FolderReport {
     std::size_t received = 0;
     std::size_t held = 0;    // with those of earlier passes
     bool is_paused = false;  // a complaint about the subscription holds editions back
-    SeriesState series;
+    SeriesHead series;
     Holding holding;
 };
 

@@ -120,11 +120,11 @@ class Follower {
     bool await_change(TimeMs latest) {
         while (listener_.goes_on()) {
             buyer_.time.let_pass(kFollowerPause);
-            const auto series = load_series_state(buyer_, asset_);
+            const auto series = load_series_head(buyer_, asset_);
             if (!series) {
                 return true;
             }
-            const SeriesState before = std::exchange(last_.series, *series);
+            const SeriesHead before = std::exchange(last_.series, *series);
             if (series->time >= latest || series->count != before.count ||
                 series->revisions != before.revisions) {
                 return true;
