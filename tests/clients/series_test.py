@@ -75,6 +75,9 @@ class Subscription(unittest.TestCase):
         self.assertEqual([one.edition.number for one in buyer.buy(trial, to=f"{self.folder}/").editions], [3])
         self.refused("EDITION_NOT_INCLUDED", buyer.fetch, self.asset, to=self.home / "first.csv", edition=1)
         self.refused("TRIAL_USED", buyer.buy, trial, to=self.folder, reference="again")
+        self.assertEqual(self.seller.sell(self.home / "river-2026-12-27.csv", **TERMS).listing, self.sale.listing)
+        self.refused("NOT_AS_REGISTERED", self.seller.sell, self.home / "river-2026-12-27.csv", **TERMS | {"plan": "year"})
+        self.seller.offers.withdraw(self.seller.offers.create(self.sale.listing, to=SUBSCRIBER, price="100.00:CNY"))
         offer = self.seller.offers.create(self.sale.listing, to=SUBSCRIBER, price="200.00:CNY")
         self.assertEqual((buyer.offers.list(), offer.until is None), ([offer], False))
         purchase = buyer.buy(self.sale.listing, to=self.folder, max_price="200.00:CNY")
@@ -147,8 +150,7 @@ class Subscription(unittest.TestCase):
 
     def test_the_follower_renews_within_its_limit(self):
         self.market.join("lake-boats", deposit="100.00:CNY")
-        brief = self.approved(self.seller.listings.add_plan(self.seller.listings.get(self.sale.listing), "brief", term="2s",
-                                                            price="1.00:CNY", history="0s"))
+        brief = self.approved(self.seller.listings.add_plan(self.sale.listing, "brief", term="2s", price="1.00:CNY", history="0s"))
 
         async def follow(client, limit):
             async for _ in client.follow(self.asset, to=self.home / "brief", renew_up_to=limit, every=timedelta(milliseconds=100)):

@@ -30,6 +30,7 @@ class Listings(Blocking[AsyncListings]):
     search = blocking(AsyncListings.search)
     get = blocking(AsyncListings.get)
     create = blocking(AsyncListings.create)
+    list = blocking(AsyncListings.list)
     plans = blocking(AsyncListings.plans)
     add_plan = blocking(AsyncListings.add_plan)
     reprice = blocking(AsyncListings.reprice)

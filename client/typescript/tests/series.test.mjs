@@ -70,7 +70,8 @@ test("a trial leads to a subscription at an agreed price", async () => {
 });
 
 test("the command line and the package continue each other's folder", async () => {
-  for (const _ of "12") assert.equal((await seller.publish(asset, write("today.csv", "3"))).number, 3);
+  for (let round = 0; round < 2; round++)
+    assert.equal((await seller.publish(asset, write("today.csv", "3"))).number, 3);
   await seller.publish(asset, write("today.csv", "4"), { replaces: 3 }); // the service has its own copy of 3
   rmSync(join(to, "000001-tide-2026-12-27.csv"));
   cli("lake-port", "fetch", asset, "-o", to);
@@ -114,7 +115,7 @@ test("a dearer successor is renewed with consent, and refunded once", async () =
   assert.deepEqual([order.renews, holding.until - before.until], [before.renews, 30 * 86_400_000]);
   assert.equal((await seller.holdings.customers(asset))[0].holder, buyer.identity.organisation);
   const balance = (await buyer.balances.get()).minor;
-  for (const _ of "12")
+  for (let round = 0; round < 2; round++)
     assert.equal(`${(await seller.orders.refund(order, { money: "30.00:CNY" })).refundable}`, "CNY 300.00");
   assert.equal((await buyer.balances.get()).minor - balance, 3000n);
 });
@@ -122,7 +123,8 @@ test("a dearer successor is renewed with consent, and refunded once", async () =
 test("a corrected file reaches its buyer", async () => {
   const copy = { to: beside("depths-copy.csv"), overwrite: true };
   const { order } = await buyer.buy(once.listing, copy);
-  for (const _ of "12") assert.equal((await seller.publish(once.asset, write("depths.csv", "deeper"))).number, 2);
+  for (let round = 0; round < 2; round++)
+    assert.equal((await seller.publish(once.asset, write("depths.csv", "deeper"))).number, 2);
   await secrecy.cases.approve(once.asset, { evidence });
   assert.equal(readFileSync((await buyer.fetch(order, copy)).file, "utf8"), "deeper");
 });
@@ -130,7 +132,7 @@ test("a corrected file reaches its buyer", async () => {
 test("a second package adds calls", async () => {
   const bundle = await buyer.listings.get(process.env.SANQUAN_PACKAGE);
   const spent = await buyer.api(bundle, { limit: "5.00:CNY" });
-  for (const _ of "123") await spent.call("rain", { query: { city: "kunming" } });
+  for (let call = 0; call < 3; call++) await spent.call("rain", { query: { city: "kunming" } });
   await spent.close();
   const [first, repeated] = [await buyer.renew(bundle.asset), await buyer.renew(bundle.asset)];
   assert.deepEqual([repeated.order.id, repeated.holding.usesLeft], [first.order.id, 3]);

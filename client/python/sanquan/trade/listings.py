@@ -1,5 +1,6 @@
 """`client.listings`: what is for sale."""
 
+import builtins
 import secrets
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -75,15 +76,19 @@ class AsyncListings:
     def __init__(self, session: Session) -> None:
         self._session, self._client = session, session.client
 
-    async def search(self, words: str = "", *, sector: str | None = None, limit: int | None = None) -> list[Listing]:
+    async def search(self, words: str = "", *, sector: str | None = None, limit: int | None = None) -> builtins.list[Listing]:
         """The listings that can be ordered now and whose description has all the words. `sector` is a code or a name."""
         query = {"q": words or None, "sector": sector and await self._session.sector_code(sector), "open": "true", "details": "true"}
         return await collect(self._client.items("/v1/market/listings", **query), self._read, limit)
 
-    async def plans(self, asset: str) -> list[Listing]:
+    async def plans(self, asset: str) -> builtins.list[Listing]:
         """A product's listings that can be ordered now, the shortest term first."""
         found = await collect(self._client.items("/v1/shop", "offers", asset=asset), lambda offer: self._load(offer["id"]), None)
         return sorted(found, key=lambda listing: listing.term)
+
+    async def list(self, asset: str, *, limit: int | None = None) -> list[Listing]:
+        """All listings of an asset that you may see, whatever their status."""
+        return await collect(self._client.items("/v1/market/listings", asset=asset, details="true"), self._read, limit)
 
     async def get(self, listing: HasId | str) -> Listing:
         """One listing, whatever its status."""

@@ -47,7 +47,7 @@ class AsyncOffers:
         await self._session.get_from(outcome.height, f"/v1/market/listings/{segment(id_of(listing))}")
         return await self._get(outcome.subject)
 
-    async def withdraw(self, offer: HasId | str, *, reason: str = "") -> None:
+    async def withdraw(self, offer: HasId | str, *, reason: str = "withdrawn by the seller") -> None:
         """Ends your offer, unless an order has used it."""
         found = await self._get(id_of(offer))
         await self._client.send({"negotiate": {"negotiation": found.id, "listing": found.listing, "message": "TERMINATE",

@@ -54,6 +54,9 @@ async def probe_listing(session: Session, listing: Listing, destination: Destina
     require(listing.calls or listing.download == "OK", listing.download,
             f"{listing.id} gives no download; if its seller delivers in another way, use orders.create")
     if listing.series and await sells_editions(session, listing):
+        # The probe asks for one edition only, and the seller's own report covers the others.
+        require(not listing.undeliverable, "NOT_DELIVERABLE",
+                f"the seller's service lacks an edition of {listing.asset}; nothing was ordered, so try again later")
         require(listing.series.on_sale, "NO_EDITION_ON_SALE", f"no edition of {listing.asset} is on sale; wait for the next one")
         content = (await AsyncEditions(session).get(listing.asset, listing.series.on_sale)).content
     if destination:

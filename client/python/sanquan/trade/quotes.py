@@ -88,8 +88,6 @@ async def check_quote(session: Session, quote: Quote, max_price: Price | None) -
     if quote.replaced and max_price is None:
         check_no_dearer(quote, quote.replaced.order_price, quote.replaced.term)
     await check_price(session, quote.order_price, max_price)
-    require(not quote.listing.undeliverable, "NOT_DELIVERABLE",
-            f"the seller's service cannot deliver {quote.listing.id} at present; nothing was ordered, so try again later")
 
 
 async def is_same_plan(session: Session, one: HasId | str, other: str) -> bool:

@@ -4,7 +4,7 @@ import asyncio
 import mimetypes
 import re
 import time
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Literal
 
@@ -15,7 +15,7 @@ from ..errors import Refused, SanquanError, require
 from .assets import Sale
 from .editions import edition_page
 from .kept_editions import keep_edition
-from .listings import AsyncListings
+from .listings import AsyncListings, Listing
 from .plans import Plan
 from .publishing import date_in_name, size_of
 from .rights import OPERATING_ACTIONS
@@ -32,6 +32,7 @@ _SETTLING_MS = 60 * _DAY_MS  # a licence begins when its order is settled, and m
 _POLL_SECONDS = 0.5
 _SKIPPED: dict[str, wire.Stage] = {"aggregate": "AGGREGATED", "process": "PROCESSED"}
 _OWN_STEPS = ("grant", "license", *_SKIPPED, "offer")
+_STANDING = ("COMPLIANCE_CHECK", "LISTED", "PAUSED")
 _ENDED = ("ASSET_REFUSED", "ASSET_CANCELLED")
 _OVERTAKEN = ("STAGE_ORDER", "REFERENCE_USED", "EDITION_EXISTS")  # another program, or the transaction of a killed one, came first
 
@@ -89,9 +90,9 @@ class Seller:
             await self._prepare_series(asset, file, content, served)
         if served:
             await served.add(asset, file)
-        await self._check_listing(sale)
+        await self._with_own_listing(sale)
         deadline = time.monotonic() + wait_ms / 1000
-        while not (sale := await self._advance(sale)).on_sale and time.monotonic() < deadline:
+        while not (sale := await self._with_own_listing(await self._advance(sale))).on_sale and time.monotonic() < deadline:
             await asyncio.sleep(_POLL_SECONDS)
             sale = await self._load(asset)
         return sale
@@ -145,12 +146,22 @@ class Seller:
         require(answer["code"] == asset, "BAD_ANSWER", "the node showed another asset")
         return Sale.from_json(answer, self._session.language)
 
-    async def _check_listing(self, sale: Sale) -> None:
-        if sale.listing:
-            listing, terms = await AsyncListings(self._session).get(sale.listing), self._terms
-            is_another_plan = listing.plan and listing.plan.name != (terms.plan or Plan()).name
-            require(is_another_plan or (listing.price, duration_ms(listing.term)) == (terms.price, terms.term_ms), "NOT_AS_REGISTERED",
-                    f"listing {listing.id} has another price or term; use listings.reprice, or withdraw it and pass again=True")
+    async def _with_own_listing(self, sale: Sale) -> Sale:
+        """The node names one of the asset's listings, which may be of another plan than ours."""
+        listings, terms = AsyncListings(self._session), self._terms
+        name = (terms.plan or Plan()).name
+
+        def is_ours(listing: Listing) -> bool:
+            has_terms = (listing.price, duration_ms(listing.term)) == (terms.price, terms.term_ms)
+            return has_terms and (not listing.plan or listing.plan.name == name)
+
+        if not sale.listing or is_ours(named := await listings.get(sale.listing)):
+            return sale
+        for listing in await listings.list(sale.asset) if named.plan else ():
+            if listing.seller == named.seller and listing.status in _STANDING and is_ours(listing):
+                return replace(sale, listing=listing.id, on_sale=listing.status == "LISTED")
+        raise SanquanError("NOT_AS_REGISTERED", f"listing {named.id} has another plan, price or term; use listings.add_plan or "
+                                                "listings.reprice, or withdraw it and pass again=True")
 
     async def _advance(self, sale: Sale) -> Sale:
         """Signs each of our steps at most once, whatever the node says."""

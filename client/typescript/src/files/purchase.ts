@@ -49,6 +49,12 @@ export async function probeListing(session: Session, listing: Listing, destinati
     `${id} gives no download; if its seller delivers in another way, use orders.create`,
   );
   const edition = (await sellsEditions(session, listing)) ? series?.onSale : undefined;
+  // The probe asks for one edition only, and the seller's own report covers the others.
+  check(
+    edition === undefined || !listing.undeliverable,
+    "NOT_DELIVERABLE",
+    `the seller's service lacks an edition of ${asset}; nothing was ordered, so try again later`,
+  );
   check(edition !== 0, "NO_EDITION_ON_SALE", `no edition of ${asset} is on sale; wait for the next one`);
   const { content } = edition ? await new Editions(session).get(asset, edition) : listing;
   await destination?.holds(content);

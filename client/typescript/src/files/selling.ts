@@ -7,7 +7,7 @@ import type { AccessLevel, Level, RegisterAsset, Text } from "../generated/wire.
 import type { Outcome } from "../http/answers.js";
 import { type RawSale, readSale, type Sale } from "../trade/assets.js";
 import { type EditionFile, editionOperation, editionPage } from "../trade/editions.js";
-import { Listings } from "../trade/listings.js";
+import { type Listing, Listings } from "../trade/listings.js";
 import type { Money, Price } from "../trade/money.js";
 import { planTerms } from "../trade/plans.js";
 import { grantOperation, nextSaleStep, offerOperation, stageOperation } from "../trade/sale_operations.js";
@@ -51,6 +51,7 @@ export interface SellOptions {
   wait?: Duration;
 }
 
+const STANDING = ["COMPLIANCE_CHECK", "LISTED", "PAUSED"];
 const POLL_MS = 500;
 const MEDIA_TYPES: Record<string, string> = {
   ".csv": "text/csv",
@@ -112,9 +113,9 @@ export class Seller {
     );
     if (updates) await this.prepareSeries(asset, { file, content, salt: known?.salt }, served);
     await served?.add(asset, file);
-    await this.checkListing(sale);
+    await this.withOwnListing(sale);
     for (const deadline = Date.now() + waitMs; ; sale = await this.load(asset)) {
-      sale = await this.advance(sale);
+      sale = await this.withOwnListing(await this.advance(sale));
       if (sale.onSale || Date.now() >= deadline) return sale;
       await sleep(POLL_MS);
     }
@@ -186,15 +187,20 @@ export class Seller {
     return readSale(this.session, raw);
   }
 
-  private async checkListing({ listing }: Sale): Promise<void> {
-    if (!listing) return;
-    const { price, termMs, plan } = await new Listings(this.session).get(listing);
-    const isAnotherPlan = plan && plan.name !== (this.options.plan ?? "");
-    check(
-      isAnotherPlan || (String(price) === String(this.price) && termMs === this.termMs),
-      "NOT_AS_REGISTERED",
-      `listing ${listing} has another price or term; use listings.reprice, or withdraw it and pass \`again\``,
-    );
+  /** The node names one of the asset's listings, which may be of another plan than ours. */
+  private async withOwnListing(sale: Sale): Promise<Sale> {
+    const listings = new Listings(this.session);
+    const isOurs = ({ price, termMs, plan }: Listing) =>
+      String(price) === String(this.price) &&
+      termMs === this.termMs &&
+      (!plan || plan.name === (this.options.plan ?? ""));
+    const named = sale.listing && (await listings.get(sale.listing));
+    if (!named || isOurs(named)) return sale;
+    const others = named.plan ? await listings.list(sale.asset) : [];
+    const own = others.find((one) => one.seller === named.seller && STANDING.includes(one.status) && isOurs(one));
+    const advice = "use listings.addPlan or listings.reprice, or withdraw it and pass `again`";
+    check(own, "NOT_AS_REGISTERED", `listing ${named.id} has another plan, price or term; ${advice}`);
+    return { ...sale, listing: own.id, onSale: own.status === "LISTED" };
   }
 
   /** Signs each of our steps at most once, whatever the node says. */

@@ -71,7 +71,7 @@ export interface Listing {
   /** The listing that has taken its place, to which orders are led. */
   successor?: string;
   series?: Series;
-  /** Since when the seller's service says that it cannot deliver. Orders are refused meanwhile. */
+  /** Since when the seller's service says that it cannot deliver. `buy` refuses a series meanwhile. */
   undeliverable?: Date;
   /** Whether it is a trial, and you have had yours. */
   trialUsed: boolean;
@@ -128,6 +128,17 @@ export class Listings {
   async plans(asset: string): Promise<Listing[]> {
     const offers = await this.session.list<{ id: string }>("/v1/shop", "offers", { asset });
     return (await readAll(offers, (offer) => this.get(offer))).sort((a, b) => a.termMs - b.termMs);
+  }
+
+  /** All listings of an asset that you may see, whatever their status. */
+  async list(asset: string, { limit }: { limit?: number } = {}): Promise<Listing[]> {
+    const found = await this.session.list<RawListing>(
+      "/v1/market/listings",
+      "listings",
+      { asset, details: true },
+      limit,
+    );
+    return readAll(found, (raw) => this.read(raw));
   }
 
   /** One listing, whatever its status. */

@@ -63,7 +63,7 @@ export class Offers {
   }
 
   /** Ends your offer, unless an order has used it. */
-  async withdraw(offer: Id, { reason }: { reason?: string } = {}): Promise<void> {
+  async withdraw(offer: Id, { reason = "withdrawn by the seller" }: { reason?: string } = {}): Promise<void> {
     const { id, listing } = await this.get(offer);
     await this.session.send({ negotiate: { negotiation: id, listing, message: "TERMINATE", reason } });
   }

@@ -98,12 +98,7 @@ export function checkNoDearer({ listing, orderPrice: price }: Quote, known: { pr
 
 /** Throws what the buyer must know before any money moves. */
 export async function checkQuote(session: Session, quote: Quote, maxPrice?: Price): Promise<void> {
-  const { listing, replaced } = quote;
+  const { replaced } = quote;
   if (replaced && maxPrice === undefined) checkNoDearer(quote, { price: replaced.orderPrice, termMs: replaced.termMs });
   await checkPrice(session, quote.orderPrice, maxPrice);
-  check(
-    !listing.undeliverable,
-    "NOT_DELIVERABLE",
-    `the seller's service cannot deliver ${listing.id} at present; nothing was ordered, so try again later`,
-  );
 }
