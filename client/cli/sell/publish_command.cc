@@ -46,6 +46,10 @@ bool agrees_to_correct(const Context& context, trade::Ledger& ledger, const Publ
         "{0} "
         "不是连续更新的系列，本文件将取代其现有文件。保密部门审查通过前，该资产暂停接受订单。\n",
         asset);
+    std::cerr << context.say(
+        "It is recorded as your own processing under the standard {0} (--standard).\n",
+        "此项更正将记录为贵方依据标准 {0} 所作的处理（--standard）。\n",
+        visible(flags.request.standard));
     if (customers && !customers->empty()) {
         std::cerr << context.say(
             "Customers with a running licence: {0}. They get the correction after the review, at "
@@ -282,6 +286,9 @@ void add_publish_command(Subcommand& app, Context& context) {
          "数据日期（默认取自文件名，否则为今天）"},
         {"--note", &request.note, "What buyers should know about this edition",
          "供买方阅读的版次说明"},
+        {"--standard", &request.standard,
+         "The standard that the correction of a one-off file follows",
+         "更正一次性文件所依据的标准"},
         {"--also", &flags->also, "A co-owner whose key is here", "密钥在本机的共有人",
          one_value_each()},
         {"--dry-run", &request.is_dry_run, "Say what would happen, and sign nothing",

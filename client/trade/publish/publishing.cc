@@ -199,6 +199,7 @@ class PublishRun {
         step.set_kind(wire::STEP_TRANSFORMATION);
         step.set_tool("sanquan publish");
         step.set_tool_version("1");
+        step.set_standard(request_.standard);
         step.set_input(present);
         step.set_output(content);
         step.set_operator_(ledger_.member().id);

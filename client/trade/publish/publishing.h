@@ -22,6 +22,8 @@ struct PublishRequest {
     std::string date = {};  // empty: from the file's name, or else the ledger's choice
     std::string note = {};
     std::vector<std::string> also = {};  // ids of the co-owners that sign too
+    // The policy asks each processing step for one. This is the national standard of data quality.
+    std::string standard = "GBT-36344-2018";
     bool is_dry_run = false;
     // Asked before a one-off file is corrected, which takes it off sale until its review.
     std::function<bool()> agrees_to_correct = [] { return true; };
