@@ -1,11 +1,14 @@
 #include "node/reports/purchase_advice.h"
 
 #include <algorithm>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
 #include <utility>
 
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/plans.h"
 #include "contracts/market/private_offers.h"
@@ -32,6 +35,21 @@ std::string plan_flag(const std::string& name) {
     return quoted + '\'';
 }
 
+// Without this option, the commands refuse terms that are dearer than those of the buyer's last order.
+std::string limit_flag(const ReadView& state, const wire::Money& price) {
+    const auto currency =
+        contracts::peek<wire::CurrencyRecord>(state, keys::currency(price.currency()));
+    if (!currency) {
+        return {};
+    }
+    std::string digits = contracts::amount_of(price).to_string();
+    if (const std::size_t decimals = currency->exponent(); decimals > 0) {
+        digits.insert(0, shortfall(digits.size(), decimals + 1), '0');
+        digits.insert(digits.size() - decimals, 1, '.');
+    }
+    return " --max-price " + digits + ':' + price.currency();
+}
+
 std::string first_purchase_command(const ReadView& state, const std::string& listing) {
     if (contracts::find_call_offer(state, listing) != nullptr) {
         return "sanquan call " + listing + " ROUTE";
@@ -48,7 +66,8 @@ std::uint64_t selling_right_end_ms(const ReadView& state, const wire::ListingRec
 }
 
 std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holder,
-                                  const contracts::Holding& holding, const std::string& listing) {
+                                  const contracts::Holding& holding, const std::string& listing,
+                                  const wire::Money* agreed) {
     if (holding.renews.empty()) {
         return std::nullopt;
     }
@@ -71,6 +90,15 @@ std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holde
     std::string command = "sanquan renew " + record.terms().asset();
     if (listing != holding.listing) {
         command.append(plan_flag(plan.name().empty() ? listing : plan.name()));
+    }
+    const auto last = contracts::peek_order(agenda.state, holding.renews).record;
+    const wire::Money& price = agreed == nullptr ? record.terms().price() : *agreed;
+    if (listing != last->listing() ||
+        contracts::amount_of(price) > contracts::amount_of(last->price())) {
+        // An order that is paid call by call has no price, but dearer calls need the option too.
+        const auto calls = contracts::find_call_offer(agenda.state, listing);
+        command.append(
+            limit_flag(agenda.state, price.currency().empty() && calls ? calls->price() : price));
     }
     return Renewal{std::move(record), std::move(command)};
 }
@@ -115,7 +143,8 @@ void add_agreed_price(Agenda& agenda, const std::string& id,
               listing.id(),
               negotiation.price()};
     const contracts::Holding holding = holding_of(agenda.state, now, terms.asset(), buyer);
-    if (const auto renewal = renewal_on(agenda, buyer, holding, listing.id())) {
+    if (const auto renewal =
+            renewal_on(agenda, buyer, holding, listing.id(), &negotiation.price())) {
         item.command = renewal->command;
     } else {
         // Without a new reference, the command would only continue the earlier purchase.

@@ -18,9 +18,10 @@ struct Renewal {
 // When the seller's right behind the listing ends, in milliseconds.
 std::uint64_t selling_right_end_ms(const ReadView& state, const wire::ListingRecord& listing);
 
-// Empty unless an order on this listing can continue the holding now.
+// Empty unless an order on this listing can continue the holding now. `agreed` takes the place of the listed price.
 std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holder,
-                                  const contracts::Holding& holding, const std::string& listing);
+                                  const contracts::Holding& holding, const std::string& listing,
+                                  const wire::Money* agreed = nullptr);
 
 // The same for the holding's own plan, or else for any other plan of the asset.
 std::optional<Renewal> any_renewal(const Agenda& agenda, const std::string& asset,
