@@ -120,13 +120,8 @@ std::string publishing_advice(const Context& context, const trade::SellingParty&
                                  "  此后每个版次用以下命令发布：\n    {0}\n", command + as)
                    : "";
     }
-    return sale.series.has_editions
-               ? ""
-               : context.say(
-                     "  Nobody can subscribe until the owners publish the first edition:\n    "
-                     "{0}\n",
-                     "  须先由所有权人发布第一个版次，买方才能订阅：\n    {0}\n",
-                     command + " --as OWNER");
+    return context.say("  The owners publish each edition with:\n    {0}\n",
+                       "  各版次由所有权人用以下命令发布：\n    {0}\n", command + " --as OWNER");
 }
 
 }  // namespace

@@ -162,7 +162,7 @@ void add_meanwhile(const Context& context, const trade::SellingParty& party,
 }
 
 void add_present_listing(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
-    if (sale.listed) {
+    if (sale.listed && sale.way.unsellable.empty()) {
         lines.emplace_back(
             context.say("listed now", "现有挂牌"),
             context.say("{0} at {1}; other terms need a new approval",
@@ -317,7 +317,8 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
     std::string text;
     PreviewLines above;
     for (const trade::Sale& sale : sales) {
-        if (sale.failure) {
+        // A waiting run signs these too, once they fit.
+        if (sale.failure && !trade::waits_for_quota(sale)) {
             continue;
         }
         PreviewLines lines;
@@ -348,8 +349,10 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
     }
     if (const auto held = std::ranges::count_if(sales, trade::waits_for_quota); held > 0) {
         text += context.say(
-            "\nYour quota has no room for {0} of {1} files, so this run leaves them for later.\n",
-            "\n{1} 个文件中有 {0} 个超出贵方的配额，本次暂不提交。\n", held, sales.size());
+            "\nYour quota has no room for {0} of {1} files, so they are left for later.\n"
+            "With --wait, they follow as soon as there is room.\n",
+            "\n{1} 个文件中有 {0} 个超出贵方的配额，暂不提交。加 --wait 可在有名额时自动继续。\n",
+            held, sales.size());
     }
     return text;
 }

@@ -13,8 +13,9 @@ std::uint64_t sold_term_ms(const Sale& sale) {
                                                   : sale.terms.term_ms;
 }
 
+// Unless the run asks for a later end, a grant with new terms ends no later than the present one.
 std::uint64_t latest_grant_end_ms(const Sale& sale) {
-    return sale.way.grant.empty() ? sale.way.grant_until_ms : sale.latest_grant_end_ms;
+    return std::max(sale.way.grant_until_ms, sale.latest_grant_end_ms);
 }
 
 std::uint64_t new_grant_end_ms(const Sale& sale) {

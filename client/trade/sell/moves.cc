@@ -141,6 +141,13 @@ Status add_listing_moves(const Session& session, const SellingParty& party, cons
     return {};
 }
 
+// The ledger takes an edition only after the asset's stages.
+void add_first_edition(const Sale& sale, SaleMoves& moves) {
+    if (lacks_first_edition(sale) && !sale.has_signed("edition")) {
+        add_move(moves, "edition") = first_edition(sale);
+    }
+}
+
 void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& moves) {
     const bool lacks_content = sale.way.is_ready("content") && !sale.fingerprint.empty();
     const bool lacks_officer = sale.way.is_ready("officer");
@@ -155,8 +162,8 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
         !sale.has_signed("grant")) {
         *add_move(moves, "grant").mutable_grant_right() = planned_grant(party, sale);
     }
-    if (lacks_first_edition(sale) && !sale.has_signed("edition")) {
-        add_move(moves, "edition") = first_edition(sale);
+    if (sale.way.is_done("process")) {
+        add_first_edition(sale, moves);
     }
 }
 
@@ -210,6 +217,10 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
             ? !moves.steps.empty()
             : has_grant && (is_ready("license") || is_ready("aggregate") || is_ready("process"))) {
         add_stages(sale, moves);
+        // The owners sign these moves anyway, so co-owners are spared another draft.
+        if (is_ready("grant") && !sale.way.is_done("process")) {
+            add_first_edition(sale, moves);
+        }
     }
     // A listing names its grant, whose id is known only once the grant's transaction is.
     if (moves.steps.empty() && has_grant && !sale.way.is_blocked()) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <cstddef>
 #include <cstdint>
 #include <iterator>
 #include <map>
@@ -27,7 +28,13 @@ namespace {
 constexpr std::chrono::milliseconds kSalePauseMin{200};
 constexpr std::chrono::seconds kSalePauseMax{10};
 
+// BOUND: the registrations that one trial can judge.
+constexpr std::size_t kSalesRetriedMax = 256;
+
 bool needs_no_waiting(const Sale& sale) {
+    if (waits_for_quota(sale)) {
+        return false;
+    }
     const bool awaits_offices = sale.choices.contains("updates") && awaits_series_approval(sale);
     return sale.is_stuck() || (sale.way.on_sale && sale.draft.empty() && !awaits_offices);
 }
@@ -111,7 +118,7 @@ class SaleRun {
     // The node judges a term only once the asset exists, which is too late for a dry run and wastes the offices' work.
     Status refuse_endless_terms() {
         const auto is_new = [](const Sale& sale) {
-            return !sale.failure && sale.file.asset.empty();
+            return (!sale.failure || waits_for_quota(sale)) && sale.file.asset.empty();
         };
         if (std::ranges::none_of(sales_, is_new)) {
             return {};
@@ -147,7 +154,7 @@ class SaleRun {
     [[nodiscard]] bool will_sign() const {
         return std::ranges::any_of(sales_, [&](const Sale& sale) {
             if (sale.failure) {
-                return false;
+                return request_.waits && waits_for_quota(sale);
             }
             const auto moves = next_moves(session_, party_, sale);
             return moves && !moves->conflict &&
@@ -190,8 +197,23 @@ class SaleRun {
         return advanced;
     }
 
+    // One trial finds out how many of the sales that a quota has held back fit now.
+    Status retry_held_sales() {
+        std::size_t count = 0;
+        for (Sale& sale : sales_) {
+            if (waits_for_quota(sale) && count < kSalesRetriedMax) {
+                ++count;
+                sale.failure.reset();
+                sale.conflict.reset();
+            }
+        }
+        return count == 0 ? Status() : foresee_quotas(session_, party_, ledger_, sales_);
+    }
+
     Status look_and_sign() {
-        SANQUAN_TRY(selling_.look(sales_));
+        SANQUAN_TRY(retry_held_sales());
+        // Asking again about every open listing would make a large folder cost the square of its size.
+        SANQUAN_TRY(selling_.look(sales_, needs_no_waiting));
         if (!has_shown_ && will_sign()) {
             show();
         }
@@ -202,7 +224,8 @@ class SaleRun {
         // From here on, what others decide or change stands.
         party_.again = false;
         for (Sale& sale : sales_) {
-            if (sale.draft.empty() && !has_waiting_terms(sale)) {
+            const bool holds_change = sale.listed && waits_for_quota(sale);
+            if (sale.draft.empty() && !has_waiting_terms(sale) && !holds_change) {
                 sale.stated.clear();
             }
         }

@@ -238,12 +238,14 @@ Status Selling::look_at(Sale& sale) {
     return sale.file.asset.empty() ? Status() : read_way(sale);
 }
 
-Status Selling::look(std::vector<Sale>& sales) {
+Status Selling::look(std::vector<Sale>& sales, bool (*is_finished)(const Sale&)) {
     Progress progress(session_, session_.say("asking the ledger", "正在查询账本"));
     market_.expect_many_assets(!sales.empty() && sales.front().name != sales.back().name);
     for (Sale& sale : sales) {
-        progress.update(visible(sale.name));
-        SANQUAN_TRY(sale.failure ? Status() : note_failure(sale, look_at(sale)));
+        if (!sale.failure && (is_finished == nullptr || !is_finished(sale))) {
+            progress.update(visible(sale.name));
+            SANQUAN_TRY(note_failure(sale, look_at(sale)));
+        }
     }
     return {};
 }

@@ -22,7 +22,7 @@ class Selling {
         : session_(session), party_(party), ledger_(ledger), time_(time) {}
 
     // Finds each file's asset and reads its steps. It changes nothing.
-    Status look(std::vector<Sale>& sales);
+    Status look(std::vector<Sale>& sales, bool (*is_finished)(const Sale&) = nullptr);
     // Signs until others must act.
     Status advance(std::vector<Sale>& sales);
 

@@ -115,6 +115,16 @@ Status read_series_state(Ledger& ledger, Sale& sale) {
     return {};
 }
 
+// An edition passes the same gate as a listing, so it must wait for the certificate and every review.
+bool is_left_to_seller(const SaleWay& way) {
+    constexpr auto kSellersSteps = std::to_array<std::string_view>(
+        {"grant", "license", "aggregate", "process", "withdraw", "unpause"});
+    const auto offer = std::ranges::find(way.steps, "offer", &SaleStep::name);
+    return std::all_of(way.steps.begin(), offer, [&](const SaleStep& step) {
+        return step.state == "done" || std::ranges::count(kSellersSteps, step.name) > 0;
+    });
+}
+
 }  // namespace
 
 Status read_series_terms(const Session& session, const SellingParty& party, Sale& sale) {
@@ -244,7 +254,8 @@ wire::Operation frequency_revision(const Sale& sale) {
 }
 
 bool lacks_first_edition(const Sale& sale) {
-    return sale.series.is_approved && !sale.series.has_editions && !sale.way.asset.content.empty();
+    return sale.series.is_approved && !sale.series.has_editions &&
+           !sale.way.asset.content.empty() && is_left_to_seller(sale.way);
 }
 
 wire::Operation first_edition(const Sale& sale) {

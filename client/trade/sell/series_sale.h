@@ -29,7 +29,7 @@ bool awaits_series_approval(const Sale& sale);
 
 // The owners' revision that makes the asset a series, or changes its frequency.
 wire::Operation frequency_revision(const Sale& sale);
-// Edition 1 of an approved series that has no edition on record. Without it nobody can subscribe.
+// Edition 1 of a series that has passed the offices and has no edition on record.
 bool lacks_first_edition(const Sale& sale);
 wire::Operation first_edition(const Sale& sale);
 

@@ -76,6 +76,16 @@ TEST_CASE_METHOD(FolderWorld, "files past the quota wait unsent for certificates
     CHECK(refused_operations == 0);
 }
 
+TEST_CASE_METHOD(FolderWorld, "a waiting run sends the other files as places come free", "[sell]") {
+    world.parameter("quota.uncertified_assets_max", 2);
+    add_files(4);
+    request.waits = true;
+    const auto sales = try_sell(first_terms()).value().sales;
+    CHECK(std::ranges::all_of(sales, [](const Sale& sale) { return sale.way.on_sale; }));
+    CHECK_THAT(preview, Catch::Contains("day-3.csv") && Catch::Contains("3 of 5"));
+    CHECK(refused_operations == 0);
+}
+
 TEST_CASE_METHOD(FolderWorld, "drafts past the quota are not sent", "[sell]") {
     world.parameter("quota.open_drafts_max", 1);
     add_files(1);

@@ -24,13 +24,16 @@ TEST_CASE_METHOD(SaleWorld, "each new term replaces the sale's own listing once,
     });
 
     const Sale changed = sell(change);
-    CHECK(changed.signed_steps == SignedSteps{"withdraw", "offer"});
+    CHECK(changed.signed_steps == SignedSteps{"offer"});
     CHECK_THAT(preview, Catch::Contains(sale.way.listing) && Catch::Contains("--listing " + trial));
     CHECK_FALSE(changed.way.on_sale);
     CHECK(changed.way.is_ready("approve"));
     CHECK(sell(change).signed_steps.empty());
-    CHECK(listing(sale.way.listing).status() == wire::DELISTED);
+    CHECK(listing(sale.way.listing).status() == wire::LISTED);
     CHECK(listing(changed.way.listing).status() == wire::COMPLIANCE_CHECK);
+    act(listing(changed.way.listing).terms().exchange(),
+        "change_listing { change: APPROVE listing: '" + changed.way.listing + "' }");
+    CHECK(listing(sale.way.listing).status() == wire::DELISTED);
     CHECK(listing(yearly).status() == wire::LISTED);
     CHECK(listing(trial).status() == wire::LISTED);
 }
@@ -45,7 +48,7 @@ TEST_CASE_METHOD(SaleWorld, "the terms of calls change on one listing too", "[se
     CHECK(sale.listed.value().calls().per_calls() == 5);
     const std::string yearly = add_plan(sale);
     change["api"] = "weather";
-    CHECK(sell(change).signed_steps == SignedSteps{"withdraw", "offer"});
+    CHECK(sell(change).signed_steps == SignedSteps{"offer"});
     CHECK(sell(change).signed_steps.empty());
     CHECK(listing(yearly).status() == wire::LISTED);
 }
@@ -97,6 +100,7 @@ TEST_CASE_METHOD(SaleWorld, "another plan does not stand in for a listing that h
     const SaleChoices change{{"price", "650.00:CNY"}};
     const bool is_plan_older = GENERATE(true, false);
     const std::string own = is_plan_older ? sell(change).way.listing : sale.way.listing;
+    decide();
     delist(own);
     check_refused({{"listing", own}}, Code::kSaleEnded, "--again in place of --listing");
     check_refused({{"listing", ""}}, Code::kBadRequest, "--listing is empty");
@@ -114,7 +118,7 @@ TEST_CASE_METHOD(SaleWorld, "a listing that replaced the sale's own by hand is c
     const std::string by_hand = add_plan(
         sale, [](wire::CreateListing& plan) { plan.set_licence_term_ms(90 * kSaleDayMs); });
     CHECK(sell().signed_steps.empty());
-    CHECK(sell({{"uses", "3"}}).signed_steps == SignedSteps{"withdraw", "offer"});
+    CHECK(sell({{"uses", "3"}}).signed_steps == SignedSteps{"offer"});
     CHECK_THAT(preview, Catch::Contains(by_hand) &&
                             Catch::Contains("CNY 2,000.00 for 90 d, at most 3 uses"));
 }
@@ -126,7 +130,7 @@ TEST_CASE_METHOD(SaleWorld, "a pause is shown beside other plans, and before new
     act("OW1",
         "change_listing { change: PAUSE reason: 'a holiday' listing: '" + sale.way.listing + "' }");
     CHECK(sell().way.is_ready("unpause"));
-    CHECK(sell({{"price", "650.00:CNY"}}).signed_steps == SignedSteps{"withdraw", "offer"});
+    CHECK(sell({{"price", "650.00:CNY"}}).signed_steps == SignedSteps{"offer"});
     CHECK_THAT(preview, Catch::Contains("go on sale once they are approved"));
 }
 
@@ -171,7 +175,7 @@ TEST_CASE_METHOD(SaleWorld, "sealing is offered for one plan, and outlives a new
     CHECK(sell({{"listing", yearly}, {"sealed", "yes"}}).sealed.state == "OK");
     CHECK(sell().sealed.state == "SEALED_NOT_OFFERED");
     CHECK(sell({{"listing", yearly}, {"price", "2,100.00:CNY"}}).signed_steps ==
-          SignedSteps{"withdraw", "offer", "sealed-offer"});
+          SignedSteps{"offer", "sealed-offer"});
     CHECK_THAT(preview, Catch::Contains("16 KiB"));
     CHECK(sell({{"public", "yes"}}).signed_steps == SignedSteps{"public"});
     CHECK_THAT(preview, Catch::Contains("all your offers"));

@@ -83,11 +83,11 @@ TEST_CASE_METHOD(SaleWorld, "new terms keep the others, and a withdrawal stands"
         put_on_sale({{"fee", "300"}, {"tax", "BANK:600"}, {"uses", "5"}, {"purpose", "research"}});
     CHECK(split_text(sale) == "TAX:BANK:600 EXCHANGE_FEE:EX:300 OWNER:OW1:9100 ");
     const Sale dearer = sell({{"price", "600.00:CNY"}});
-    CHECK(dearer.signed_steps == SignedSteps{"withdraw", "offer"});
+    CHECK(dearer.signed_steps == SignedSteps{"offer"});
     CHECK(dearer.listed.value().purposes(0) == "research");
     CHECK(dearer.listed.value().constraints_size() == 1);
-    act("EX", "change_listing { change: DELIST reason: 'too dear' listing: '" + dearer.way.listing +
-                  "' }");
+    decide();
+    delist(dearer.way.listing);
     check_refused({{"price", "550.00:CNY"}}, Code::kSaleEnded, dearer.way.listing);
     request.party.again = true;
     CHECK(sell().signed_steps == SignedSteps{"offer"});
@@ -122,8 +122,8 @@ TEST_CASE_METHOD(SaleWorld, "a level that an authority has raised is only report
 TEST_CASE_METHOD(SaleWorld, "every licence ends within the grant", "[sell]") {
     put_on_sale();
     check_refused({{"term", "3650d"}}, Code::kTermWidened, "shorter --term");
-    check_refused({{"until", "+2000d"}}, Code::kTermWidened, "earlier --until");
-    CHECK(sell({{"term", "1000d"}}).signed_steps == SignedSteps{"grant", "withdraw", "offer"});
+    check_refused({{"until", "+3600d"}}, Code::kTermWidened, "earlier --until");
+    CHECK(sell({{"term", "1000d"}}).signed_steps == SignedSteps{"grant", "offer"});
 }
 
 TEST_CASE_METHOD(SaleWorld, "a moved file stays the same asset, and a changed one does not",
@@ -177,7 +177,7 @@ TEST_CASE_METHOD(SaleWorld, "co-owners need not agree to a higher price", "[sell
     request.party.also = {"OW2"};
     put_on_sale({{"owner", "OW1:7000,OW2:3000"}});
     request.party.also.clear();
-    CHECK(sell({{"price", "600.00:CNY"}}).signed_steps == SignedSteps{"withdraw", "offer"});
+    CHECK(sell({{"price", "600.00:CNY"}}).signed_steps == SignedSteps{"offer"});
     CHECK(sell({{"price", "499.99:CNY"}}).signed_steps == SignedSteps{"draft"});
 }
 
@@ -260,8 +260,7 @@ TEST_CASE_METHOD(SaleWorld, "calls pay a fee, and co-owners must agree to cheape
     request.waits = false;
     request.party.also.clear();
     CHECK(sell(api_terms({})).signed_steps.empty());
-    CHECK(sell(api_terms({{"call-price", "0.025:CNY"}})).signed_steps ==
-          SignedSteps{"withdraw", "offer"});
+    CHECK(sell(api_terms({{"call-price", "0.025:CNY"}})).signed_steps == SignedSteps{"offer"});
     const Sale cheaper = sell(api_terms({{"call-price", "0.019:CNY"}}));
     REQUIRE(cheaper.signed_steps == SignedSteps{"draft"});
     sign_draft(cheaper.draft);

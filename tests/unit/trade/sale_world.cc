@@ -15,12 +15,15 @@
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/listing_plan.h"
 #include "contracts/core/records.h"
+#include "contracts/rights/editions.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/views/effective_status.h"
+#include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/listing_about.h"
+#include "node/gateway/views/series_view.h"
 #include "node/gateway/views/steps_view.h"
 #include "tests/support/catch.h"
 #include "tests/support/sample_genesis.h"
@@ -94,6 +97,37 @@ json::object listing_answer(const World& world, const wire::ListingRecord& recor
             {"about", node::listing_about(state, world.chain(), record)}};
 }
 
+json::object listings_answer(const World& world) {
+    json::array listings;
+    for (const auto& [key, value] : records_below(world, "listing/")) {
+        listings.push_back(record_as_json(world, key));
+    }
+    return {{"listings", listings}};
+}
+
+// All editions on one page.
+json::object editions_answer(const World& world, const std::string& asset) {
+    const ReadView& view = world.state();
+    const auto block = contracts::block_on(view, world.chain(), Height{1}, world.time());
+    const std::uint32_t count = contracts::edition_count(view, asset);
+    json::array editions;
+    for (std::uint32_t number = 1; number <= count; ++number) {
+        editions.push_back(to_json(contracts::find_edition(view, asset, number).value()));
+    }
+    return as_received({{"count", count},
+                        {"series", node::series_json(view, block, asset)},
+                        {"editions", editions}});
+}
+
+json::object customers_answer(const World& world, const std::string& asset) {
+    json::array customers;
+    if (const auto licence =
+            node::running_licence(world.state(), world.context(), asset, "OW2", "")) {
+        customers.push_back(json::object{{"until_ms", std::to_string(licence->until_ms)}});
+    }
+    return {{"customers", customers}};
+}
+
 json::object records_answer(const World& world, const std::string& wanted) {
     json::array records;
     for (const auto& [key, value] : records_below(world, wanted)) {
@@ -163,6 +197,9 @@ Result<SaleOutcome> SaleWorld::try_sell(const SaleChoices& choices) {
     party.record = record_as_json(world, keys::organisation(party.id));
     party.folder = folder.path / party.id;
     request.sales.clear();
+    if (files.empty()) {
+        request.sales.push_back({choices.at("asset"), {}, choices});
+    }
     for (const std::string& name : files) {
         request.sales.push_back(choices.contains("api")
                                     ? sale_of_api(context_, choices).value()
@@ -176,9 +213,11 @@ Sale SaleWorld::sell(const SaleChoices& choices) {
     if (!outcome) {
         FAIL(to_string(outcome.error()));
     }
-    Sale sale = cli::with_remedies(context_, request.party.id, outcome->sales).front();
-    UNSCOPED_INFO(cli::sales_report(context_, request.party, {sale}));
-    return sale;
+    const auto sales =
+        cli::with_remedies(context_, request.party, request.party.id, outcome->sales);
+    report = cli::sales_report(context_, request.party, sales);
+    UNSCOPED_INFO(preview << report);
+    return sales.front();
 }
 
 Sale SaleWorld::put_on_sale(const SaleChoices& choices) {
@@ -255,6 +294,25 @@ std::string SaleWorld::add_plan(const Sale& sale,
     return id;
 }
 
+void SaleWorld::buy(const Sale& sale) {
+    world.balance("OW2", "CNY", 1'000'000);
+    wire::Operation operation;
+    wire::PlaceOrder& placing = *operation.mutable_place_order();
+    placing.set_client_reference(world.next_id("O"));
+    placing.set_listing(sale.way.listing);
+    *placing.mutable_price() = sale.listed.value().price();
+    placing.set_delivery_deadline_ms(world.time().value + kSaleDayMs);
+    placing.set_acceptance_deadline_ms(world.time().value + 5 * kSaleDayMs);
+    const std::string order = act("OW2", operation.DebugString());
+    operation.mutable_deliver()->set_order(order);
+    operation.mutable_deliver()->set_delivered(sale.fingerprint);
+    act(sale.terms.seller, operation.DebugString());
+    operation.mutable_accept_delivery()->set_order(order);
+    operation.mutable_accept_delivery()->set_received(sale.fingerprint);
+    act("OW2", operation.DebugString());
+    act("EX", "settle_order { order: '" + order + "' }");
+}
+
 wire::ListingRecord SaleWorld::listing(const std::string& id) const {
     return contracts::load<wire::ListingRecord>(world.state(), keys::listing(id)).value();
 }
@@ -274,6 +332,15 @@ Result<json::object> SaleWorld::get(const std::string& target) {
     if (last == "steps") {
         return steps_answer(question_about(world, path.parent_path().filename(), member_.id),
                             asked);
+    }
+    if (last == "editions") {
+        return editions_answer(world, path.parent_path().filename());
+    }
+    if (last == "customers") {
+        return customers_answer(world, path.parent_path().filename());
+    }
+    if (last == "listings") {
+        return listings_answer(world);
     }
     if (last == "records") {
         return records_answer(world, asked["key"]);

@@ -47,6 +47,8 @@ class SaleWorld : public Ledger, public SaleListener, public TimeSource {
     // An approved listing for a year at CNY 2,000.00 beside the sale's own, made by hand.
     std::string add_plan(const Sale& sale,
                          const std::function<void(wire::CreateListing&)>& change = {});
+    // OW2 buys a licence for the file.
+    void buy(const Sale& sale);
     [[nodiscard]] wire::ListingRecord listing(const std::string& id) const;
 
     [[nodiscard]] const Member& member() const override { return member_; }
@@ -71,8 +73,8 @@ class SaleWorld : public Ledger, public SaleListener, public TimeSource {
 
     contracts::testing::World world;
     TemporaryFolder folder;
-    SaleRequest request;  // its party is OW1
-    std::vector<std::string> files{"rain.csv"};
+    SaleRequest request;                         // its party is OW1
+    std::vector<std::string> files{"rain.csv"};  // without any, the choice "asset" names the sale
     bool says_yes = true;
     std::function<void()> while_asked;  // runs once
     std::function<void()> while_waiting = [this] { decide(); };
@@ -81,6 +83,7 @@ class SaleWorld : public Ledger, public SaleListener, public TimeSource {
     // Of the last run.
     std::vector<std::string> events;
     std::string preview;
+    std::string report;
 
   private:
     Sent run_atomically(const Submission& submission, bool is_trial);
