@@ -60,6 +60,37 @@ def trade(play):
     return source
 
 
+def subscribe(play):
+    """A series with a correction, and a subscription that is renewed and partly refunded from its deposit."""
+    owner, seller, buyer = play.member("weather"), play.member("shop"), play.member("ferry", 20_000)
+    entry = play.registration(owner, "rain")
+    entry["dataset"] |= {"real_time": True, "accrual_periodicity": "R/P1D"}
+    asset = play.certify(play.do(owner, "register_asset", **entry))
+    listing = play.listing(owner, asset, seller, play.operate(owner, asset, seller), plan={"subscription": True})
+    for content, note in (("monday", {"note": AWKWARD}), ("fixed", {"replaces": 2})):
+        play.do(owner, "record_collection", asset=asset, content=digest(content), edition={"size": "9", **note})
+    order = ""
+    for _ in range(2):
+        order = play.order(buyer, listing, renews=order)
+        play.do(seller, "deliver", order=order, delivered=digest("fixed"))
+        play.do(buyer, "accept_delivery", order=order, received=digest("fixed"))
+        play.do(buyer, "settle_order", order=order)
+    play.do(seller, "refund_order", reference="goodwill", order=order, money=cny(2_000))
+
+
+def shows_subscription(main):
+    for query, wanted in (
+            ("editions, on_time, late, period_ms FROM sanquan.series", f"3|1|0|{DAY}"),
+            ("number, size, replaces, status FROM sanquan.editions WHERE number = 3", "3|9|2|EDITION_PUBLISHED"),
+            ("drawn, rest FROM sanquan.deposits JOIN sanquan.renewals USING (id)", "2000|8000"),
+            ("sum(rest) FROM sanquan.deposits", "18000"),
+            ("amount FROM sanquan.refunds", "2000"),
+            ("amount FROM sanquan.journal WHERE detail = 'BY_SELLER'", "2000"),
+            ("outstanding - held - escrow FROM sanquan.money WHERE currency = 'CNY'", "0")):
+        found = main.run(f"SELECT {query}")
+        expect(f"{query} gives {wanted}: {found}", found == wanted)
+
+
 def same_table(view, table, found):
     def cell(row, column):
         value = row[column["name"]]
@@ -159,6 +190,7 @@ def mirror(bin_dir):
             play.cli(*command(main.uri(), *shards), "--once")
         words = command(main.uri(), first.uri(), second.uri())
         with following(network, words):
+            subscribe(play)
             source = trade(play)
         outages(play, main, first, words)
         unconfirmed_rows(play, main, (first, second), words)
@@ -169,6 +201,7 @@ def mirror(bin_dir):
         expect("the mirror refills a lost shard", "lost rows" in play.cli(*command(main.uri(), *shards), "--once").stderr)
         same_journal(play, main)
         same_records(play, main)
+        shows_subscription(main)
         main.run("CREATE USER analyst; GRANT USAGE ON SCHEMA sanquan TO analyst; GRANT SELECT ON ALL TABLES IN SCHEMA sanquan TO analyst")
         same_reports(play, main, source, user="analyst")
         for view in ("totals", "sectors", "sellers", "buyers", "refusals"):

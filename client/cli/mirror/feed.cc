@@ -16,6 +16,8 @@ constexpr const char* kRecordTypes =
     "application,asset,balance,bid,currency,dataset,derivation,draft,escrow,franchise,freeze,"
     "governance,grant,key,listing,mandate,negotiation,network,objection,order,organisation,"
     "parameter,processing,proposal,region,revenue,review,role,sector,supply,tender,use,voucher";
+// A node refuses a type that it does not know. One that lacks these has not run a block that could write them.
+constexpr const char* kLaterRecordTypes = ",deposit,edition,holding,plan,refund,series";
 
 constexpr std::size_t kPageRowsMax = 5'000;
 
@@ -47,9 +49,13 @@ Result<std::int64_t> head_of(const json::value& answer) {
     return parse_number(stamp == nullptr ? "" : text_at(*stamp, "height"));
 }
 
-std::string changes_target(const Feed& feed, std::int64_t from) {
-    return "/v1/changes?from=" + std::to_string(from) + "&types=" + kRecordTypes +
-           (feed.member.empty() ? "" : "&own=true");
+Result<json::object> load_changes(const Feed& feed, std::int64_t from) {
+    const auto load = [&](const char* later_types) {
+        return feed.get("/v1/changes?from=" + std::to_string(from) + "&types=" + kRecordTypes +
+                        later_types + (feed.member.empty() ? "" : "&own=true"));
+    };
+    auto answer = load(kLaterRecordTypes);
+    return answer || answer.error().code != Code::kBadRequest ? std::move(answer) : load("");
 }
 
 // Members decide how wide rows are, so a full page may be larger than any answer that the client reads.
@@ -65,13 +71,13 @@ Result<json::object> load_journal_page(const Feed& feed, const std::string& targ
 }  // namespace
 
 Result<std::int64_t> Feed::head() const {
-    SANQUAN_TRY_ASSIGN(const json::value answer, get(changes_target(*this, INT64_MAX)));
+    SANQUAN_TRY_ASSIGN(const json::value answer, load_changes(*this, INT64_MAX));
     return head_of(answer);
 }
 
 Result<std::int64_t> Feed::read(std::int64_t from,
                                 const std::function<Status(const BlockCopy&)>& take) const {
-    SANQUAN_TRY_ASSIGN(const json::value changes, get(changes_target(*this, from)));
+    SANQUAN_TRY_ASSIGN(const json::value changes, load_changes(*this, from));
     SANQUAN_TRY_ASSIGN(const std::int64_t newest, head_of(changes));
     SANQUAN_TRY(check_stamp ? check_stamp(changes.at("stamp")) : Status());
     SANQUAN_TRY_ASSIGN(auto blocks, blocks_of(changes, from, zone));

@@ -121,5 +121,15 @@ TEST_CASE("mirror: a page that is too large to read is asked for in smaller piec
     CHECK(head_with_pages_of("none").error().code == Code::kBadAnswer);
 }
 
+TEST_CASE("mirror: a node that knows no editions is asked for the records that it has") {
+    const Feed feed{[](const std::string& target) -> Result<boost::json::object> {
+        if (target.find(",edition,") != std::string::npos) {
+            return fail(Code::kBadRequest, "types: 'edition' is not a record type");
+        }
+        return boost::json::parse(kThreeBlocks).as_object();
+    }};
+    CHECK(feed.head().value() == 9);
+}
+
 }  // namespace
 }  // namespace sanquan::cli::mirror
