@@ -148,22 +148,25 @@ test('an operator extends an offer only within its right', async () => {
 
 test('a renewal finds the one that is under way, and passes over a cancelled one', async () => {
   const plan = { subscription: true };
-  const holding = { running: true, renews: 'O-1', subscription: true, until_ms: '9' };
+  const holding = { running: true, renews: 'O-1', listing: 'L-1', subscription: true, until_ms: '9' };
   const order = (id, status) => ({ [`/v1/market/orders/${id}`]: { order: { id, status } } });
   answers = {
     '/v1/holdings': { holdings: [holding] },
     ...record('reference/X-B/order/renew-O-1', { subject: 'O-2' }),
     ...order('O-2', 'FUNDED'),
   };
-  assert.equal((await loadRenewal(ASSET, 'X-B', plan)).order, 'O-2');
+  assert.equal((await loadRenewal(model(), 'X-B', plan)).order, 'O-2');
   Object.assign(answers, order('O-2', 'REFUNDED'));
   const next = { reference: 'renew-O-1-2', renews: 'O-1', untilMs: '9', order: undefined };
-  assert.deepEqual(await loadRenewal(ASSET, 'X-B', plan), next);
-  assert.equal(await loadRenewal(ASSET, 'X-B', { ...plan, trial: true }), undefined);
+  assert.deepEqual(await loadRenewal(model(), 'X-B', plan), next);
+  assert.equal(await loadRenewal(model(), 'X-B', { ...plan, trial: true }), undefined);
+  assert.equal(await loadRenewal(model(), 'X-B', {}), undefined);
+  answers['/v1/market/listings/L-1'] = { listing: model() };
+  assert.equal(await loadRenewal({ ...model(), id: 'L-2', seller: 'X-RIVAL' }, 'X-B', plan), undefined);
   holding.subscription = false;
-  assert.deepEqual(await loadRenewal(ASSET, 'X-B', plan), { ...next, renews: undefined });
+  assert.deepEqual(await loadRenewal(model(), 'X-B', plan), { ...next, renews: undefined });
   holding.running = false;
-  assert.equal(await loadRenewal(ASSET, 'X-B', plan), undefined);
+  assert.equal(await loadRenewal(model(), 'X-B', plan), undefined);
 });
 
 test('an edition is downloaded under whichever running licence includes it', async () => {

@@ -183,8 +183,9 @@ test('every operation has a sentence in both languages', async () => {
   );
   const meter = { asset: known.asset, buyer, calls: '9', claimed: '2', deposit: cny(900), paid: cny(200) };
   await regulator.page.route('**/v1/meters/*', (route) => route.fulfill({ json: { meter } }));
+  const earlier = { replaces: known.listing, renews: known.order };
   const all = everyOperation(
-    { ...known, draft, statement, subject, assets: known.asset, sector: 'S01', region: '530000' },
+    { ...known, ...earlier, draft, statement, subject, assets: known.asset, sector: 'S01', region: '530000' },
     {
       submit_draft: { operations },
       sign_draft: { content },

@@ -43,6 +43,10 @@ const mayRenew = computed(() => {
   const { renewal, listing } = purchase.value ?? {};
   return renewal && !renewal.order && listing?.effective_status === 'LISTED';
 });
+/** Whoever has bought one file wants that file far more often than a longer licence. */
+const isOrderFirst = computed(
+  () => isBought.value && !(mayRenew.value && (plan?.subscription || purchase.value?.agreed)),
+);
 const { busy, failure, attempt } = useAttempt();
 const serviceFailed = ref(false);
 
@@ -152,14 +156,14 @@ function withoutService(): string {
         {{ t('这是贵方自己的挂牌。', 'This is your own listing.') }}
       </p>
       <template v-else-if="order">
-        <a class="button large" :class="{ primary: !mayRenew }" :href="link('order', order)">{{
+        <a class="button large" :class="{ primary: isOrderFirst }" :href="link('order', order)">{{
           t('查看订单', 'Open your order')
         }}</a>
         <HowToCall v-if="purchase.listing.calls" :listing="purchase.listing" />
         <p v-else-if="purchase.renewal?.order" class="muted">
           {{ t('贵方的续订尚未办结，请在订单页继续。', 'Your renewal is under way. Finish it on its order’s page.') }}
         </p>
-        <template v-else-if="mayRenew && (plan?.subscription || purchase.isAlreadyBought)" />
+        <template v-else-if="!isOrderFirst" />
         <p v-else-if="purchase.isAlreadyBought" class="muted">
           {{
             t(
@@ -224,7 +228,7 @@ function withoutService(): string {
         </label>
         <button
           class="button large"
-          :class="{ primary: downloads }"
+          :class="{ primary: downloads && !isOrderFirst }"
           :data-test="mayRenew ? 'renew' : 'buy'"
           :disabled="busy"
           @click="attempt(() => buy(downloads))"

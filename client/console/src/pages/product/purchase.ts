@@ -35,7 +35,7 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
     listing,
     about,
     ...holding,
-    renewal: await loadRenewal(listing.terms.asset, buyer, about.plan),
+    renewal: await loadRenewal(listing, buyer, about.plan),
     isMember: roles.some(({ role }) => BUYING_ROLES.includes(role)),
     shortfall: price && lacking > 0n ? { currency: price.currency, amount: String(lacking) } : undefined,
   };

@@ -38,10 +38,7 @@ function fileName(dataset: decoded.Dataset | undefined, asset: string): string {
 }
 
 /** Numbered as `sanquan fetch` numbers a folder, so that a correction sorts behind what it corrects. */
-export function editionName(
-  dataset: decoded.Dataset | undefined,
-  { asset, number, original, name }: RawEdition,
-): string {
+function editionName(dataset: decoded.Dataset | undefined, { asset, number, original, name }: RawEdition): string {
   const place = String(original || number).padStart(6, '0') + (original && original !== number ? `.${number}` : '');
   return `${place}-${fileName(dataset && { ...dataset, identifier: name || dataset.identifier }, asset)}`;
 }

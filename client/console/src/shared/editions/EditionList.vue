@@ -64,6 +64,9 @@ function showNewer() {
 h2 {
   margin: 0;
 }
+.card > :deep(.facts) {
+  margin-top: 14px;
+}
 ul {
   margin-bottom: 0;
   padding: 0;

@@ -21,7 +21,8 @@ const withPlan = (operation: { create_listing: wire.CreateListing }, plan: wire.
 });
 
 /** A year from now, or the last day on which a licence of this term can safely be sold. */
-export function offerEndMs(rightEndsMs: number, termMs: number, now = ledgerTime()): number {
+function offerEndMs(rightEndsMs: number, termMs: number): number {
+  const now = ledgerTime();
   const spare = Math.max(rightEndsMs - now - termMs, 0);
   return now + Math.min(YEAR_MS, spare - Math.min(Math.floor(spare / 2), SETTLING_MS));
 }

@@ -4,13 +4,14 @@ import { go } from '../../frame';
 import { primary } from '../forms/form';
 import { loadOrderView } from '../orders/view';
 import { loadLicences } from '../records/editions';
+import { loadListing, type Listing } from '../records/records';
 import { findOrder } from './holding';
 import { loadOffers } from './offers';
 import { inOrder } from './products';
 
 export interface Renewal {
   reference: string;
-  /** Absent if the plan has other rights, so that its term begins at once. */
+  /** Absent if a subscription follows a licence for one file. It gives more, so its term begins at once. */
   renews?: string;
   /** When the present licence ends. */
   untilMs: string;
@@ -19,10 +20,13 @@ export interface Renewal {
 }
 
 /** Nothing unless a licence that the buyer has bought is running, and the plan could follow it. */
-export async function loadRenewal(asset: string, buyer: string, plan?: wire.Plan): Promise<Renewal | undefined> {
-  const holding = await loadLicences(asset);
-  if (!holding?.running || !holding.renews || plan?.trial) return undefined;
-  const renews = holding.subscription === Boolean(plan?.subscription) ? holding.renews : undefined;
+export async function loadRenewal(listing: Listing, buyer: string, plan?: wire.Plan): Promise<Renewal | undefined> {
+  const holding = await loadLicences(listing.terms.asset);
+  if (!holding?.running || !holding.renews || !holding.listing || plan?.trial) return undefined;
+  const held = holding.listing === listing.id ? listing : await loadListing(holding.listing);
+  const isLess = holding.subscription && !plan?.subscription;
+  if (isLess || held.seller !== listing.seller || !held.calls !== !listing.calls) return undefined;
+  const renews = holding.subscription || !plan?.subscription ? holding.renews : undefined;
   for (let attempt = 1; ; attempt++) {
     const reference = renewalReference(holding.renews, attempt);
     const order = await findOrder(buyer, reference);
