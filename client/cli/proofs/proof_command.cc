@@ -1,14 +1,16 @@
-// `sanquan prove trade | receipt | state | rights | trust | checkpoint`: files that `sanquan verify` checks offline.
+// `sanquan prove trade | edition | receipt | state | rights | trust | checkpoint`: files that `sanquan verify` checks offline.
 #include <fmt/core.h>
 
 #include <algorithm>
 #include <boost/json/array.hpp>
+#include <cstdint>
 #include <filesystem>
 #include <functional>
 #include <iostream>
 
 #include "client/cli/proofs/commands.h"
 #include "client/cli/proofs/cover_sheet.h"
+#include "client/cli/proofs/edition_proof.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
@@ -39,13 +41,18 @@ struct ProveFlags {
 
 // Says what was written and how a stranger checks it.
 Status tell(Context& context, const std::string& file, std::size_t bytes,
-            const std::string& what_to_verify, const VerifiedTrade* trade = nullptr) {
+            const std::string& what_to_verify, const VerifiedTrade* trade = nullptr,
+            const wire::EditionRecord* edition = nullptr) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     json::object object{{"file", file}, {"bytes", bytes}};
     std::string sentence;
     if (trade != nullptr) {
         object["trade"] = trade_json(context, *trade);
         sentence = trade_sentence(context, *trade) + '\n';
+    }
+    if (edition != nullptr) {
+        object["edition"] = proven_edition_json(*edition);
+        sentence += edition_details(context, *edition);
     }
     show(context, object,
          sentence +
@@ -132,6 +139,16 @@ Status prove_trade(Context& context, const ProveFlags& flags) {
         flags.html ? make_cover_sheet(context, proven.trade, proven.file) : proven.file;
     SANQUAN_TRY(replace_file(flags.out, file));
     return tell(context, flags.out, file.size(), flags.out, &proven.trade);
+}
+
+Status prove_edition(Context& context, const ProveFlags& flags, const EditionWish& wish) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const ProvenEdition proven,
+                       fetch_edition_voucher(context, ledger, profile->chain.id, wish));
+    SANQUAN_TRY(replace_file(flags.out, proven.file));
+    return tell(context, flags.out, proven.file.size(), flags.out, &proven.verified.trade,
+                &proven.verified.edition);
 }
 
 Status prove_trust(Context& context, const ProveFlags& flags) {
@@ -288,6 +305,25 @@ void add_trade_proof(Subcommand& prover, Context& context) {
     on_call(command, context, [&context, trade] { return prove_trade(context, *trade); });
 }
 
+void add_edition_proof(Subcommand& prover, Context& context) {
+    const auto flags = std::make_shared<ProveFlags>();
+    const auto wish = std::make_shared<EditionWish>();
+    auto* command = add_prover(
+        prover, "edition", "Prove a purchase together with one edition's date and fingerprint",
+        "证明一笔购买，并附某一版次的日期和指纹",
+        "sanquan prove edition 530000S0100000001S 12 --as lake-ferry -o edition-12.voucher", flags);
+    command->add_options({
+        {"asset", &wish->asset, "Asset code", "资产编码", mandatory()},
+        {"number", &wish->number, "The edition's number", "版次编号", mandatory(),
+         from_to(1U, UINT32_MAX - 1)},
+        {"--order", &wish->order,
+         "The purchase (default: your first order that includes the edition)",
+         "订单编号（默认为本方最早包含该版次的订单）"},
+    });
+    on_call(command, context,
+            [&context, flags, wish] { return prove_edition(context, *flags, *wish); });
+}
+
 void add_receipt_proof(Subcommand& prover, Context& context) {
     const auto receipt = std::make_shared<ProveFlags>();
     auto* command =
@@ -385,6 +421,7 @@ void add_prove_command(Subcommand& app, Context& context) {
                                  "--as sector-authority -o none.voucher\n"
                                  "  sanquan verify none.voucher");
     add_trade_proof(*prover, context);
+    add_edition_proof(*prover, context);
     add_receipt_proof(*prover, context);
     add_state_proof(*prover, context);
     add_rights_proof(*prover, context);

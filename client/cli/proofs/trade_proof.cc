@@ -87,8 +87,8 @@ std::string trade_details(const Context& context, const VerifiedTrade& trade) {
     }
     if (trade.is_deposit) {
         text += context.say(
-            "  paid   into a deposit, from which the seller is paid as it serves calls\n",
-            "  付款  已转为预付款，随调用逐步付给卖方\n");
+            "  paid   into a deposit, from which the seller is paid for calls or month by month\n",
+            "  付款  已转为预付款，随调用或按月付给卖方\n");
     }
     return text;
 }

@@ -9,6 +9,7 @@
 #include "client/cli/founding/code_lists.h"
 #include "client/cli/proofs/commands.h"
 #include "client/cli/proofs/cover_sheet.h"
+#include "client/cli/proofs/edition_proof.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
@@ -204,8 +205,7 @@ std::string proven_trade_text(const Context& context, const VerifiedTrade& trade
            trade_sentence(context, trade) + '\n' + trade_details(context, trade) +
            context.say("  Names and title are as the ledger held them on {0}.\n",
                        "  名称和标题以 {0} 的账本记录为准。\n",
-                       date_text(trade.basis.time, context.zone)) +
-           assumptions_text(context, trade.basis);
+                       date_text(trade.basis.time, context.zone));
 }
 
 // What the reader trusts: a chain id, or a block with the file that brings its bytes.
@@ -408,7 +408,22 @@ Status show_verified(Context& context, const Trusted& trusted, const std::string
             return refuse_file(context, trusted, file, voucher, trade.error());
         }
         show(context, verified_json(file, "trade", trade_json(context, *trade), trade->basis),
-             head + proven_trade_text(context, *trade));
+             head + proven_trade_text(context, *trade) + assumptions_text(context, trade->basis));
+        return {};
+    }
+    if (trade::is_edition_voucher(voucher)) {
+        const auto proven = trade::verify_edition_voucher(
+            voucher, [&](ByteView part) { return trusted.check(part); });
+        if (!proven) {
+            return refuse_file(context, trusted, file, voucher, proven.error());
+        }
+        json::object body =
+            verified_json(file, "trade", trade_json(context, proven->trade), proven->basis);
+        body["edition"] = proven_edition_json(proven->edition);
+        show(context, body,
+             head + proven_trade_text(context, proven->trade) +
+                 edition_details(context, proven->edition) +
+                 assumptions_text(context, proven->basis));
         return {};
     }
     const auto fact = trusted.check(voucher);
