@@ -2157,7 +2157,7 @@ paths:
       parameters:
         - {name: from, in: query, schema: {type: integer, minimum: 0, default: 0}}
         - {name: types, in: query, description: First words of the keys; all by default, schema: {type: string, examples: ["asset,balance"]}}
-        - {name: own, in: query, description: "Only public records, catalogue entries, keys that name the caller, and its orders and grants", schema: {type: string, enum: ["true"]}}
+        - {name: own, in: query, description: "Only public records, catalogue entries, keys that name the caller, and its orders, grants, deposits, renewals and refunds", schema: {type: string, enum: ["true"]}}
         - {$ref: "#/components/parameters/Limit"}
       responses:
         "200":

@@ -6,6 +6,7 @@
 #include <optional>
 #include <set>
 #include <string>
+#include <string_view>
 #include <utility>
 
 #include "ledger/codec/json_format.h"
@@ -42,8 +43,12 @@ Result<RecordTypes> read_record_types(const Call& call) {
     return types;
 }
 
+// These keep their parties, and are never deleted.
+constexpr auto kLastingDeals =
+    std::to_array<std::string_view>({"order", "grant", "deposit", "holding", "refund"});
+
 // The records that a member may read whatever roles and assets it has. Its copy of any other would go stale without
-// notice when those change. Orders and grants keep their parties, and are never deleted.
+// notice when those change.
 bool is_own_record(const StateSnapshot& now, const Bytes& key, const std::optional<Bytes>& value,
                    const std::string& member) {
     const KeyShape shape = shape_of(key);
@@ -51,7 +56,7 @@ bool is_own_record(const StateSnapshot& now, const Bytes& key, const std::option
         std::ranges::count(shape.parties, member) > 0) {
         return true;
     }
-    if ((shape.type != "order" && shape.type != "grant") || !value ||
+    if (std::ranges::count(kLastingDeals, shape.type) == 0 || !value ||
         value->find(member) == Bytes::npos) {
         return false;
     }

@@ -9,7 +9,9 @@
 #include <utility>
 #include <vector>
 
+#include "ledger/codec/holding.pb.h"
 #include "ledger/model/delivery_keys.h"
+#include "ledger/model/holding_keys.h"
 #include "tests/unit/contracts/script.h"
 #include "tests/unit/gateway/kept_ledger.h"
 
@@ -95,6 +97,20 @@ TEST_CASE("the routes of subscriptions answer as their table says", "[gateway][e
     std::ostringstream lines;
     lines << table.rdbuf();
     CHECK_FALSE(run_text("subscriptions.table", lines.str(), words).empty());
+}
+
+TEST_CASE("a member follows the changes to its own refunds, and to no others",
+          "[gateway][editions]") {
+    const Bytes key = keys::refund("O-" + std::string(24, '1'));
+    wire::RefundRecord refund;
+    refund.set_buyer("X-US");
+    refund.set_seller("X-PC1");
+    RoutedLedger api;
+    api.ledger().commit({{key, encode(refund)}});
+    const std::string target = "/v1/changes?own=true&from=1";
+    CHECK(api.text("X-US", target).find(key) != std::string::npos);
+    CHECK(api.text("X-PC1", target).find(key) != std::string::npos);
+    CHECK(api.text("X-PC2", target).find(key) == std::string::npos);
 }
 
 }  // namespace
