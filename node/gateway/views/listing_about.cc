@@ -63,7 +63,10 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
     add_successor(view, listing.id(), about);
     add_series(view, contracts::block_on(view, chain, block.height, std::max(state.time, clock)),
                code, about);
-    add_undeliverable(view, code, listing.seller(), about);
+    // The mark is about the asset's file, which a buyer of calls never downloads.
+    if (!sells_calls) {
+        add_undeliverable(view, code, listing.seller(), about);
+    }
     if (viewer && plan->plan().trial()) {
         about["trial_used"] = contracts::has_had_trial(view, code, viewer->organisation);
     }
