@@ -5,7 +5,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one trade_doubts trade_oddities import_trades import_catalogue import_inventory journal books desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits
              clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
              plan_on_one_machine plan_on_several_machines founded_in_devices member_keeps_its_key node_keys_rotate machine_lost reloading renewal node_down service_down damaged_node
-             whole_trade buy_choices bought_once licence_kinds cheating_seller killed_trade
+             whole_trade subscription buy_choices bought_once licence_kinds cheating_seller killed_trade
              sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file sealed_kills
              whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
              backup_restore zeroed_sectors pruning pruned_rejoin snapshot_after_epochs all_validators_lost
@@ -13,7 +13,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store serve_calls serve_call_package
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
-             sell sell_variations sell_many busy_node sm_trade sm_features
+             sell sell_series sell_variations sell_many busy_node sm_trade sm_features
              wrong_tables late_address
              vote_key_in_token tls_key_in_token vote_key_behind_program
              hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)
@@ -27,12 +27,12 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
   endif()
 endforeach()
 # These mostly wait for one command after another, so two can run side by side.
-foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file whole_trade buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits notation console cover_sheet
+foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file whole_trade subscription buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
              vote_key_in_token tls_key_in_token
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
-             open_trades_upgrade sell sell_variations sell_many sm_trade sm_features whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
+             open_trades_upgrade sell sell_series sell_variations sell_many sm_trade sm_features whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              wrong_tables late_address slow_clock early_transaction http_standards second_address renewal node_down service_down)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1 COST 0)
@@ -49,7 +49,7 @@ if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
 endif()
 
 # ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
-set(everyday sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
+set(everyday sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
              catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
              restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
 list(TRANSFORM everyday PREPEND e2e_)

@@ -289,7 +289,8 @@ def private_affairs(market: Market) -> None:
     path = market.file("tides.csv")
     for term in ("9000d", "3650d"):
         market.refused("TERM_WIDENED", "shorter --term", path, "--sector", "Tourism", "--price", "5.00:CNY", "--term", term)
-    sale = market.sell(path, "--term", "3649d")
+    expect("nothing is registered for a term that no right can have", not market.sell(path, *TERMS, "--dry-run").get("asset"))
+    sale = market.sell(path, "--sector", "Tourism", "--price", "5.00:CNY", "--term", "3649d")
     target = f"/v1/assets/{sale['asset']}/steps?price=200000000:CNY&seller="
     expect("a seller learns that it needs insurance", "liability-cover" in json.dumps(market.get(target + OWNER)))
     expect("but cannot probe another's", "liability-cover" not in json.dumps(market.get(target + PARTNER)))
@@ -361,6 +362,32 @@ def sell_variations(bin_dir: str) -> None:
         unsellable_listing(market)
 
 
+def sell_series(bin_dir: str) -> None:
+    """A series gets two plans from one approval of the offices, and stays on sale through a new price and an extension."""
+    with open_market(bin_dir) as market:
+        def on_sale() -> dict[str, str]:
+            listings = market.get("/v1/market/listings?open=true&details=true")["listings"]
+            return {one["about"]["plan"]["name"]: one["terms"]["price"]["amount"] for one in listings}
+
+        first = market.file("rain/2026-12-27.csv")
+        asset = market.sell(first, *TERMS, "--updates", "daily", "--history", "all", "--plan", "quarter")["asset"]
+        market.sell(first, "--plan", "year", "--price", "1,500.00:CNY", "--term", "365d")
+        market.decide("secrecy-authority", "sector-authority")
+        market.sell(first)
+        market.decide("data-exchange")
+        expect(f"both plans are open: {on_sale()}", on_sale() == {"quarter": "50000", "year": "150000"})
+        [edition] = market.get(f"/v1/assets/{asset}/editions")["editions"]
+        expect(f"the file is edition 1: {edition}", edition["date"] == "2026-12-27" and edition["state"] == "OK")
+        told = market.run("sell", "--asset", asset, "--plan", "year", "--price", "1,600.00:CNY", "--as", OWNER)
+        expect(f"the seller is told what the change means: {told}", "stay on sale" in told and "Nobody holds" in told)
+        expect("the old price holds meanwhile", on_sale() == {"quarter": "50000", "year": "150000"})
+        longer = market.sell("--asset", asset, "--plan", "quarter", "--until", "+1500d")
+        expect(f"a later end brings a longer right: {longer}", longer["signed"] == ["grant", "offer"])
+        market.decide("data-exchange")
+        expect("only one plan has a new price", on_sale() == {"quarter": "50000", "year": "160000"})
+        market.refused("NOT_AS_REGISTERED", f"sanquan publish {asset}", market.file("rain/2026-12-28.csv"), "--asset", asset)
+
+
 def sell_many(bin_dir: str) -> None:
     """Runs that are killed or race each other register and list every file of a table once."""
     with open_market(bin_dir) as market:
@@ -393,4 +420,4 @@ def sell_many(bin_dir: str) -> None:
         folders(market)
 
 
-CASES = [sell, sell_variations, sell_many]
+CASES = [sell, sell_series, sell_variations, sell_many]
