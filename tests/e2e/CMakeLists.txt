@@ -11,6 +11,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              backup_restore zeroed_sectors pruning pruned_rejoin snapshot_after_epochs all_validators_lost
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store serve_calls serve_call_package
+             publish_and_serve corrected_file
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
              sell sell_series sell_variations sell_many busy_node sm_trade sm_features
@@ -29,7 +30,7 @@ endforeach()
 # These mostly wait for one command after another, so two can run side by side.
 foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file whole_trade subscription buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
-             vote_key_in_token tls_key_in_token
+             vote_key_in_token tls_key_in_token publish_and_serve corrected_file
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
              open_trades_upgrade sell sell_series sell_variations sell_many sm_trade sm_features whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
@@ -49,7 +50,7 @@ if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
 endif()
 
 # ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
-set(everyday sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve serve_delivers agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
+set(everyday sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve serve_delivers publish_and_serve agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
              catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
              restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
 list(TRANSFORM everyday PREPEND e2e_)

@@ -85,7 +85,7 @@ def sealed_kills(bin_dir: str) -> None:
     """kill -9 of buyer, service or node at every step loses neither the file, the refund nor the price."""
     with Trade(bin_dir) as trade:
         listings = sell_sealed(trade, {"rain": RAIN, "small": SMALL})
-        service = trade.serve()
+        service = trade.serve("--no-copies")  # so that changed_under_its_key changes the very file that is sent
         before = trade.balance(BUYER)
         moments = itertools.product(VICTIMS, STEPS, DELAYS) if LONG else [
             ("buyer", "download", 0), ("buyer and its files", "release", 0), ("service and its caches", "download", 0)]

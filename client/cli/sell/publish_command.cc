@@ -61,7 +61,35 @@ bool agrees_to_correct(const Context& context, trade::Ledger& ledger, const Publ
            ask_yes(context.say("Do you sign the correction?", "是否签署此项更正？"));
 }
 
-std::string refusal_advice(const Context& context, const PublishFlags& flags, Code refusal) {
+std::string co_owner_advice(const Context& context, const PublishFlags& flags,
+                            const Publication& done) {
+    std::string also;
+    for (const std::string& owner : flags.also) {
+        also += flag_with("also", owner);
+    }
+    for (const auto& result : member_objects(done.answer, "receipt.results")) {
+        for (const auto& fact : member_objects(result, "facts")) {
+            if (member_text(fact, "name") == "missing_signature_of") {
+                also += flag_with("also", visible(member_text(fact, "value")));
+            }
+        }
+    }
+    std::string said = context.say("If the co-owners' keys are here, add{0}.\n",
+                                   "共有人的密钥在本机的，请加上{0}。\n", also);
+    if (member_is_true(done.series, "live")) {
+        said += context.say(
+            "Otherwise they can sign once that you may publish alone:\n  sanquan edition allow {0} "
+            "{1}{2} --out allow.json{3}\n",
+            "否则可请共有人签署一次授权，由贵方单独发布：\n  sanquan edition allow {0} {1}{2} "
+            "--out allow.json{3}\n",
+            flags.request.asset, shell_word(flags.as), also, flag_with("as", flags.as));
+    }
+    return said;
+}
+
+std::string refusal_advice(const Context& context, const PublishFlags& flags,
+                           const Publication& done) {
+    const Code refusal = done.refusal;
     const std::string& asset = flags.request.asset;
     const std::string as = flag_with("as", flags.as);
     if (refusal == Code::kSeriesNotApproved) {
@@ -74,12 +102,7 @@ std::string refusal_advice(const Context& context, const PublishFlags& flags, Co
                            "查看各版次：\n  sanquan edition list {0}{1}\n", asset, as);
     }
     if (refusal == Code::kOwnerSignatureMissing) {
-        return context.say(
-            "Add --also for each co-owner whose key is here. Or the owners let you publish a "
-            "series alone:\n  sanquan edition allow {0} {1}{2}\n",
-            "共有人的密钥在本机的，请逐一加上 --also。也可由所有权人授权贵方单独发布该系列：\n  "
-            "sanquan edition allow {0} {1}{2}\n",
-            asset, shell_word(flags.as), as);
+        return co_owner_advice(context, flags, done);
     }
     if (refusal == Code::kNotThePublisher) {
         return context.say(
@@ -101,9 +124,10 @@ std::string edition_state_text(const Context& context, const PublishFlags& flags
     if (trade::is_barred_edition(state)) {
         const CodeInfo& code = info(find_code(state).value_or(Code::kEditionStopped));
         return context.say(
-            "{0}: {1}\nNo copy was kept. See why:\n  sanquan edition show {2} {3}{4}\n",
-            "{0}：{1}\n未保存副本。查看原因：\n  sanquan edition show {2} {3}{4}\n", state,
-            context.chinese ? code.chinese : code.english, asset, number,
+            "{0}: {1}\nYour service does not deliver it. See why:\n  sanquan edition show {2} "
+            "{3}{4}\n",
+            "{0}：{1}\n交付服务不会交付该版次。查看原因：\n  sanquan edition show {2} {3}{4}\n",
+            state, context.chinese ? code.chinese : code.english, asset, number,
             flag_with("as", flags.as));
     }
     if (member_number(done.edition, "withdrawn_ms") != 0) {
@@ -174,8 +198,7 @@ std::string publication_text(const Context& context, const PublishFlags& flags,
         case PublishOutcome::kRefused:
             return context.say("{0} was not published.\n", "{0} 未能发布。\n",
                                visible(flags.request.file)) +
-                   receipt_text(context, done.answer) +
-                   refusal_advice(context, flags, done.refusal);
+                   receipt_text(context, done.answer) + refusal_advice(context, flags, done);
         case PublishOutcome::kNotSigned:
             break;
     }
