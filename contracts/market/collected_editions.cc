@@ -32,6 +32,15 @@ Verdict require_new_edition(const ReadView& view, const Context& context,
     return is_repeated ? refuse(Code::kEditionExists, edition_facts(*same)) : kPass;
 }
 
+// A batch without a note weighs too little to look through a product's sources, so the product counts as sensitive.
+std::vector<wire::Role> reviewers_of_batch(const ReadView& view, const Context& context,
+                                           const wire::RecordCollection& batch) {
+    const std::string& code = batch.asset();
+    return !batch.has_edition() && peek_asset(view, code)->derived()
+               ? reviewers_if_sensitive(*series_of(view, code))
+               : edition_reviewers(view, context, code);
+}
+
 bool is_edition_without_note(const ReadView& view, const Context& context,
                              const wire::RecordCollection& batch) {
     const std::string& code = batch.asset();
@@ -41,7 +50,7 @@ bool is_edition_without_note(const ReadView& view, const Context& context,
     }
     return !series_of(view, code)->reviewers().empty() ||
            (approval_of_series(view, context, code).is_complete() &&
-            edition_reviewers(view, context, code).empty());
+            reviewers_of_batch(view, context, batch).empty());
 }
 
 }  // namespace
@@ -70,8 +79,8 @@ Verdict check_collected_edition(const ReadView& view, const Context& context,
     } else if (!is_edition_without_note(view, context, batch)) {
         return kPass;
     }
-    return edition_reviewers(view, context, code).empty() ? kPass
-                                                          : require_room_to_wait(view, code);
+    return reviewers_of_batch(view, context, batch).empty() ? kPass
+                                                            : require_room_to_wait(view, code);
 }
 
 void collect_edition(Overlay& overlay, const Context& context, const wire::RecordCollection& batch,
@@ -83,7 +92,7 @@ void collect_edition(Overlay& overlay, const Context& context, const wire::Recor
     // The offices saw the registered content when they approved the series.
     const bool is_first = describes_first_edition(overlay, batch);
     const auto offices =
-        is_first ? std::vector<wire::Role>() : edition_reviewers(overlay, context, code);
+        is_first ? std::vector<wire::Role>() : reviewers_of_batch(overlay, context, batch);
     EditionLog log(overlay, context, code);
     if (!is_first && log.series().editions() == 0 && edition_count(overlay, code) == 1) {
         log.present_content();

@@ -34,6 +34,18 @@ bool is_sensitive(const ReadView& view, const Context& context, std::string_view
            is_also_public_data(view, context, std::string(code));
 }
 
+std::vector<wire::Role> reviewers_of_series(const wire::SeriesRecord& series, bool adds_secrecy) {
+    std::vector<wire::Role> offices;
+    for (const int role : series.reviewers()) {
+        offices.push_back(static_cast<wire::Role>(role));
+    }
+    if (adds_secrecy && std::ranges::count(offices, wire::SECRECY_AUTHORITY) == 0) {
+        offices.push_back(wire::SECRECY_AUTHORITY);
+    }
+    std::ranges::sort(offices);
+    return offices;
+}
+
 }  // namespace
 
 Shared<wire::SeriesRecord> series_of(const ReadView& view, std::string_view code) {
@@ -114,7 +126,8 @@ Bytes series_description(const ReadView& view, const Context& context, std::stri
 }
 
 bool is_live_data(const ReadView& view, std::string_view code) {
-    return peek_existing<wire::DatasetRecord>(view, keys::dataset(code))->dataset().real_time();
+    const auto record = peek<wire::DatasetRecord>(view, keys::dataset(code));
+    return record && record->dataset().real_time();
 }
 
 SeriesApproval approval_of_series(const ReadView& view, const Context& context,
@@ -146,16 +159,12 @@ Verdict require_approved_series(const ReadView& view, const Context& context,
 std::vector<wire::Role> edition_reviewers(const ReadView& view, const Context& context,
                                           std::string_view code) {
     const auto series = series_of(view, code);
-    std::vector<wire::Role> offices;
-    for (const int role : series->reviewers()) {
-        offices.push_back(static_cast<wire::Role>(role));
-    }
-    if (std::ranges::count(offices, wire::SECRECY_AUTHORITY) == 0 && !series->default_waived() &&
-        is_sensitive(view, context, code)) {
-        offices.push_back(wire::SECRECY_AUTHORITY);
-    }
-    std::ranges::sort(offices);
-    return offices;
+    return reviewers_of_series(*series,
+                               !series->default_waived() && is_sensitive(view, context, code));
+}
+
+std::vector<wire::Role> reviewers_if_sensitive(const wire::SeriesRecord& series) {
+    return reviewers_of_series(series, !series.default_waived());
 }
 
 TimeMs next_edition_due(const wire::SeriesRecord& series) {

@@ -68,6 +68,8 @@ Verdict require_approved_series(const ReadView& view, const Context& context,
 // The offices that must see the next edition, ascending.
 std::vector<wire::Role> edition_reviewers(const ReadView& view, const Context& context,
                                           std::string_view code);
+// The same for data that is taken to be personal, important or public.
+std::vector<wire::Role> reviewers_if_sensitive(const wire::SeriesRecord& series);
 
 // The next edition is late after this moment, which allows half a period of delay. 0 when no frequency is promised.
 TimeMs next_edition_due(const wire::SeriesRecord& series);

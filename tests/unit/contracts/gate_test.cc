@@ -83,7 +83,7 @@ constexpr std::array<GateEvent, 8> kChangesOfHands = {{
     {"delisted",            ".1..   ...    .... .... ...    ..", {"LISTING_STATUS"}},
     {"franchise_ended",     "1111   111    1111 .... 111    11", {"PARENT_GRANT_ENDED"}},
     {"asset_sold",          ".111   ...    .... ...2 3.5    4.", {"SPLIT_PAYEE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
-    {"shares_sold",         ".111   ...    .... ...2 3.5    4.", {"NO_OWNER_SHARE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
+    {"shares_sold",         ".111   ...    .... ...2 3.5    4.", {"NO_OWNER_SHARE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "OWNER_SIGNATURE_MISSING"}},
     {"seller_buys",         ".111   ...    .... ...2 3.5    4.", {"SPLIT_PAYEE", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
     {"seller_sells_out",    "1111   111    111. ...2 3.5    41", {"GRANT_REVOKED", "ACCESS_NOT_OPEN", "SAMPLE_NOT_ALLOWED", "SELLER_NOT_OWNER", "NOT_THE_PUBLISHER"}},
     {"source_sold",         ".111   ...    .... .... ...    ..", {"NO_OWNER_SHARE"}},

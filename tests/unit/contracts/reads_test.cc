@@ -481,10 +481,41 @@ TEST_CASE("the market's operations on an asset with all sources stay within thei
     within_weight(deep.run("OW2", "accept_delivery { " + order + "received: " + digest + "}"),
                   "OK");
     within_weight(deep.run("EX", "settle_order { " + order + "}"), "OK");
+    within_weight(deep.run("PC",
+                           "refund_order { reference: 'r' " + order +
+                               "money { currency: 'CNY' amount: '\\002' } }",
+                           {"OW1"}),
+                  "OK");
+    within_weight(
+        deep.run("PC",
+                 "make_private_offer { reference: 'p' buyer: 'OW2' listing: '" + listing +
+                     "' price { currency: 'CNY' amount: '0' } valid_until_ms: 1800000900000 }"),
+        "OK");
     within_weight(
         deep.run("OW2", "record_application { " + order +
                             "title { en: 'T' } purpose: 'credit-scoring' output: " + digest + "}"),
         "OK");
+}
+
+TEST_CASE("the editions of an asset with all sources stay within their weight",
+          "[contracts][weight]") {
+    Deep deep(kSourcesMax, kDepth);
+    wire::DatasetRecord live;
+    live.mutable_dataset()->set_real_time(true);
+    store(deep.state(), keys::dataset(Deep::code(0)), live);
+    const std::string asset = "asset: '" + Deep::code(0) + "' ";
+    const auto digest = [](char filler) { return "'" + Bytes(32, filler) + "' "; };
+    const auto play = [&](const std::string& sender, const std::string& operation) {
+        within_weight(deep.run(sender, operation), "OK");
+    };
+    play("SA1", "review_grading { " + asset + "level: GENERAL evidence: " + digest('e') + "}");
+    play("KA", "record_review { " + asset + "kind: SECRECY passed: true evidence: " + digest('e') +
+                   "valid_until_ms: " + std::to_string(kUntil) + " }");
+    play("OW1", "record_collection { " + asset + "content: " + digest('a') + "}");
+    play("KA", "change_series { " + asset + "change: REVIEW_EACH_EDITION }");
+    play("OW1",
+         "record_collection { " + asset + "content: " + digest('b') + "edition { size: 1 } }");
+    play("KA", "change_edition { " + asset + "edition: 1 change: STOP_EDITION reason: 'r' }");
 }
 
 TEST_CASE("a meter on an asset with all sources stays within its weight", "[contracts][weight]") {
