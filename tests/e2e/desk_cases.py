@@ -54,11 +54,17 @@ def follow_guide(bin_dir, name, ports=()):
 
 def quick_start(bin_dir):
     """The READMEs' example prints what they show, also when the seller and the buyer each hold only their own key."""
+    def example_commands(page, heading):
+        return "".join(blocks(f"../{page}", heading))
+
     def example(page, heading):
         return ["".join(blocks(f"../{page}", heading, language)) for language in ("sh", "text")]
 
     commands, output = example("README.md", "Sell a file, and buy it")
     expect("the Chinese README shows the same", example("README.zh.md", "出售和购买一份数据") == [commands, output])
+    series = example_commands("README.md", "Sell a subscription")
+    expect("the Chinese README sells the same series", example_commands("README.zh.md", "出售订阅") == series)
+    commands += series + "cmp fixed.csv my-tides/000001.3-fixed.csv\ncmp tides/2026-12-28.csv my-tides/000002-2026-12-28.csv\n"
     apart = re.sub(r"join (lake-\w+)", r"\g<0> --network net/client.toml --profile \1", commands)
     apart = "mkdir lake-weather lake-ferry\n" + re.sub(r"--as (lake-\w+)", r"\g<0> --profile \1", apart)
     for script in (commands, apart + 'test -z "$(find net -iname "*lake*.pem")"\n'):
