@@ -1,4 +1,5 @@
 // Goal: a buyer of calls signs for no more than it must, and keeps its limit. Method: a scripted seller notes every total.
+#include <boost/json/parse.hpp>
 #include <chrono>
 #include <memory>
 #include <string>
@@ -6,6 +7,7 @@
 #include "client/support/write_file.h"
 #include "client/trade/call/caller.h"
 #include "client/trade/call/deposits.h"
+#include "client/trade/call/packages.h"
 #include "tests/support/catch.h"
 #include "tests/unit/trade/buying.h"
 
@@ -198,6 +200,34 @@ TEST_CASE_METHOD(Calling, "call: a licence that was never paid does not count ag
     }
     chosen.reference = "second";
     CHECK(call() == "OK");
+}
+
+TEST_CASE_METHOD(Calling, "call: a renewed package adds its calls, outside the limit") {
+    *ledger.terms.mutable_price() = fen(500);
+    calls.clear_price();
+    chosen.limit = {Amount(600), "CNY"};
+    ledger.answers["/v1/access?calls=1&order=O-1"]["uses_left"] = "0";
+    ledger.answers["/v1/access?calls=1&order=O-2"] = {{"code", "OK"}, {"uses_left", "3"}};
+    get_answers(1);
+    claim_all_and_close("M-1");
+    const auto hold = [this](const std::string& licences) {
+        ledger.answers["/v1/holdings?asset=A"] =
+            boost::json::parse(R"({"holdings": [{"asset": "A", "renews": "O-1", "listing": "L-1",
+                "until_ms": "1900000000000", "licences": [
+                {"order": "O-1", "listing": "L-1", "until_ms": "1900000000000", "uses_left": "0"})" +
+                               licences + "]}]}")
+                .as_object();
+    };
+    hold("");
+    CHECK(call() == "USE_COUNT_EXCEEDED");
+    const Renewal renewal = plan_renewal(buyer, load_holding(buyer, "A").value(), {}).value();
+    REQUIRE(code_of(renew_calls(buyer, renewal, user).outcome) == "OK");
+    CHECK(ledger.order().status() == wire::SETTLED);
+    hold(R"(, {"order": "O-2", "listing": "L-1", "until_ms": "1900000000000", "uses_left": "3"})");
+    caller.reset();
+    CHECK(call() == "OK");
+    CHECK(ledger.meters.at("M-2").calls == 3);
+    CHECK(ledger.orders.size() == 2);
 }
 
 TEST_CASE_METHOD(Calling, "call: a meter whose receipt was lost is found again") {

@@ -4,8 +4,10 @@
 #include <algorithm>
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
+#include <cstddef>
 #include <functional>
 #include <map>
+#include <optional>
 #include <string>
 #include <utility>
 #include <vector>
@@ -51,7 +53,12 @@ class ScriptedLedger final : public Ledger {
     boost::json::object about{{"download", "OK"}, {"sealed", "OK"}};
     boost::json::object own{{"already_bought", false}, {"reference", "first"}};
     std::map<std::string, boost::json::object> answers;  // to other targets
+    // It comes before everything else, for answers that a test calculates.
+    std::function<std::optional<boost::json::object>(const std::string& target)> view;
+    std::size_t reads = 0;
     std::map<std::string, Order> orders;
+    std::map<std::string, boost::json::object> places;  // of orders, in their holding
+    Code renewing = Code::kOk;                          // what a dry run says to a renewal
     std::map<std::string, wire::NegotiationRecord> negotiations;
     boost::json::object deposit;  // of every order
     std::map<std::string, ScriptedMeter> meters;
@@ -76,13 +83,18 @@ class ScriptedLedger final : public Ledger {
 
     // The answer goes through its text, so that its numbers have the types that a client sees.
     Result<boost::json::object> get(const std::string& target) override {
+        ++reads;
         SANQUAN_TRY_ASSIGN(const auto answer, look_up(target));
         return boost::json::parse(boost::json::serialize(answer)).as_object();
     }
 
-    Result<boost::json::object> post(const std::string& target,
-                                     const boost::json::object& /*body*/) override {
-        return get(target);
+    Result<boost::json::object> post(const std::string& /*target*/,
+                                     const boost::json::object& body) override {
+        const bool renews =
+            boost::json::serialize(body).find(R"("renews":"O-)") != std::string::npos;
+        boost::json::object answer;
+        answer["receipt"].emplace_object()["code"] = text(renews ? renewing : Code::kOk);
+        return answer;
     }
 
     Result<Sent> send(const Submission& submission) override {
@@ -109,6 +121,9 @@ class ScriptedLedger final : public Ledger {
     Result<boost::json::object> look_up(const std::string& target) {
         using Object = boost::json::object;
         const std::string last = target.substr(target.rfind('/') + 1);
+        if (const auto viewed = view ? view(target) : std::nullopt) {
+            return *viewed;
+        }
         if (answers.contains(target)) {
             return answers.at(target);
         }
@@ -132,6 +147,7 @@ class ScriptedLedger final : public Ledger {
             return Object{{"order", to_json(orders[last].record)},
                           {"sealed", to_json(orders[last].seal)},
                           {"deposit", deposit},
+                          {"holding", places[last]},
                           {"ordered_content", to_hex(content)},
                           {"stamp", Object{{"time_ms", std::to_string(clock.wall().value)}}}};
         }

@@ -29,6 +29,7 @@ class ScriptedSeller final : public SellerLink {
     bool is_down = false;
     bool records_delivery = true;
     Bytes bytes;                              // the file, or the sealed copy
+    std::map<std::uint32_t, Bytes> editions;  // one that is asked for replaces `bytes`
     std::size_t bytes_per_answer = SIZE_MAX;  // then the line is cut
     std::size_t bytes_left = SIZE_MAX;        // over all answers
     std::chrono::milliseconds pause_per_byte{};
@@ -62,6 +63,12 @@ class ScriptedSeller final : public SellerLink {
         }
         SANQUAN_TRY_ASSIGN(const auto asked, client::parse_download({service.seller, request.target,
                                                                      header_of(request, "Range")}));
+        if (asked.edition != 0) {
+            if (!editions.contains(asked.edition)) {
+                return refusing(404, Code::kEditionNotServed);
+            }
+            bytes = editions.at(asked.edition);
+        }
         if (records_delivery && !asked.order.empty() && asked.sealed.empty() &&
             ledger_.order().status() == wire::FUNDED) {
             ledger_.order().record.set_status(wire::DELIVERED);
