@@ -33,7 +33,15 @@ test('a trade goes from the order to the voucher and the statement', async () =>
 
   const seller = await openDesk(stage, sellerId);
   await seller.sees('the buyer can cancel it');
-  assert.deepEqual(await tabsOf(seller), ['Waiting', 'Orders', 'Holdings', 'Offers', 'My data', 'Licences', 'Statement']);
+  assert.deepEqual(await tabsOf(seller), [
+    'Waiting',
+    'Orders',
+    'Holdings',
+    'Offers',
+    'My data',
+    'Licences',
+    'Statement',
+  ]);
   await stage.shot(seller.page, 'desk-waiting');
   await seller.act('Deliver', { 'The file': file });
 

@@ -221,6 +221,20 @@ test('each reader has its own buttons for an edition', () => {
   assert.equal(labels(seriesActions(of({ reviewers: ['SECRECY_AUTHORITY'] }))), 'Stop reviewing each edition');
 });
 
+test('a file that others rely on becomes a series only with its sector’s authority', async () => {
+  const [become] = seriesActions({ asset: ASSET, owners: ['X-SELLER'], series: { live: false } });
+  for (const [code, signers] of [
+    ['OK', ['X-SELLER']],
+    ['SIGNATURE_REQUIRED', ['X-SELLER', 'X-OFFICE']],
+  ]) {
+    answers = {
+      '/v1/transactions:dry-run': { receipt: { results: [{ code }] } },
+      ...record('sector/S01', { lead: 'X-OFFICE' }),
+    };
+    assert.deepEqual((await become.open()).signers(), signers);
+  }
+});
+
 test('every reminder about a holding or a series leads to a page of its own', () => {
   const table = readFileSync(new URL('../../../node/reports/duties.def', import.meta.url), 'utf8');
   const rows = /"holding-ends".*"undeliverable"/s.exec(table)[0];

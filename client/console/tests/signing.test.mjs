@@ -189,6 +189,7 @@ test('every operation has a sentence in both languages', async () => {
     {
       submit_draft: { operations },
       sign_draft: { content },
+      change_series: { publisher: owner },
       make_statement: { ...terms, answers: '' },
       submit_proposal: {
         set_rule_parameter: { name: 'order.acceptance_ms_min', value: '3600000' },

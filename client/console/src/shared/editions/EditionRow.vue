@@ -40,7 +40,7 @@ const obstacle = computed(() => {
     <div class="about">
       <div class="row">
         <strong>{{ t(`第 ${edition.number} 版`, `Edition ${edition.number}`) }}</strong>
-        <bdi translate="no">{{ visible(edition.date.replace('T', ' ')) }}</bdi>
+        <bdi v-if="edition.date" translate="no">{{ visible(edition.date.replace('T', ' ')) }}</bdi>
         <span v-for="{ label, tone } in badges" :key="label" class="badge" :class="tone">{{ label }}</span>
       </div>
       <p class="desk-facts">

@@ -1,10 +1,10 @@
 // The reader's buttons for a series and for each edition. They only choose what to show; the ledger's rules decide.
-import type { RawEdition, wire } from '@sanquan/client';
-import { t } from '../../frame';
-import { isOffice } from '../../frame/offices';
+import type { decoded, RawEdition, wire } from '@sanquan/client';
+import { post, t } from '../../frame';
+import { isOffice, officesWith } from '../../frame/offices';
 import { action, just, type Action, type Field } from '../forms/form';
 import * as decisions from '../governance/editions';
-import { myId } from '../records/records';
+import { loadRecord, myId } from '../records/records';
 import { frequencyField, updatesOf } from '../registration/updates';
 import { correctEdition, publishEdition } from './publishing';
 import { isNamedPublisher, isOwner, mayPublish, officesOver, type Series } from './series';
@@ -40,18 +40,35 @@ export const forbidPublisher = ({ asset, owners }: Series, publisher: string) =>
     signers: () => owners,
   }));
 
-const becomeSeries = ({ asset, owners }: Series) =>
-  action(t('改为连续更新', 'Make it a series'), () => ({
-    note: t(
-      '主管部门须重新定级和保密审查，之后贵方即可发布版次、新增订阅套餐。已生效的许可不变，不含新版次。',
-      'The offices grade and review it again. Then you can publish editions, and add a subscription. Running licences stay as they are, without new editions.',
-    ),
-    fields: [frequencyField()],
-    signers: () => owners,
-    operations: ({ updates }) => [
-      { revise_dataset: { asset, dataset: updatesOf(updates), reason: t('改为连续更新', 'It becomes a series') } },
-    ],
-  }));
+const revision = (asset: string, updates?: string): wire.Operation => ({
+  revise_dataset: { asset, dataset: updatesOf(updates), reason: t('改为连续更新', 'It becomes a series') },
+});
+
+/**
+ * What others have relied on changes only with an authority's signature. A dry run has no cosigners, so with several
+ * owners it cannot show that, and the authority is always asked.
+ */
+async function revisionSigners({ asset, owners }: Series): Promise<string[]> {
+  const trial = { sender: myId(), operations: [revision(asset, frequencyField().initial)] };
+  const { receipt } = await post<{ receipt: { results: { code: string }[] } }>('/v1/transactions:dry-run', trial);
+  if (!['SIGNATURE_REQUIRED', 'OWNER_SIGNATURE_MISSING'].includes(receipt.results[0]?.code)) return owners;
+  const { lead } = await loadRecord<decoded.SectorRecord>(`sector/${asset.slice(6, 9)}`);
+  return [...owners, lead || officesWith('INFORMATISATION_AUTHORITY')[0]];
+}
+
+const becomeSeries = (found: Series) =>
+  action(t('改为连续更新', 'Make it a series'), async () => {
+    const signers = await revisionSigners(found);
+    return {
+      note: t(
+        '主管部门须重新定级和保密审查，之后贵方即可发布版次、新增订阅套餐。已生效的许可不变，不含新版次。',
+        'The offices grade and review it again. Then you can publish editions, and add a subscription. Running licences stay as they are, without new editions.',
+      ),
+      fields: [frequencyField()],
+      signers: () => signers,
+      operations: ({ updates }) => [revision(found.asset, updates)],
+    };
+  });
 
 function reviewDemand(found: Series, offices: string[]): Action {
   const demands = found.series.reviewers.some((role) => offices.includes(role));
