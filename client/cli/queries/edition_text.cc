@@ -232,8 +232,8 @@ std::string take_product_lines(const Context& context, json::object& about) {
                         time_text({member_number(about, "undeliverable.since_ms")}, context.zone));
     }
     if (!plan.replaces().empty()) {
-        lines += context.say("Once approved, it stands in the place of listing {0}.\n",
-                             "本挂牌获批后取代挂牌 {0}。\n", visible(plan.replaces()));
+        lines += context.say("It was made to replace listing {0}.\n", "本挂牌用于取代挂牌 {0}。\n",
+                             visible(plan.replaces()));
     }
     if (const std::string successor = member_text(about, "successor"); !successor.empty()) {
         lines += context.say("Another listing has taken its place:\n    sanquan market show {0}\n",

@@ -2,7 +2,10 @@
 #include "client/support/aliases.h"
 
 #include <boost/json/parse.hpp>
+#include <boost/json/serialize.hpp>
+#include <string>
 
+#include "client/cli/operations/document_aliases.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::cli {
@@ -21,6 +24,31 @@ TEST_CASE("an alias fits an id or a whole name", "[cli]") {
     }
     CHECK(id_for_alias("湖区轮渡").starts_with("X-N"));
     CHECK(id_for_alias("湖区轮渡") != id_for_alias("湖区气象"));
+}
+
+TEST_CASE("a document's aliases are replaced only where an organisation stands", "[cli]") {
+    const IdOfAlias id_of = [](const std::string& text) {
+        return text == "ferry" ? "X-FERRY" : text;
+    };
+    const auto replaced = [&](const char* document) {
+        boost::json::value operation = boost::json::parse(document);
+        REQUIRE(replace_aliases(operation, id_of));
+        return boost::json::serialize(operation);
+    };
+    CHECK(
+        replaced(
+            R"({"submit_draft": {"operations": [{"issue_money": {"to": "ferry", "reference": "ferry"}}]}})") ==
+        R"({"submit_draft":{"operations":[{"issue_money":{"to":"X-FERRY","reference":"ferry"}}]}})");
+    CHECK(
+        replaced(
+            R"({"register_asset": {"owners": [{"organisation": "ferry"}], "dataset": {"publisher": "ferry"}}})") ==
+        R"({"register_asset":{"owners":[{"organisation":"X-FERRY"}],"dataset":{"publisher":"ferry"}}})");
+    CHECK(replaced(R"({"freeze": {"subject": "organisation/ferry"}})") ==
+          R"({"freeze":{"subject":"organisation/X-FERRY"}})");
+    for (const char* odd : {R"({"issue_money":"ferry"})", R"({"issue_money":{"to":7}})",
+                            R"({"fly":{"to":"ferry"}})", "{}", "7"}) {
+        CHECK(replaced(odd) == odd);
+    }
 }
 
 }  // namespace

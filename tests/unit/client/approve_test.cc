@@ -1,4 +1,5 @@
 // Goal: an application survives the mail but no change, and a decision signs what was shown. Method: round trips and tables.
+#include <cstdint>
 #include <string>
 #include <utility>
 
@@ -118,6 +119,56 @@ TEST_CASE("a certificate names the level that the office has just set", "[cli][a
     CHECK(operations[1].certify_asset().seen() == seen());
     CHECK_FALSE(one.has_name(name));
     CHECK(one.has_name(one.subject));
+}
+
+TEST_CASE("an edition is a case of its own, and a refusal stops only that edition",
+          "[cli][approve]") {
+    const Context context;
+    OfficeCase one;
+    one.code = "530000S0100000001S";
+    one.subject = one.code + "/12";
+    one.edition.set_number(12);
+    CHECK(subject_of_name(one.name()) == one.subject);
+    for (const std::string& typed :
+         {one.code + '/', one.code + "/twelve", std::string("rain/12")}) {
+        CHECK(subject_of_name(typed).empty());
+    }
+    CHECK_FALSE(check_answer_fits(context, one, {Choice::kApprove, wire::CORE}));
+    CHECK_FALSE(check_answer_fits(context, one, {Choice::kRefuse}));
+    const OfficerAnswer refusal{Choice::kRefuse, wire::LEVEL_UNSPECIFIED, "it names a person"};
+    CHECK(check_answer_fits(context, one, refusal));
+    for (const auto& [answer, change] :
+         {std::pair{refusal, wire::STOP_EDITION},
+          {OfficerAnswer{Choice::kApprove}, wire::APPROVE_EDITION}}) {
+        const auto operations =
+            decision_operations(Chain(), one, answer, TimeMs{1}, /*names_seen=*/true);
+        REQUIRE(operations.size() == 1);
+        CHECK(operations[0].change_edition().edition() == 12);
+        CHECK(operations[0].change_edition().change() == change);
+    }
+    // An approval that was meant for the review must not lift a stop that came meanwhile.
+    const std::string as_listed = one.name();
+    one.edition.set_status(wire::EDITION_STOPPED);
+    CHECK(one.is_appeal());
+    CHECK_FALSE(one.has_name(as_listed));
+}
+
+TEST_CASE("the exchange sees a listing's plan and what it replaces", "[cli][approve]") {
+    const Context context;
+    OfficeCase one;
+    one.code = "530000S0100000001S";
+    one.subject = "L-2";
+    one.dataset.set_real_time(true);
+    one.dataset.set_accrual_periodicity("R/P1D");
+    one.plan.set_name("month\x1b[2J");
+    one.plan.set_subscription(true);
+    one.plan.set_history_ms(UINT64_MAX);
+    one.plan.set_replaces("L-1");
+    const std::string shown = case_lines(context, one, TimeMs{1});
+    for (const char* words :
+         {"daily", "month\\u{1b}[2J", "all earlier editions", "L-1", "delist"}) {
+        CHECK_THAT(shown, Catch::Contains(words));
+    }
 }
 
 }  // namespace

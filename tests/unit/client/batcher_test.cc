@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "client/support/quota_trial.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::cli {
@@ -53,6 +54,18 @@ TEST_CASE("a batch that failed is not delivered again", "[cli]") {
     CHECK_FALSE(batcher.add({}, 2).has_value());
     CHECK(batcher.flush().has_value());
     CHECK(deliveries == 1);
+}
+
+TEST_CASE("a trial holds the start of a batch, without a gap", "[cli]") {
+    wire::Operation light;
+    light.mutable_certify_asset();
+    wire::Operation large;
+    large.mutable_certify_asset()->set_asset(std::string(limits::kTransactionBytesMax, 'a'));
+    Trial trial;
+    CHECK(trial.add(light));
+    CHECK_FALSE(trial.add(large));
+    CHECK_FALSE(trial.add(light));
+    CHECK(trial.size() == 1);
 }
 
 }  // namespace

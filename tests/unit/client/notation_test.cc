@@ -7,6 +7,7 @@
 #include <random>
 #include <sstream>
 
+#include "client/cli/queries/edition_text.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
@@ -114,9 +115,9 @@ TEST_CASE("what users wrote is neither translated nor obeyed", "[cli][notation]"
 TEST_CASE("every field and value of operations and records has a Chinese name", "[cli][notation]") {
     Context context;
     context.chinese = true;
-    for (const std::string name :
-         {"transaction", "operations_asset", "operations_market", "operations_party", "state_asset",
-          "state_market", "state_party", "operations_policy", "state_policy"}) {
+    for (const std::string name : {"transaction", "operations_asset", "operations_market",
+                                   "operations_party", "state_asset", "state_market", "state_party",
+                                   "operations_policy", "state_policy", "edition", "holding"}) {
         const auto* file = google::protobuf::DescriptorPool::generated_pool()->FindFileByName(
             "ledger/codec/" + name + ".proto");
         REQUIRE(file != nullptr);
@@ -136,6 +137,29 @@ TEST_CASE("every field and value of operations and records has a Chinese name", 
             }
         }
     }
+}
+
+TEST_CASE("series and editions are told in words", "[cli][notation]") {
+    Context context;
+    const auto state = [&](const char* edition) {
+        return edition_state_text(context, boost::json::parse(edition).as_object());
+    };
+    CHECK(state(R"({"status": "EDITION_PUBLISHED", "state": "OK", "replaces": 12})") ==
+          "published, corrects 12");
+    CHECK(state(R"({"status": "EDITION_PUBLISHED", "state": "CONTENT_WITHDRAWN"})") ==
+          "CONTENT_WITHDRAWN");
+    CHECK(
+        state(
+            R"({"status": "EDITION_STOPPED", "stop": {"appealed_ms": "5"}, "withdrawn_ms": "7"})") ==
+        "stopped, appealed, withdrawn");
+    const auto series = boost::json::parse(
+        R"({"live": true, "frequency": "R/P1W", "editions": 9, "on_time": 7, "late": 1})");
+    CHECK(series_text(context, series.as_object()) ==
+          "updates: weekly, editions: 9, 7 of 8 on time");
+    CHECK(frequency_text(context, "") == "irregular");
+    CHECK(frequency_text(context, "R/P9D") == "R/P9D");
+    context.chinese = true;
+    CHECK(frequency_text(context, "R/P1D") == "每日");
 }
 
 }  // namespace sanquan::cli

@@ -321,7 +321,7 @@ TEST_CASE("the command line of each example fills the fields of its document", "
     }
 }
 
-TEST_CASE("operations without a command of their own have a document", "[cli][examples]") {
+TEST_CASE("operations without a command in the table have a document", "[cli][examples]") {
     std::set<std::string_view> with_command;
     for (const auto& command : operation_commands()) {
         CHECK(with_command.insert(command.operation).second);
@@ -332,7 +332,9 @@ TEST_CASE("operations without a command of their own have a document", "[cli][ex
             without.insert(sample.operation);
         }
     }
-    CHECK(without == std::set<std::string_view>{"aggregate_assets", "make_statement",
+    CHECK(without == std::set<std::string_view>{"aggregate_assets", "change_edition",
+                                                "change_series", "make_private_offer",
+                                                "refund_order", "report_delivery", "make_statement",
                                                 "process_asset", "restart_ledger"});
     CHECK_FALSE(example_document("no_such_operation"));
 }
