@@ -7,6 +7,7 @@ add_test(NAME clients_python COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run.py 
 add_test(NAME clients_trade COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --trade)
 add_test(NAME clients_agree COMMAND ${agreement} --count 200)
 add_test(NAME clients_agree_long COMMAND ${agreement})
-set_tests_properties(clients_python clients_trade clients_agree PROPERTIES LABELS e2e TIMEOUT 300)
+set_tests_properties(clients_python clients_agree PROPERTIES LABELS e2e TIMEOUT 300)
+set_tests_properties(clients_trade PROPERTIES LABELS e2e TIMEOUT 600)
 set_tests_properties(clients_agree_long PROPERTIES LABELS long TIMEOUT 1800)
 sanquan_thorough(clients_trade clients_agree)

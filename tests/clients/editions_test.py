@@ -47,7 +47,7 @@ class Ledger(sanquan.AsyncClient):
     def correct(self, number):
         new = len(self.all) + 1
         self.all[new] = raw_edition(new, original=self.all[number]["original"], replaces=number)
-        self.change(number, replaced_by=new)
+        self.all[number]["replaced_by"] = new  # the series counts no revision for this
 
     async def get(self, path, /, **query):
         self.asked.append(path)
@@ -109,9 +109,9 @@ class Folder(unittest.IsolatedAsyncioTestCase):
         await self.sync()
         self.ledger.correct(2)
         self.ledger.correct(5)
+        self.assertEqual((numbers((await self.sync()).received), len(self.files()), self.files()[-2]), ([5, 6], 6, "replaced/000002-d.csv"))
         self.ledger.change(3, withdrawn_ms="7")
-        update = await self.sync()
-        self.assertEqual((numbers(update.received), numbers(update.withdrawn)), ([5, 6], [3]))
+        self.assertEqual(numbers((await self.sync()).withdrawn), [3])
         self.assertEqual(self.files(), ["000001-d.csv", "000002.6-d.csv", "000003-d.csv", "000004-d.csv", "replaced/000002-d.csv",
                                         "replaced/000002.5-d.csv"])
         self.ledger.change(6, state="EDITION_STOPPED")

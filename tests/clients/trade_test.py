@@ -42,7 +42,7 @@ profile, listing, to, reference, answers, size = sys.argv[1:]
 request, count = Transport.request, itertools.count(1)
 async def counted(self, asked):
     answer = await request(self, asked)
-    if asked.body and next(count) == int(answers):
+    if asked.body and "dry-run" not in asked.target and next(count) == int(answers):
         os._exit(9)
     return answer
 Transport.request = counted

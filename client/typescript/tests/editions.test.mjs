@@ -80,7 +80,7 @@ class Ledger {
   }
 
   correct(replaces) {
-    this.change(replaces, { replaced_by: this.all.length });
+    this.all[replaces].replaced_by = this.all.length; // the series counts no revision for this
     this.all.push(rawEdition(this.all.length, { original: this.all[replaces].original, replaces }));
   }
 
@@ -110,11 +110,11 @@ test("the top level holds the files to use", async () => {
   await ledger.sync();
   ledger.correct(2);
   ledger.correct(5);
-  ledger.change(3, { withdrawn_ms: "7" });
-  const { received, withdrawn } = await ledger.sync();
-  assert.deepEqual([...numbers(received), ...numbers(withdrawn)], [5, 6, 3]);
+  assert.deepEqual(await ledger.received(), [5, 6]);
   assert.deepEqual(ledger.files(), ["000001-d.csv", "000002.6-d.csv", "000003-d.csv", "000004-d.csv"]);
   assert.deepEqual(ledger.files("replaced"), ["000002-d.csv", "000002.5-d.csv"]);
+  ledger.change(3, { withdrawn_ms: "7" });
+  assert.deepEqual(numbers((await ledger.sync()).withdrawn), [3]);
   ledger.change(6, { state: "EDITION_STOPPED" });
   const update = await ledger.sync();
   assert.deepEqual([update.stopped[0].file, update.withdrawn], [join(ledger.to, "stopped/000002.6-d.csv"), []]);
