@@ -6,6 +6,7 @@ from .licences import Licences
 from .network import code_of, facts_of
 from .progress import Step, bold
 from .sealed import SealedSale
+from .subscription import Subscription
 from .waiting import wait_for_block_time
 
 VICTIM = "platform-company"
@@ -65,6 +66,10 @@ def buy(stage, step, figures):
 
 def freeze(stage, step, figures):
     stage.licences.freeze(step, figures)
+
+
+def subscribe(stage, step, figures):
+    Subscription(stage.licences).play(step, figures)
 
 
 def sell_calls(stage, step, figures):
@@ -295,7 +300,7 @@ def count_money(stage, step, figures):
     for where, count in (("In the market", counted), ("In the crash test and the speed test", stage.load_money)):
         for currency, issued in count["money_issued"].items():
             step.note(f"{where}, the bank issued {amounts.shown(currency, issued)}; the {count['money_holders']} organisations hold "
-                      f"{amounts.shown(currency, count['money_accounted_for'][currency])}.")
+                      f"{amounts.shown(currency, count['money_accounted_for'][currency])}, with their deposits.")
     for name in ("submitted", "settled", "denied", "not_admitted"):
         figures[f"trades_{name}"] = getattr(network.tally, name) + getattr(stage.load.tally, name)
     tally = network.tally
@@ -343,6 +348,7 @@ CHAPTERS = (
     ("Companies offer their files 出售数据", sell),
     ("Members buy licences, and the files arrive 购买许可，取得数据", buy),
     ("A freeze stops a running download 冻结即中止下载", freeze),
+    ("A subscriber gets each day's file 订阅每日数据", subscribe),
     ("An HTTP service is paid by the call 接口按次计费", sell_calls),
     ("A cheating seller is caught, and the buyer refunded 卖方作弊，自动退款", catch_cheat),
     ("Platform companies bid for franchises 治理与招标", govern),

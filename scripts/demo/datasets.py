@@ -12,7 +12,7 @@ from .yunnan_names import BRANDS, PLACES, invented, slug
 
 YEAR = 2025
 SEED = 530100
-PURCHASES_PER_BUYER = 9
+PURCHASES_PER_BUYER = 8
 
 
 class Topic(NamedTuple):
@@ -44,9 +44,6 @@ TOPICS = (
     Topic("Agriculture", Name("鲜切花批发价格", "cut flower prices"),
           Name("批发市场玫瑰、康乃馨和百合的每日每枝成交均价。", "Daily wholesale prices per stem of roses, carnations and lilies."),
           "flower,yuan_per_stem", {"rose": 1.6, "carnation": 0.7, "lily": 5.2}, 2_400),
-    Topic("Agriculture", Name("茶园降雨量", "rainfall in tea gardens"),
-          Name("三个海拔高度的茶园雨量计每日读数。", "Daily readings of rain gauges in tea gardens at three altitudes."),
-          "altitude_m,rain_mm", {"1200": 3.1, "1600": 3.8, "2000": 4.4}, 800),
     Topic("Agriculture", Name("大棚土壤墒情", "greenhouse soil moisture"),
           Name("蔬菜和蓝莓大棚二十厘米深处的每日土壤含水率。", "Daily soil moisture 20 cm deep in vegetable and berry greenhouses."),
           "crop,moisture_percent", {"tomato": 27, "lettuce": 31, "blueberry": 23}, 1_200),
@@ -114,6 +111,23 @@ def make_large_dataset(random: Random) -> Dataset:
     description = labelled(Name("某变电站连续八天的逐秒电网频率。", "Eight days of grid frequency at one substation, every second."))
     content = "".join(["time,hertz,source\n", *hours]).encode()
     return Dataset(seller, f"{slug(title.en)}.csv", "Industry", title, description, 3_000_00, content)
+
+
+def rain_edition(day: int, broken_gauge: bool = False) -> tuple[str, bytes]:
+    """The name and the content of the series' file for a day of July. A broken gauge reads -99."""
+    random, today = Random(SEED + day), date(YEAR, 7, day)
+    readings = {altitude: f"{random.uniform(2, 18):.1f}" for altitude in (1200, 1600, 2000)} | ({1600: "-99"} if broken_gauge else {})
+    lines = [f"{today},{altitude},{rain},invented\n" for altitude, rain in readings.items()]
+    return f"rain-{today}.csv", "".join(["date,altitude_m,rain_mm,source\n", *lines]).encode()
+
+
+def make_series() -> Dataset:
+    """The daily series, with its first edition."""
+    place, seller = list(SELLERS.items())[1]
+    title = Name(f"{place.zh}茶园每日降雨量", f"{place.en}: daily rainfall in tea gardens")
+    description = labelled(Name("三个海拔高度的茶园雨量计读数，每天一期。", "Readings of rain gauges at three altitudes, one file a day."))
+    file, content = rain_edition(1)
+    return Dataset(seller, file, "Agriculture", title, description, 900_00, content)
 
 
 def choose_purchases(random: Random, datasets: list[Dataset]) -> list[tuple[Company, Dataset]]:

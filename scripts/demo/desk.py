@@ -37,7 +37,7 @@ def check_reports(network: Any, money: dict[str, Any]) -> None:
         return list(network.json("report", name, "--as", cast.REGULATOR)["tables"][0]["rows"])
 
     trades = sum(int(row["trades"]) - int(row["paid_uses"]) for row in rows("market-day"))
-    held = {row["currency"]: row["held"] for row in rows("money")}
+    held = {row["currency"]: str(int(row["held"]) + int(row["escrow"])) for row in rows("money")}
     if (trades, held) != (network.tally.settled, money["money_accounted_for"]):
         raise AssertionError(f"the reports count {trades} trades and balances of {held}, unlike the receipts")
 

@@ -33,6 +33,7 @@ class Licences:
         self.folder = Path(out, "files")
         self.small = datasets.make_datasets(random)
         self.large = datasets.make_large_dataset(random)
+        self.series = datasets.make_series()
         self.datasets = [*self.small, self.large]
         self.purchases = datasets.choose_purchases(random, self.small)
         self.sellers = list(datasets.SELLERS.values())
@@ -68,16 +69,27 @@ class Licences:
                     price = f"{dataset.price // 100}.00:CNY"
                     table.writerow((dataset.file, *dataset.title, *dataset.description, dataset.sector, price, "365d"))
 
+    def sell_series(self) -> Json:
+        series = self.series
+        file = self.folder / series.seller.alias / series.file
+        file.write_bytes(series.content)
+        return dict(self.network.json(
+            "sell", str(file), "--updates", "daily", "--history", "all", "--title", series.title.en, "--title-zh", series.title.zh,
+            "--description", series.description.en, "--description-zh", series.description.zh, "--sector", series.sector,
+            "--price", f"{series.price // 100}.00:CNY", "--term", "90d", "--fee", str(FEE), "--public", "--as", series.seller.alias,
+        ))  # fmt: skip
+
     def continue_selling(self) -> None:
         """Each seller signs the steps that it may sign now."""
         self.network.report("selling")
 
-        def sell(seller: Company) -> Json:
+        def sell(seller: Company) -> list[Json]:
             table = str(self.folder / seller.alias / "offers.csv")
-            return dict(self.network.json("sell", "--table", table, "--fee", str(FEE), "--public", "--as", seller.alias))
+            sales = self.network.json("sell", "--table", table, "--fee", str(FEE), "--public", "--as", seller.alias)["sales"]
+            return [*sales, self.sell_series()] if seller == self.series.seller else list(sales)
 
-        for answer in self.network.for_each("selling", self.sellers, sell):
-            self.offers |= {Path(sale["file"]).name: sale for sale in answer["sales"]}
+        for sales in self.network.for_each("selling", self.sellers, sell):
+            self.offers |= {Path(sale["file"]).name: sale for sale in sales}
 
     def show_sample(self, dataset: Dataset) -> None:
         file = self.folder / dataset.seller.alias / dataset.file
@@ -97,7 +109,7 @@ class Licences:
             self.approve(office, assets, "--wait")
         step.note("sanquan approve   the secrecy authority reviews them, and their sectors' authority certifies them 审查与确权")
         self.continue_selling()
-        step.note("sanquan sell      the same command continues, and offers a year's licence for each 挂牌")
+        step.note("sanquan sell      the same command continues, and offers a year's licence for each, or a subscription 挂牌")
         self.approve(cast.EXCHANGE, [offer["listing"] for offer in self.offers.values()])
         step.note("sanquan approve   the exchange opens the listings 审核")
         self.network.for_each("adding samples", self.small, self.show_sample)
@@ -150,10 +162,10 @@ class Licences:
         self.network.accept(cast.BANK, [
             {"issue_money": {"to": self.ids[buyer], "money": deposit, "reference": f"deposit-{buyer.alias}"}} for buyer in datasets.BUYERS
         ])  # fmt: skip
-        found = self.search("rainfall")
-        if not found or found != self.search("降雨量"):
+        found = self.search("solar")
+        if not found or found != self.search("光伏"):
             raise AssertionError(f"the search finds other listings in Chinese than these: {found}")
-        step.note(f"sanquan market search rainfall (or 降雨量) finds {len(found)} listings, such as:")
+        step.note(f"sanquan market search solar (or 光伏) finds {len(found)} listings, such as:")
         for language in ("en", "zh"):
             step.note(f"  {found[0]['about']['title'][language]}  {found[0]['about']['description'][language]}")
         (buyer, dataset), *others = self.purchases

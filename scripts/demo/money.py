@@ -1,4 +1,4 @@
-"""What the bank issued is what all organisations have together, at one height."""
+"""What the bank issued is what all organisations and open deposits have together, at one height."""
 
 import time
 import urllib.parse
@@ -20,16 +20,18 @@ def organisations(network):
 
 
 def read(network):
-    """The supply and every organisation's balances; answers (moments they were read at, supply, balances)."""
+    """Answers (moments they were read at, the supply, every organisation's balances, the rests of open deposits)."""
     supply = network.get("/v1/supply")
     network.report("adding up balances")
     answers = network.get_many([f"/v1/balances/{holder}" for holder in organisations(network)], cast.REGULATOR)
-    moments = {(answer["stamp"]["height"], answer["stamp"]["state_root"]) for answer in [supply, *answers]}
-    return moments, supply["supply"], [answer["balances"] for answer in answers]
+    deposits = network.get("/v1/deposits", cast.REGULATOR)
+    moments = {(answer["stamp"]["height"], answer["stamp"]["state_root"]) for answer in [supply, deposits, *answers]}
+    rests = [{deposit["rest"]["currency"]: deposit["rest"]["amount"]} for deposit in deposits["deposits"]]
+    return moments, supply["supply"], [answer["balances"] for answer in answers], rests
 
 
 def account(network):
-    """(nodes that agree, figures): what was issued beside the sum of all balances, by currency, all at one height.
+    """(nodes that agree, figures): what was issued beside the sum of all balances and deposits, by currency, all at one height.
 
     There is no list of balances to read: that the sums agree shows that nothing was made and nothing is lost. A block
     that comes between two reads makes it all be read again.
@@ -37,13 +39,13 @@ def account(network):
     deadline = time.monotonic() + DEADLINE_SECONDS
     while True:
         nodes = crash.wait_until_equal(network)
-        moments, supply, balances = read(network)
+        moments, supply, balances, rests = read(network)
         if moments == {(nodes[0]["height"], nodes[0]["state_root"])}:
             break
         if time.monotonic() > deadline:
             raise TimeoutError(f"the ledger kept changing while the balances were read: {moments}")
     found = {}
-    for entry in balances:
+    for entry in balances + rests:
         for currency, amount in entry.items():
             found[currency] = found.get(currency, 0) + int(amount)
     issued = {currency: str(int(entry["issued"]) - int(entry["redeemed"])) for currency, entry in supply.items()}

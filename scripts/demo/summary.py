@@ -11,8 +11,8 @@ from .progress import SCREEN, bold, table
 EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
-    "licence_listings": 55, "licences_bought": 73, "trades_not_admitted": 0, "requirement_refused": "price-quality",
-    "calls_paid": 250, "sealed_settled": 1, "sealed_refunded": 1,
+    "licence_listings": 50, "licences_bought": 65, "trades_not_admitted": 0, "requirement_refused": "price-quality",
+    "calls_paid": 250, "sealed_settled": 1, "sealed_refunded": 1, "editions_published": 4, "editions_received": 4,
 }
 LEAST = {"denials_explained": 10, "denial_kinds": 10, "production_refusals": 2, "kill9_acknowledged": 300}
 
@@ -45,9 +45,11 @@ def rows(figures):
     return [
         ("network", "网络", f"{figures['validators']} validators, {figures['audit_nodes']} audit node, "
                             f"height {figures['height']}, all state roots equal"),
-        ("licences", "许可", f"{figures['licence_listings']} files on sale; {figures['licences_bought']} bought, downloaded and checked, "
+        ("licences", "许可", f"{figures['licence_listings']} offers on sale; {figures['licences_bought']} bought, downloaded and checked, "
                             f"for {amounts.shown('CNY', figures['licence_value'])}"),
         ("freeze", "冻结", f"stopped a download after {figures['frozen_download_bytes']:,} bytes; it resumed when lifted"),
+        ("subscription", "订阅", f"{figures['editions_received']} of {figures['editions_published']} editions arrived in the buyer's folder, "
+                                "one of them a correction"),
         ("calls", "接口调用", f"{figures['calls_paid']} answered and paid once each, for {amounts.shown('CNY', figures['calls_value'])}; "
                           "a retry and a failure cost nothing"),
         ("sealed", "密封交付", f"a cheat was proven, and the contracts refunded {amounts.shown('CNY', figures['sealed_refund_value'])}"),

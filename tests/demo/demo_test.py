@@ -24,7 +24,8 @@ POLL_SECONDS = 0.05
 EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True, "datasets_imported": 256,
     "market": "invented", "replay_currency": "CNY", "replay_settled": 47, "replay_refused": 3, "replay_value": "413746000",
-    "licence_listings": 55, "licences_bought": 73, "licence_value": "16010000",
+    "editions_published": 4, "editions_received": 4, "subscription_value": "90000",
+    "licence_listings": 50, "licences_bought": 65, "licence_value": "15055000",
     "calls_paid": 250, "calls_value": "50", "sealed_settled": 1, "sealed_refunded": 1,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
     "kill9_acknowledged": 300, "replay_signed_by_both": 22, "trades_not_admitted": 0, "denials_explained": 15,
@@ -73,6 +74,7 @@ def story(build, out):
     assert five_nodes_run(out) and not processes_under(f"{out}/load"), processes_under(out)
     market_is_clean(build, out)
     calls_and_cheat_are_on_the_ledger(build, out, text)
+    subscription_is_on_the_ledger(build, out)
     subprocess.run(command(build, out, "--stop", "1"), cwd=ROOT, check=True)
     assert not processes_under(out), processes_under(out)
     assert not console_answers(text)
@@ -91,7 +93,7 @@ def story(build, out):
     assert len(figures["planted_trades"]) == 6, figures
     last_screen = text.partition("What happened")[2]
     assert "An invented Yunnan market" in last_screen and "settled for CNY 4,137,460.00" in last_screen, last_screen
-    for shown in ("cut flower", "compared      CNY ", "CNY 17,000.00"):  # a listing, an alert, a closing balance
+    for shown in ("cut flower", "compared      CNY ", "CNY 15,250.00"):  # a listing, an alert, a closing balance
         assert shown in last_screen, (shown, last_screen)
     assert "debit" in last_screen.partition("$ sanquan statement")[2].splitlines()[1], "the statement is not a table"
     assert "CNY 120,000.00" in text.partition("INSUFFICIENT_FUNDS")[2], "a refusal shows fen instead of yuan"
@@ -115,6 +117,14 @@ def calls_and_cheat_are_on_the_ledger(build, out, told):
     assert "rain_mm_tomorrow" in told and "CHEAT_PROVEN" in told
 
 
+def subscription_is_on_the_ledger(build, out):
+    """The subscription's price waits in escrow, and its series has a correction."""
+    [deposit] = [one for one in ask_regulator(build, out, "get", "/v1/deposits")["deposits"] if one["subscription"]]
+    assert deposit["rest"]["amount"] == "90000", deposit
+    editions = ask_regulator(build, out, "get", f"/v1/assets/{deposit['asset']}/editions")["editions"]
+    assert [(one["state"], one["replaces"]) for one in editions] == [("OK", 0)] * 3 + [("OK", 2)], editions
+
+
 def market_is_clean(build, out):
     """The network that is left holds neither the load tests' money nor their alerts. Its shop is full, and every listing has a service."""
     def get(path):
@@ -123,9 +133,9 @@ def market_is_clean(build, out):
     assert list(get("/v1/supply")["supply"]) == ["CNY"]
     assert len(get("/v1/reports/alerts")["tables"][0]["rows"]) < 20
     listings = get("/v1/market/listings?open=true&details=true&limit=100")["listings"]
-    assert len(listings) == 57 and all(listing["about"]["has_service"] for listing in listings), listings
-    assert sum(listing["about"]["public"] for listing in listings) == 56, listings
-    assert len(get("/v1/statements?form=sample-consent&limit=100")["statements"]) == 54
+    assert len(listings) == 52 and all(listing["about"]["has_service"] for listing in listings), listings
+    assert sum(listing["about"]["public"] for listing in listings) == 51, listings
+    assert len(get("/v1/statements?form=sample-consent&limit=100")["statements"]) == 48
 
 
 def try_next(told):
