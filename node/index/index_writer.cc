@@ -9,6 +9,7 @@
 #include "node/index/subjects.h"
 #include "node/reports/journal/derive.h"
 #include "node/reports/journal/row_bytes.h"
+#include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
 namespace {
@@ -174,6 +175,10 @@ void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch
                 file(index_keys::kParty, movement.party, span);
             }
             file(index_keys::kAccount, movement.party, row.currency);
+        }
+        // A refund out of a deposit moves no balance of its seller, who may never have had one.
+        if (journal::is_sellers_refund(row)) {
+            file(index_keys::kAccount, row.seller, row.currency);
         }
         if (journal::registers_shared_asset(row)) {
             shared_assets_.insert(row.asset);

@@ -13,7 +13,7 @@
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
 #include "node/reports/holding_duties.h"
-#include "node/reports/series_facts.h"
+#include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
 namespace {
@@ -75,7 +75,8 @@ struct AssetCase {
     }
 
     void add_series_approval(const Offices& secrecy) const {
-        const SeriesLacks lacks = series_lacks(agenda.state, agenda.source.context, code);
+        const steps::SeriesLacks lacks =
+            steps::series_lacks(agenda.state, agenda.source.context, code);
         if (lacks.grading && asset.level_reviewed()) {
             const auto may_assess = [&](const contracts::Context& office) {
                 return assessor(agenda.state, office, code, asset).passed();

@@ -26,7 +26,7 @@
 #include "node/reports/listing_ends.h"
 #include "node/reports/purchase_advice.h"
 #include "node/reports/remedies.h"
-#include "node/reports/series_facts.h"
+#include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
 namespace {
@@ -190,7 +190,7 @@ class HoldingCase {
     // A renewal has a deposit of its own, so each order has its complaint.
     void add_overdue_series() const {
         const auto series = contracts::series_of(agenda_.state, asset_);
-        if (overdue_since_ms(*series, TimeMs{agenda_.now_ms}) == 0) {
+        if (steps::overdue_since_ms(*series, TimeMs{agenda_.now_ms}) == 0) {
             return;
         }
         const auto newest =

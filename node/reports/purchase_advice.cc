@@ -50,6 +50,21 @@ std::string limit_flag(const ReadView& state, const wire::Money& price) {
     return " --max-price " + digits + ':' + price.currency();
 }
 
+// Without a reference, `renew` takes a renewal that is recent or has not begun for its own earlier run, and orders nothing.
+std::string reference_flag(const Agenda& agenda, const contracts::Holding& holding,
+                           const wire::OrderRecord& last, bool is_agreed) {
+    constexpr std::uint64_t kRecentMs = 3'600'000;
+    const auto place = contracts::holding_record(agenda.state, last.id());
+    const bool may_be_unused =
+        is_agreed || agenda.now_ms < std::max(last.settled_ms() + kRecentMs, place->begins_ms());
+    if (holding.licences.size() < 2 || !may_be_unused) {
+        return {};
+    }
+    // Every client names a renewal so, unless a refunded one has taken the name.
+    return place->renewed_by().empty() ? " --reference renew-" + last.id()
+                                       : " --reference after-" + place->renewed_by();
+}
+
 std::string first_purchase_command(const ReadView& state, const std::string& listing) {
     if (contracts::find_call_offer(state, listing) != nullptr) {
         return "sanquan call " + listing + " ROUTE";
@@ -82,7 +97,7 @@ std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holde
     order.set_renews(holding.renews);
     if (require_open(agenda.state, now, record).refused() ||
         require_selling_right(agenda.state, now, record.terms(), record.seller()).refused() ||
-        selling_right_end_ms(agenda.state, record) - record.terms().licence_term_ms() <
+        shortfall(record.terms().licence_term_ms(), selling_right_end_ms(agenda.state, record)) <
             std::max(holding.until_ms, agenda.now_ms) ||
         check_holding(agenda.state, now, record, order).refused()) {
         return std::nullopt;
@@ -100,6 +115,7 @@ std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holde
         command.append(
             limit_flag(agenda.state, price.currency().empty() && calls ? calls->price() : price));
     }
+    command.append(reference_flag(agenda, holding, *last, agreed != nullptr));
     return Renewal{std::move(record), std::move(command)};
 }
 

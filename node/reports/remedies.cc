@@ -1,14 +1,12 @@
 #include "node/reports/remedies.h"
 
 #include <cstddef>
-#include <set>
-#include <variant>
 
 #include "contracts/market/arbiters.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/deposit_records.h"
-#include "contracts/registry.h"
+#include "node/reports/steps/dry_run.h"
 
 namespace sanquan::reports {
 namespace {
@@ -17,21 +15,22 @@ bool may_settle_deposit(const ReadView& view, const contracts::Context& now,
                         const wire::OrderRecord& order) {
     wire::Operation operation;
     operation.mutable_settle_deposit()->set_order(order.id());
-    return would_be_done(view, now, operation);
+    return steps::would_be_done(view, now, operation);
 }
 
 bool may_settle_order(const ReadView& view, const contracts::Context& now,
                       const wire::OrderRecord& order) {
     wire::Operation operation;
     operation.mutable_settle_order()->set_order(order.id());
-    return would_be_done(view, now, operation);
+    return steps::would_be_done(view, now, operation);
 }
 
 bool may_take_price_back(const ReadView& view, const contracts::Context& now,
                          const wire::OrderRecord& order) {
     wire::Operation operation;
     operation.mutable_cancel_order()->set_order(order.id());
-    return now.sender == order.buyer() && order.has_price() && would_be_done(view, now, operation);
+    return now.sender == order.buyer() && order.has_price() &&
+           steps::would_be_done(view, now, operation);
 }
 
 // An appeal is offered only to a side that has lost something.
@@ -49,17 +48,6 @@ bool has_ruling_to_appeal(const ReadView& view, const contracts::Context& now,
 
 }  // namespace
 
-bool would_be_done(const ReadView& view, const contracts::Context& now,
-                   const wire::Operation& operation) {
-    const std::set<std::string> signers{now.sender};
-    const contracts::Context alone{now.chain, now.height, now.time, now.transaction,
-                                   0,         now.sender, signers,  now.rules};
-    Overlay scratch(view);
-    scratch.begin();
-    return std::holds_alternative<contracts::Outcome>(
-        contracts::execute(operation, alone, scratch).result);
-}
-
 bool may_complain(const ReadView& view, const contracts::Context& now,
                   const wire::OrderRecord& order) {
     constexpr std::size_t kEvidenceBytes = 32;
@@ -67,14 +55,14 @@ bool may_complain(const ReadView& view, const contracts::Context& now,
     operation.mutable_complain()->set_order(order.id());
     operation.mutable_complain()->set_reason("trial");
     operation.mutable_complain()->set_evidence(Bytes(kEvidenceBytes, 'e'));
-    return would_be_done(view, now, operation);
+    return steps::would_be_done(view, now, operation);
 }
 
 bool may_withdraw_complaint(const ReadView& view, const contracts::Context& now,
                             const wire::OrderRecord& order) {
     wire::Operation operation;
     operation.mutable_withdraw_complaint()->set_order(order.id());
-    return would_be_done(view, now, operation);
+    return steps::would_be_done(view, now, operation);
 }
 
 std::vector<Remedy> remedies_for(const ReadView& view, const contracts::Context& now,

@@ -6,7 +6,6 @@
 
 #include "contracts/core/contract.h"
 #include "ledger/codec/state_market.pb.h"
-#include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::reports {
 
@@ -14,10 +13,6 @@ struct Remedy {
     std::string kind;
     std::string command;  // the reader fills in the capitals
 };
-
-// Whether the rules would carry out the operation if the sender of `now` signed it alone.
-bool would_be_done(const ReadView& view, const contracts::Context& now,
-                   const wire::Operation& operation);
 
 // All three ask about the sender of `now`, and need rules version 4.
 std::vector<Remedy> remedies_for(const ReadView& view, const contracts::Context& now,

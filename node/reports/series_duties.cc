@@ -13,8 +13,8 @@
 #include "ledger/model/state_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
-#include "node/reports/remedies.h"
-#include "node/reports/series_facts.h"
+#include "node/reports/steps/dry_run.h"
+#include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
 namespace {
@@ -49,7 +49,7 @@ class SeriesDuties {
   private:
     // A seller that has left the market, and whose last licence has ended, owes nothing.
     void add_overdue(const std::string& code, const wire::SeriesRecord& series) {
-        const std::uint64_t since_ms = overdue_since_ms(series, TimeMs{agenda_.now_ms});
+        const std::uint64_t since_ms = steps::overdue_since_ms(series, TimeMs{agenda_.now_ms});
         const MarketNotes& notes = agenda_.notes;
         if (since_ms == 0 || !(notes.offers.contains(code) || notes.licensed.contains(code)) ||
             require_approved_series(agenda_.state, agenda_.source.context, code).refused()) {
@@ -100,7 +100,7 @@ class SeriesDuties {
             const Item item =
                 edition_item(code, number, office_deadline(agenda_.source, asked_ms).value);
             for (const std::string& office : offices) {
-                if (may_decide_edition(agenda_.state, agenda_.as(office), code, number)) {
+                if (steps::may_decide_edition(agenda_.state, agenda_.as(office), code, number)) {
                     agenda_.add(duty, office, item);
                 }
             }
@@ -116,10 +116,10 @@ class SeriesDuties {
 
     [[nodiscard]] bool may_appeal(const std::string& owner,
                                   const wire::EditionRecord& edition) const {
-        wire::Operation operation = edition_approval(edition.asset(), edition.number());
+        wire::Operation operation = steps::edition_approval(edition.asset(), edition.number());
         operation.mutable_change_edition()->set_change(wire::APPEAL_EDITION);
         operation.mutable_change_edition()->set_reason("trial");
-        return would_be_done(agenda_.state, agenda_.as(owner), operation);
+        return steps::would_be_done(agenda_.state, agenda_.as(owner), operation);
     }
 
     void add_stop(const std::string& code, std::uint32_t number) {

@@ -15,7 +15,7 @@
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
-#include "node/reports/series_facts.h"
+#include "node/reports/steps/series_facts.h"
 
 namespace sanquan::steps {
 namespace {
@@ -79,7 +79,7 @@ void take_obstacles(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
 void take_grading(Rehearsal& rehearsal, const wire::AssetRecord& asset) {
     const Question& question = rehearsal.question;
     if (asset.level_reviewed() &&
-        !reports::series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).grading) {
+        !series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).grading) {
         rehearsal.done(Kind::kGrade);
         return;
     }
@@ -125,7 +125,7 @@ void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Rev
     const wire::ReviewMark* mark = contracts::find_review(asset, review.kind, of_source);
     const bool is_owed_to_series =
         review.kind == wire::SECRECY &&
-        reports::series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).review;
+        series_lacks(rehearsal.scratch(), rehearsal.now(), question.asset).review;
     if (mark != nullptr && mark->passed() && rehearsal.time_ms() < mark->valid_until_ms() &&
         !is_owed_to_series) {
         rehearsal.done(review.step);
@@ -163,7 +163,7 @@ void take_review(Rehearsal& rehearsal, const wire::AssetRecord& asset, const Rev
 }
 
 void take_edition(Rehearsal& rehearsal, std::uint32_t number, std::vector<std::string> by) {
-    const wire::Operation move = reports::edition_approval(rehearsal.question.asset, number);
+    const wire::Operation move = edition_approval(rehearsal.question.asset, number);
     rehearsal.play({.kind = Kind::kEditionReview,
                     .by = std::move(by),
                     .detail = std::to_string(number),
@@ -177,12 +177,12 @@ std::vector<Step> own_edition_steps(const Question& question) {
     const auto series = contracts::series_of(question.state, question.asset);
     std::vector<Step> steps;
     const auto add = [&](Kind kind, std::uint32_t number) {
-        if (reports::may_decide_edition(question.state, present.now(), question.asset, number)) {
+        if (may_decide_edition(question.state, present.now(), question.asset, number)) {
             steps.push_back({.kind = kind,
                              .state = State::kReady,
                              .by = {question.reader},
                              .detail = std::to_string(number),
-                             .operation = reports::edition_approval(question.asset, number)});
+                             .operation = edition_approval(question.asset, number)});
         }
     };
     for (const std::uint32_t number : series->waiting()) {
@@ -252,8 +252,8 @@ void take_first_edition(Rehearsal& rehearsal) {
     for (const int role : edition->awaits()) {
         take_edition(rehearsal, edition->number(),
                      rehearsal.offices([&](const contracts::Context& office) {
-                         return reports::holds_office_for(question.state, office, question.asset,
-                                                          static_cast<wire::Role>(role));
+                         return holds_office_for(question.state, office, question.asset,
+                                                 static_cast<wire::Role>(role));
                      }));
     }
 }

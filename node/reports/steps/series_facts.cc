@@ -1,13 +1,13 @@
-#include "node/reports/series_facts.h"
+#include "node/reports/steps/series_facts.h"
 
 #include <string>
 
 #include "contracts/core/checks.h"
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
-#include "node/reports/remedies.h"
+#include "node/reports/steps/dry_run.h"
 
-namespace sanquan::reports {
+namespace sanquan::steps {
 
 SeriesLacks series_lacks(const ReadView& state, const contracts::Context& now,
                          const std::string& code) {
@@ -48,4 +48,4 @@ bool may_decide_edition(const ReadView& state, const contracts::Context& office,
     return is_its_task && would_be_done(state, office, edition_approval(code, number));
 }
 
-}  // namespace sanquan::reports
+}  // namespace sanquan::steps

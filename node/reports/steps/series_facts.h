@@ -8,7 +8,7 @@
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
-namespace sanquan::reports {
+namespace sanquan::steps {
 
 // The approvals that live data still needs as a series. Other data, and any before rules version 4, needs none.
 struct SeriesLacks {
@@ -31,4 +31,4 @@ wire::Operation edition_approval(const std::string& code, std::uint32_t number);
 bool may_decide_edition(const ReadView& state, const contracts::Context& office,
                         const std::string& code, std::uint32_t number);
 
-}  // namespace sanquan::reports
+}  // namespace sanquan::steps
