@@ -60,7 +60,8 @@ def cleans_what_is_stopped(series: Series, stopped: Json) -> None:
     series.publish("day 3, corrected\n", "--replaces", "3")
     cleaned = trade.answer(SELLER, "serve", "clean")
     expect(f"only the stopped edition goes: {cleaned}", [(one["edition"], one["reason"]) for one in cleaned["copies"]] == [(2, "stopped")])
-    expect("a repeat does not bring it back", series.publish("day 2\n", code=3)["code"] == "EDITION_STOPPED" and not series.copy_of(stopped).exists())
+    again = series.publish("day 2\n", code=3)
+    expect(f"a repeat does not bring it back: {again}", again["code"] == "EDITION_STOPPED" and not series.copy_of(stopped).exists())
 
 
 def publishes_from_a_server(series: Series) -> Service:
@@ -70,7 +71,8 @@ def publishes_from_a_server(series: Series) -> Service:
     series.file.write_text("day 4\n")
 
     def on_server(*words: str | pathlib.Path) -> Json:
-        done = subprocess.run([trade.program, "--profile", server, "--json", *words, "--as", SELLER], capture_output=True, check=False, timeout=60)
+        done = subprocess.run([trade.program, "--profile", server, "--json", *words, "--as", SELLER],
+                              capture_output=True, check=False, timeout=60)
         answer: Json = json.loads(done.stdout)
         return answer
 
