@@ -1440,7 +1440,7 @@ paths:
                 type: object
                 required: [orders, stamp]
                 properties:
-                  orders: {type: array, items: {$ref: "#/components/schemas/OrderRecord"}, description: "With `details`, each also has those members of OrderAnswer"}
+                  orders: {type: array, items: {$ref: "#/components/schemas/ListedOrder"}}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -3092,6 +3092,17 @@ components:
           required: [key_id]
           properties:
             key_id: {$ref: "#/components/schemas/Hex"}
+    ListedOrder:
+      description: "An order in a list. With `details`, it also has these members of OrderAnswer"
+      allOf:
+        - {$ref: "#/components/schemas/OrderRecord"}
+        - type: object
+          properties:
+            deposit: {$ref: "#/components/schemas/Deposit"}
+            sale: {$ref: "#/components/schemas/OwnershipOrderRecord"}
+            holding: {$ref: "#/components/schemas/HoldingRecord"}
+            refund: {$ref: "#/components/schemas/RefundRecord"}
+            refundable: {$ref: "#/components/schemas/Money"}
     Deposit:
       description: "The price of an order for calls, which claims draw down, or of a subscription, which is released month by month. A time is absent while it depends on a decision"
       allOf:

@@ -195,7 +195,8 @@ def read_everything(api, market):
             f"/v1/transactions/{market.transaction}", f"/v1/transactions/{market.transaction}?proof=1",
             "/v1/assets", f"/v1/assets?sector={cast.SECTOR}&region=530000&owner={SELLER}&status=ASSET_CERTIFIED&limit=1",
             f"/v1/assets/{asset}", f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/history?limit=1",
-            f"/v1/assets/{asset}/revisions",
+            f"/v1/assets/{asset}/revisions", f"/v1/assets/{asset}/editions", f"/v1/assets/{asset}/editions/1",
+            f"/v1/assets/{asset}/editions?newest=true&order={market.order}", f"/v1/assets/{asset}/customers", "/v1/holdings",
             f"/v1/assets/{asset}/sale", f"/v1/assets/{asset}/steps", f"/v1/assets/{asset}/steps?seller={SELLER}&price=100:CNY",
             "/v1/steps", "/v1/steps?part=seller",
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
@@ -225,6 +226,7 @@ def read_everything(api, market):
         api.good("GET", target, **auditor)
     api.good("GET", f"/v1/access?order={market.order}&asset={asset}", who=cast.PLATFORM)
     api.good("GET", f"/v1/services/{cast.PLATFORM}")
+    api.good("GET", f"/v1/services/{cast.PLATFORM}/assets", who=cast.PLATFORM)
     api.refused(404, "NOT_FOUND", "GET", "/v1/alert-cases/1.0.0.0-10", **auditor)
     # What strangers may read has the same shape.
     for target in (f"/v1/transactions/{market.transaction}", "/v1/assets", f"/v1/assets/{asset}",
