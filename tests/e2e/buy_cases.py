@@ -240,15 +240,7 @@ def licence_kinds(bin_dir: str) -> None:
         paid_grant(trade, sale["asset"])
         open_channel(trade)
 
-        before = trade.balance(BUYER)
-        free = trade.offer(sale, free=True)
-        buy = ("buy", free, "-o", "free.csv", "--reference", "free")
-        trade.run(BUYER, *buy, "--max-price", "0.00:CNY", "--inspect")
-        grant = trade.answer(BUYER, *buy)["grant"]
-        expect("a free licence costs nothing", trade.balance(BUYER) == before)
-        expect("the salt is kept", files_named(trade, "free") == ["free.csv", "free.csv.salt", "free.csv.voucher"])
-        expect("fetch prefers it to one that counts", trade.answer(BUYER, "fetch", sale["asset"], "-o", "a.csv")["grant"] == grant)
-
+        # It comes first, because it would continue the free licence.
         short = trade.offer(sale, term="1s")
         ending = trade.answer(BUYER, "buy", short, "-o", "short.csv", "--reference", "short")["order"]
 
@@ -258,6 +250,16 @@ def licence_kinds(bin_dir: str) -> None:
 
         wait_for("the licence ends", has_ended)
         trade.refused("GRANT_EXPIRED", BUYER, "fetch", ending, "-o", "ended.csv")
+
+        before = trade.balance(BUYER)
+        free = trade.offer(sale, free=True)
+        buy = ("buy", free, "-o", "free.csv", "--reference", "free")
+        trade.run(BUYER, *buy, "--max-price", "0.00:CNY", "--inspect")
+        grant = trade.answer(BUYER, *buy)["grant"]
+        expect("a free licence costs nothing", trade.balance(BUYER) == before)
+        expect("the salt is kept", files_named(trade, "free") == ["free.csv", "free.csv.salt", "free.csv.voucher"])
+        expect("fetch prefers it to one that counts", trade.answer(BUYER, "fetch", sale["asset"], "-o", "a.csv")["grant"] == grant)
+
         trade.run("secrecy-authority", "govern", "freeze", "--subject", f"asset/{sale['asset']}", "--reason", "a leak",
                   "--evidence", EVIDENCE, "--until", "+30m")
         for alias, what in ((BUYER, grant), ("platform-company", sale["asset"])):

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from cli_player import buy
 from line import Fault
 from network import Failure, expect, wait_for
-from trade_fixture import PRICE
+from trade_fixture import PRICE, SELLER
 
 
 @dataclass(frozen=True)
@@ -36,7 +36,7 @@ class Buy:
     anew: bool = False
     clock_seconds: int = 0
     by_command: tuple | None = None  # `sanquan buy` with these options takes the player's place
-    unless: str = ""  # the player that follows the story where the others refuse
+    unless: str = ""  # the player that leaves this step out
 
     def play(self, visit):
         if visit.player.name == self.unless:
@@ -97,6 +97,29 @@ class OrderIsLate:
             raise Failure("no order reached the ledger before its deadline")
         deadline = int(visit.orders()[-1]["delivery_deadline_ms"])
         wait_for("the order is late", lambda: visit.market.make_block() > deadline)
+
+
+@dataclass(frozen=True)
+class PrivateOffer:
+    """The seller offers this buyer the listing for less, at the price that the stories expect."""
+
+    def play(self, visit):
+        visit.market.trade.run(SELLER, "offer", visit.ware.listings[0], "--to", visit.player.id, "--price", "500.00:CNY")
+
+
+@dataclass(frozen=True)
+class CoveredFor:
+    """The buyer's latest licence ends this many days after its first order."""
+
+    days: int
+    unless: str = ""
+
+    def play(self, visit):
+        if visit.player.name == self.unless:
+            return
+        [grant] = visit.market.get(f"/v1/records?key=grant/{visit.orders()[-1]['usage_grant']}")["records"]
+        days = round((int(grant["record"]["valid_until_ms"]) - int(visit.orders()[0]["placed_ms"])) / 86_400_000)
+        expect(f"the buyer is covered for {self.days} days, not {days}", days == self.days)
 
 
 @dataclass(frozen=True)

@@ -1,7 +1,7 @@
 """The purchase stories. Every program that buys must end each step with the same answer and the same ledger."""
 
 from line import Fault
-from steps import Buy, DeleteFile, LicenceEnds, Line, OrderIsLate, OrderPlaced, Story
+from steps import Buy, CoveredFor, DeleteFile, LicenceEnds, Line, OrderIsLate, OrderPlaced, PrivateOffer, Story
 
 PAID = Buy("OK", "SETTLED", has_file=True)
 # A node takes a signed request from a clock that is up to a minute off.
@@ -25,6 +25,7 @@ STORIES = [
 
     Story("above_the_limit", [
         Buy("PRICE_ABOVE_LIMIT", max_price="499.99:CNY"), Buy("OK", "SETTLED", has_file=True, max_price="500.00:CNY")]),
+    Story("private_offer", [PrivateOffer(), PAID], price="600.00:CNY"),
     Story("too_little_money", [Buy("INSUFFICIENT_FUNDS")], price="60,000.00:CNY"),
 
     Story("late_and_anew", [  # each wish comes twice, and is granted once
@@ -35,6 +36,10 @@ STORIES = [
     Story("expired_and_anew", [
         Buy("OK", "SETTLED", has_file=True, listing=1), LicenceEnds(), DeleteFile(), Buy("GRANT_EXPIRED", "SETTLED", listing=1),
         Buy("OK", "SETTLED SETTLED", has_file=True, listing=1, anew=True)], second_term="1s"),
+
+    # A page has no references. It renews with a button of its own, which this table's wishes do not press.
+    Story("renewed_early", [
+        PAID, *[Buy("OK", "SETTLED SETTLED", has_file=True, anew=True, unless="console")] * 2, CoveredFor(180, unless="console")]),
 
     Story("relisted", [
         OrderPlaced(), Buy("OK", "SETTLED", has_file=True, listing=1), DeleteFile(), Buy("ALREADY_BOUGHT", "SETTLED", listing=1)],
