@@ -254,6 +254,7 @@ Status ListingChooser::take(const SaleListing& listing, const SaleListing& nodes
             sale_.way.on_sale = false;
         }
     }
+    sale_.series.is_read |= !listing.is_of_series;
     chosen.ended_change = listing.ended_change;
     chosen.is_waiting = listing.status == "COMPLIANCE_CHECK";
     if (chosen.is_waiting && !listing.replaces.empty()) {

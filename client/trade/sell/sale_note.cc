@@ -154,6 +154,7 @@ Status save_sale_note(const SellingParty& party, const Sale& sale) {
         member_text(earlier, "salt") != sale.choice("salt")) {
         return fail(Code::kIo, sale.name + ": another run has just salted it; run this again");
     }
+    const boost::json::object present = earlier;
     if (earlier.empty() && !sale.moved_from.empty()) {
         SANQUAN_TRY_ASSIGN(earlier, load_sale_note(moved_note));
     }
@@ -163,7 +164,10 @@ Status save_sale_note(const SellingParty& party, const Sale& sale) {
     if (sale.earlier_asset.empty()) {
         keep_pending_plans(earlier, sale, note);
     }
-    SANQUAN_TRY(replace_file(sale.note_file, boost::json::serialize(note) + '\n'));
+    // Each write is synced, and a large folder is sold in many runs that change few notes.
+    if (note != present) {
+        SANQUAN_TRY(replace_file(sale.note_file, boost::json::serialize(note) + '\n'));
+    }
     if (std::error_code ignored; !sale.moved_from.empty()) {
         std::filesystem::remove(moved_note, ignored);
     }

@@ -115,6 +115,7 @@ Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id) {
     SANQUAN_TRY(from_json(member_object(answer, "about.plan"), plan));
     listing.replaces = plan.replaces();
     listing.successor = member_text(answer, "about.successor");
+    listing.is_of_series = member_object(answer, "about").contains("series");
     plan.clear_replaces();
     if (plan.ByteSizeLong() > 0) {
         *listing.terms.mutable_plan() = std::move(plan);

@@ -29,6 +29,7 @@ struct SaleListing {
     std::string sealed;         // OK, or the code that refuses a sealed order
     std::string replaces = {};  // it is left out of `terms`, so that equal terms compare equal
     std::string successor = {};
+    bool is_of_series = false;  // its asset is live data, or has editions on record
     std::optional<EndedChange> ended_change = {};
 };
 

@@ -5,11 +5,14 @@
 #include <chrono>
 #include <cstdint>
 #include <iterator>
+#include <span>
+#include <vector>
 
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
+#include "client/support/quota_trial.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 #include "client/trade/sell/api_sale.h"
@@ -94,8 +97,42 @@ void note_signed(const std::string& step, const std::string& subject, Sale& sale
 
 }  // namespace
 
+// One trial judges hundreds of registrations. Any result but a plain one is left to find_asset, and the quotas to foresee_quotas.
+void Selling::find_new_files(const std::vector<Sale*>& sales) {
+    new_files_.clear();
+    std::vector<const Sale*> unknown;
+    std::ranges::copy_if(sales, std::back_inserter(unknown),
+                         [](const Sale* sale) { return sale->file.asset.empty(); });
+    for (std::span left(unknown); left.size() > 1;) {
+        Trial trial;
+        for (const Sale* sale : left) {
+            wire::Operation operation;
+            *operation.mutable_register_asset() = sale->registration;
+            if (!trial.add(operation)) {
+                break;
+            }
+        }
+        const auto answer = ledger_.post(kDryRunTarget, trial.request(party_.id));
+        const auto results = member_objects(answer.value_or(json::object()), "receipt.results");
+        if (results.empty() || results.size() > trial.size()) {
+            return;
+        }
+        for (std::size_t at = 0; at < results.size(); ++at) {
+            const Code code = result_code(results[at]);
+            if ((code == Code::kOk || quota_conflict(code, "register")) &&
+                result_fact(results[at], "same_content_as").empty()) {
+                new_files_.insert(left[at]);
+            }
+        }
+        left = left.subspan(trial.size());
+    }
+}
+
 // The ledger registers a catalogue's identifier once, so a trial registration finds the asset without any local state.
 Status Selling::find_asset(Sale& sale) {
+    if (new_files_.erase(&sale) > 0) {
+        return {};
+    }
     const json::object trial{
         {"sender", party_.id},
         {"operations", json::array{json::object{{"register_asset", to_json(sale.registration)}}}}};
@@ -241,11 +278,16 @@ Status Selling::look_at(Sale& sale) {
 Status Selling::look(std::vector<Sale>& sales, bool (*is_finished)(const Sale&)) {
     Progress progress(session_, session_.say("asking the ledger", "正在查询账本"));
     market_.expect_many_assets(!sales.empty() && sales.front().name != sales.back().name);
+    std::vector<Sale*> open;
     for (Sale& sale : sales) {
         if (!sale.failure && (is_finished == nullptr || !is_finished(sale))) {
-            progress.update(visible(sale.name));
-            SANQUAN_TRY(note_failure(sale, look_at(sale)));
+            open.push_back(&sale);
         }
+    }
+    find_new_files(open);
+    for (Sale* sale : open) {
+        progress.update(visible(sale->name));
+        SANQUAN_TRY(note_failure(*sale, look_at(*sale)));
     }
     return {};
 }

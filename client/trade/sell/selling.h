@@ -27,6 +27,7 @@ class Selling {
     Status advance(std::vector<Sale>& sales);
 
   private:
+    void find_new_files(const std::vector<Sale*>& sales);
     Status find_asset(Sale& sale);
     Result<boost::json::object> load_steps(const Sale& sale, const SaleTerms& terms);
     Status read_listing(Sale& sale);
@@ -46,6 +47,7 @@ class Selling {
     TimeSource& time_;
     SellerMarket market_{ledger_};
     bool has_sent_ = false;
+    std::set<const Sale*> new_files_;   // found to be unregistered, for one look
     std::set<const Sale*> sent_alone_;  // their batch was refused, and each of them may be too
     std::set<std::pair<const Sale*, Code>> overtaken_;  // each may happen once
 };
