@@ -14,6 +14,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              publish_and_serve corrected_file
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
+             edition_desk batch_quotas market_year
              sell sell_series sell_variations sell_many busy_node sm_trade sm_features
              wrong_tables late_address
              vote_key_in_token tls_key_in_token vote_key_behind_program
@@ -33,12 +34,13 @@ foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_em
              vote_key_in_token tls_key_in_token publish_and_serve corrected_file
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
+             edition_desk batch_quotas market_year
              open_trades_upgrade sell sell_series sell_variations sell_many sm_trade sm_features whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              wrong_tables late_address slow_clock early_transaction http_standards second_address renewal node_down service_down)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1 COST 0)
 endforeach()
-set_tests_properties(e2e_guarantees e2e_policy PROPERTIES TIMEOUT 480 COST 2000)
+set_tests_properties(e2e_guarantees e2e_policy e2e_market_year PROPERTIES TIMEOUT 480 COST 2000)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only e2e_second_address PROPERTIES SKIP_RETURN_CODE 77)
 if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
@@ -46,11 +48,11 @@ if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
            COMMAND ${CMAKE_COMMAND} -E env PYTHONPYCACHEPREFIX=${PROJECT_BINARY_DIR}/pycache python3
                    ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} zeroed_everywhere)
   set_tests_properties(e2e_zeroed_everywhere PROPERTIES LABELS e2e TIMEOUT 900 PROCESSORS 2)
-  set_tests_properties(e2e_sealed_kills e2e_kill_loop e2e_killed_calls e2e_power_cut e2e_idle e2e_sm_features PROPERTIES TIMEOUT 1800)
+  set_tests_properties(e2e_sealed_kills e2e_kill_loop e2e_killed_calls e2e_power_cut e2e_idle e2e_sm_features e2e_market_year PROPERTIES TIMEOUT 1800)
 endif()
 
 # ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
-set(everyday sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve serve_delivers publish_and_serve agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
+set(everyday sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve edition_desk serve_delivers publish_and_serve agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
              catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
              restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
 list(TRANSFORM everyday PREPEND e2e_)
