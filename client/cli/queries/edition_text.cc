@@ -76,7 +76,7 @@ std::string stop_words(const Context& context, const json::object& stop) {
 
 std::string frequency_text(const Context& context, const std::string& period) {
     static const WordList kSpellings("periods");
-    std::istringstream words{std::string(kSpellings.find(period.empty() ? "-" : period))};
+    std::istringstream words{std::string(kSpellings.find(period))};
     for (std::string word; words >> word;) {
         const bool is_chinese = static_cast<unsigned char>(word.front()) >= 0x80;
         if (is_chinese == context.chinese) {
@@ -148,7 +148,9 @@ std::string edition_state_text(const Context& context, const json::object& editi
     if (status == "EDITION_STOPPED") {
         text = stop_words(context, member_object(edition, "stop"));
     } else if (status == "EDITION_WAITING") {
-        text = context.say("waits for an office", "待审查");
+        text = member_number(edition, "replaced_by") == 0
+                   ? context.say("waits for an office", "待审查")
+                   : context.say("never published", "未曾发布");
     } else if (!state.empty() && state != "OK") {
         text = visible(state);
     }
