@@ -156,12 +156,16 @@ wire::EditionRecord EditionLog::add(const Bytes& content, const wire::EditionNot
 
 wire::EditionRecord EditionLog::add_processed(const Bytes& content, const wire::EditionNote& note) {
     // The reviews will be of the new content, so an earlier output that still waits for them never appears.
-    auto& waiting = *series_.mutable_waiting();
-    const auto is_processed = [&](std::uint32_t number) {
-        return find_edition(overlay_, code_, number)->awaits().empty();
-    };
-    waiting.erase(std::remove_if(waiting.begin(), waiting.end(), is_processed), waiting.end());
     wire::EditionRecord edition = next_edition(content, note);
+    const auto waiting = series_.waiting();  // a copy, because write() changes the list
+    for (const std::uint32_t number : waiting) {
+        wire::EditionRecord earlier = *find_edition(overlay_, code_, number);
+        if (earlier.awaits().empty()) {
+            earlier.set_replaced_by(edition.number());
+            earlier.set_replaced_ms(context_.time.value);
+            write(earlier);
+        }
+    }
     link(edition, /*is_held=*/false);  // the gate itself sells nothing before those reviews
     write(edition);
     return edition;

@@ -44,15 +44,12 @@ std::uint64_t editions_end(const ReadView& view, const wire::OrderRecord& order)
                                     : std::min(grant->valid_until_ms(), grant->revoked_ms());
 }
 
-// A renewal leaves no gap for the time that the licence before it has gained. It does not make up for one that was refunded.
+// A renewal leaves no gap, whether the licence before it has gained time or was refunded. Its buyer could not fill one,
+// because every further renewal goes to the end of the holding.
 std::uint64_t editions_begin(const ReadView& view, const wire::OrderRecord& order) {
     const auto place = holding_record(view, order.id());
-    if (place->renews().empty()) {
-        return order.placed_ms();
-    }
-    const std::string earlier = peek_order(view, place->renews()).record->usage_grant();
-    const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(earlier));
-    return grant->revoked_ms() == 0 ? grant->valid_until_ms() : place->begins_ms();
+    return place->renews().empty() ? order.placed_ms()
+                                   : editions_end(view, *peek_order(view, place->renews()).record);
 }
 
 }  // namespace

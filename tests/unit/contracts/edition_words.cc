@@ -1,5 +1,6 @@
 // The words of the tables about editions, subscriptions and holdings.
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -18,6 +19,12 @@ namespace sanquan::contracts::testing {
 namespace {
 
 using Arguments = std::vector<std::string>;
+
+// ASSET NUMBER
+std::optional<wire::EditionRecord> edition_named(const World& world, const Arguments& arguments) {
+    return find_edition(world.state(), arguments.at(0),
+                        static_cast<std::uint32_t>(std::stoul(arguments.at(1))));
+}
 
 // ORDER: "1,2,4", the editions that its licence includes.
 std::string editions_of_order(const World& world, const Arguments& arguments) {
@@ -63,11 +70,13 @@ Vocabulary edition_words() {
     words.questions["holding"] = end_of_holding;
     // ASSET NUMBER: whether anybody may be served this edition.
     words.questions["edition"] = [](const World& world, const Arguments& arguments) {
-        const auto edition = find_edition(world.state(), arguments.at(0),
-                                          static_cast<std::uint32_t>(std::stoul(arguments.at(1))));
+        const auto edition = edition_named(world, arguments);
         return edition ? std::string(
                              text(decide_edition(world.state(), world.context().block(), *edition)))
                        : "none";
+    };
+    words.questions["replaced_by"] = [](const World& world, const Arguments& arguments) {
+        return std::to_string(edition_named(world, arguments)->replaced_by());
     };
     words.questions["on_sale"] = [](const World& world, const Arguments& arguments) {
         return std::to_string(newest_on_sale(world.state(), arguments.at(0)));

@@ -13,7 +13,7 @@ const badges = computed(() => {
   const { status, replaces, replaced_by: later, late, stop } = edition;
   const isAppealed = Number(stop?.appealed_ms) > 0 && !stop?.upheld_by;
   const all: [unknown, string, string][] = [
-    [status === 'EDITION_WAITING', t('待审查', 'Waits for an office'), 'warn'],
+    [status === 'EDITION_WAITING' && !later, t('待审查', 'Waits for an office'), 'warn'],
     [status === 'EDITION_STOPPED', t('已叫停', 'Stopped'), 'bad'],
     [isAppealed, t('申诉中', 'Under appeal'), 'warn'],
     [stop?.upheld_by, t('申诉被驳回', 'Appeal refused'), 'bad'],
