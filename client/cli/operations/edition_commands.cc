@@ -14,6 +14,7 @@
 #include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "ledger/codec/edition.pb.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {
@@ -105,6 +106,15 @@ Status send_edition_change(Context& context, const EditionChangeFlags& flags,
             return {};
         }
         std::cerr << page;
+    }
+    if (change == wire::WITHDRAW_EDITION && !context.json) {
+        std::cerr << context.say(
+            "Present customers can still download it. If nobody may have this file, stop `sanquan "
+            "serve` at once, and ask the sector's authority to run:\n  sanquan edition stop {0} "
+            "{1} --reason REASON\n",
+            "现有客户仍可下载该版次。如该文件不得提供给任何人，请立即停止 `sanquan serve`，"
+            "并请行业主管部门运行：\n  sanquan edition stop {0} {1} --reason REASON\n",
+            visible(flags.asset), flags.number);
     }
     wire::Operation operation;
     wire::ChangeEdition& changed = *operation.mutable_change_edition();

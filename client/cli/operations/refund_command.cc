@@ -136,9 +136,11 @@ void add_refund_command(Subcommand& app, Context& context) {
                         "sanquan refund ORDER --money 20.00:CNY --reason 'a day was missing' --as "
                         "platform-company");
     command->add_note(
-        "The money comes from your own balance. Another payee bears its part only if it signs too "
+        "The money comes from your own balance, and then from your part of the order's "
+        "deposit.\nAnother payee bears its part only if it signs too "
         "(--also).\nThe licence runs on. Repeating the command does not refund twice.\n",
-        "退款从本方余额支付；其他收款方仅在共同签名（--also）时分担其份额。\n"
+        "退款从本方余额支付，不足部分从该订单预付款中本方应得的份额支付。\n其他收款方仅在共同签名（"
+        "--also）时分担其份额。\n"
         "许可继续有效。重复执行同一命令不会重复退款。\n");
     command->add_options({
         {"order", &flags->order, "Order id", "订单编号", mandatory()},

@@ -17,6 +17,7 @@
 #include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/reader.h"
+#include "client/support/shell_word.h"
 #include "client/support/write_file.h"
 #include "client/trade/voucher.h"
 #include "ledger/codec/block.pb.h"
@@ -41,7 +42,7 @@ struct ProveFlags {
 
 // Says what was written and how a stranger checks it.
 Status tell(Context& context, const std::string& file, std::size_t bytes,
-            const std::string& what_to_verify, const VerifiedTrade* trade = nullptr,
+            std::string_view files_within = "", const VerifiedTrade* trade = nullptr,
             const wire::EditionRecord* edition = nullptr) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     json::object object{{"file", file}, {"bytes", bytes}};
@@ -58,8 +59,8 @@ Status tell(Context& context, const std::string& file, std::size_t bytes,
          sentence +
              context.say("{0}  {1} bytes\nAnyone can check it offline:\n",
                          "{0}  {1} 字节\n任何人可离线验证：\n", file, bytes) +
-             fmt::format("  sanquan verify {} --genesis-digest {}\n", what_to_verify,
-                         profile->chain.id.hex()));
+             fmt::format("  sanquan verify {}{} --genesis-digest {}\n", shell_word(file),
+                         files_within, profile->chain.id.hex()));
     return {};
 }
 
@@ -117,7 +118,7 @@ Status prove(Context& context, const ProveFlags& flags, const std::string& targe
         flags.html ? make_cover_sheet(context, gather_enclosures(context, subject, fetch_record))
                    : subject.voucher;
     SANQUAN_TRY(replace_file(flags.out, file));
-    return tell(context, flags.out, file.size(), flags.out);
+    return tell(context, flags.out, file.size());
 }
 
 Status prove_trade(Context& context, const ProveFlags& flags) {
@@ -138,7 +139,7 @@ Status prove_trade(Context& context, const ProveFlags& flags) {
     const Bytes file =
         flags.html ? make_cover_sheet(context, proven.trade, proven.file) : proven.file;
     SANQUAN_TRY(replace_file(flags.out, file));
-    return tell(context, flags.out, file.size(), flags.out, &proven.trade);
+    return tell(context, flags.out, file.size(), "", &proven.trade);
 }
 
 Status prove_edition(Context& context, const ProveFlags& flags, const EditionWish& wish) {
@@ -147,7 +148,7 @@ Status prove_edition(Context& context, const ProveFlags& flags, const EditionWis
     SANQUAN_TRY_ASSIGN(const ProvenEdition proven,
                        fetch_edition_voucher(context, ledger, profile->chain.id, wish));
     SANQUAN_TRY(replace_file(flags.out, proven.file));
-    return tell(context, flags.out, proven.file.size(), flags.out, &proven.verified.trade,
+    return tell(context, flags.out, proven.file.size(), "", &proven.verified.trade,
                 &proven.verified.edition);
 }
 
@@ -157,7 +158,7 @@ Status prove_trust(Context& context, const ProveFlags& flags) {
     SANQUAN_TRY_ASSIGN(const Bytes file, ledger.get_file("/v1/proofs/trust"));
     SANQUAN_TRY(verify_trust(profile->chain.id, file));
     SANQUAN_TRY(replace_file(flags.out, file));
-    return tell(context, flags.out, file.size(), flags.out);
+    return tell(context, flags.out, file.size());
 }
 
 // The height before the head: the newest whose state can be proven.
@@ -203,7 +204,7 @@ Status prove_all_rights(Context& context, const ProveFlags& flags) {
         "the asset. For a complete proof about one holder: sanquan prove rights ASSET HOLDER\n",
         "每个文件证明一条记录，但不能证明节点已列出该资产的全部记录。如需单个持有方的完整证明，请用"
         "：sanquan prove rights ASSET HOLDER\n");
-    return tell(context, flags.out, bytes, flags.out + "/*.voucher");
+    return tell(context, flags.out, bytes, "/*.voucher");
 }
 
 // The signature of an audit node, by its key in the profile, added to a checkpoint of which `fact` was verified.
@@ -264,7 +265,8 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
          context.say("{0}  audit signatures: {1}\nKeep this anchor; from now on:\n",
                      "{0}  审计签名：{1}\n请保存该锚点；此后可用：\n", flags.out,
                      fact.audits.size()) +
-             fmt::format("  sanquan verify FILE --anchor {} --checkpoint {}\n", anchor, flags.out));
+             fmt::format("  sanquan verify FILE --anchor {} --checkpoint {}\n", anchor,
+                         shell_word(flags.out)));
     return {};
 }
 

@@ -165,6 +165,12 @@ std::string repeat_text(const Context& context, const PublishFlags& flags,
         said += context.say("If the same bytes are the data of another day, give its --date.\n",
                             "如相同内容确为另一天的数据，请用 --date 指定日期。\n");
     }
+    if (const std::uint64_t last = member_number(done.series, "editions");
+        !member_is_true(done.series, "live") && last > member_number(done.edition, "number")) {
+        said +=
+            context.say("Edition {0} came later. To go back to this file, add --replaces {0}.\n",
+                        "此后已有第 {0} 版。如需改回此文件，请加上 --replaces {0}。\n", last);
+    }
     return said;
 }
 

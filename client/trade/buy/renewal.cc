@@ -44,7 +44,9 @@ Result<RenewalOrder> find_renewal_order(Buyer& buyer, const Holding& holding,
         return RenewalOrder{options.reference, std::move(order)};
     }
     SANQUAN_TRY_ASSIGN(const RenewalOrder next, find_renewal(buyer, latest.id()));
-    if (!next.order.empty() || options.is_due) {
+    const bool is_other_plan =
+        !options.plan.empty() && options.plan != bought.id && options.plan != bought.plan.name();
+    if (!next.order.empty() || options.is_due || is_other_plan) {
         return next;
     }
     SANQUAN_TRY_ASSIGN(const RenewalOrder unused,

@@ -57,6 +57,16 @@ TEST_CASE_METHOD(Renewing,
     CHECK(last_order() == "renew-O-1-2 L-1 500 renews:");
 }
 
+TEST_CASE_METHOD(Renewing, "renewal: another plan is no repeat of an unused renewal") {
+    plans["L-3"] = {5'000, 365, "year"};
+    REQUIRE(buy() == "OK");
+    CHECK(renew_once() == "OK");
+    wish.plan = "year";
+    CHECK(renew_once() == "OK");
+    CHECK(renew_once() == "OK");
+    CHECK(last_order() == "renew-O-2 L-3 5000 renews:O-2");
+}
+
 TEST_CASE_METHOD(Renewing, "renewal: worse terms need the buyer's word") {
     REQUIRE(buy() == "OK");
     plans["L-1"].successor = "L-2";
