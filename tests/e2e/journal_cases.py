@@ -111,6 +111,14 @@ def check_same_bytes(network, read):
     for table in tables:
         table.write_bytes(bytes(64) + table.read_bytes()[64:])
     network.start([damaged])
+
+    def is_repaired():
+        try:
+            return read.rows("/v1/journal?kind=trade", node=damaged) and read.file(f"{target}&limit=9", node=damaged)
+        except (OSError, http.client.HTTPException):
+            return False  # if its background check finds the damage first, the node closes its ports for the repair
+
+    wait_for(f"{damaged.name} has repaired its index", is_repaired, 60)
     for node in network.nodes:
         expect(f"{node.name} finds the trades", len(read.rows("/v1/journal?kind=trade", node=node)) == 3)
         expect(f"{node.name} gives the same bytes", read.file(f"{target}&limit=9", node=node) == whole)
