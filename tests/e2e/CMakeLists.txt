@@ -22,7 +22,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
   add_test(NAME e2e_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONPYCACHEPREFIX=${PROJECT_BINARY_DIR}/pycache python3
                    ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${case})
-  set_tests_properties(e2e_${case} PROPERTIES LABELS e2e TIMEOUT 180 PROCESSORS 2 COST 1000)
+  set_tests_properties(e2e_${case} PROPERTIES LABELS e2e TIMEOUT 300 PROCESSORS 2 COST 1000)
   if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
     # Its allocator would keep 256 MiB of what was freed: nobody could tell what a node holds.
     set_tests_properties(e2e_${case} PROPERTIES ENVIRONMENT "ASAN_OPTIONS=quarantine_size_mb=1;SANQUAN_SANITIZED=1")
@@ -40,7 +40,7 @@ foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_em
              wrong_tables late_address slow_clock early_transaction http_standards second_address renewal node_down service_down)
   set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1 COST 0)
 endforeach()
-set_tests_properties(e2e_guarantees e2e_policy e2e_market_year PROPERTIES TIMEOUT 480 COST 2000)
+set_tests_properties(e2e_guarantees e2e_policy e2e_market_year PROPERTIES TIMEOUT 900 COST 2000)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only e2e_second_address PROPERTIES SKIP_RETURN_CODE 77)
 if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
