@@ -45,7 +45,7 @@ struct AccessTerms {
     std::string order;
     std::string grant;
     Bytes fingerprint;
-    std::uint32_t edition = 0;  // that has this fingerprint; 0 if the asset has no editions on record
+    std::uint32_t edition = 0;  // that has this fingerprint; 0 if none is on record
     bool must_deliver = false;  // the order is funded, and its delivery is not recorded yet
     bool is_metered = false;    // each download spends a use
     bool is_paid_by_use = false;

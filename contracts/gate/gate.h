@@ -52,7 +52,7 @@ enum class Reason : std::uint8_t {
     kSellerFrozen,
     kListingBarred,  // frozen or revoked
     kAssetStopped,   // frozen, suspended, objected to, cancelled or without a certificate
-    kVerdict,        // core data, a negative review or a stopped edition, also of a source or of the same content
+    kVerdict,  // core data, a negative review or a stopped edition, also of a source or of the same content
     kSourceStopped,  // frozen, suspended, objected to or cancelled by an office
     kSourceEnded,    // the source, its grant or the franchise of that grant
     kNotCleared,     // a grading, stage, review or officer is missing

@@ -22,7 +22,8 @@ struct HeldLicence {
     std::string order;  // empty, like the listing, for a licence that the owners gave directly
     std::string listing;
     std::uint64_t from_ms = 0;
-    std::uint64_t until_ms = 0;  // with the time that it has gained; at most the moment of a revocation
+    // With the time that it has gained, but at most the moment of a revocation.
+    std::uint64_t until_ms = 0;
     std::optional<std::uint64_t> uses_left;  // of a package or a counted licence
 };
 
@@ -30,8 +31,8 @@ struct Holding {
     std::vector<HeldLicence> licences;       // oldest first, those that have ended too
     std::uint64_t until_ms = 0;              // when the last of them ends
     std::optional<std::uint64_t> uses_left;  // of those that run, if all of them count uses
-    std::string renews;                      // the order that a renewal would continue; empty if there is none
-    std::string listing;                     // that order's listing, or its successor
+    std::string renews;   // the order that a renewal would continue; empty if there is none
+    std::string listing;  // that order's listing, or its successor
 };
 
 Holding holding_of(const ReadView& view, const Context& context, std::string_view asset,

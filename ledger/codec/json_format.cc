@@ -29,10 +29,8 @@ constexpr std::int64_t kExactIntegerMax = std::int64_t{1} << 53U;
 
 // Released clients read listings, drafts and prepared steps strictly, so later fields of operations appear only when set.
 constexpr std::string_view kShownOnlyWhenSet[] = {
-    "sanquan.wire.AppealObjection.product",
-    "sanquan.wire.CreateListing.sealed_only",
-    "sanquan.wire.GrantRight.per_calls",
-    "sanquan.wire.PlaceOrder.renews",
+    "sanquan.wire.AppealObjection.product", "sanquan.wire.CreateListing.sealed_only",
+    "sanquan.wire.GrantRight.per_calls",    "sanquan.wire.PlaceOrder.renews",
     "sanquan.wire.RevokeRight.evidence",
 };
 

@@ -121,7 +121,7 @@ Status run_renew(Context& context, RenewFlags& flags, trade::Buyer& buyer) {
     flags.is_asked = !flags.yes && can_ask(context);
     SANQUAN_TRY_ASSIGN(const trade::Holding before, load_renewable(context, buyer, flags));
     SANQUAN_TRY_ASSIGN(const trade::Renewal renewal, trade::plan_renewal(buyer, before, flags));
-    PurchaseFlags purchase{flags, renewal.purchase,
+    PurchaseFlags purchase{static_cast<const FileFlags&>(flags), renewal.purchase,
                            context.say("To renew after all, run this command again.",
                                        "如仍需续订，请再次运行本命令。")};
     const auto dialogue = make_purchase_dialogue(context, purchase);

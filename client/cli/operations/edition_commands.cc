@@ -13,8 +13,8 @@
 #include "client/support/aliases.h"
 #include "client/support/answer.h"
 #include "client/support/reader.h"
-#include "ledger/codec/edition.pb.h"
 #include "client/support/visible.h"
+#include "ledger/codec/edition.pb.h"
 
 namespace sanquan::cli {
 namespace {

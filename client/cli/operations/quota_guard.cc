@@ -138,7 +138,7 @@ std::optional<Error> QuotaGuard::hold(const client::SubmitTask& task) {
     if (first == results.end() || (!is_all_refused && body.mode() != wire::ATOMIC)) {
         return std::nullopt;
     }
-    const Error refusal =
+    Error refusal =
         fail(refusing_quota(*first).value_or(Code::kDailyQuota),
              context_.say("not sent. {0}", "未发送。{0}", quota_advice(context_, *first)))
             .value();

@@ -38,7 +38,7 @@ class Follower {
 
     Status run() {
         while (true) {
-            const Status passed = pass(renew_if_due());
+            Status passed = pass(renew_if_due());
             if (!passed && has_ended_) {
                 return passed;
             }
@@ -78,7 +78,7 @@ class Follower {
         }
         SANQUAN_TRY(check_undisturbed(holding));
         RenewalOptions wish;
-        static_cast<ReceiveOptions&>(wish) = options_;
+        static_cast<ReceiveOptions&>(wish) = static_cast<const ReceiveOptions&>(options_);
         wish.max_price = options_.renew_up_to;
         wish.purpose = options_.purpose;
         wish.is_due = true;

@@ -33,7 +33,7 @@ class Purchase {
           report_(report),
           order_(report.order),
           offer_(report.offer),
-          target_(options) {}
+          target_(static_cast<const ReceiveOptions&>(options)) {}
 
     Status run() {
         SANQUAN_TRY_ASSIGN(order_, options_.names_order() ? load_named_order() : obtain_order());

@@ -43,7 +43,7 @@ Result<RenewalOrder> find_renewal_order(Buyer& buyer, const Holding& holding,
         SANQUAN_TRY_ASSIGN(std::string order, find_order(buyer, options.reference));
         return RenewalOrder{options.reference, std::move(order)};
     }
-    SANQUAN_TRY_ASSIGN(const RenewalOrder next, find_renewal(buyer, latest.id()));
+    SANQUAN_TRY_ASSIGN(RenewalOrder next, find_renewal(buyer, latest.id()));
     const bool is_other_plan =
         !options.plan.empty() && options.plan != bought.id && options.plan != bought.plan.name();
     if (!next.order.empty() || options.is_due || is_other_plan) {

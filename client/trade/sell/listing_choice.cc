@@ -195,7 +195,7 @@ Result<std::optional<SaleListing>> ListingChooser::load_usual(
         (nodes && is_own(sale_, *nodes) && nodes->id == sale_.way.last_listing)) {
         return nodes;
     }
-    SANQUAN_TRY_ASSIGN(const auto own, listings_.load_own());
+    SANQUAN_TRY_ASSIGN(auto own, listings_.load_own());
     if (own) {
         sale_.chosen.new_reference = own_stem(sale_.file.asset) + own->id;
     }

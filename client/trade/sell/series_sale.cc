@@ -36,7 +36,7 @@ constexpr auto kIrregularWords =
     std::to_array<std::string_view>({"IRREGULAR", "AS-NEEDED", "不定期", "不定时", "按需"});
 
 std::string frequency_in(const std::string& text) {
-    const std::string period = imports::forms::usual_period(text).value_or("");
+    std::string period = imports::forms::usual_period(text).value_or("");
     if (!period.empty() || std::ranges::count(kIrregularWords, imports::upper_cell(text)) == 0) {
         return period;
     }
