@@ -86,6 +86,7 @@ TEST_CASE_METHOD(ShelfFixture, "a copy that fails leaves nothing behind", "[serv
 
 TEST_CASE_METHOD(ShelfFixture, "an old edition is found among many listed files", "[serve]") {
     std::vector<ServedFile> files;
+    files.reserve(30);
     for (int day = 0; day < 30; ++day) {
         files.push_back({.asset = "A-1", .path = write(std::to_string(day), std::to_string(day))});
     }
