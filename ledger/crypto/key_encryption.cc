@@ -5,7 +5,9 @@
 #include <openssl/pkcs12.h>
 
 #include <cstdint>
+#include <cstdlib>
 #include <memory>
+#include <string_view>
 
 #include "ledger/base/assert.h"
 #include "ledger/crypto/random.h"
@@ -15,6 +17,7 @@ namespace sanquan {
 namespace {
 
 constexpr int kIterations = 100'000;
+constexpr int kTestIterations = 1'000;
 constexpr std::int64_t kIterationsMax = 2'000'000;
 constexpr int kSaltBytes = 16;
 constexpr int kCbcBlockBytes = 16;
@@ -84,13 +87,20 @@ SecretBytes apply_own_scheme(const KeyScheme& scheme, ByteView passphrase,
     return output;
 }
 
+// Every command opens a key, and without SHA instructions that is most of what a test's command costs.
+// SECURITY: such a file is only as safe as its passphrase is random, so nothing but this explicit request makes one.
+int iterations_of_new_file() {
+    const char* const wish = std::getenv("SANQUAN_TEST_KEYS");
+    return wish != nullptr && std::string_view(wish) == "1" ? kTestIterations : kIterations;
+}
+
 }  // namespace
 
 X509SigPtr encrypt_key(const PKCS8_PRIV_KEY_INFO& key, ByteView passphrase) {
     Bytes salt = random_bytes(kSaltBytes);
     const std::unique_ptr<X509_ALGOR, OpensslDeleter<X509_ALGOR_free>> algorithm(
-        PKCS5_pbe2_set_iv(EVP_aes_256_cbc(), kIterations, octets_of(salt.data()), kSaltBytes,
-                          nullptr, NID_hmacWithSHA256));  // with a random vector
+        PKCS5_pbe2_set_iv(EVP_aes_256_cbc(), iterations_of_new_file(), octets_of(salt.data()),
+                          kSaltBytes, nullptr, NID_hmacWithSHA256));  // with a random vector
     const int size = i2d_PKCS8_PRIV_KEY_INFO(&key, nullptr);
     X509SigPtr encrypted(X509_SIG_new());
     SANQUAN_ASSERT(algorithm && size > 0 && encrypted);

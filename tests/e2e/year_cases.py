@@ -8,9 +8,7 @@ SANQUAN_YEAR_SEED plays another year, and SANQUAN_LONG several.
 from __future__ import annotations
 
 import os
-import pathlib
 import random
-import subprocess
 from collections.abc import Callable
 
 from fast_clock import HOUR, fast_clock
@@ -31,14 +29,6 @@ EXPECTED_ADVICE = {"approve", "holding-ends", "trial-ends", "private-offer", "pu
                    "appeal-edition", "decide-edition", "listing-replaced", "listing-ends", "corrected", "refusal"}
 
 
-def hasten_keys(folder: pathlib.Path) -> None:
-    """Deriving a key file's key is much of what a command costs, and the year has hundreds of commands."""
-    for file in folder.glob("*.pem"):
-        secret = "pass:" + (folder / "passphrase").read_text().strip()
-        file.write_bytes(subprocess.check_output(
-            ["openssl", "pkcs8", "-topk8", "-v2", "aes-256-cbc", "-iter", "1", "-in", file, "-passin", secret, "-passout", secret]))
-
-
 class Year:
     def __init__(self, trade: Trade, seed: int) -> None:
         self.trade, self.market, self.dice = trade, Market(trade), random.Random(seed)
@@ -50,8 +40,6 @@ class Year:
         for buyer in BUYERS[1:]:
             trade.join(buyer)
             trade.run(BANK, "org", "issue-money", "--to", buyer, "--money", money(FUNDS), "--reference", buyer)
-        for player in (*SELLERS, *BUYERS, BANK, EXCHANGE, SECRECY, LEADER):
-            hasten_keys(trade.home(player) / "keys")
         for seller in SELLERS:
             product = Product(seller, plans={"short": Plan("short", 120, 30_000 + self.dice.randrange(100))})
             product.add(0, market.write(product))

@@ -2,13 +2,16 @@
 // directory.
 #include "ledger/crypto/key_store.h"
 
+#include <openssl/evp.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <sstream>
 
+#include "ledger/crypto/openssl_ptr.h"
 #include "ledger/crypto/random.h"
 #include "tests/support/catch.h"
 
@@ -91,6 +94,27 @@ TEST_CASE("what may not be loaded is refused with its reason", "[crypto][key_sto
     const SecretBytes plain = SigningKey::generate().plain_pem();
     write_private(directory.file("plain"), std::string(plain.view()));
     CHECK(load_key(directory.file("plain"), passphrase()).error().code == Code::kKeyInvalid);
+}
+
+TEST_CASE("a key file has 100,000 rounds unless a test asks for fewer", "[crypto][key_store]") {
+    const PrivateDirectory directory;
+    REQUIRE(create_passphrase_file(directory.file("passphrase")));
+    const auto passphrase = load_passphrase(directory.file("passphrase"));
+    const auto head_of_file = [&](const std::string& wish) {
+        ::setenv("SANQUAN_TEST_KEYS", wish.c_str(), 1);
+        const std::string path = directory.file("key" + wish);
+        REQUIRE(save_key(path, SigningKey::generate(KeyAlgorithm::kEd25519), *passphrase));
+        std::string lines = content_of(path);
+        lines.erase(0, lines.find('\n'));
+        std::erase(lines, '\n');
+        Bytes der(96, '\0');
+        REQUIRE(EVP_DecodeBlock(octets_of(der.data()), as_octets(lines), 128) == 96);
+        return to_hex(der);
+    };
+    // The number as DER, and the start of the sequence that follows it.
+    CHECK(head_of_file("1").find("020203e8300c") != std::string::npos);
+    CHECK(head_of_file("0").find("02030186a0300c") != std::string::npos);
+    CHECK(head_of_file("").find("02030186a0300c") != std::string::npos);
 }
 
 TEST_CASE("plain PEM is for the TLS library", "[crypto][key_store]") {
