@@ -1,1 +1,2 @@
-sanquan_test(unit_http SOURCES http_test.cc DEPENDS sanquan_http Threads::Threads LABELS "unit;threads")
+file(GLOB tests CONFIGURE_DEPENDS *_test.cc)
+sanquan_test(unit_http SOURCES ${tests} DEPENDS sanquan_http Threads::Threads LABELS "unit;threads")

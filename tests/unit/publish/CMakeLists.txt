@@ -1,2 +1,3 @@
-sanquan_test(unit_publish SOURCES kept_editions_test.cc publish_test.cc
+file(GLOB tests CONFIGURE_DEPENDS *_test.cc)
+sanquan_test(unit_publish SOURCES ${tests}
              DEPENDS sanquan_trade sanquan_sample_genesis LABELS "unit;threads")
