@@ -11,7 +11,8 @@
 namespace sanquan::node {
 namespace {
 
-constexpr auto kSearchWait = std::chrono::seconds(1);
+// The first search after a start builds the table, which takes seconds on a busy machine. Many programs do not ask twice.
+constexpr auto kSearchWait = std::chrono::seconds(8);
 // BOUND: only one request waits long, so that a rebuild leaves a gateway thread to those who submit.
 constexpr auto kCrowdedSearchWait = std::chrono::milliseconds(20);
 constexpr auto kFollowPause = std::chrono::seconds(1);
