@@ -191,7 +191,8 @@ Result<std::map<std::string, std::uint64_t>> list_tables(const std::string& data
         }
         if (word == "AddFile:") {
             tables[name] = bytes;
-        } else if (word == "RemoveFile:") {
+        } else if (word == "RemoveFile:" ||
+                   word == "DeleteFile:") {  // its name before LevelDB 1.23
             tables.erase(name);
         }
     }
