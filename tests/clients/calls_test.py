@@ -104,6 +104,17 @@ class Calls(unittest.TestCase):
             self.assertEqual((api.call("rain", id="report-1").body, api.calls_left), (first.body, 5))
         self.assertEqual(self.paid(), 2)
 
+    def test_a_rest_service_is_read_to_its_last_page(self):
+        self.assertEqual([(one.name, one.place) for one in self.buyer.routes(self.market.lakes)[0].parameters], [("lake", "path")])
+        with self.buyer.api(self.market.lakes, limit="1.00:CNY") as api:
+            for is_repeat in (False, True):
+                pages = list(api.pages("levels", path={"lake": "滇"}, id="survey"))
+                self.assertEqual([(page.json()["path"], page.repeated) for page in pages], [("/lakes/%E6%BB%87/levels/", is_repeat)] * 2)
+            self.assertEqual(api.call("levels/a", headers={"If-None-Match": pages[0].headers["ETag"]}).status, 304)
+            self.assertEqual(api.call("levels/old").headers["Location"], "/levels/new")
+            self.assertEqual(self.refused("CALL_FAILED", api.call, "levels/busy").retry_after, 120)
+        self.assertEqual(api.meter().claimed, 2)
+
     def test_the_limit_holds_among_parallel_calls(self):
         async def burst():
             async with sanquan.AsyncClient(self.profile, BUYER) as client, await client.api(self.listing, limit="0.05:CNY") as api:

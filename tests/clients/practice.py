@@ -7,6 +7,7 @@ from contextlib import ExitStack
 from pathlib import Path
 
 from call_fixture import ROUTES, SECRET, WeatherService
+from rest_cases import LakeRequest
 from trade_fixture import SELLER, TERMS, Trade
 
 ROOT = Path(__file__).resolve().parents[2]
@@ -60,7 +61,7 @@ class Practice(Trade):
 class CallPractice(Practice):
     """`weather` is on sale too: `per_call` at a fifth of a fen with a window of ten, and as a `package` of three calls for five yuan.
 
-    `beside_package` is a free listing of the package's asset, without calls.
+    `beside_package` is a free listing of the package's asset, without calls. `lakes` is a package of a paged REST service.
     """
 
     def wares(self):
@@ -68,12 +69,16 @@ class CallPractice(Practice):
         secret.touch(mode=0o600)
         secret.write_text(f"Authorization: {SECRET}\n")
         api = "--sector", "Tourism", "--term", "90d", "--url", self.weather.url, *ROUTES, "--header-file", secret
+        lakes = self.stack.enter_context(WeatherService())
+        lakes.RequestHandlerClass = LakeRequest
         return [("--api", "weather", *api, "--call-price", "0.002:CNY", "--window", "10"),
-                ("--api", "bundle", *api, "--price", "5.00:CNY", "--uses", "3"), *super().wares()]
+                ("--api", "bundle", *api, "--price", "5.00:CNY", "--uses", "3"),
+                ("--api", "lakes", "--sector", "Tourism", "--term", "90d", "--url", lakes.url,
+                 "--route", "levels=GET /lakes/{lake}/levels", "--price", "1.00:CNY", "--uses", "10"), *super().wares()]
 
     def stock(self):
         super().stock()
-        self.per_call, self.package = (sale["listing"] for sale in self.sales[:2])
+        self.per_call, self.package, self.lakes = (sale["listing"] for sale in self.sales[:3])
         self.beside_package = self.offer(self.sales[1], free=True)
 
 

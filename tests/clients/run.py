@@ -12,6 +12,7 @@ if not sys.argv[1:] or sys.argv[1].startswith("-"):
 environment.enter()
 os.environ["SANQUAN_BIN"] = os.path.abspath(sys.argv[1])
 GROUPS = {"--trade": ["trade_test", "calls_test", "series_test"], "--suite": ["suite_test"]}
-USUAL = ["offline_test", "faults_test", "history_test", "totals_test", "editions_test", "ledger_test", "examples_test"]
+USUAL = ["offline_test", "faults_test", "history_test", "totals_test", "links_test", "rest_test", "editions_test", "ledger_test",
+         "examples_test"]
 modules = next((GROUPS[word] for word in sys.argv if word in GROUPS), USUAL)
 unittest.main(None, argv=[sys.argv[0], *modules, *(word for word in sys.argv[2:] if word not in GROUPS)])

@@ -6,14 +6,18 @@ import ssl
 import subprocess
 import tempfile
 import threading
+import time
 import unittest
+from dataclasses import replace
 from http.server import BaseHTTPRequestHandler, HTTPServer
 from pathlib import Path
+from unittest import mock
 
 import sanquan
 from cryptography import x509
 from offline_test import CHAIN
 from sanquan.signatures import tls_pin
+from sanquan.trade.call_licence import OpenedMeter
 
 KEY = sanquan.PrivateKey.generate()
 HANG_UP = None, None
@@ -25,6 +29,17 @@ def problem(status, code, detail=""):
 
 def blocks(*heights):
     return 200, "".join(f": alive\n\nid: {height}\nevent: block\ndata: {{}}\n\n" for height in heights).encode()
+
+
+def trickle(count, of):
+    """A paid answer on a link of ten bytes a second, which hangs up after `count` of them."""
+    def answer(request):
+        request.wfile.write(b"HTTP/1.0 200 X\r\nX-Sanquan-Answer: charged\r\nX-Sanquan-Meter: M-1\r\nContent-Length: %d\r\n\r\n" % of)
+        for _ in range(count):
+            time.sleep(0.1)
+            request.wfile.write(b"x")
+        return HANG_UP
+    return answer
 
 
 class Scripted(BaseHTTPRequestHandler):
@@ -67,3 +82,12 @@ class ScriptedCase(unittest.TestCase):
         self.seen = []
         nodes = [sanquan.Node(self.serve(script), **identity or {"tls_pin": self.pin}) for script in scripts]
         return self.enterContext(sanquan.Client(sanquan.Profile(chain, nodes), "X-A", signers={"X-A": [KEY]}))
+
+    def api(self, address, patience=30, calls=100):
+        """A meter with the seller at this address, whose window is as large as the meter."""
+        client = self.client([(200, {"service": {"address": address, "tls_key": self.pin}})])
+        offer = sanquan.CallOffer(tuple(sanquan.Route(name, "GET", "") for name in ("stations", "readings")), None, 1, calls)
+        api = sanquan.AsyncApi(replace(client._client._session, timeout=patience), OpenedMeter("M-1", KEY, calls, "X-SELLER", offer),
+                               mock.Mock(id="L-1", asset="A-1", seller="X-SELLER", calls=offer))
+        self.enterContext(mock.patch("sanquan.trade.meters.AsyncMeters.close"))
+        return self.enterContext(sanquan.Api(api, client._thread))

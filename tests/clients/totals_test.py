@@ -5,14 +5,10 @@ Method: a scripted seller offers a window as large as the meter, and notes the t
 
 import re
 from contextlib import suppress
-from unittest import mock
 
 import sanquan
-from sanquan.trade.call_licence import OpenedMeter
-from scripted import KEY, ScriptedCase, problem
+from scripted import ScriptedCase, problem
 
-CALLS = 100_000
-METER = OpenedMeter("M-1", KEY, CALLS, "X-SELLER", sanquan.CallOffer((sanquan.Route("ask", "GET", ""),), None, 1, CALLS))
 PAID = 200, b"rain", "X-Sanquan-Answer: charged", "X-Sanquan-Meter: M-1"
 SIGN_MORE = 402, problem(402, "CALL_TOTAL_NEEDED")[1] | {"answered": "99999"}
 
@@ -25,13 +21,11 @@ class Totals(ScriptedCase):
             signed.append(int(re.search(r"total=(\d+)", request.headers["Authorization"])[1]))
             return answers[len(signed) - 1]
 
-        client = self.client([(200, {"service": {"address": self.serve([seller]), "tls_key": self.pin}})])
-        with (mock.patch("sanquan.trade.meters.AsyncMeters.close"),
-              sanquan.Api(sanquan.AsyncApi(client._client._session, METER), client._thread) as api):
-            for _ in answers:
-                with suppress(sanquan.SanquanError):
-                    if len(signed) < len(answers):
-                        api.call("ask")
+        api = self.api(self.serve([seller]), calls=100_000)
+        for _ in answers:
+            with suppress(sanquan.SanquanError):
+                if len(signed) < len(answers):
+                    api.call("stations")
         return signed
 
     def test_refusals_and_retries_raise_no_total(self):

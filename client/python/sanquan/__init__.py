@@ -21,6 +21,7 @@ from .tables import Report, Table
 from .trade.api import Answer, AsyncApi
 from .trade.assets import Sale, Step
 from .trade.call_offer import CallOffer, Route
+from .trade.call_routes import DescribedRoute, Parameter
 from .trade.cases import Case
 from .trade.edition_folder import HeldEdition
 from .trade.escrow import Complaint, Deposit
@@ -43,9 +44,9 @@ from .units import from_now, money
 
 __all__ = [
     "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Complaint",
-    "Customer", "Deposit", "Edition", "Event", "Fact", "Fetched", "FolderUpdate", "Grant", "HeldEdition", "HeldLicence", "Holding",
-    "Listing", "Meter", "Money", "Node", "Offer", "Order", "Outcome", "OutcomeUnknown", "Party", "Payment", "Plan", "PrivateKey",
-    "Profile", "ProvenEdition", "PublicKey", "Purchase", "Quote", "Refused", "Renewal", "Report", "Route", "Sale", "SanquanError",
-    "Series", "Share", "Signer", "Step", "Table", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now",
-    "key_registration", "money", "verify", "verify_edition", "verify_trade", "verify_trust", "wire",
+    "Customer", "Deposit", "DescribedRoute", "Edition", "Event", "Fact", "Fetched", "FolderUpdate", "Grant", "HeldEdition",
+    "HeldLicence", "Holding", "Listing", "Meter", "Money", "Node", "Offer", "Order", "Outcome", "OutcomeUnknown", "Parameter", "Party",
+    "Payment", "Plan", "PrivateKey", "Profile", "ProvenEdition", "PublicKey", "Purchase", "Quote", "Refused", "Renewal", "Report",
+    "Route", "Sale", "SanquanError", "Series", "Share", "Signer", "Step", "Table", "Trade", "Transaction", "Trust", "WrongContent",
+    "fingerprint", "from_now", "key_registration", "money", "verify", "verify_edition", "verify_trade", "verify_trust", "wire",
 ]

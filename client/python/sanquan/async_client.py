@@ -13,6 +13,7 @@ from .trade.api import AsyncApi
 from .trade.assets import AsyncAssets, Sale
 from .trade.balances import AsyncBalances
 from .trade.call_licence import MeterOpener, MeterTerms
+from .trade.call_routes import DescribedRoute, load_routes
 from .trade.cases import AsyncCases
 from .trade.destination import Destination, names_folder
 from .trade.edition_folder import EditionFolder, HeldEdition
@@ -200,7 +201,12 @@ class AsyncClient(LedgerClient):
         """
         session = self._session
         terms = MeterTerms(await self._currencies.read_optional(limit), calls, duration_ms(lasts), reference, purpose)
-        return AsyncApi(session, await MeterOpener(session, await self.listings.get(listing), terms).open())
+        found = await self.listings.get(listing)
+        return AsyncApi(session, await MeterOpener(session, found, terms).open(), found)
+
+    async def routes(self, listing: HasId | str) -> list[DescribedRoute]:
+        """The routes of a listing of calls, with the parameters and examples that its seller publishes. This costs nothing."""
+        return await load_routes(self._session, await self.listings.get(listing))
 
     async def sell(self, file: str | Path, *, title: str, sector: str, price: Price, term: Duration, description: str = "",
                    purposes: Sequence[str] = (), exchange: str | None = None, source: SourceClass | None = None,

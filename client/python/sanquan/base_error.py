@@ -8,6 +8,7 @@ class SanquanError(Exception):
     """A request, file or value was refused. `status` is the HTTP status if a server answered, and `problem` its answer."""
 
     problem: Mapping[str, Any] = {}
+    retry_after: float | None = None  # the seconds that the server asks us to wait
 
     def __init__(self, code: str, detail: str, status: int | None = None) -> None:
         super().__init__(code, detail, status)

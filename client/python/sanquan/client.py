@@ -127,6 +127,7 @@ class Api(Blocking[AsyncApi]):
     """A listing's API, with an open meter. Threads may share it. Closing it brings back the rest of the deposit."""
 
     call = blocking(AsyncApi.call)
+    pages = iterating(AsyncApi.pages)
     meter = blocking(AsyncApi.meter)
     close = blocking(AsyncApi.close)
 
@@ -252,6 +253,7 @@ class Client(Blocking[AsyncClient]):
     renew = blocking(AsyncClient.renew)
     publish = blocking(AsyncClient.publish)
     api = opening(AsyncClient.api, Api)
+    routes = blocking(AsyncClient.routes)
     sell = blocking(AsyncClient.sell)
     send = blocking(AsyncClient.send)
     build = blocking(AsyncClient.build)

@@ -71,7 +71,9 @@ class PrivateKey:
         except UnsupportedAlgorithm:  # the passphrase was right
             return cls(Sm2Key.from_pem(pem, secret))
         except (ValueError, TypeError):
-            raise SanquanError("BAD_PASSPHRASE", f"the passphrase is wrong, or {path} is not an encrypted key") from None
+            is_marked = isinstance(passphrase, bytes) and (passphrase.endswith(b"\r") or passphrase.startswith(b"\xef\xbb\xbf"))
+            hint = "; a Windows line end or a byte order mark counts as part of the passphrase" if is_marked else ""
+            raise SanquanError("BAD_PASSPHRASE", f"the passphrase is wrong, or {path} is not an encrypted key{hint}") from None
         if not isinstance(key, Ed25519PrivateKey | ec.EllipticCurvePrivateKey):
             raise SanquanError("KEY_INVALID", f"{path} is not an Ed25519, P-256 or SM2 key")
         return cls(key)

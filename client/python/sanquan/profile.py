@@ -2,7 +2,6 @@
 
 import os
 import re
-import tomllib
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -11,6 +10,7 @@ from typing import Self
 
 from .chain import Chain
 from .base_error import SanquanError, require
+from .config_file import parse_config
 from .keys import PrivateKey, load_secret
 
 
@@ -25,8 +25,8 @@ class Node:
     role: str = "validator"
 
     def __post_init__(self) -> None:
-        require(re.fullmatch(r"[\w.:\[\]-]+:[0-9]{1,5}", self.address), "BAD_PROFILE", f"{self.address} is not HOST:PORT")
-        require(re.fullmatch("([0-9a-f]{64})?", self.tls_pin), "BAD_PROFILE", "tls_pin has 64 lower-case hexadecimal digits")
+        require(re.fullmatch(r"[\w.:\[\]-]+:[0-9]{1,5}", self.address), "BAD_PROFILE", f"{self.address!a} is not HOST:PORT")
+        require(re.fullmatch("([0-9a-f]{64})?", self.tls_pin), "BAD_PROFILE", f"tls_pin {self.tls_pin!a} is not 64 lower-case hex digits")
 
 
 @dataclass(frozen=True)
@@ -51,7 +51,7 @@ class Profile:
             return file.parent / name if name else None
 
         try:
-            table = tomllib.loads(file.read_text("utf-8"))
+            table = parse_config(file, file.read_bytes())
             return cls(Chain(table["chain_id"], table["hash"], table.get("suite", "standard")),
                        [Node(**node | {"ca_file": beside(node.get("ca_file"))}) for node in table["nodes"]],
                        {entry["alias"]: entry["id"] for entry in table.get("organisations", [])},

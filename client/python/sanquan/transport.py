@@ -1,33 +1,30 @@
-"""HTTPS to the nodes of a profile: pinning, request signatures, bounded answers, retries and failover."""
+"""HTTPS to the nodes of a profile: request signatures, bounded answers, retries and failover."""
 
 import asyncio
 import json
 import random
-import ssl
+import re
 import time
 from collections.abc import AsyncIterator, Mapping
 from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
-from datetime import date, datetime
-from types import SimpleNamespace
-from typing import Any, cast
+from datetime import UTC, date, datetime
+from email.utils import parsedate_to_datetime
 from urllib.parse import quote, urlencode
 
 import aiohttp
-from cryptography import x509
-from yarl import URL
 
 from .codec import Json
 from .base_error import SanquanError, require
+from .connections import Connections, NotConnected, Outgoing
 from .keys import Signer
 from .lagging_nodes import LagGuard, is_open_table
 from .profile import Node, Profile
-from .signatures import tls_pin
 from .units import from_now
 
 ANSWER_BYTES_MAX = 64 << 20
 CONNECTIONS_MAX = 256
-_CONNECT_SECONDS = 3
+_UPLOAD_BYTES_PER_SECOND = 32_000
 _STATUS_SECONDS = 5
 _SILENCE_SECONDS = 45  # an idle event stream sends a comment every 15 s
 
@@ -95,28 +92,38 @@ class Request:
     method: str = ""  # by default, the body decides
     answer_header: str = ""  # a response with this header is an answer, whatever its status
     sends: int = 0  # how often it has left; aiohttp repeats a GET by itself when its connection is cut
+    receiving_seconds: float = 0
+
+    @property
+    def upload_seconds(self) -> float:
+        """The system's buffers hide the progress of an upload, so its size lengthens the silence that we allow."""
+        return len(self.body) / _UPLOAD_BYTES_PER_SECOND
+
+    def clock(self) -> float:
+        """Stands still while an answer arrives, so that a slow link does not use up the time for retries."""
+        return time.monotonic() - self.receiving_seconds
 
 
-class _KeyPin(aiohttp.Fingerprint):
-    """Pins the key rather than the certificate, which may be renewed. aiohttp checks it before sending anything."""
-
-    def check(self, transport: asyncio.Transport) -> None:
-        certificate = transport.get_extra_info("ssl_object").getpeercert(binary_form=True)
-        found = tls_pin(x509.load_der_x509_certificate(certificate).public_key())
-        if found != self.fingerprint:
-            raise aiohttp.ServerFingerprintMismatch(self.fingerprint, found, *transport.get_extra_info("peername")[:2])
-
-
-async def _count_send(_session: object, context: SimpleNamespace, _details: object) -> None:
-    context.trace_request_ctx["request"].sends += 1
-
-
-async def read_body(response: aiohttp.ClientResponse) -> bytes:
-    body = bytearray()
+async def read_body(response: aiohttp.ClientResponse, request: Request | None = None) -> bytes:
+    body, began = bytearray(), request.clock() if request else 0
     async for chunk in response.content.iter_any():
         require(len(body) + len(chunk) <= ANSWER_BYTES_MAX, "BAD_ANSWER", "the response is longer than 64 MiB")
         body += chunk
+        if request:
+            request.receiving_seconds = time.monotonic() - began
     return bytes(body)
+
+
+def retry_after(headers: Mapping[str, str]) -> float | None:
+    """Retry-After in seconds, whether it is a number or a date (RFC 9110 section 10.2.3)."""
+    text = headers.get("Retry-After", "").strip()
+    if re.fullmatch("[0-9]{1,10}", text):
+        return int(text)
+    try:
+        moment = parsedate_to_datetime(text)
+        return max(moment.replace(tzinfo=moment.tzinfo or UTC).timestamp() - time.time(), 0)
+    except (ValueError, OverflowError):
+        return None
 
 
 def problem_of(body: bytes, status: int | None = None) -> SanquanError:
@@ -140,15 +147,10 @@ class Transport:
         self.nodes = [node for node in profile.nodes if node.role != "audit"] or list(profile.nodes)
         self.archives = [node for node in profile.nodes if node not in self.nodes]  # asked only for pruned history
         self._profile = profile
-        self._tls: dict[Node, _KeyPin | ssl.SSLContext] = {
-            node: _KeyPin(bytes.fromhex(node.tls_pin)) if node.tls_pin else ssl.create_default_context(cafile=node.ca_file)
-            for node in profile.nodes}
-        self._session: aiohttp.ClientSession | None = None
+        self._connections = Connections(profile.nodes, CONNECTIONS_MAX)
 
     async def close(self) -> None:
-        if self._session:
-            await self._session.close()
-            self._session = None
+        await self._connections.close()
 
     def demote(self, node: Node) -> None:
         if node in self.nodes:
@@ -156,13 +158,17 @@ class Transport:
 
     async def request(self, request: Request) -> bytes:
         """Tries the nodes in turn, and again with growing pauses, until one answers or `timeout` has passed."""
-        deadline, pause = time.monotonic() + self.timeout, 0.02
+        deadline, pause = request.clock() + self.timeout + request.upload_seconds, 0.02
+        failure: SanquanError | None = None
         while True:
             answer = await self._ask_each(request, deadline)
             if isinstance(answer, bytes):
                 return answer
-            if not is_transient(answer) or time.monotonic() + pause >= deadline:
-                raise answer
+            # The last round has little time, and its timeout must not hide what a web proxy has said.
+            if not (isinstance(failure, NotConnected) and isinstance(answer, NotConnected) and answer.code == "TIMEOUT"):
+                failure = answer
+            if not is_transient(answer) or request.clock() + pause >= deadline:
+                raise failure
             await asyncio.sleep(random.uniform(pause / 2, pause))
             pause = min(2 * pause, 1)
 
@@ -178,7 +184,7 @@ class Transport:
             try:
                 await guard.admit(node)
                 # A silent node gets half of the time, so that the next one still has a chance.
-                is_admitted, seconds = True, max(deadline - time.monotonic(), 0.1) / (2 if waiting else 1)
+                is_admitted, seconds = True, max(min(deadline - request.clock(), self.timeout), 0.1) / (2 if waiting else 1)
                 answer = await self._ask_current(node, request, seconds, guard)
                 if b'"history_from":' not in answer:
                     return answer
@@ -208,36 +214,30 @@ class Transport:
 
     async def ask(self, node: Node, request: Request, seconds: float) -> bytes:
         async with self.open(node, request, seconds) as response:
-            return await read_body(response)
+            return await read_body(response, request)
 
     @asynccontextmanager
     async def open(self, node: Node, request: Request, seconds: float | None) -> AsyncIterator[aiohttp.ClientResponse]:
-        """A successful response. Every failure, even while the caller reads it, becomes a SanquanError."""
-        if self._session is None:
-            trace = aiohttp.TraceConfig()
-            cast(Any, trace.on_request_headers_sent).append(_count_send)  # its type differs between versions of aiosignal
-            self._session = aiohttp.ClientSession(connector=aiohttp.TCPConnector(limit=CONNECTIONS_MAX), auto_decompress=False,
-                                                  cookie_jar=aiohttp.DummyCookieJar(), skip_auto_headers=["Accept-Encoding"],
-                                                  trace_configs=[trace])
+        """A successful response. Every failure, even while the caller reads it, becomes a SanquanError. `seconds` limits silence."""
         method = request.method or ("POST" if request.body else "GET")
-        timeout = aiohttp.ClientTimeout(total=seconds, sock_connect=_CONNECT_SECONDS, sock_read=None if seconds else _SILENCE_SECONDS)
+        outgoing = Outgoing(method, request.target, self._headers(method, request), request.body,
+                            (seconds or _SILENCE_SECONDS) + request.upload_seconds)
         try:
-            async with self._session.request(method, URL(f"https://{node.address}{request.target}", encoded=True),
-                                             data=request.body or None, headers=self._headers(method, request),
-                                             ssl=self._tls[node], timeout=timeout, allow_redirects=False,
-                                             trace_request_ctx={"request": request}) as response:
+            async with await self._connections.send(node, outgoing) as response:
                 if response.status not in (200, 202, 206) and request.answer_header not in response.headers:
-                    raise problem_of(await read_body(response), response.status)
+                    refusal = problem_of(await read_body(response), response.status)
+                    refusal.retry_after = retry_after(response.headers)
+                    raise refusal
                 yield response
         except SanquanError as error:
             request.in_doubt |= leaves_doubt(error)
             raise
-        except (aiohttp.ServerFingerprintMismatch, aiohttp.ClientConnectorCertificateError) as error:
-            raise SanquanError("WRONG_SERVER", f"{node.address} does not match the profile's tls_pin or ca_file") from error
         except (aiohttp.ClientError, TimeoutError) as error:
-            request.in_doubt |= not isinstance(error, aiohttp.ClientConnectorError | aiohttp.ConnectionTimeoutError)
+            request.in_doubt = True
             code = "TIMEOUT" if isinstance(error, TimeoutError) else "UNREACHABLE"
             raise SanquanError(code, f"{node.address} did not answer; run `sanquan doctor`") from error
+        finally:
+            request.sends += outgoing.sends
 
     def _headers(self, method: str, request: Request) -> dict[str, str]:
         headers = {"Accept-Language": self._profile.language, **request.headers}

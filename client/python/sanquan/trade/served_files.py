@@ -2,11 +2,11 @@
 
 import json
 import re
-import tomllib
 from pathlib import Path
 
 from ..codec import Json
-from ..errors import SanquanError, require
+from ..config_file import parse_config
+from ..errors import require
 from .destination import file_errors, lock_file, replace_file
 
 
@@ -38,14 +38,11 @@ class ServedFiles:
                 if (self.find(file) or {}).get("asset") != asset:
                     # A string of JSON is one of TOML too, unless it holds DEL or an escaped surrogate.
                     code, path = (json.dumps(text, ensure_ascii=False).replace("\x7f", r"\u007f") for text in (asset, str(file.absolute())))
-                    replace_file(self._list, f"{self._load()}\n[[files]]\nasset = {code}\npath = {path}\n".encode(), 0o600)
+                    replace_file(self._list, self._load() + f"\n[[files]]\nasset = {code}\npath = {path}\n".encode(), 0o600)
 
     def _newest_first(self) -> list[Json]:
-        try:
-            return list(reversed(tomllib.loads(self._load()).get("files", [])))
-        except ValueError as error:
-            raise SanquanError("BAD_PROFILE", f"{self._list} is malformed: {error}") from error
+        return list(reversed(parse_config(self._list, self._load(), is_for_serve=True).get("files", [])))
 
-    def _load(self) -> str:
+    def _load(self) -> bytes:
         with file_errors():
-            return self._list.read_text("utf-8") if self._list.exists() else ""
+            return self._list.read_bytes() if self._list.exists() else b""

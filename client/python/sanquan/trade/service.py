@@ -1,6 +1,7 @@
 """A seller's delivery service, as docs/DELIVERY.md defines it: only the published address, and only with the published TLS key."""
 
 import asyncio
+import math
 import os
 import re
 import secrets
@@ -8,14 +9,18 @@ import time
 from collections.abc import Awaitable, Callable, Iterator, Mapping
 from contextlib import contextmanager
 from dataclasses import dataclass
-from typing import BinaryIO
+from typing import BinaryIO, TypeVar
 
+from ..codec import Json
+from ..connections import SELLER_ROLE, NotConnected
 from ..errors import SanquanError, require
 from ..profile import Node, Profile
-from ..transport import Request, Transport, target_of
+from ..transport import Request, Transport, parse_json, target_of
 from ..units import from_now
 from .destination import Destination
 from .session import Session, segment
+
+T = TypeVar("T")
 
 Progress = Callable[[int, int], object]
 """Hears how many bytes have arrived, and how many the file has."""
@@ -42,7 +47,7 @@ async def find_service(session: Session, seller: str) -> Node:
     # SECURITY: without a pin, the transport would trust the system's certificate authorities.
     if not service or not service["tls_key"]:
         raise SanquanError("NO_SERVICE", f"{seller} has published no delivery service; ask it to run `sanquan serve`")
-    return Node(service["address"], service["tls_key"])
+    return Node(service["address"], service["tls_key"], role=SELLER_ROLE)
 
 
 def transport_to(session: Session, node: Node) -> Transport:
@@ -55,12 +60,15 @@ def seller_errors(seller: str, node: Node) -> Iterator[None]:
     try:
         yield
     except SanquanError as error:
+        note = f"; {error.proxy_note}" if isinstance(error, NotConnected) and error.proxy_note else ""
         if error.code == "WRONG_SERVER" and error.status is None:
-            raise SanquanError("SELLER_KEY_WRONG", f"{node.address} lacks the TLS key that {seller} published; nothing was sent") from error
+            raise SanquanError("SELLER_KEY_WRONG",
+                               f"{node.address} lacks the TLS key that {seller} published; nothing was sent{note}") from error
         if error.code == "BAD_ANSWER":
             raise SanquanError("SELLER_ANSWER_INVALID", f"{node.address} answered {error.detail}", error.status) from error
         if error.code in ("UNREACHABLE", "TIMEOUT") and error.status is None:
-            raise SanquanError("SELLER_UNREACHABLE", f"{seller} does not answer at {node.address}; repeat the call to continue") from error
+            raise SanquanError("SELLER_UNREACHABLE",
+                               f"{seller} does not answer at {node.address}{note}; repeat the call to continue") from error
         raise
 
 
@@ -93,7 +101,23 @@ class SellerRequests:
 
         await self._patiently(ask)
 
-    async def _patiently(self, attempt: Callable[[Transport], Awaitable[object]]) -> None:
+    async def load_routes(self, listing: str, *, is_signed: bool = False) -> Json:
+        """Empty for a service that is too old to describe them. We say who we are only if the listing is not public."""
+        async def ask(transport: Transport) -> Json:
+            target = target_of(f"/v1/routes/{segment(self._source.asset)}", {"listing": listing})
+            request = Request(target, headers=await self._signature(target, "") if is_signed else {})
+            return parse_json(await transport.ask(transport.nodes[0], request, self._session.timeout))
+
+        try:
+            return await self._patiently(ask)
+        except SanquanError as error:
+            if error.code == "FORBIDDEN" and not is_signed:
+                return await self.load_routes(listing, is_signed=True)
+            if error.code != "NO_SUCH_RESOURCE":
+                raise
+            return {}
+
+    async def _patiently(self, attempt: Callable[[Transport], Awaitable[T]]) -> T:
         pause, clock_rounds, self._deadline = 0.05, 0, time.monotonic() + self._session.timeout
         while True:
             try:
@@ -101,11 +125,11 @@ class SellerRequests:
                 with seller_errors(self._source.seller, node):
                     transport = transport_to(self._session, node)
                     try:
-                        await attempt(transport)
-                        return
+                        return await attempt(transport)
                     finally:
                         await transport.close()
             except SanquanError as error:
+                self._deadline = min(self._deadline, time.monotonic() + self._session.timeout)
                 server_ms = str(error.problem.get("time_ms"))
                 clock_rounds = clock_rounds + 1 if error.code == "REQUEST_STALE" else 0
                 if 0 < clock_rounds <= _CLOCK_ROUNDS and re.fullmatch("[0-9]{1,19}", server_ms):
@@ -120,13 +144,17 @@ class SellerRequests:
         query = {"order": source.order, "grant": source.grant, "use": source.use, "edition": source.edition, "calls": calls}
         target = target_of(f"/v1/files/{segment(source.asset)}", query)
         headers = {"Range": span} if span else {}
-        if (source.order or source.grant or source.is_owner) and (signer := await self._session.signer()):
-            now, nonce = from_now() + self._clock_offset_ms, secrets.token_hex(16)
-            text = f"GET\n{source.seller}\n{target}\n{span}\n{now}\n{nonce}"
-            signature = signer.sign(self._session.client.chain.message("download", text.encode())).hex()
-            key = signer.public_key.tagged.hex()
-            headers["Authorization"] = f"Sanquan-Download key={key}, ts={now}, nonce={nonce}, signature={signature}"
+        if source.order or source.grant or source.is_owner:
+            headers |= await self._signature(target, span)
         return Request(target, headers=headers)
+
+    async def _signature(self, target: str, span: str) -> dict[str, str]:
+        if not (signer := await self._session.signer()):
+            return {}
+        now, nonce = from_now() + self._clock_offset_ms, secrets.token_hex(16)
+        text = f"GET\n{self._source.seller}\n{target}\n{span}\n{now}\n{nonce}"
+        signature = signer.sign(self._session.client.chain.message("download", text.encode())).hex()
+        return {"Authorization": f"Sanquan-Download key={signer.public_key.tagged.hex()}, ts={now}, nonce={nonce}, signature={signature}"}
 
 
 class Download(SellerRequests):
@@ -164,7 +192,7 @@ class Download(SellerRequests):
             async for chunk in response.content.iter_any():
                 part.write(chunk)
                 if part.tell() > self._furthest:
-                    self._furthest, self._deadline = part.tell(), time.monotonic() + self._session.timeout
+                    self._furthest, self._deadline = part.tell(), math.inf  # it counts from the next failure, even if that is a stall
                 if self._progress:
                     self._progress(part.tell(), size)
 
