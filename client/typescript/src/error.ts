@@ -12,6 +12,8 @@ export class SanquanError extends Error {
   declare transactionId?: string;
   /** A paid call may have been charged. Repeat it with this `id`: a new one could pay twice. */
   declare callId?: string;
+  /** How long the server asks us to wait. */
+  declare retryAfterMs?: number;
   /** Holds the receipt, when a rule refused an operation. */
   declare outcome?: Outcome;
   /** What that rule read, and what it would have accepted. Amounts in these texts are minor units. */
@@ -26,6 +28,17 @@ export class SanquanError extends Error {
     super(message);
     Object.assign(this, details);
   }
+}
+
+/** No way led to the server, so nothing was sent. */
+export class NotConnected extends SanquanError {
+  /** What each way met. It is empty unless a web proxy is set. */
+  proxyNote = "";
+}
+
+/** The end of a message that replaces this error's own. */
+export function proxyNoteOf(error: unknown): string {
+  return error instanceof NotConnected && error.proxyNote ? `; ${error.proxyNote}` : "";
 }
 
 /** The seller's bytes have the fingerprint `received` instead of `expected`. They were not accepted, and are kept in `file`. */

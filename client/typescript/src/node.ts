@@ -1,17 +1,19 @@
 // Opens the profile of the `sanquan` program (client.toml) with its pinned nodes and its keys. Node.js only.
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
-import { parse } from "smol-toml";
 import type { Client } from "./client.js";
 import type { Chain, HashName, Suite } from "./crypto/digest.js";
 import { openKeyFile } from "./crypto/key_file.js";
 import { type Signer, walletKey } from "./crypto/signer.js";
 import { check, withCode } from "./error.js";
+import { hiddenCause, parseConfig } from "./files/config_file.js";
 import { NodeClient } from "./files/node_client.js";
 import { pinnedFetch } from "./http/pinned_fetch.js";
 
 export type { Api, CallAnswer, CallOptions } from "./calls/api.js";
 export type { ApiOptions } from "./calls/licence.js";
+export type { PageOptions } from "./calls/pages.js";
+export type { DescribedRoute, Parameter } from "./calls/routes.js";
 export { fingerprint } from "./files/disk.js";
 export type { Fetched, FetchOptions } from "./files/fetching.js";
 export type { FollowOptions } from "./files/following.js";
@@ -81,11 +83,17 @@ export async function openProfile(path: string, organisation?: string): Promise<
   const file = statSync(path, { throwIfNoEntry: false })?.isDirectory() ? join(path, "client.toml") : path;
   const beside = (name: string) => resolve(dirname(file), name);
   const unusable = `${file} is not a client profile; \`sanquan network create\` writes one`;
-  const profile: Profile = withCode("BAD_PROFILE", unusable, () => parse(readFileSync(file, "utf8")));
+  const profile: Profile = withCode("BAD_PROFILE", unusable, () => parseConfig(file, readFileSync(file)));
   check(
     profile.chain_id && Array.isArray(profile.nodes) && profile.nodes.every((node) => node.tls_pin || node.ca_file),
     "BAD_PROFILE",
     unusable,
+  );
+  const odd = /[^!-~\p{L}]/u.exec(profile.nodes.map((node) => node.address + (node.tls_pin ?? "")).join(""))?.[0];
+  check(
+    !odd,
+    "BAD_PROFILE",
+    `a node's address or tls_pin in ${file} has ${hiddenCause(odd) ?? "a stray character"}; type it again`,
   );
   const nodes = profile.nodes.map(({ address, tls_pin, ca_file }) => ({
     url: `https://${address}`,

@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { inspect } from "node:util";
 import { openProfile } from "../dist/node.js";
 import { Orders } from "../dist/trade/orders.js";
+import { all } from "./support.mjs";
 
 const { SANQUAN_PROFILE: profile, SANQUAN_PER_CALL: listing, SANQUAN_PACKAGE: bundle } = process.env;
 const [buyer, seller] = await Promise.all(["lake-ferry", "lake-weather"].map((name) => openProfile(profile, name)));
@@ -40,6 +41,20 @@ test("only answers are paid, and the rest comes back", async () => {
   const meter = await api.close();
   assert.deepEqual([meter.status, meter.claimed, `${meter.left}`, await paid()], ["CLOSED", 6, "CNY 0.98", 2n]);
   await refused("METER_CLOSED", api.call("rain"));
+});
+
+test("a REST service is read to its last page", async () => {
+  assert.equal((await buyer.routes(process.env.SANQUAN_LAKES))[0].parameters[0].name, "lake");
+  const api = await buyer.api(process.env.SANQUAN_LAKES, { limit: "1.00:CNY" });
+  for (const isRepeat of [false, true]) {
+    const pages = await all(api.pages("levels", { path: { lake: "滇" }, id: "survey" }));
+    const seen = pages.map((page) => [page.json().path, page.repeated]);
+    assert.deepEqual(seen, Array(2).fill(["/lakes/%E6%BB%87/levels/", isRepeat]));
+  }
+  assert.equal((await api.call("levels/a", { headers: { "If-None-Match": '"v1"' } })).status, 304);
+  assert.equal((await api.call("levels/old")).headers.get("Location"), "/levels/new");
+  await assert.rejects(api.call("levels/busy"), { code: "CALL_FAILED", retryAfterMs: 120_000 });
+  assert.equal((await api.close()).claimed, 2);
 });
 
 test("the limit holds among parallel calls", async () => {

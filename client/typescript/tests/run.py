@@ -59,6 +59,12 @@ class Package(unittest.TestCase):
     def test_totals(self):
         run("totals")
 
+    def test_links(self):
+        run("links")
+
+    def test_rest(self):
+        run("rest")
+
     def test_editions(self):
         run("editions")
 
@@ -83,7 +89,7 @@ class Package(unittest.TestCase):
     def test_trade_of_calls(self):
         market = shared_market(BIN)
         run("calls", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PER_CALL=market.per_call, SANQUAN_PACKAGE=market.package,
-            SANQUAN_BESIDE_PACKAGE=market.beside_package)
+            SANQUAN_BESIDE_PACKAGE=market.beside_package, SANQUAN_LAKES=market.lakes)
         self.assertIn("1 CNY 0.01 CNY 9.99", run_examples(market, "javascript"))
 
     @unittest.skipUnless("--trade" in sys.argv, "needs --trade")

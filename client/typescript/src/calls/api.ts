@@ -1,82 +1,34 @@
-// Paid calls under one meter, as docs/DELIVERY.md defines them.
-import { randomBytes } from "node:crypto";
+// Paid calls under one meter, as docs/CALLS.md defines them.
 import { type Bytes, toHex, utf8 } from "../bytes.js";
 import { domainMessage } from "../crypto/digest.js";
-import { check, SanquanError } from "../error.js";
+import { check, NotConnected, SanquanError } from "../error.js";
 import { Service } from "../files/service.js";
-import { backOff, collect, type Query } from "../http/nodes.js";
+import { backOff, collect, refusal } from "../http/nodes.js";
 import type { CallOffer } from "../trade/call_offer.js";
+import type { Listing } from "../trade/listings.js";
 import { type Meter, Meters } from "../trade/meters.js";
 import type { Session } from "../trade/session.js";
 import { segment } from "../trade/values.js";
+import { ANSWER_HEADER, type CallAnswer, readAnswer } from "./answer.js";
 import type { OpenedMeter } from "./licence.js";
+import { type PageOptions, Pager } from "./pages.js";
+import { type CallLink, type CallOptions, type CallRequest, makeRequest, parseLink, withQuery } from "./request.js";
+import { type DescribedRoute, inPathOrder, loadRoutes } from "./routes.js";
 import { type PendingCall, CallWindow } from "./window.js";
 
-export interface CallOptions {
-  query?: Query;
-  /** For a POST route: a value to send as JSON, or a `body` with its `contentType`. */
-  json?: unknown;
-  body?: Uint8Array | string;
-  contentType?: string;
-  accept?: string;
-  /** The same id gets the same answer and is paid once, also in a later program. */
-  id?: string;
-}
+export type { CallAnswer, CallOptions };
 
-/** What the seller's service said. */
-export interface CallAnswer {
-  id: string;
-  status: number;
-  contentType: string;
-  body: Uint8Array;
-  /** A status of 2xx is charged, once for each id; a 4xx is free. */
-  charged: boolean;
-  /** This is the stored answer of an earlier attempt. */
-  repeated: boolean;
-  text(): string;
-  json<T = unknown>(): T;
-}
-
-type Request = { id: string; path: string; body?: Uint8Array; headers: Record<string, string> };
 type SellerAccess = { service: Service; pass: string };
+/** The deadline moves on while an answer arrives, so that a slow link does not use up the time for retries. */
+type Patience = { deadline: number };
 
-const ANSWER_HEADER = "X-Sanquan-Answer";
-const BODY_BYTES_MAX = 256 << 10;
-const ANSWER_MS = 40_000;
+const SILENCE_MS = 40_000;
 const USED_UP = ["CALL_TOTAL_NEEDED", "METER_ENDED", "METER_CLOSED"];
 const NEVER_CHARGED = [...USED_UP, "CALL_FAILED", "CALL_ROUTE_UNKNOWN", "API_NOT_SERVED", "METHOD_NOT_ALLOWED"];
 
-function makeRequest({ id: meter, offer }: OpenedMeter, name: string, options: CallOptions): Request {
-  const { id = randomBytes(16).toString("hex"), query = {}, json, accept = "*/*" } = options;
-  const route = offer.routes.find((one) => one.name === name);
-  const names = offer.routes.map((one) => one.name).join(", ");
-  check(route, "CALL_ROUTE_UNKNOWN", `"${name}" is not a route; the offer has ${names}`);
-  check(/^[!-~]{1,128}$/.test(id), "BAD_REQUEST", "an id has 1 to 128 visible ASCII characters");
-  const { body = "", contentType = "application/octet-stream" } =
-    json === undefined ? options : { body: JSON.stringify(json), contentType: "application/json" };
-  check(/^[ -~]*$/.test(contentType + accept), "BAD_REQUEST", "a media type has only ASCII characters");
-  const [bytes, isPost] = [typeof body === "string" ? utf8(body) : body, route.method === "POST"];
-  check(
-    bytes.length <= (isPost ? BODY_BYTES_MAX : 0),
-    "BAD_REQUEST",
-    "only a POST route takes a body, of at most 256 KiB",
-  );
-  const pairs = Object.entries(query).flatMap(([key, value]) =>
-    value === undefined ? [] : `${encodeURIComponent(key)}=${encodeURIComponent(String(value))}`,
-  );
-  return {
-    id,
-    path: `/v1/calls/${segment(meter)}/${segment(name)}?${pairs.join("&")}`,
-    body: isPost ? bytes : undefined,
-    headers: { Accept: accept, "X-Sanquan-Call": id, ...(isPost && { "Content-Type": contentType }) },
-  };
-}
-
 /** Whether the seller may have acted on an attempt without saying so. */
 function leavesDoubt(error: SanquanError): boolean {
-  let cause: unknown = error;
-  while (cause instanceof SanquanError && cause.cause) cause = cause.cause;
-  return !error.problem && error.code !== "SELLER_KEY_WRONG" && (cause as { syscall?: string }).syscall !== "connect";
+  return !error.problem && !(error.cause instanceof NotConnected);
 }
 
 /** A listing's API, with an open meter. Calls may run at once. Closing it brings back the rest of the deposit. */
@@ -86,11 +38,13 @@ export class Api {
   // Private names keep the meter's key and the pass out of logs.
   readonly #meter: OpenedMeter;
   #access?: SellerAccess;
+  private described?: DescribedRoute[];
   private isClosed = false;
 
   constructor(
     private readonly session: Session,
     meter: OpenedMeter,
+    private readonly listing?: Listing,
   ) {
     this.#meter = meter;
     this.offer = meter.offer;
@@ -104,12 +58,28 @@ export class Api {
 
   /**
    * Calls a route of the offer, and retries for the client's `patienceMs` without paying twice. An error with `callId` has the id to repeat.
-   * A call that the service fails throws CALL_FAILED and costs nothing. At the limit, this throws CALL_LIMIT_REACHED.
+   * `route` may also be a link from an answer, such as "/readings/17?page=2".
+   * A call that the service fails throws CALL_FAILED and costs nothing; the error's `retryAfterMs` may say when to try again.
+   * At the limit, this throws CALL_LIMIT_REACHED.
    */
   async call(route: string, options: CallOptions = {}): Promise<CallAnswer> {
-    check(!this.isClosed, "METER_CLOSED", "this API is closed; `client.api` opens it again");
-    const request = makeRequest(this.#meter, route, options);
-    return this.window.within(request.id, options.id !== undefined, (call) => this.patiently(request, call));
+    // Otherwise nothing is awaited, so that a `close` right after this call waits for it.
+    if (this.lacksNames(options)) await this.loadNames();
+    return this.send(this.linkTo(route, options), options);
+  }
+
+  /**
+   * Every page of a route. Each is a paid call, made as you iterate. With an `id`, a second run pays only for new pages.
+   * It follows the `next` link of the Link header or of a JSON body. For cursors and page numbers, pass `nextPage`.
+   */
+  async *pages(route: string, options: PageOptions = {}): AsyncGenerator<CallAnswer> {
+    if (this.lacksNames(options)) await this.loadNames();
+    const { id, json, headers } = options;
+    const call = (link: CallLink, number: number) => {
+      const hasBody = number === 1 || this.methodOf(link) === "POST";
+      return this.send(link, { headers, json: hasBody ? json : undefined, id: id && `${id}-${number}` });
+    };
+    yield* new Pager(call, this.routeNames, options).read(this.linkTo(route, options));
   }
 
   /** What the ledger has recorded. The seller claims its calls every few seconds. */
@@ -124,21 +94,58 @@ export class Api {
     return new Meters(this.session).close(this.#meter);
   }
 
-  private async patiently(request: Request, call: PendingCall): Promise<CallAnswer> {
-    for (let failures = 0, deadline = Date.now() + this.session.client.patienceMs; ; ) {
+  private get routeNames(): string[] {
+    return this.offer.routes.map(({ name }) => name);
+  }
+
+  private methodOf({ route }: CallLink): string {
+    const method = this.offer.routes.find(({ name }) => name === route)?.method;
+    check(method, "CALL_ROUTE_UNKNOWN", `"${route}" is not a route; the offer has ${this.routeNames.join(", ")}`);
+    return method;
+  }
+
+  private lacksNames({ path = [] }: CallOptions): boolean {
+    return !Array.isArray(path) && !this.described;
+  }
+
+  private async loadNames(): Promise<void> {
+    this.described = this.listing && (await loadRoutes(this.session, this.listing));
+  }
+
+  private linkTo(route: string, { path = [], query = {} }: CallOptions): CallLink {
+    const link = withQuery(parseLink(route), query);
+    const values = Array.isArray(path) ? path : inPathOrder(this.described ?? [], link.route, path);
+    return { ...link, values: [...link.values, ...values.map((value) => String(value ?? ""))] };
+  }
+
+  private async send(link: CallLink, options: CallOptions): Promise<CallAnswer> {
+    check(!this.isClosed, "METER_CLOSED", "this API is closed; `client.api` opens it again");
+    const [request, mayRepeat] = [makeRequest(this.methodOf(link), link, options), options.id !== undefined];
+    const answer = await this.window.within(request.id, mayRepeat, (call) => this.patiently(request, call));
+    // Such a body is the word of `serve`, which a program must not take for data.
+    if (answer.status === 429 || answer.status === 503) throw refusal(answer, answer.body);
+    return answer;
+  }
+
+  private async patiently(request: CallRequest, call: PendingCall): Promise<CallAnswer> {
+    const patience = { deadline: Infinity };
+    for (let failures = 0; ; ) {
       const access = this.#access ?? (await this.findSeller());
       try {
-        return await this.attempt(access, request, call);
+        return await this.attempt(access, request, call, patience);
       } catch (error) {
         if (!(error instanceof SanquanError)) throw error;
-        const { code, status } = error;
+        const { code, status, retryAfterMs = 0 } = error;
         const isLost = ["SELLER_UNREACHABLE", "SELLER_KEY_WRONG"].includes(code);
         const hasMoved = isLost && (await this.findSeller().catch(() => access)) !== access;
         // The seller's node may not know a new meter yet.
         const mayRecover =
           hasMoved || ["SELLER_UNREACHABLE", "METER_UNKNOWN"].includes(code) || status === 429 || status === 503;
-        if (!mayRecover || Date.now() > deadline) throw this.explained(error, request.id, call);
-        await backOff(failures++);
+        // Patience counts from the first failure, because one stall may last longer than all of it.
+        patience.deadline = Math.min(patience.deadline, Date.now() + this.session.client.patienceMs);
+        if (!mayRecover || Date.now() + retryAfterMs >= patience.deadline)
+          throw this.explained(error, request.id, call);
+        await backOff(failures++, retryAfterMs);
       }
     }
   }
@@ -155,8 +162,9 @@ export class Api {
 
   private async attempt(
     { service, pass }: SellerAccess,
-    { id, path, body, ...request }: Request,
+    request: CallRequest,
     call: PendingCall,
+    patience: Patience,
   ): Promise<CallAnswer> {
     const signature = await this.sign("meter-total", utf8(String(call.total)));
     const headers = {
@@ -165,23 +173,28 @@ export class Api {
       Authorization: `Sanquan-Call pass=${pass}, total=${call.total}, signature=${signature}`,
       ...(call.inDoubt && { "X-Sanquan-Retry": String(Math.floor(performance.now() - call.sinceMs)) }),
     };
-    let [head, status] = [new Headers(), 0];
+    let [head, status, heardMs] = [new Headers(), 0, 0];
     const stream = service.ask({
-      path,
-      body,
+      path: `/v1/calls/${segment(this.#meter.id)}${request.link}`,
+      body: request.body,
       headers: () => Promise.resolve(headers),
       answerHeader: ANSWER_HEADER,
-      idleMs: ANSWER_MS,
-      onHead: (...seen) => void ([head, status] = seen),
+      idleMs: SILENCE_MS,
+      onHead: (...seen) => void ([head, status, heardMs] = [...seen, Date.now()]),
     });
-    const bytes = await collect(stream).catch((error: SanquanError) => {
+    const onChunk = () => {
+      patience.deadline += Date.now() - heardMs;
+      heardMs = Date.now();
+    };
+    const bytes = await collect(stream, onChunk).catch((error: SanquanError) => {
       call.inDoubt = !NEVER_CHARGED.includes(error.code) && (call.inDoubt || leavesDoubt(error));
       throw error;
     });
-    const [charged, repeated] = [head.get(ANSWER_HEADER) !== "free", head.get(ANSWER_HEADER) === "repeated"];
-    Object.assign(call, { inDoubt: false, isPaid: charged && head.get("X-Sanquan-Meter") === this.#meter.id });
-    const [contentType, text] = [head.get("Content-Type") ?? "", () => new TextDecoder().decode(bytes)];
-    return { id, status, contentType, body: bytes, charged, repeated, text, json: () => JSON.parse(text()) };
+    // A paid answer that cannot be unpacked stays in doubt, so that its error has the id that fetches it again.
+    call.inDoubt = head.get(ANSWER_HEADER) !== "free";
+    const answer = await readAnswer(request, status, head, bytes);
+    Object.assign(call, { inDoubt: false, isPaid: answer.charged && head.get("X-Sanquan-Meter") === this.#meter.id });
+    return answer;
   }
 
   /** The same access as before, unless the seller has published another address or key. */

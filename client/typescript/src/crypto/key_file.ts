@@ -85,7 +85,8 @@ async function decrypt(der: Uint8Array, passphrase: string) {
   );
   const key = await stretch(passphrase, file.salt, file.iterations);
   const plain = attempt(() => parsePlain(cbc(key, file.iv.slice()).decrypt(file.ciphertext.slice())));
-  check(plain, "BAD_PASSPHRASE", "the passphrase does not open this key");
+  const hint = /^\ufeff|\r$/.test(passphrase) ? "; a Windows line end or a byte order mark counts as part of it" : "";
+  check(plain, "BAD_PASSPHRASE", `the passphrase does not open this key${hint}`);
   return plain;
 }
 

@@ -1,6 +1,7 @@
 // The calls that need files and pinned TLS, and therefore Node.js.
 import { Api } from "../calls/api.js";
 import { type ApiOptions, openMeter } from "../calls/licence.js";
+import { type DescribedRoute, loadRoutes } from "../calls/routes.js";
 import { Client, type ClientOptions } from "../client.js";
 import type { Sale } from "../trade/assets.js";
 import { type EditionOptions, Editions } from "../trade/editions.js";
@@ -88,7 +89,13 @@ export class NodeClient extends Client {
    */
   async api(listing: Id, options: ApiOptions = {}): Promise<Api> {
     const session = new Session(this);
-    return new Api(session, await openMeter(session, await this.listings.get(listing), options));
+    const found = await this.listings.get(listing);
+    return new Api(session, await openMeter(session, found, options), found);
+  }
+
+  /** The routes of a listing of calls, with the parameters and examples that its seller publishes. This costs nothing. */
+  async routes(listing: Id): Promise<DescribedRoute[]> {
+    return loadRoutes(new Session(this), await this.listings.get(listing));
   }
 
   /**

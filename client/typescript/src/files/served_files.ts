@@ -1,9 +1,10 @@
 // The list that tells `sanquan serve` which local file is which asset (docs/DELIVERY.md).
 import { existsSync } from "node:fs";
-import { appendFile, mkdir, readdir } from "node:fs/promises";
+import { appendFile, mkdir, readdir, readFile } from "node:fs/promises";
 import { join, resolve } from "node:path";
-import { parse, stringify } from "smol-toml";
-import { check, withCode } from "../error.js";
+import { stringify } from "smol-toml";
+import { check } from "../error.js";
+import { parseConfig } from "./config_file.js";
 import { loadOptional, withFiles } from "./disk.js";
 
 type Entry = { asset: string; path?: string; salt?: string };
@@ -43,8 +44,8 @@ export class ServedFiles {
   }
 
   private async newestFirst(): Promise<Entry[]> {
-    const text = await loadOptional(this.list);
-    const { files = [] }: { files?: Entry[] } = withCode("BAD_PROFILE", `${this.list} is malformed`, () => parse(text));
+    const content = existsSync(this.list) ? await withFiles(() => readFile(this.list)) : new Uint8Array();
+    const { files = [] }: { files?: Entry[] } = parseConfig(this.list, content, { isForServe: true });
     return files.reverse();
   }
 }

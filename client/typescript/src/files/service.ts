@@ -1,7 +1,7 @@
 // A seller's delivery service, as docs/DELIVERY.md defines it: only the published address, and only with the published TLS key.
 import { fstatSync, writeSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
-import { check, SanquanError } from "../error.js";
+import { check, proxyNoteOf, SanquanError } from "../error.js";
 import { type Call, Nodes } from "../http/nodes.js";
 import { pinnedFetch } from "../http/pinned_fetch.js";
 import { type PartFile, SellerRequests, type SellerWay, type Source } from "../trade/seller_requests.js";
@@ -21,7 +21,7 @@ export class Service {
     readonly pin: string,
   ) {
     const url = `https://${address}`;
-    this.nodes = new Nodes([url], pinnedFetch([{ url, pin }]));
+    this.nodes = new Nodes([url], pinnedFetch([{ url, pin, isSeller: true }]));
   }
 
   static async find(session: Session, seller: string): Promise<Service> {
@@ -43,12 +43,16 @@ export class Service {
       yield* nodes.stream(nodes.current, call);
     } catch (cause) {
       if (!(cause instanceof SanquanError) || cause.problem) throw cause;
+      const note = proxyNoteOf(cause);
       const unreachable = [
         "SELLER_UNREACHABLE",
-        `${seller} does not answer at ${address}; repeat the call to continue`,
+        `${seller} does not answer at ${address}${note}; repeat the call to continue`,
       ];
       const meanings: Record<string, string[]> = {
-        WRONG_SERVER: ["SELLER_KEY_WRONG", `${address} lacks the TLS key that ${seller} published; nothing was sent`],
+        WRONG_SERVER: [
+          "SELLER_KEY_WRONG",
+          `${address} lacks the TLS key that ${seller} published; nothing was sent${note}`,
+        ],
         BAD_ANSWER: ["SELLER_ANSWER_INVALID", `${address}: ${cause.message}`],
         UNREACHABLE: unreachable,
         TIMEOUT: unreachable,

@@ -27,6 +27,8 @@ export const ANSWER_BYTES_MAX = 64 << 20;
 const RATE_LIMIT_RETRIES = 5;
 const STATUS_MS = 5000;
 const CONNECTIONS_MAX = 32;
+/** The system's buffers hide the progress of an upload, so its size lengthens the silence that we allow. */
+const UPLOAD_BYTES_PER_MS = 32;
 
 /** Whether another node, or a later attempt, may succeed. */
 export function isTransient(error: unknown): error is SanquanError {
@@ -52,8 +54,9 @@ function mostTelling(errors: SanquanError[]): SanquanError {
 }
 
 /** Waits longer after each failure, up to two seconds. Jitter keeps clients from returning all at once. */
-export function backOff(failures: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, Math.min(50 * 2 ** failures, 1000) * (1 + Math.random())));
+export function backOff(failures: number, leastMs = 0): Promise<void> {
+  const ownMs = Math.min(50 * 2 ** failures, 1000) * (1 + Math.random());
+  return new Promise((resolve) => setTimeout(resolve, Math.max(ownMs, leastMs)));
 }
 
 export function parseJson<T>(content: Uint8Array | string): T {
@@ -62,27 +65,36 @@ export function parseJson<T>(content: Uint8Array | string): T {
   return value;
 }
 
-export async function collect(stream: AsyncIterable<Uint8Array>): Promise<Uint8Array> {
+export async function collect(stream: AsyncIterable<Uint8Array>, onChunk?: () => void): Promise<Uint8Array> {
   const chunks = [];
   let size = 0;
   for await (const chunk of stream) {
     size += chunk.length;
     check(size <= ANSWER_BYTES_MAX, "BAD_ANSWER", "the answer exceeds 64 MiB; ask for a smaller page");
     chunks.push(chunk);
+    onChunk?.();
   }
   const whole = new Uint8Array(size);
   for (const chunk of chunks.reverse()) whole.set(chunk, (size -= chunk.length));
   return whole;
 }
 
-function refusal(status: number, body: Uint8Array): SanquanError {
+/** Retry-After, whether it is a number of seconds or a date (RFC 9110 section 10.2.3). */
+export function retryAfterMs(headers: Headers): number | undefined {
+  const text = headers.get("Retry-After") ?? "";
+  if (/^\d{1,10}$/.test(text)) return Number(text) * 1000;
+  return text.endsWith(" GMT") && Date.parse(text) ? Math.max(Date.parse(text) - Date.now(), 0) : undefined;
+}
+
+export function refusal({ status, headers }: { status: number; headers: Headers }, body: Uint8Array): SanquanError {
   const problem = attempt(() => parseJson<Problem>(body));
   if (typeof problem?.code !== "string")
     return new SanquanError("BAD_ANSWER", `the server answered HTTP ${status}`, { status });
   // The node keeps the 404 for released clients.
   if (problem.code === "NOT_FOUND" && "history_from" in problem)
     return new SanquanError("HISTORY_PRUNED", String(problem.detail), { status: 503, problem });
-  return new SanquanError(problem.code, [problem.title, problem.detail].filter(Boolean).join(" "), { status, problem });
+  const message = [problem.title, problem.detail].filter(Boolean).join(" ");
+  return new SanquanError(problem.code, message, { status, problem, retryAfterMs: retryAfterMs(headers) });
 }
 
 /** Whether a node with the whole history would say more. The member stands last but for a cursor and the stamp. */
@@ -145,7 +157,7 @@ export class Nodes {
     const controller = new AbortController();
     const abort = () => controller.abort();
     const watch = <T>(step: Promise<T>): Promise<T> => {
-      const timer = setTimeout(abort, call.idleMs ?? 30_000);
+      const timer = setTimeout(abort, (call.idleMs ?? 30_000) + (call.body?.length ?? 0) / UPLOAD_BYTES_PER_MS);
       return step
         .finally(() => clearTimeout(timer))
         .catch((cause) => {
@@ -165,7 +177,7 @@ export class Nodes {
         this.fetcher(node + target, { method, headers, body, redirect: "error", signal: controller.signal }),
       );
       const isAnswer = call.answerHeader ? response.headers.has(call.answerHeader) : response.ok;
-      if (!isAnswer) throw refusal(response.status, await collect(chunksOf(response, watch)));
+      if (!isAnswer) throw refusal(response, await collect(chunksOf(response, watch)));
       await call.onHead?.(response.headers, response.status);
       yield* chunksOf(response, watch);
     } finally {

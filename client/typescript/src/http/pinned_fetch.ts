@@ -1,41 +1,21 @@
 // A fetch for Node.js that recognises nodes by their TLS keys, which the built-in fetch cannot do.
-import { X509Certificate } from "node:crypto";
 import { Agent, request } from "node:https";
-import { connect, type ConnectionOptions, type TLSSocket } from "node:tls";
-import { hexDigest } from "../crypto/digest.js";
+import type { TLSSocket } from "node:tls";
 import { attempt, check, SanquanError } from "../error.js";
 import type { Fetch } from "./nodes.js";
+import { makeConnector, type PinnedNode } from "./pinned_socket.js";
 
-/** `pin` is the SHA-256 of the node's SubjectPublicKeyInfo. Without one, its certificate must chain to `ca` (PEM). */
-export type PinnedNode = { url: string; pin?: string; ca?: string };
+export type { PinnedNode };
 
-const HANDSHAKE_MS = 5000;
+const HEAD_BYTES_MAX = 64 << 10;
 /** `Response` refuses a body with these. */
-const EMPTY_STATUSES = [204, 205];
+const EMPTY_STATUSES = [204, 205, 304];
 
-function pinOf(socket: TLSSocket): string {
-  return hexDigest(
-    "sha256",
-    new X509Certificate(socket.getPeerCertificate().raw).publicKey.export({ type: "spki", format: "der" }),
-  );
-}
-
-function makeAgent({ url, pin, ca }: PinnedNode): Agent {
+function makeAgent(node: PinnedNode): Agent {
+  const connect = makeConnector(node);
   // The agent receives the socket only after the check, so a wrong server never sees a request.
-  function createConnection(
-    { host, port, servername }: ConnectionOptions,
-    done: (error: Error | null, socket?: TLSSocket) => void,
-  ) {
-    const socket = connect({ host, port, servername, ca, minVersion: "TLSv1.3", rejectUnauthorized: !pin });
-    const timer = setTimeout(() => socket.destroy(new Error("the TLS handshake timed out")), HANDSHAKE_MS).unref();
-    socket.once("error", done).once("secureConnect", () => {
-      clearTimeout(timer);
-      if (!pin || attempt(() => pinOf(socket)) === pin) done(null, socket.off("error", done).setNoDelay());
-      else
-        socket.destroy(
-          new SanquanError("WRONG_SERVER", `${url} does not hold the pinned TLS key; run \`sanquan doctor\``),
-        );
-    });
+  function createConnection(_options: unknown, done: (error: Error | null, socket?: TLSSocket) => void) {
+    connect().then((socket) => done(null, socket), done);
   }
   return Object.assign(new Agent({ keepAlive: true, timeout: 4000 }), { createConnection });
 }
@@ -58,7 +38,8 @@ export function pinnedFetch(nodes: PinnedNode[]): Fetch {
     new Promise((resolve, reject) => {
       const agent = agents.get(new URL(url).origin);
       check(agent, "WRONG_SERVER", `${url} is not on a pinned node`);
-      const outgoing = request(url, { agent, method, headers: headers as Record<string, string> }, (incoming) => {
+      const options = { agent, method, headers: headers as Record<string, string>, maxHeaderSize: HEAD_BYTES_MAX };
+      const outgoing = request(url, options, (incoming) => {
         const head = { status: incoming.statusCode, headers: incoming.headers as Record<string, string> };
         const isEmpty = EMPTY_STATUSES.includes(incoming.statusCode ?? 0);
         if (isEmpty) incoming.resume();

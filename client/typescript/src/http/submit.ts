@@ -1,5 +1,5 @@
 // Submits the same bytes until their outcome is known. That is safe, because the ledger executes an id only once.
-import { check, SanquanError } from "../error.js";
+import { check, proxyNoteOf, SanquanError } from "../error.js";
 import type { Transaction } from "../transaction.js";
 import type { Outcome } from "./answers.js";
 import { backOff, type Call, isTransient, type Nodes, parseJson } from "./nodes.js";
@@ -66,7 +66,7 @@ export async function submit(
   if (found && (found.stage !== "admitted" || wait === "admitted")) return found;
   throw new SanquanError(
     "TIMEOUT",
-    `the outcome is unknown; read /v1/transactions/${id} before you build this transaction again, or submit this error's \`transaction\``,
+    `the outcome is unknown; read /v1/transactions/${id} before you build this transaction again, or submit this error's \`transaction\`${proxyNoteOf(cause)}`,
     { transactionId: id, transaction, cause },
   );
 }

@@ -1,9 +1,9 @@
 // What a buyer asks of a seller's service. Node.js and the console each bring their own way to it, and their own storage.
 import type { Chain } from "../crypto/digest.js";
 import { downloadAuthorization, type Signer } from "../crypto/signer.js";
-import { check, SanquanError } from "../error.js";
-import { backOff, type Query, targetOf } from "../http/nodes.js";
-import { PATIENCE_MS } from "./session.js";
+import { attempt, check, SanquanError } from "../error.js";
+import { backOff, collect, parseJson, type Query, targetOf } from "../http/nodes.js";
+import { hasCode, PATIENCE_MS } from "./session.js";
 import { segment } from "./values.js";
 
 /** A file, and what entitles us to it. The open channel and a new owner need neither an order nor a grant. */
@@ -93,6 +93,23 @@ export class SellerRequests {
     return this.patiently(async () => this.expectAnswer(await this.fileRequest("", { calls: 1 })));
   }
 
+  /** Empty for a service that is too old to describe them. We say who we are only if the listing is not public. */
+  async loadRoutes(listing: string, isSigned = false): Promise<{ routes?: unknown }> {
+    const target = targetOf({ path: `/v1/routes/${segment(this.source.asset)}`, query: { listing } });
+    try {
+      const answer = await this.patiently(async () =>
+        collect(this.link.way(isSigned ? await this.signed(this.request(target)) : this.request(target))),
+      );
+      const published = attempt(() => parseJson<object>(answer));
+      check(published, "SELLER_ANSWER_INVALID", "the seller's description of its routes is not a JSON object");
+      return published;
+    } catch (error) {
+      if (hasCode(error, "FORBIDDEN") && !isSigned) return this.loadRoutes(listing, true);
+      if (hasCode(error, "NO_SUCH_RESOURCE")) return {};
+      throw error;
+    }
+  }
+
   /** Asks for what the part lacks, and again after each cut. */
   async download(part: PartFile, progress?: Progress): Promise<void> {
     const { use } = this.source;
@@ -122,7 +139,8 @@ export class SellerRequests {
       check(position + chunk.length <= head.end, "SELLER_ANSWER_INVALID", "the seller sent more than it announced");
       await part.write(position, chunk);
       position += chunk.length;
-      if (position > this.furthest) [this.furthest, this.deadline] = [position, this.nextDeadline()];
+      // Patience counts from the next failure, even if that is a stall.
+      if (position > this.furthest) [this.furthest, this.deadline] = [position, Infinity];
       progress?.(position, head.size);
     }
     check(
@@ -139,15 +157,16 @@ export class SellerRequests {
     await answer.return?.();
   }
 
-  private async patiently(attempt: () => Promise<void>): Promise<void> {
+  private async patiently<T>(ask: () => Promise<T>): Promise<T> {
     this.deadline = this.nextDeadline();
     for (let failures = 0, clockRounds = 0; ; ) {
       try {
         this.link.signal?.throwIfAborted();
-        return await attempt();
+        return await ask();
       } catch (error) {
         this.link.signal?.throwIfAborted();
         if (!(error instanceof SanquanError)) throw error;
+        this.deadline = Math.min(this.deadline, this.nextDeadline());
         const serverMs = Number((error.problem as { time_ms?: string } | undefined)?.time_ms);
         const mayRecover = error.code === "SELLER_UNREACHABLE" || error.status === 429 || error.status === 503;
         clockRounds = error.code === "REQUEST_STALE" ? clockRounds + 1 : 0;
@@ -168,11 +187,17 @@ export class SellerRequests {
   }
 
   private async fileRequest(range: string, more?: Query): Promise<SellerRequest> {
-    const [{ chain, signer }, { seller, asset, order, grant, use, isOwner, edition }] = [this.link, this.source];
+    const { asset, order, grant, use, isOwner, edition } = this.source;
     const target = targetOf({ path: `/v1/files/${segment(asset)}`, query: { order, grant, use, edition, ...more } });
-    const [request, timeMs] = [this.request(target), Date.now() + this.clockOffsetMs];
+    const request = this.request(target);
     if (range) request.headers.Range = range;
-    if (signer && (order || grant || isOwner))
+    return order || grant || isOwner ? this.signed(request, range) : request;
+  }
+
+  private async signed(request: SellerRequest, range = ""): Promise<SellerRequest> {
+    const [{ chain, signer }, { seller }, { target }] = [this.link, this.source, request];
+    const timeMs = Date.now() + this.clockOffsetMs;
+    if (signer)
       request.headers.Authorization = await downloadAuthorization(chain, signer, { seller, target, range, timeMs });
     return request;
   }
