@@ -18,6 +18,7 @@ sys.path.insert(0, str(HERE.parent / "e2e"))
 
 from guarantees.play import BANK, DAY, EX, IA, Play, cny, later  # noqa: E402
 from network import Network, expect, wait_for  # noqa: E402
+from web_proxy_cases import WebProxy  # noqa: E402
 
 ROOT = HERE.parent.parent
 DOCUMENT = ROOT / "docs/openapi.yaml"
@@ -70,6 +71,16 @@ def trade_in_java(network, jar):
     expect("a repeated reference is refused", "REFERENCE" in example(*order, code=1))
     expect("the buyer paid once", play.balance(BUYER) == 20_000)
     wait_for("the journal shows the order", lambda: "purchase-1" in example("journal", *member))
+    with WebProxy() as proxy:
+        port = int(node["address"].rpartition(":")[2])
+        proxy.ports[port] = port
+        with proxy.named_in("SANQUAN_PROXY", "li:wrong@"):
+            expect("a refusing proxy is named", "web proxy in SANQUAN_PROXY" in example("journal", *member, code=2))
+        with proxy.named_in("SANQUAN_PROXY"):
+            expect("a signed read passes the proxy", "purchase-1" in example("journal", *member))
+            profile.write_text(original.replace(node["tls_pin"], "0" * 64))
+            expect("the pin holds in the tunnel", "does not match tls_pin" in example("journal", *member, code=2))
+        proxy.shutdown()
 
     (voucher,) = network.directory.glob("*.voucher")
     network.cli("verify", str(voucher))

@@ -40,6 +40,7 @@ final class Member {
         NodeClient(HttpClient.Builder http, String address) {
             super(http, JSON, "https://" + address);
             shared = http.build();
+            setReadTimeout(Duration.ofSeconds(40));
         }
 
         @Override
@@ -50,28 +51,40 @@ final class Member {
 
     static final ObjectMapper JSON = ApiClient.createDefaultObjectMapper();
 
-    // The generated client reports a failed connection as status 0.
-    private static final Set<Integer> RETRIED = Set.of(0, 429, 503, 504);
+    // The generated client reports a failed connection as status 0, and 407 comes from a web proxy.
+    private static final Set<Integer> UNREACHED = Set.of(0, 407);
+    private static final Set<Integer> RETRIED = Set.of(0, 407, 429, 503, 504);
     private static final int ROUNDS = 3;
 
     private final Chain chain;
     private final String organisation;
     private final MemberKey key;
     private final List<ApiClient> nodes = new ArrayList<>();
+    private final String proxyAdvice;
     private volatile int preferred;
 
     Member(Profile profile, String organisation, MemberKey key) throws GeneralSecurityException {
         this.chain = profile.chain();
         this.organisation = organisation;
         this.key = key;
+        var proxy = new WebProxy();
+        proxyAdvice = proxy.advice(profile.nodes().stream().anyMatch(node -> proxy.leadsTo(node.address())));
         for (Profile.Node node : profile.nodes()) {
             var http = HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
                     .connectTimeout(Duration.ofSeconds(3))
                     .sslContext(PinnedTls.context(node.pin()));
-            nodes.add(new NodeClient(http, node.address())
-                    .setReadTimeout(Duration.ofSeconds(40))
-                    .setRequestInterceptor(this::signRead));
+            // Each way to a node counts as a node, so `ask` finds and remembers the one that works.
+            if (!proxy.isOnlyWay() || !proxy.leadsTo(node.address())) {
+                nodes.add(new NodeClient(http, node.address()).setRequestInterceptor(this::signRead));
+            }
+            if (proxy.leadsTo(node.address())) {
+                http.proxy(proxy.selector()).connectTimeout(Duration.ofSeconds(10));
+                nodes.add(new NodeClient(http, node.address()).setRequestInterceptor(request -> {
+                    signRead(request);
+                    proxy.authorise(request);
+                }));
+            }
         }
     }
 
@@ -91,7 +104,8 @@ final class Member {
             } catch (ApiException failure) {
                 boolean sealIsPending = failure.getCode() == 409 && failure.getResponseBody().contains("\"NOT_SEALED\"");
                 if (!(sealIsPending || RETRIED.contains(failure.getCode())) || attempt + 1 == ROUNDS * nodes.size()) {
-                    throw failure;
+                    throw UNREACHED.contains(failure.getCode()) && !proxyAdvice.isEmpty()
+                            ? new ApiException(failure.getMessage() + "." + proxyAdvice, failure.getCause(), 0, null) : failure;
                 }
                 if (String.valueOf(failure.getResponseBody()).contains("\"HISTORY_PRUNED\"")) {
                     neededHeight = Math.max(neededHeight, loadHeight(nodes.get(index)));
