@@ -1,5 +1,5 @@
 # Every paid call passes through here, so it is always optimised.
-sanquan_library(paid_calls FOLDERS calls DEPENDS sanquan_http PRIVATE_DEPENDS OpenSSL::Crypto HEADERS hot)
+sanquan_library(paid_calls FOLDERS calls DEPENDS sanquan_http PRIVATE_DEPENDS OpenSSL::Crypto ZLIB::ZLIB HEADERS hot)
 sanquan_library(
   seller
   FOLDERS .+sealed

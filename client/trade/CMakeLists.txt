@@ -2,5 +2,5 @@ sanquan_library(
   trade
   FOLDERS .+buy+call+sell+publish
   DEPENDS sanquan_support sanquan_sealing sanquan_seller sanquan_import
-  PRIVATE_DEPENDS sanquan_http OpenSSL::Crypto PkgConfig::SPREADSHEETS Threads::Threads
+  PRIVATE_DEPENDS sanquan_http OpenSSL::Crypto PkgConfig::SPREADSHEETS PkgConfig::YAML Threads::Threads
   HEADERS commands)

@@ -15,6 +15,8 @@ install(FILES completion.bash DESTINATION share/bash-completion/completions RENA
 install(FILES ../node.example.toml DESTINATION share/doc/sanquan-node/examples COMPONENT node)
 # Only the packages get the units, which need /usr/bin, and for a node the package's user.
 install(FILES sanquan-serve@.service DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
+install(PROGRAMS serve/sanquan-serve-generator DESTINATION lib/systemd/system-generators COMPONENT programs EXCLUDE_FROM_ALL)
+install(PROGRAMS serve/own-folder DESTINATION lib/sanquan COMPONENT programs EXCLUDE_FROM_ALL)
 install(FILES sanquan-node@.service DESTINATION lib/systemd/system COMPONENT node EXCLUDE_FROM_ALL)
 
 function(sanquan_manuals program component)
@@ -37,6 +39,7 @@ sanquan_package(programs sanquan "The command line, the web console and the manu
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_RECOMMENDS "ca-certificates, jq")
 # For the example scripts, and for rehearsing with keys in a token.
 set(CPACK_DEBIAN_PROGRAMS_PACKAGE_SUGGESTS "python3, openssl, softhsm2, opensc")
+set(CPACK_DEBIAN_PROGRAMS_PACKAGE_CONTROL_EXTRA ${CMAKE_CURRENT_SOURCE_DIR}/serve/postinst)
 
 sanquan_package(node sanquan-node "The validator and audit node, with its systemd unit.")
 set(CPACK_DEBIAN_NODE_PACKAGE_DEPENDS "sanquan, passwd")
