@@ -6,7 +6,17 @@
 #include <charconv>
 #include <fstream>
 
+#include "ledger/codec/invisible_cause.h"
+
 namespace sanquan::inline support {
+namespace {
+
+std::size_t line_of_byte(std::string_view text, std::size_t at) {
+    const std::string_view before = text.substr(0, at == Bytes::npos ? 0 : at);
+    return 1 + static_cast<std::size_t>(std::ranges::count(before, '\n'));
+}
+
+}  // namespace
 
 Result<Bytes> read_stream(std::istream& stream, const std::string& name, std::size_t bytes_max) {
     Bytes content;
@@ -31,9 +41,7 @@ Result<Bytes> read_whole_file(const std::filesystem::path& file, std::size_t byt
 }
 
 std::string file_and_line(const std::filesystem::path& file, const Bytes& text, std::size_t at) {
-    const auto end = text.begin() +
-                     static_cast<std::ptrdiff_t>(at == Bytes::npos ? 0 : std::min(at, text.size()));
-    return file.string() + ":" + std::to_string(1 + std::count(text.begin(), end, '\n'));
+    return file.string() + ":" + std::to_string(line_of_byte(text, at));
 }
 
 Error at_line_of(const std::filesystem::path& file, const Bytes& text, Error refusal) {
@@ -44,7 +52,10 @@ Error at_line_of(const std::filesystem::path& file, const Bytes& text, Error ref
         const char* digits = refusal.context.data() + place + kPlace.size();
         std::from_chars(digits, refusal.context.data() + refusal.context.size(), at);
     }
-    refusal.context = file_and_line(file, text, at) + ": " + refusal.context;
+    const auto cause = find_invisible_cause(text, line_of_byte(text, at));
+    refusal.context = cause
+                          ? fmt::format("{0}:{1}: {2}", file.string(), cause->line, cause->sentence)
+                          : file_and_line(file, text, at) + ": " + refusal.context;
     return refusal;
 }
 

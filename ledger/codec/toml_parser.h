@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "ledger/base/result.h"
+#include "ledger/codec/invisible_cause.h"
 
 #define TOML_HEADER_ONLY 1
 #define TOML_EXCEPTIONS 0
@@ -24,15 +25,35 @@
 
 namespace sanquan {
 
+struct TomlFault {
+    std::size_t line = 0;
+    std::string reason;    // it may quote the file
+    std::string discreet;  // the reason for a file that may hold secrets
+};
+
+// The root table of `text`, or why it is not TOML 1.0. A cause that an editor does not show is named.
+inline tl::expected<toml::table, TomlFault> read_toml(std::string_view text) {
+    toml::parse_result parsed = toml::parse(text);
+    if (parsed) {
+        return std::move(parsed).table();
+    }
+    const std::size_t line = parsed.error().source().begin.line;
+    if (const auto cause = find_invisible_cause(text, line)) {
+        return tl::unexpected(TomlFault{cause->line, cause->sentence, cause->sentence});
+    }
+    return tl::unexpected(
+        TomlFault{line, std::string(parsed.error().description()), "this is not valid TOML"});
+}
+
 // The root table of `text`; `code` with FILE:LINE and the reason when it is no TOML 1.0.
 inline Result<toml::table> parse_toml(std::string_view text, const std::filesystem::path& file,
                                       Code code) {
-    toml::parse_result parsed = toml::parse(text);
-    if (!parsed) {
-        return fail(code, file.string() + ":" + std::to_string(parsed.error().source().begin.line) +
-                              ": " + std::string(parsed.error().description()));
+    auto root = read_toml(text);
+    if (!root) {
+        return fail(code, file.string() + ":" + std::to_string(root.error().line) + ": " +
+                              root.error().reason);
     }
-    return std::move(parsed).table();
+    return *std::move(root);
 }
 
 }  // namespace sanquan
