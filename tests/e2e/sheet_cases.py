@@ -2,7 +2,9 @@
 
 import csv
 import io
+import json
 import random
+import subprocess
 import zipfile
 from collections.abc import Callable
 from datetime import date
@@ -22,6 +24,31 @@ DATE_FORMS: list[Callable[[date], str]] = [
     lambda day: f"{day:%d.%m.%Y}",
     lambda day: str((day - date(1899, 12, 30)).days),
 ]
+WRITE_XLS = """
+import datetime, json, sys, xlwt
+book = xlwt.Workbook()
+hidden, sheet = book.add_sheet("草稿"), book.add_sheet("成交")
+hidden.visibility = 1
+for row in range(2000):  # so that the texts of the sales lie beyond the first record of texts
+    hidden.write(row, 0, f"草稿 {row}")
+for row, cells in enumerate(json.load(sys.stdin)):
+    if row:
+        cells[3:] = float(cells[3]) / 10000, datetime.date.fromisoformat(cells[4])
+    for column, (cell, form) in enumerate(zip(cells, ["@", "@", "@", '0.000000"万元"', "yyyy/m/d"])):
+        sheet.write(row, column, cell, xlwt.easyxf(num_format_str=form))
+book.save(sys.argv[1])
+"""
+
+
+def save_as_xls(folder: Path, assets: list[str]) -> list[Path]:
+    """Writes SALES as an old workbook, and as a web page under such a name."""
+    rows = [["asset", "seller", "buyer", "price", "成交日期"],
+            *([asset, A, buyer, price, str(day)] for asset, (buyer, price, day) in zip(assets, SALES, strict=True))]
+    book, page = folder / "book.xls", folder / "page.xls"
+    # Debian's xlwt belongs to Debian's interpreter.
+    subprocess.run(["/usr/bin/python3", "-c", WRITE_XLS, book], input=json.dumps(rows), text=True, check=True)
+    page.write_text(f"<html><table>{''.join('<tr><td>' + '<td>'.join(row) for row in rows)}</table>", encoding="gb18030")
+    return [book, page]
 
 
 def save_again(file: Path, assets: list[str], seed: int) -> None:
@@ -69,6 +96,9 @@ def sheets_as_seen(bin_dir: Path) -> None:
             save_again(file, assets, seed)
             again = [row["id"] for row in imported(network, file, "already_done " * len(SALES), "--dry-run")]
             expect(f"seed {seed} gives the booked sales: {again}", again == booked)
+        for old in save_as_xls(network.directory, assets):
+            again = [row["id"] for row in imported(network, old, "already_done " * len(SALES), "--dry-run")]
+            expect(f"{old.name} gives the booked sales: {again}", again == booked)
 
 
 CASES = [sheets_as_seen]

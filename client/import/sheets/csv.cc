@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "client/import/sheets/cell_values.h"
+#include "client/import/sheets/html_table.h"
 #include "client/import/sheets/sheet.h"
 
 namespace sanquan::imports {
@@ -93,21 +94,23 @@ bool is_markup_table(std::string_view text) {
         return false;
     }
     const std::string start = upper_cell(text.substr(0, kSeparatorSampleBytes));
-    const bool is_page = start.starts_with("<TABLE") || start.find("<HTML") != std::string::npos ||
-                         start.find("<META") != std::string::npos ||
-                         start.find("<STYLE") != std::string::npos;
-    return (is_page && start.find("<TABLE") != std::string::npos) ||
-           start.find("SCHEMAS-MICROSOFT-COM:OFFICE:") != std::string::npos;
+    const auto has = [&](std::string_view part) { return start.find(part) != std::string::npos; };
+    const bool is_page = start.starts_with("<TABLE") || start.starts_with("<DIV") || has("<HTML") ||
+                         has("<BODY") || has("<META") || has("<STYLE");
+    return (is_page && has("<TABLE")) || has("SCHEMAS-MICROSOFT-COM:OFFICE:");
 }
 
 Result<Sheet> read_csv(std::string_view text, const Language& language) {
+    if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
+        return fail(Code::kBadEncoding,
+                    language.say("line {0} has an invisible NUL character; remove it, or give "
+                                 "--encoding if the file is in UTF-16 or UTF-32",
+                                 "第 {0} 行含有不可见的 NUL 字符；请将其删除；若文件为 UTF-16 或 "
+                                 "UTF-32 编码，请指定 --encoding",
+                                 std::ranges::count(text.substr(0, zero), '\n') + 1));
+    }
     if (is_markup_table(text)) {
-        return fail(
-            Code::kBadEncoding,
-            language.say(
-                "this is a table in HTML or XML, whatever the file's name; open it in Excel "
-                "or WPS, and save it as .xlsx",
-                "该文件实为 HTML 或 XML 表格；请用 Excel 或 WPS 打开，另存为 .xlsx"));
+        return read_html_tables(text, language);
     }
     Sheet sheet;
     const bool is_declared = text.starts_with("sep=") && text.size() > 4;

@@ -10,6 +10,13 @@ namespace {
 
 constexpr std::size_t kFirstLineBytesMax = 4'096;
 
+// In UTF-16 every separator has a zero byte. A stray NUL before a line break must not pass for that.
+bool has_zero_separators(std::string_view bytes) {
+    const std::string_view start = bytes.substr(0, kFirstLineBytesMax);
+    const auto is_separator = [](char c) { return c == ',' || c == ';' || c == '\t' || c == '\n'; };
+    return 2 * std::ranges::count(start, '\0') > std::ranges::count_if(start, is_separator);
+}
+
 }  // namespace
 
 std::string marked_encoding(std::string_view bytes) {
@@ -21,7 +28,8 @@ std::string marked_encoding(std::string_view bytes) {
     }
     // A text that begins in Chinese has its first zero byte later, at the latest in a line break.
     for (std::size_t at = 0; at + 1 < std::min(bytes.size(), kFirstLineBytesMax); at += 2) {
-        if (bytes[at] + bytes[at + 1] == '\n' && (bytes[at] == 0 || bytes[at + 1] == 0)) {
+        if (bytes[at] + bytes[at + 1] == '\n' && (bytes[at] == 0 || bytes[at + 1] == 0) &&
+            has_zero_separators(bytes)) {
             return bytes[at] == 0 ? "UTF-16BE" : "UTF-16LE";
         }
     }

@@ -8,6 +8,7 @@
 #include <cstdint>
 #include <utility>
 
+#include "client/import/sheets/binary_workbook.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/import/sheets/encoding.h"
 #include "ledger/base/text.h"
@@ -41,7 +42,7 @@ Result<std::string> to_utf8(std::string bytes, const std::string& encoding,
         text.append(piece.data(), piece.size() - room);
     }
     iconv_close(converter);
-    if (left > 0 || text.find('\0') != std::string::npos) {
+    if (left > 0) {
         return fail(
             Code::kBadEncoding,
             language.say("cannot read the file as {0}; save it as CSV UTF-8, or give --encoding",
@@ -124,12 +125,8 @@ Result<std::vector<Sheet>> read_sheets(std::string_view bytes, const std::string
     if (bytes.starts_with("PK\x03\x04")) {
         return read_workbook(bytes, language);
     }
-    if (bytes.starts_with("\xD0\xCF\x11\xE0")) {
-        return fail(
-            Code::kBadEncoding,
-            language.say(
-                "this is an .xls, .et or encrypted workbook; save it as .xlsx without a password",
-                "这是 .xls、.et 或加密的工作簿；请另存为不带密码的 .xlsx"));
+    if (is_binary_workbook(bytes)) {
+        return read_binary_workbook(bytes, language);
     }
     std::string known = encoding.empty() ? marked_encoding(bytes) : encoding;
     if (known.empty() && check_utf8(bytes)) {

@@ -1,4 +1,4 @@
-// A CSV file or an Excel workbook as rows of UTF-8 cells, for the import commands.
+// A CSV file, an Excel workbook or an HTML table as rows of UTF-8 cells, for the import commands.
 #pragma once
 
 #include <cstddef>
@@ -63,7 +63,7 @@ Result<std::vector<Sheet>> read_sheets(std::string_view bytes, const std::string
 // Whether the text is a table in HTML or XML, which many portals export under the name .xls.
 bool is_markup_table(std::string_view text);
 
-// UTF-8 text as in RFC 4180, separated by commas, semicolons, tabs or bars. A table in markup is refused with the remedy.
+// UTF-8 text as in RFC 4180, separated by commas, semicolons, tabs or bars. A table in HTML is read as such.
 Result<Sheet> read_csv(std::string_view text, const Language& language);
 
 // An Office Open XML workbook (ECMA-376). A merged cell's text is repeated in each of its rows.

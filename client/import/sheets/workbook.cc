@@ -5,6 +5,7 @@
 
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/cell_ranges.h"
+#include "client/import/sheets/cell_styles.h"
 #include "client/import/sheets/number_format.h"
 #include "client/import/sheets/sheet.h"
 #include "client/import/sheets/workbook_package.h"
@@ -13,12 +14,8 @@
 namespace sanquan::imports {
 namespace {
 
-// BOUND: Excel's own limits.
+// BOUND: Excel's own limit.
 constexpr std::size_t kWorkbookColumnsMax = 16'384;
-constexpr std::size_t kFormatCodeBytesMax = 1'024;
-// BOUND: what a parsed format costs in memory, for each byte of its code and besides.
-constexpr std::size_t kFormatCostPerByte = 32;
-constexpr std::size_t kFormatCost = 1'024;
 
 // Programs choose their own namespace prefixes.
 std::string_view local_name(std::string_view name) { return name.substr(name.find(':') + 1); }
@@ -100,25 +97,14 @@ class Workbook {
         return {};
     }
 
-    Status add_format(unsigned id, std::string_view code) {
-        SANQUAN_TRY(budget_.spend_text(kFormatCost + kFormatCostPerByte * code.size()));
-        formats_.insert_or_assign(id, make_number_format(id, code));
-        return {};
-    }
-
     Status load_formats(const std::string& path) {
         SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
         for (const pugi::xml_node format : element(part.document_element(), "numFmts")) {
-            const std::string_view code = format.attribute("formatCode").value();
-            SANQUAN_TRY(add_format(format.attribute("numFmtId").as_uint(),
-                                   code.substr(0, kFormatCodeBytesMax)));
+            SANQUAN_TRY(styles_.add_format(format.attribute("numFmtId").as_uint(),
+                                           format.attribute("formatCode").value(), budget_));
         }
         for (const pugi::xml_node style : element(part.document_element(), "cellXfs")) {
-            const unsigned id = style.attribute("numFmtId").as_uint();
-            if (!formats_.contains(id)) {
-                SANQUAN_TRY(add_format(id, ""));
-            }
-            format_of_style_.push_back(id);
+            SANQUAN_TRY(styles_.add_style(style.attribute("numFmtId").as_uint(), budget_));
         }
         return {};
     }
@@ -126,9 +112,7 @@ class Workbook {
     Result<SheetCell> read_value(pugi::xml_node cell) {
         const std::string_view type = cell.attribute("t").as_string("n");
         const pugi::xml_text value = element(cell, "v").text();
-        const unsigned style = cell.attribute("s").as_uint();
-        const NumberFormat& format =
-            formats_.at(style < format_of_style_.size() ? format_of_style_[style] : 0);
+        const NumberFormat& format = styles_.format_of(cell.attribute("s").as_uint());
         if (type == "inlineStr") {
             return make_text_cell(rich_text(element(cell, "is")), format);
         }
@@ -217,8 +201,7 @@ class Workbook {
     WorkbookPackage package_;
     WorkbookBudget budget_;
     std::vector<std::string> strings_;
-    std::map<unsigned, NumberFormat> formats_{{0, make_number_format(0, "")}};
-    std::vector<unsigned> format_of_style_;
+    CellStyles styles_;
     std::vector<CellRange> stale_arrays_;  // only the first cell of an array formula holds it
     bool counts_from_1904_ = false;
     bool awaits_calculation_ = false;
