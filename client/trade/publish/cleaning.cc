@@ -5,7 +5,6 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
-#include <iterator>
 #include <map>
 #include <set>
 #include <string>
@@ -26,39 +25,6 @@ constexpr std::chrono::hours kUnnamedCopyGrace{1};
 
 using ShownEditions = std::vector<boost::json::object>;
 using SpareByContent = std::map<std::string, SpareCopy>;
-
-// It has no bound, because an order that was left unread could cost its buyer the file. `target` has a query already.
-Result<std::vector<boost::json::object>> load_whole_list(Ledger& ledger, const std::string& target,
-                                                         const char* list) {
-    std::vector<boost::json::object> entries;
-    for (std::string cursor;;) {
-        SANQUAN_TRY_ASSIGN(const auto page, ledger.get(target + cursor));
-        std::ranges::move(member_objects(page, list), std::back_inserter(entries));
-        const std::string next = member_text(page, "next_cursor");
-        if (next.empty()) {
-            return entries;
-        }
-        cursor = "&cursor=" + client::percent_encode(next);
-    }
-}
-
-// `licence` is empty, or a further parameter such as "&order=O-1".
-Result<ShownEditions> load_every_edition(Ledger& ledger, const std::string& asset,
-                                         const std::string& licence) {
-    const std::string target = "/v1/assets/" + asset + "/editions?limit=500" + licence + "&after=";
-    ShownEditions editions;
-    for (std::uint64_t after = 0;;) {
-        SANQUAN_TRY_ASSIGN(const auto page, ledger.get(target + std::to_string(after)));
-        for (auto& edition : member_objects(page, "editions")) {
-            editions.push_back(std::move(edition));
-        }
-        const std::uint64_t next = member_number(page, "next_after");
-        if (next <= after) {
-            return editions;
-        }
-        after = next;
-    }
-}
 
 bool is_recent_copy(const seller::KeptCopy& copy) {
     std::error_code error;

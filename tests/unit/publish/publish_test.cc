@@ -1,4 +1,5 @@
 // Goal: `publish` keeps its copy first and never publishes twice, and `serve clean` deletes nothing that somebody can claim.
+// `serve rebuild` finds what the ledger names.
 // Method: a real folder beside a ledger whose answers the test scripts.
 #include <algorithm>
 #include <boost/json/parse.hpp>
@@ -14,8 +15,12 @@
 
 #include "client/seller/kept_editions.h"
 #include "client/support/answer.h"
+#include "client/support/read_file.h"
 #include "client/trade/publish/cleaning.h"
 #include "client/trade/publish/publishing.h"
+#include "client/trade/publish/rebuilding.h"
+#include "client/trade/sell/packed_folder.h"
+#include "client/trade/sell/sale_note.h"
 #include "ledger/codec/json_format.h"
 #include "tests/support/catch.h"
 #include "tests/support/sample_genesis.h"
@@ -402,6 +407,64 @@ TEST_CASE_METHOD(Publisher, "a copy that no edition names stays while it is new 
     ledger.answers["/v1/services/"] = {
         {"assets", array_of({{{"listed", true}, {"content", copy.fingerprint}}})}};
     CHECK(spare().empty());
+}
+
+TEST_CASE("a rebuild copies the editions that it finds, except a stopped one") {
+    Publisher publisher;
+    auto& ledger = publisher.ledger;
+    const Bytes salt(kDigestBytes, 's');
+    ledger.editions.push_back({{"number", 2}, {"content", digest_of_text("second", salt)}});
+    ledger.editions.push_back(
+        {{"number", 3}, {"content", digest_of_text("third")}, {"state", "EDITION_STOPPED"}});
+    ledger.answers["/v1/services/"]["assets"] =
+        array_of({Object{{"asset", "A-1"}, {"listed", true}}});
+    ledger.answers["/v1/market/orders?"]["orders"] =
+        array_of({Object{{"id", "O-1"}, {"seller", "X-SELLER"}},
+                  Object{{"id", "O-2"}, {"seller", "X-OTHER"}}});
+    ledger.answers["/v1/market/orders/"]["sealed"] = Object{{"step", "CONFIRMED"}};
+    publisher.write("\xb0\xa1.csv", "first");
+    publisher.write("2.csv", "second");
+    publisher.write("3.csv", "third");
+    fs::create_directory_symlink(publisher.home.path, publisher.home.path / "circle");
+    const auto count_missing = [&](const FileSearch& search) {
+        auto stock = load_stock(publisher.session, publisher.seller);
+        REQUIRE(stock);
+        CHECK(stock->keyless_orders == std::vector<std::string>{"O-1"});
+        REQUIRE(restore_files(publisher.session, publisher.seller, search, stock->files));
+        return std::ranges::count(stock->files, std::string(), &StockFile::found_at);
+    };
+    CHECK(count_missing({}) == 2);
+    CHECK(count_missing({{publisher.home.path.string()}}) == 1);
+    CHECK(count_missing({{publisher.home.path.string()}, {salt}}) == 0);
+    publisher.write("2.csv", "overwritten");
+    CHECK(count_missing({}) == 0);
+    CHECK(seller::load_kept_copies(publisher.seller.folder, "A-1").size() == 2);
+}
+
+TEST_CASE("a rebuild packs a sold folder again, and tells twins apart by their names") {
+    const Publisher publisher;
+    const fs::path& home = publisher.home.path;
+    fs::create_directory(home / "maps");
+    publisher.write("maps/a.csv", "same");
+    const fs::path twin = publisher.write("maps/b.csv", "same");
+    const auto packed = pack_folder(publisher.session, publisher.seller.folder,
+                                    load_folder_contents(publisher.session, home / "maps").value());
+    std::vector<StockFile> files{
+        {"A-1", digest_of_text("same"), 1, "a.csv"},
+        {"A-2", digest_of_text("same"), 1, "b.csv"},
+        {"A-3", digest_of_text(read_whole_file(packed.value(), 4096).value()), 1, "maps.zip"}};
+    fs::remove_all(publisher.seller.folder);
+
+    REQUIRE(restore_files(publisher.session, publisher.seller, {{home.string()}}, files));
+    SellingParty party;
+    party.folder = publisher.seller.folder;
+    CHECK((fs::exists(files[2].found_at) && was_sold_packed(party, home / "maps")));
+    Sale sale{"b.csv", {.asset = {}, .path = twin}, {}};
+    REQUIRE(recall_choices(publisher.session, party, {}, sale));
+    CHECK(sale.choice("asset") == "A-2");
+    for (const std::string place : {"absent", "s3://unknown/object"}) {
+        CHECK_FALSE(restore_files(publisher.session, publisher.seller, {{place}}, files));
+    }
 }
 
 }  // namespace

@@ -1,0 +1,184 @@
+#include "client/trade/publish/stock.h"
+
+#include <algorithm>
+#include <filesystem>
+#include <map>
+#include <system_error>
+#include <utility>
+
+#include "client/lib/download_request.h"
+#include "client/seller/node_meter_ledger.h"
+#include "client/seller/samples.h"
+#include "client/seller/sealed/order_key.h"
+#include "client/seller/served_apis.h"
+#include "client/support/answer.h"
+#include "client/support/progress.h"
+#include "ledger/model/meter_messages.h"
+
+namespace sanquan::trade {
+namespace {
+
+using StockRows = std::vector<boost::json::object>;
+
+// A delivery key may not read everything, and an older node lacks some lists. An outage must not pass for either.
+template <typename Value>
+Result<Value> empty_if_refused(Result<Value> answer) {
+    const bool is_refused = !answer && info(answer.error().code).group != CodeGroup::kOperating &&
+                            answer.error().code != Code::kRateLimited;
+    return is_refused ? Result<Value>(Value()) : std::move(answer);
+}
+
+// Returns whether the asset's calls are sold.
+Result<bool> add_stock_api(const SellerLedger& seller, const StockFile& asset,
+                           const StockRows& listings, Stock& stock) {
+    const Member& member = seller.ledger->member();
+    StockApi api{asset.asset, asset.name, {}};
+    for (const auto& row : listings) {
+        if (member_is_true(row, "listed")) {
+            continue;  // it offers a file
+        }
+        SANQUAN_TRY_ASSIGN(
+            const auto answer,
+            empty_if_refused(seller.ledger->get(
+                "/v1/market/listings/" + client::encode_segment(member_text(row, "listing")))));
+        auto routes = member_objects(answer, "listing.calls.routes");
+        if (api.routes.empty() ||
+            (!routes.empty() && member_text(answer, "listing.effective_status") == "LISTED")) {
+            api.routes = std::move(routes);
+        }
+    }
+    const bool is_served = seller::has_served_api(seller.folder, asset.asset);
+    const bool is_api =
+        !api.routes.empty() ||
+        asset.content == to_hex(api_fingerprint(member.chain, member.id, asset.name));
+    if (is_api && !is_served) {
+        stock.lost_apis.push_back(std::move(api));
+    }
+    return is_api || is_served;
+}
+
+Status add_stock_editions(Ledger& ledger, const StockFile& asset, Stock& stock) {
+    SANQUAN_TRY_ASSIGN(const auto editions,
+                       empty_if_refused(load_every_edition(ledger, asset.asset, "")));
+    bool names_content = asset.content.empty();
+    for (const auto& edition : editions) {
+        StockFile file = asset;
+        file.content = member_text(edition, "content");
+        file.edition = member_number(edition, "number");
+        file.name =
+            member_text(edition, "name").empty() ? asset.name : member_text(edition, "name");
+        file.is_due = asset.is_due && member_number(edition, "withdrawn_ms") == 0;
+        file.is_copied = editions.size() > 1 || !member_text(edition, "date").empty();
+        names_content = names_content || file.content == asset.content;
+        const std::string state = member_text(edition, "state");
+        if (!file.content.empty() && state != text(Code::kEditionStopped) &&
+            state != text(Code::kContentWithdrawn)) {
+            stock.files.push_back(std::move(file));
+        }
+    }
+    if (!names_content) {
+        stock.files.push_back(asset);
+    }
+    return {};
+}
+
+Status add_stock_asset(const SellerLedger& seller, const std::string& code,
+                       const StockRows& listings, Stock& stock) {
+    // SECURITY: the code comes from a node, and goes into file names.
+    if (!seller::is_plain_code(code)) {
+        return fail(Code::kBadAnswer, "an asset's code is malformed");
+    }
+    Ledger& ledger = *seller.ledger;
+    const auto any_is = [&](const char* name) {
+        return std::ranges::any_of(listings,
+                                   [&](const auto& row) { return member_is_true(row, name); });
+    };
+    SANQUAN_TRY_ASSIGN(const auto entry, empty_if_refused(ledger.get("/v1/assets/" + code)));
+    const StockFile asset{
+        .asset = code,
+        .content = listings.empty() ? member_text(entry, "asset.content")
+                                    : member_text(listings.front(), "content"),
+        .name = member_text(entry, "dataset.dataset.identifier"),
+        .is_due = any_is("listed") || any_is("sold"),
+        .is_personal = member_text(entry, "asset.source_class") == "PERSONAL_DATA"};
+    SANQUAN_TRY_ASSIGN(const bool is_api, add_stock_api(seller, asset, listings, stock));
+    SANQUAN_TRY(is_api && !any_is("listed") ? Status() : add_stock_editions(ledger, asset, stock));
+    SANQUAN_TRY_ASSIGN(const auto sample,
+                       empty_if_refused(ledger.get("/v1/access?sample=true&asset=" + code)));
+    if (member_is_true(sample, "allowed")) {
+        stock.files.push_back({.asset = code,
+                               .content = member_text(sample, "fingerprint"),
+                               .is_due = !listings.empty(),
+                               .is_sample = true});
+    }
+    return {};
+}
+
+// The rows of the seller's listings, by asset. An asset that still waits for the offices has none.
+Result<std::map<std::string, StockRows>> load_stock_assets(Ledger& ledger) {
+    const std::string seller = client::encode_segment(ledger.member().id);
+    SANQUAN_TRY_ASSIGN(const auto listings,
+                       empty_if_refused(load_whole_list(
+                           ledger, "/v1/services/" + seller + "/assets?limit=100", "assets")));
+    SANQUAN_TRY_ASSIGN(const auto owned,
+                       load_whole_list(ledger, "/v1/assets?limit=100&owner=" + seller, "assets"));
+    std::map<std::string, StockRows> assets;
+    for (const auto& row : listings) {
+        assets[member_text(row, "asset")].push_back(row);
+    }
+    for (const auto& row : owned) {
+        const std::string status = member_text(row, "asset.status");
+        if (!member_text(row, "asset.content").empty() && status != "ASSET_REFUSED" &&
+            status != "ASSET_CANCELLED") {
+            assets.try_emplace(member_text(row, "code"));
+        }
+    }
+    return assets;
+}
+
+Status add_open_business(const SellerLedger& seller, Stock& stock) {
+    Ledger& ledger = *seller.ledger;
+    SANQUAN_TRY_ASSIGN(const auto orders,
+                       load_whole_list(ledger, "/v1/market/orders?status=FUNDED", "orders"));
+    for (const auto& order : orders) {
+        const std::string id = member_text(order, "id");
+        if (member_text(order, "seller") != ledger.member().id ||
+            seller::load_order_key(seller.folder, id)) {
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           ledger.get("/v1/market/orders/" + client::encode_segment(id)));
+        if (!member_object(answer, "sealed").empty()) {
+            stock.keyless_orders.push_back(id);
+        }
+    }
+    if (std::error_code absent;
+        std::filesystem::exists(seller.folder / seller::kCallsFolder, absent)) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto meters,
+                       load_whole_list(ledger, "/v1/meters?limit=100", "meters"));
+    for (const auto& meter : meters) {
+        if (member_text(meter, "seller") == ledger.member().id &&
+            member_text(meter, "effective_status") != "CLOSED") {
+            stock.uncounted_meters.push_back(member_text(meter, "id"));
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+Result<Stock> load_stock(const Session& session, const SellerLedger& seller) {
+    Progress progress(session, session.say("Asking the ledger", "正在查询账本"));
+    SANQUAN_TRY_ASSIGN(const auto assets, load_stock_assets(*seller.ledger));
+    Stock stock;
+    for (const auto& [code, listings] : assets) {
+        SANQUAN_TRY(add_stock_asset(seller, code, listings, stock));
+        progress.update(code);
+    }
+    SANQUAN_TRY(add_open_business(seller, stock));
+    return stock;
+}
+
+}  // namespace sanquan::trade
