@@ -3,10 +3,13 @@
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
+#include "client/seller/duty.h"
 #include "client/seller/node_meter_ledger.h"
 #include "client/seller/samples.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/service_problem.h"
+#include "client/seller/shown_routes.h"
+#include "ledger/base/text.h"
 
 namespace sanquan::seller {
 namespace {
@@ -14,8 +17,14 @@ namespace {
 // Anybody may ask whether the service is ready, so the ledger is asked at most this often.
 constexpr std::chrono::milliseconds kReadyInterval{250};
 
-ServerResponse plain_response(std::string text) {
-    return {200, {{"Content-Type", "text/plain; charset=utf-8"}}, std::move(text)};
+Status check_download_names(const client::Download& download) {
+    for (const std::string* name : {&download.asset, &download.order, &download.grant,
+                                    &download.use, &download.sealed, &download.calls}) {
+        if (!check_utf8(*name)) {
+            return fail(Code::kBadRequest, "the names in the target must be UTF-8");
+        }
+    }
+    return {};
 }
 
 ServerResponse file_head(const OfferedFile& file, const std::string& fingerprint) {
@@ -52,7 +61,11 @@ CallLinks DeliveryService::make_call_links() {
 }
 
 ServerResponse DeliveryService::answer(const ServerRequest& request) {
-    if (request.method != "GET") {
+    // SECURITY: a signed download records a delivery or spends a use, which HEAD must never do.
+    const bool is_head =
+        request.method == "HEAD" &&
+        !(request.target.starts_with(client::kFilesPath) && request.has_header("Authorization"));
+    if (request.method != "GET" && !is_head) {
         return delivery_problem(request, {Code::kMethodNotAllowed, "use GET"});
     }
     const std::string path = request.target.substr(0, request.target.find('?'));
@@ -60,14 +73,15 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
         return answer_sample(request, path.substr(kSamplesPath.size()));
     }
     if (!path.starts_with(client::kFilesPath)) {
-        auto response = answer_operator(request, path);
+        auto response =
+            path.starts_with(kRoutesPath) ? show_routes(request) : answer_operator(request, path);
         return response ? *std::move(response) : delivery_problem(request, response.error());
     }
     Attempt attempt{request, {{}, {std::chrono::steady_clock::now(), request.peer}}};
     auto response = answer_download(attempt);
     if (response) {
         attempt.parts.logged.status = response->status;
-        if (attempt.parts.source) {
+        if (attempt.parts.source && !is_head) {
             response->body = make_file_body(std::move(attempt.parts), ledger_, log_);
         } else {
             log_.record(attempt.parts.logged);
@@ -83,14 +97,16 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
 Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& request,
                                                         std::string_view path) {
     if (path == "/healthz") {
-        return plain_response("ok\n");
+        ServerResponse response = plain_response("ok\n");
+        response.headers.emplace_back(kCopyHeader, settings_.copy_name);
+        return response;
     }
     if (path == "/metrics") {
-        if (!client::is_loopback(request.peer)) {
-            return fail(Code::kForbidden, "metrics are for the server's own machine");
+        if (!settings_.places.shows_metrics_to(request)) {
+            return fail(Code::kForbidden,
+                        "metrics are for the operator; see `sanquan serve --metrics`");
         }
-        return plain_response(log_.metrics(
-            {limits_.downloads(), shelf_.size(), check_ready().has_value(), offers_.failing()}));
+        return plain_response(log_.metrics(gauges()));
     }
     if (path != "/readyz") {
         return fail(Code::kNoSuchResource, "files are at /v1/files/ASSET");
@@ -101,6 +117,11 @@ Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& req
         SANQUAN_TRY(check_offered(std::string_view(request.target).substr(path.size())));
     }
     return plain_response("ready\n");
+}
+
+ServiceGauges DeliveryService::gauges() {
+    return {limits_.downloads(), shelf_.size(), check_ready().has_value(), offers_.failing(),
+            /*is_on_duty=*/true};
 }
 
 Status DeliveryService::check_ready() {
@@ -123,6 +144,7 @@ Status DeliveryService::check_offered(std::string_view query) {
     const std::size_t end = std::min(query.find(kContent), query.size());
     const std::string target = std::string(client::kFilesPath).append(query.substr(0, end));
     SANQUAN_TRY_ASSIGN(const auto download, client::parse_download({{}, target, {}}));
+    SANQUAN_TRY(check_download_names(download));
     const std::string content(query.substr(std::min(end + kContent.size(), query.size())));
     if (content.empty() && has_served_api(settings_.folder, download.asset)) {
         SANQUAN_TRY(load_served_api(settings_.folder, download.asset, log_));
@@ -145,6 +167,11 @@ Result<OfferedFile> DeliveryService::open_file(const client::Download& download,
         return fail(Code::kEditionNotServed, fmt::format("edition {}", download.edition));
     }
     return file;
+}
+
+Result<ServerResponse> DeliveryService::show_routes(const ServerRequest& request) {
+    SANQUAN_TRY(limits_.take_request(request.peer, nullptr, std::chrono::steady_clock::now()));
+    return answer_routes(request, settings_.folder, settings_.ledger.chain, ledger_);
 }
 
 Result<Bytes> DeliveryService::permitted_sample(const LoggedRequest& asked) {
@@ -187,6 +214,7 @@ Status DeliveryService::identify(Attempt& attempt) {
                                      attempt.parts.logged.received));
     SANQUAN_TRY_ASSIGN(const auto download, client::parse_download(text));
     attempt.parts.logged.download = download;
+    SANQUAN_TRY(check_download_names(download));
     attempt.parts.question.download = download;
     if (request.header("Authorization").empty()) {
         const bool is_open = download.order.empty() && download.grant.empty();

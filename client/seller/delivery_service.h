@@ -13,6 +13,7 @@
 #include "client/seller/offer_watch.h"
 #include "client/seller/replay_guard.h"
 #include "client/seller/sealed/sealed_service.h"
+#include "client/seller/service_places.h"
 
 namespace sanquan::seller {
 
@@ -22,6 +23,8 @@ struct DeliverySettings {
     std::size_t downloads_per_buyer = 0;
     TimeMs start;  // older requests are refused
     bool keeps_copies = true;
+    std::string copy_name = {};
+    ServicePlaces places = {};
 };
 
 class DeliveryService {
@@ -29,6 +32,10 @@ class DeliveryService {
     DeliveryService(DeliverySettings settings, const SigningKey& delivery_key, ServiceLog& log);
 
     ServerResponse answer(const ServerRequest& request);
+
+    // Whether a current ledger accepts the delivery key. kLedgerUnavailable.
+    Status check_ready();
+    ServiceGauges gauges();
 
     // Paid calls share the service's ledger link, limits and log. The service must outlive the links.
     CallLinks make_call_links();
@@ -42,9 +49,9 @@ class DeliveryService {
     };
 
     Result<ServerResponse> answer_operator(const ServerRequest& request, std::string_view path);
-    Status check_ready();
     Status check_offered(std::string_view query);
 
+    Result<ServerResponse> show_routes(const ServerRequest& request);
     ServerResponse answer_sample(const ServerRequest& request, const std::string& asset);
     Result<Bytes> permitted_sample(const LoggedRequest& asked);
 

@@ -124,6 +124,10 @@ Result<boost::json::object> LedgerLink::get_current(const std::string& target) {
     boost::json::object body;
     SANQUAN_TRY(try_nodes([&](client::LedgerClient& node) -> Status {
         auto answer = node.get(target, kAccessTimeout);
+        // A visitor's malformed question is not an outage.
+        if (!answer && answer.error().code == Code::kBadRequest) {
+            return fail(Code::kBadRequest, "the ledger refuses these parameters");
+        }
         if (!answer) {
             return ledger_unavailable(answer.error().code);
         }

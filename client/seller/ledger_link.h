@@ -63,7 +63,7 @@ class LedgerLink {
     // Whether a current ledger accepts the delivery key. kLedgerUnavailable.
     Status check_ready();
 
-    // What a current node answers. kLedgerUnavailable.
+    // What a current node answers. kLedgerUnavailable, kBadRequest.
     Result<boost::json::object> get_current(const std::string& target);
 
     // A transaction of the delivery key. Its operations take effect together.

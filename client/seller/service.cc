@@ -1,16 +1,26 @@
 #include "client/seller/service.h"
 
+#include <atomic>
 #include <chrono>
+#include <csignal>
 #include <ctime>
-#include <optional>
+#include <memory>
+#include <mutex>
+#include <stop_token>
+#include <thread>
+#include <tuple>
 #include <utility>
 
 #include "client/lib/call_protocol.h"
 #include "client/seller/calls/running_calls.h"
+#include "client/seller/claim_witness.h"
 #include "client/seller/delivery_service.h"
+#include "client/seller/duty.h"
 #include "client/seller/node_meter_ledger.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/served_files.h"
+#include "client/seller/service_problem.h"
+#include "client/support/http/plain_server.h"
 #include "client/support/http/server.h"
 #include "client/support/read_file.h"
 #include "ledger/crypto/key_device.h"
@@ -22,6 +32,162 @@ namespace {
 
 // Buyers trust the key that the ledger names, and read nothing else in the certificate.
 constexpr std::int64_t kCertificateSeconds = std::int64_t{10} * 365 * 86'400;
+
+std::atomic<bool>& stop_signal() {
+    static constinit std::atomic<bool> has_come = false;
+    return has_come;
+}
+
+extern "C" void note_stop_signal(int /*number*/) { stop_signal() = true; }
+
+struct ServiceIdentity {
+    Bytes certificate;
+    TlsKey key;
+    Bytes pin;
+};
+
+// One copy of the service, which serves and stands by in turns.
+class ServiceCopy {
+  public:
+    ServiceCopy(const HeldFolder& folder, const ServiceSettings& settings, ServiceIdentity identity,
+                ServiceListener& listener)
+        : folder_(folder),
+          settings_(settings),
+          identity_(std::move(identity)),
+          listener_(listener) {}
+
+    Status run() {
+        bool must_wait = make_duty({}).is_taken();
+        if (must_wait) {
+            tell(DutyEvent::Kind::kStandsBy);
+        }
+        for (; !stop_signal(); must_wait = true) {
+            SANQUAN_TRY(must_wait ? stand_by() : Status());
+            SANQUAN_TRY(stop_signal() ? Status() : serve());
+        }
+        return {};
+    }
+
+    // Any thread.
+    Result<ServerResponse> answer_monitor(const ServerRequest& request) {
+        if (request.method != "GET" && request.method != "HEAD") {
+            return fail(Code::kMethodNotAllowed, "use GET");
+        }
+        if (request.path() == "/healthz") {
+            return plain_response("ok\n");
+        }
+        const std::scoped_lock lock(service_mutex_);
+        if (request.path() == "/metrics") {
+            return plain_response(log_.metrics(service_ ? service_->gauges() : ServiceGauges()));
+        }
+        if (request.target != "/readyz") {
+            return fail(Code::kNoSuchResource, "this port has /metrics, /healthz and /readyz");
+        }
+        SANQUAN_TRY(service_ ? service_->check_ready()
+                             : fail(Code::kSellerUnreachable, "this copy stands by"));
+        return plain_response("ready\n");
+    }
+
+  private:
+    [[nodiscard]] Duty make_duty(const std::stop_token& stop) const {
+        return {[this](std::chrono::milliseconds timeout) {
+                    return look_for_copy(places_.watched(), identity_.pin, timeout);
+                },
+                machine_time(), [stop] { return stop_signal() || stop.stop_requested(); }};
+    }
+
+    void tell(DutyEvent::Kind kind) { log_.record_duty({kind, places_.watched()}); }
+
+    void give_way() {
+        if (!gives_way_.exchange(true)) {
+            tell(DutyEvent::Kind::kGivesWay);
+        }
+    }
+
+    Status stand_by() {
+        Duty duty = make_duty({});
+        do {
+            duty.stand_by();
+            if (stop_signal()) {
+                return {};
+            }
+            SANQUAN_TRY(settings_.refresh(places_.published));
+        } while (duty.is_taken());
+        tell(DutyEvent::Kind::kTakesOver);
+        return {};
+    }
+
+    void watch(const std::stop_token& stop, const std::string& name) {
+        // The operator may have named a spare's address, where nobody should answer.
+        const auto on_blind = [this] {
+            if (!places_.watch && !gives_way_) {
+                tell(DutyEvent::Kind::kIsBlind);
+            }
+        };
+        if (!places_.holds_watched() && make_duty(stop).watch(name, on_blind)) {
+            give_way();
+        }
+    }
+
+    std::unique_ptr<AsyncHandler> make_calls(NetworkThread& network) {
+        CallLinks links = service_->make_call_links();
+        links.ledger =
+            make_claim_witness(std::move(links.ledger), [this](const ForeignClaim& claim) {
+                log_.record_duty(
+                    {DutyEvent::Kind::kForeignClaim, places_.watched(), claim.meter, claim.calls});
+                if (claim.is_lasting) {
+                    give_way();
+                }
+            });
+        return make_call_handler({folder_.path / kCallsFolder, settings_.ledger.chain.id,
+                                  identity_.pin, settings_.claims},
+                                 std::move(links), network);
+    }
+
+    // Returns after a signal, or once this copy has given way.
+    Status serve() {
+        gives_way_ = false;
+        std::jthread watcher;
+        // The service's threads report at once, so it is made only after the listener's event.
+        const auto begin = [&] {
+            const TimeMs start = client::now_ms();
+            const std::string name = make_copy_name(start);
+            const std::scoped_lock lock(service_mutex_);
+            listener_.on_listening(folder_.counts);
+            for (const auto& [asset, warning] : find_api_warnings(folder_.path)) {
+                log_.warn(asset, warning);
+            }
+            service_ = std::make_unique<DeliveryService>(
+                DeliverySettings{folder_.path, settings_.ledger, settings_.downloads_per_buyer,
+                                 start, settings_.keeps_copies, name, places_},
+                settings_.keys.delivery, log_);
+            watcher =
+                std::jthread([this, name](const std::stop_token& stop) { watch(stop, name); });
+        };
+        Status served = run_https_server(
+            {places_.listening(),
+             identity_.certificate,
+             identity_.key,
+             [this](const ServerRequest& request) { return service_->answer(request); },
+             begin,
+             {client::kCallsPath, client::kCallBodyBytesMax, client::kCallAnswerBytesMax,
+              [this](NetworkThread& network) { return make_calls(network); }},
+             [this] { return stop_signal() || gives_way_; }});
+        const std::scoped_lock lock(service_mutex_);
+        service_.reset();
+        return served;
+    }
+
+    const HeldFolder& folder_;
+    const ServiceSettings& settings_;
+    ServiceIdentity identity_;
+    ServiceListener& listener_;
+    ServicePlaces places_ = settings_.places;
+    ServiceLog log_{listener_};
+    std::atomic<bool> gives_way_ = false;
+    std::mutex service_mutex_;  // for the monitor, whose thread outlives each turn on duty
+    std::unique_ptr<DeliveryService> service_;
+};
 
 }  // namespace
 
@@ -59,28 +225,21 @@ Status run_service(const HeldFolder& folder, const ServiceSettings& settings,
     SANQUAN_TRY_ASSIGN(const TlsKey tls_key, tls_key_of(keys.tls));
     SANQUAN_TRY(keys.delivery.device() ? keys.delivery.device()->check() : Status());
     SANQUAN_TRY_ASSIGN(const auto tls_pin, spki_hash(keys.tls));
-    const CallSettings calls{folder.path / kCallsFolder, settings.ledger.chain.id,
-                             Bytes(tls_pin.bytes()), settings.claims};
-    ServiceLog log(listener);
-    // Its threads report at once, so it is made only after the listener's first event.
-    std::optional<DeliveryService> service;
-    return run_https_server(
-        {settings.listen,
-         certificate,
-         tls_key,
-         [&service](const ServerRequest& request) { return service.value().answer(request); },
-         [&] {
-             const TimeMs start = client::now_ms();
-             listener.on_listening(folder.counts);
-             service.emplace(
-                 DeliverySettings{folder.path, settings.ledger, settings.downloads_per_buyer, start,
-                                  settings.keeps_copies},
-                 keys.delivery, log);
-         },
-         {client::kCallsPath, client::kCallBodyBytesMax, client::kCallAnswerBytesMax,
-          [&](NetworkThread& network) {
-              return make_call_handler(calls, service.value().make_call_links(), network);
-          }}});
+    std::ignore = std::signal(SIGTERM, note_stop_signal);
+    std::ignore = std::signal(SIGINT, note_stop_signal);
+    // A copy that stands by has no server yet that would do this.
+    std::ignore = std::signal(SIGPIPE, SIG_IGN);
+    ServiceCopy copy(folder, settings, {certificate, tls_key, Bytes(tls_pin.bytes())}, listener);
+    if (!settings.places.metrics) {
+        return copy.run();
+    }
+    const auto monitor =
+        start_plain_server(*settings.places.metrics, [&copy](const ServerRequest& request) {
+            const auto response = copy.answer_monitor(request);
+            return response ? *response : delivery_problem(request, response.error());
+        });
+    return monitor ? copy.run()
+                   : fail(monitor.error().code, "--metrics " + monitor.error().context);
 }
 
 }  // namespace sanquan::seller

@@ -3,6 +3,7 @@
 
 #include <cstddef>
 #include <filesystem>
+#include <functional>
 #include <string>
 
 #include "client/lib/host_port.h"
@@ -10,6 +11,7 @@
 #include "client/seller/ledger_link.h"
 #include "client/seller/service_keys.h"
 #include "client/seller/service_listener.h"
+#include "client/seller/service_places.h"
 #include "client/support/open_file.h"
 #include "client/support/session.h"
 #include "ledger/base/result.h"
@@ -26,10 +28,12 @@ struct HeldFolder {
 struct ServiceSettings {
     LedgerLinkSettings ledger;
     ServiceKeys keys;  // the ledger must list both
-    client::HostPort listen;
+    ServicePlaces places;
     std::size_t downloads_per_buyer = 0;
     ClaimRhythm claims = {};
     bool keeps_copies = true;  // of the listed files that were sold
+    // Called before a takeover, because the seller may have published another address or other keys. An error ends the service.
+    std::function<Status(client::HostPort& published)> refresh;
 };
 
 // Hold the folder before you make or publish its keys. kAddressInUse if a service runs from it; kBadFileList.
@@ -38,7 +42,7 @@ Result<HeldFolder> hold_folder(const std::filesystem::path& folder);
 // The session's chain and nodes, and the heartbeat of its genesis. kBadProfile.
 Result<LedgerLinkSettings> load_ledger_link_settings(Session& session, const std::string& seller);
 
-// Serves until SIGTERM or SIGINT. kAddressInUse, kKeyInvalid.
+// Serves, or stands by while another copy does, until SIGTERM or SIGINT. kAddressInUse, kKeyInvalid.
 Status run_service(const HeldFolder& folder, const ServiceSettings& settings,
                    ServiceListener& listener);
 

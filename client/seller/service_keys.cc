@@ -1,6 +1,9 @@
 #include "client/seller/service_keys.h"
 
+#include <unistd.h>
+
 #include <algorithm>
+#include <utility>
 
 #include "client/lib/download_request.h"
 #include "client/lib/key_source.h"
@@ -19,6 +22,16 @@ namespace fs = std::filesystem;
 
 fs::path delivery_key_file(const fs::path& folder, const std::string& key_id) {
     return folder / "keys" / ("delivery-" + key_id + ".pem");
+}
+
+fs::path fixed_name_of(const fs::path& key_file) {
+    const std::string name = key_file.filename().string();
+    return key_file.parent_path() / (name.substr(0, name.find('-')) + ".key");
+}
+
+fs::path readable_key_file(const fs::path& file) {
+    const fs::path fixed = fixed_name_of(file);
+    return ::access(file.c_str(), R_OK) != 0 && ::access(fixed.c_str(), R_OK) == 0 ? fixed : file;
 }
 
 Status save_service_key(const fs::path& folder, const fs::path& file, const SigningKey& key) {
@@ -54,7 +67,7 @@ fs::path published_key_file(const fs::path& folder, const PublishedService& serv
     });
     return id != service.delivery_keys.end() &&
                    fs::exists(tls_key_file(folder, service.tls_pin), ignored)
-               ? delivery_key_file(folder, *id)
+               ? readable_key_file(delivery_key_file(folder, *id))
                : fs::path();
 }
 
@@ -86,8 +99,17 @@ Result<std::optional<ServiceKeys>> load_service_keys(const fs::path& folder,
     }
     const std::string passphrase = (folder / "passphrase").string();
     SANQUAN_TRY_ASSIGN(auto delivery, open_key(delivery_file.string(), passphrase));
-    SANQUAN_TRY_ASSIGN(auto tls,
-                       open_key(tls_key_file(folder, service.tls_pin).string(), passphrase));
+    SANQUAN_TRY_ASSIGN(
+        auto tls,
+        open_key(readable_key_file(tls_key_file(folder, service.tls_pin)).string(), passphrase));
+    SANQUAN_TRY_ASSIGN(const auto pin, spki_hash(tls));
+    if (pin.hex() != service.tls_pin ||
+        std::ranges::count(service.delivery_keys, delivery.id().hex()) == 0) {
+        return fail(Code::kKeyFileMode,
+                    (folder / "keys").string() +
+                        ": the keys that this user can read are not the published ones; copy the "
+                        "folder again, and chown it to this user");
+    }
     return std::optional(ServiceKeys{std::move(delivery), std::move(tls)});
 }
 
@@ -106,6 +128,18 @@ Result<NewServiceKeys> save_service_keys(const Chain& chain, const fs::path& fol
     SANQUAN_TRY(save_service_key(folder, delivery_key_file(folder, made.key_id), delivery));
     SANQUAN_TRY(save_service_key(folder, tls_key_file(folder, made.tls_pin), tls));
     return made;
+}
+
+Status save_fixed_names(const fs::path& folder, const NewServiceKeys& made) {
+    for (const fs::path& file :
+         {delivery_key_file(folder, made.key_id), tls_key_file(folder, made.tls_pin)}) {
+        std::error_code error;
+        fs::copy_file(file, fixed_name_of(file), fs::copy_options::overwrite_existing, error);
+        if (error) {
+            return fail(Code::kIo, "cannot copy " + file.string() + ": " + error.message());
+        }
+    }
+    return {};
 }
 
 void remove_other_keys(const fs::path& folder, const NewServiceKeys& kept) {

@@ -53,6 +53,9 @@ std::filesystem::path tls_key_file(const std::filesystem::path& folder, const st
 // Saves the keys beside the folder's present ones.
 Result<NewServiceKeys> save_service_keys(const Chain& chain, const std::filesystem::path& folder,
                                          const std::string& seller, const ServiceKeys& keys);
+// Repeats the keys as keys/delivery.key and keys/tls.key. When root copies new keys to a server, files with new names belong
+// to root, but overwritten ones keep their owner. A service that may not read the former takes these.
+Status save_fixed_names(const std::filesystem::path& folder, const NewServiceKeys& made);
 // Call it only once the ledger lists the new keys.
 void remove_other_keys(const std::filesystem::path& folder, const NewServiceKeys& kept);
 

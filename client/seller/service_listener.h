@@ -43,6 +43,22 @@ struct OfferEvent {
     Code cause = Code::kOk;     // kOk when it can be delivered again
 };
 
+// What a service learns about other copies of itself.
+struct DutyEvent {
+    enum class Kind : std::uint8_t {
+        kStandsBy,
+        kGivesWay,  // both were serving
+        kTakesOver,
+        kIsBlind,  // not even this copy answers at the published address
+        kForeignClaim,
+    };
+
+    Kind kind = Kind::kStandsBy;
+    std::string address;  // that is watched
+    std::string meter = {};
+    std::uint64_t calls = 0;
+};
+
 class ServiceListener {
   public:
     ServiceListener() = default;
@@ -50,7 +66,8 @@ class ServiceListener {
     ServiceListener& operator=(const ServiceListener&) = delete;
     virtual ~ServiceListener() = default;
 
-    // It comes before all other events.
+    virtual void on_duty(const DutyEvent& /*event*/) {}
+    // It comes before all the events below, and again after each takeover.
     virtual void on_listening(const ServedCounts& counts) = 0;
     virtual void on_request(const LoggedRequest& request) = 0;
     // An event for each call would cost more than the call, so they come as sums.

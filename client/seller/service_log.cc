@@ -61,6 +61,14 @@ void ServiceLog::record_order(OrderEvent event, const std::string& order) {
     listener_.on_order(event, order);
 }
 
+void ServiceLog::record_duty(const DutyEvent& event) {
+    if (event.kind == DutyEvent::Kind::kGivesWay || event.kind == DutyEvent::Kind::kForeignClaim) {
+        const std::scoped_lock lock(mutex_);
+        ++overlaps_;
+    }
+    listener_.on_duty(event);
+}
+
 std::string ServiceLog::metrics(const ServiceGauges& gauges) const {
     const std::scoped_lock lock(mutex_);
     std::string page = metric_head("requests_total", "counter", "Ended requests, by outcome.");
@@ -74,7 +82,11 @@ std::string ServiceLog::metrics(const ServiceGauges& gauges) const {
     page +=
         plain_metric("claimed_calls_total", "Calls claimed on the ledger.", claimed_calls_) +
         plain_metric("unclaimed_calls", "Charged calls that wait for a claim.", unclaimed_calls_) +
-        plain_metric("meters", "Meters that are not closed.", meters_);
+        plain_metric("meters", "Meters that are not closed.", meters_) +
+        plain_metric("on_duty", "1 while this copy serves, and 0 while it stands by.",
+                     gauges.is_on_duty ? 1 : 0) +
+        plain_metric("overlaps_total", "Signs that another copy served at the same time.",
+                     overlaps_);
     return page + plain_metric("sent_bytes_total", "Bytes of ended downloads.", bytes_) +
            plain_metric("deliveries_total", "Deliveries recorded on the ledger.", deliveries_) +
            plain_metric("downloads", "Running downloads.", gauges.downloads) +

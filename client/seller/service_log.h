@@ -16,6 +16,7 @@ struct ServiceGauges {
     std::size_t files = 0;
     bool is_ready = false;
     std::size_t undeliverable = 0;
+    bool is_on_duty = false;
 };
 
 class ServiceLog {
@@ -26,6 +27,7 @@ class ServiceLog {
     void record_calls(const CallReport& report);
     void record_claim(const MeterTerms& meter, std::uint64_t calls);
     void record_order(OrderEvent event, const std::string& order);
+    void record_duty(const DutyEvent& event);
     void record_offer(const OfferEvent& event) { listener_.on_offer(event); }
     void warn(const std::string& subject, const Error& error) {
         listener_.on_warning(subject, error);
@@ -44,6 +46,7 @@ class ServiceLog {
     std::uint64_t claimed_calls_ = 0;
     std::uint64_t unclaimed_calls_ = 0;
     std::uint64_t meters_ = 0;
+    std::uint64_t overlaps_ = 0;
 };
 
 }  // namespace sanquan::seller

@@ -24,6 +24,10 @@ unsigned delivery_status(Code code) {
     return info(code).group == CodeGroup::kOperating ? 503 : 403;
 }
 
+ServerResponse plain_response(std::string text) {
+    return {200, {{"Content-Type", "text/plain; charset=utf-8"}}, std::move(text)};
+}
+
 ServerResponse delivery_problem(const ServerRequest& request, const Error& error,
                                 boost::json::object members) {
     const unsigned status = delivery_status(error.code);
@@ -39,7 +43,8 @@ ServerResponse delivery_problem(const ServerRequest& request, const Error& error
         response.headers.emplace_back("WWW-Authenticate",
                                       is_call ? "Sanquan-Call" : "Sanquan-Download");
     } else if (status == 405 && !is_call) {
-        response.headers.emplace_back("Allow", "GET");
+        response.headers.emplace_back("Allow",
+                                      request.has_header("Authorization") ? "GET" : "GET, HEAD");
     }
     return response;
 }

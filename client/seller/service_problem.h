@@ -13,4 +13,7 @@ unsigned delivery_status(Code code);
 ServerResponse delivery_problem(const ServerRequest& request, const Error& error,
                                 boost::json::object members = {});
 
+// A success with a text, for probes and metrics.
+ServerResponse plain_response(std::string text);
+
 }  // namespace sanquan::seller

@@ -30,8 +30,8 @@ class Service:
         lines = [json.loads(line) for line in self.output().split("\n")[:-1] if line.startswith("{")]
         return [line for line in lines if line.get("event") == event]
 
-    def start(self, env: dict[str, str] | None = None) -> None:
-        before = len(self.log("serving"))
+    def start(self, env: dict[str, str] | None = None, event: str = "serving") -> None:
+        before = len(self.log(event))
         with open(self._output, "ab") as output:
             self.process = process = subprocess.Popen(self.command, stdin=subprocess.DEVNULL, stdout=output, stderr=output,
                                                       env={**os.environ, **(env or {})})
@@ -39,9 +39,9 @@ class Service:
         def announced() -> list[dict[str, Any]]:
             if process.poll() is not None:
                 raise Failure(f"serve ended with {process.returncode}:\n{self.output()[-2000:]}")
-            return self.log("serving")[before:]
+            return self.log(event)[before:]
         [line] = wait_for("serve announces itself", announced)
-        self.address, self.tls_pin = line["address"], line["tls_pin"]
+        self.address, self.tls_pin = line["address"], line.get("tls_pin", self.tls_pin)
 
     def _end(self, how: signal.Signals) -> int:
         if self.process is None:

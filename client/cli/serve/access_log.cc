@@ -12,6 +12,7 @@
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/base/rfc3339.h"
+#include "ledger/base/text.h"
 
 namespace sanquan::cli {
 namespace {
@@ -35,14 +36,74 @@ const char* order_event_word(seller::OrderEvent event) {
     return "";
 }
 
+// Its word for programs, and its sentence for people.
+std::pair<const char*, std::string> duty_event_words(const Context& context,
+                                                     const seller::DutyEvent& event) {
+    using enum seller::DutyEvent::Kind;
+    switch (event.kind) {
+        case kStandsBy:
+            return {"standby",
+                    context.say("another copy serves at {0}; this one takes over when that is gone",
+                                "另一实例正在 {0} 提供服务；本实例待命，待其停止后接替",
+                                event.address)};
+        case kGivesWay:
+            return {"gave-way", context.say("another copy was serving too, so this one now stands "
+                                            "by; some calls of that time may stay unpaid",
+                                            "另一实例也在提供服务，本实例转为待命；两者同时运行期间"
+                                            "的部分调用可能收不到费用")};
+        case kTakesOver:
+            return {
+                "takeover",
+                context.say(
+                    "no other copy answers at {0}; calls that it had not claimed may stay unpaid",
+                    "{0} 处已无其他实例应答；其尚未结算的调用可能收不到费用", event.address)};
+        case kIsBlind:
+            return {
+                "unwatched",
+                context.say(
+                    "this machine cannot reach {0}; check that buyers can, and give --watch "
+                    "HOST:PORT if you run a spare",
+                    "本机无法访问 {0}；请确认买方可以访问，如有备用实例，请指定 --watch 主机:端口",
+                    event.address)};
+        case kForeignClaim:
+            break;
+    }
+    return {"foreign-claim",
+            context.say(
+                "another process has claimed calls of {0} ({1}). Two copies at once give calls "
+                "away: stop one, or let them see each other with --watch HOST:PORT",
+                "另一进程结算了 {0} 的 {1} 次调用。两个实例同时服务会漏收调用费：请停止其一，或用 "
+                "--watch 主机:端口 使其互相可见",
+                log_word(event.meter), event.calls)};
+}
+
 }  // namespace
 
-void AccessLog::print(const boost::json::object& line, const std::string& text) {
+void AccessLog::print(boost::json::object line, const std::string& text) {
+    // SECURITY: visitors choose some of these bytes, and JSON must be UTF-8 (RFC 8259, section 8.1).
+    for (auto& member : line) {
+        if (auto* value = member.value().if_string();
+            value != nullptr && !check_utf8(value->subview())) {
+            *value = client::encode_segment(value->subview());
+        }
+    }
     const std::scoped_lock lock(output_mutex_);
     show(context_, line, visible(text) + '\n');
     std::cout.flush();
     // A full disk must not end the log for good.
     std::cout.clear();
+}
+
+void AccessLog::on_duty(const seller::DutyEvent& event) {
+    const auto [word, sentence] = duty_event_words(context_, event);
+    const std::string time = format_rfc3339(std::time(nullptr));
+    print({{"event", word},
+           {"time", time},
+           {"address", event.address},
+           {"meter", event.meter},
+           {"calls", event.calls},
+           {"detail", sentence}},
+          fmt::format("{} {}: {}", time, word, sentence));
 }
 
 void AccessLog::on_listening(const seller::ServedCounts& counts) {
@@ -164,6 +225,13 @@ void AccessLog::on_offer(const seller::OfferEvent& event) {
             "publish the new one, with `{1}`",
             "在售的第 {0} 版文件丢失或已被改动；请用 `{1}` 放回原文件，或发布新文件",
             std::max(event.edition, 1U), command);
+    }
+    if (event.cause == Code::kFileNotServed) {
+        sentence += context_.say(
+            ". If files were moved or their list was lost, run `sanquan serve rebuild "
+            "DATA_FOLDER{0}`",
+            "。如文件已移动或清单已丢失，请运行 `sanquan serve rebuild 数据目录{0}`",
+            flag_with("as", as_));
     }
     print({{"event", word},
            {"time", time},

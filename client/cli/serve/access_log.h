@@ -16,9 +16,10 @@ namespace sanquan::cli {
 class AccessLog final : public seller::ServiceListener {
   public:
     // `as` is the seller as the user typed it.
-    AccessLog(const Context& context, std::string as, seller::PublishedService service)
-        : context_(context), as_(std::move(as)), service_(std::move(service)) {}
+    AccessLog(const Context& context, std::string as, const seller::PublishedService& service)
+        : context_(context), as_(std::move(as)), service_(service) {}
 
+    void on_duty(const seller::DutyEvent& event) override;
     void on_listening(const seller::ServedCounts& counts) override;
     void on_request(const seller::LoggedRequest& request) override;
     void on_calls(const seller::CallReport& report) override;
@@ -28,11 +29,11 @@ class AccessLog final : public seller::ServiceListener {
     void on_warning(const std::string& subject, const Error& error) override;
 
   private:
-    void print(const boost::json::object& line, const std::string& text);
+    void print(boost::json::object line, const std::string& text);
 
     const Context& context_;
     std::string as_;
-    seller::PublishedService service_;
+    const seller::PublishedService& service_;
     std::mutex output_mutex_;
 };
 

@@ -19,6 +19,8 @@ struct ServeFlags {
     std::string as;
     std::string address;
     std::string listen;
+    std::string watch;
+    std::string metrics;
     std::uint32_t downloads_per_buyer = 64;
     std::string claim_every = "5s";
     std::uint32_t claim_calls = 10'000;
@@ -61,10 +63,13 @@ Result<seller::ServiceKeys> open_service_keys(Context& context, const ServeFlags
     if (!service.address.empty()) {
         return fail(
             Code::kServiceElsewhere,
-            context.say("the keys of the service at {0} are not in {1}, or were revoked; "
-                        "`sanquan serve rotate` replaces them",
-                        "{0} 处服务的密钥不在 {1} 中，或已被吊销；可用 `sanquan serve rotate` 更换",
-                        service.address, folder.string()));
+            context.say(
+                "the keys of the service at {0} are not in {1}, or were revoked; "
+                "`sanquan serve rotate{2}` replaces them. If you have lost that folder, run "
+                "`sanquan serve rebuild DATA_FOLDER --new-keys{2}`",
+                "{0} 处服务的密钥不在 {1} 中，或已被吊销；可用 `sanquan serve rotate{2}` 更换。"
+                "如该目录已丢失，请运行 `sanquan serve rebuild 数据目录 --new-keys{2}`",
+                service.address, folder.string(), flag_with("as", flags.as)));
     }
     std::string address = flags.address.empty() ? flags.listen : flags.address;
     if (address.empty()) {
@@ -82,16 +87,37 @@ Result<seller::ServiceKeys> open_service_keys(Context& context, const ServeFlags
     return *std::move(keys);
 }
 
-// A published name or public address often belongs to a router, so the service then listens on all addresses.
-Result<client::HostPort> listening_place(const ServeFlags& flags, const std::string& address) {
-    auto place = client::parse_host_port(flags.listen.empty() ? address : flags.listen);
-    if (!place) {
-        return fail(Code::kBadRequest, "--listen HOST:PORT");
+Result<seller::ServicePlaces> chosen_places(const Context& context, const ServeFlags& flags,
+                                            const std::string& address) {
+    const auto published = client::parse_host_port(address);
+    if (!published) {
+        return fail(Code::kBadRequest, "--address HOST:PORT");
     }
-    if (flags.listen.empty() && !client::is_loopback(place->host)) {
-        place->host = place->host.find(':') == std::string::npos ? "0.0.0.0" : "::";
+    seller::ServicePlaces places{*published, client::parse_host_port(flags.listen),
+                                 client::parse_host_port(flags.watch),
+                                 client::parse_host_port(flags.metrics)};
+    if (places.is_behind_proxy() && !places.metrics) {
+        context.warn(
+            context.say("Through a proxy on this machine, visitors may read /metrics. Move them "
+                        "with --metrics 127.0.0.1:PORT.",
+                        "如代理与本服务在同一台机器上，访客可能读到 /metrics。可用 --metrics "
+                        "127.0.0.1:端口 将其移至单独的端口。"));
     }
-    return *place;
+    return places;
+}
+
+// A spare must take over while the ledger is away, too. It then sends nothing until the ledger is back.
+Status refresh_spare(Context& context, seller::PublishedService& service, client::HostPort& place) {
+    const auto present = seller::load_published_service(context, service.seller).value_or(service);
+    if (present.tls_pin != service.tls_pin) {
+        return fail(Code::kServiceElsewhere,
+                    context.say("the keys were revoked while this copy stood by; copy the new keys "
+                                "here, and start it again",
+                                "本实例待命期间，密钥已被吊销；请将新密钥复制到本机后重新启动"));
+    }
+    service = present;
+    place = client::parse_host_port(service.address).value_or(place);
+    return {};
 }
 
 Status run_serve(Context& context, const ServeFlags& flags) {
@@ -111,20 +137,24 @@ Status run_serve(Context& context, const ServeFlags& flags) {
         return tl::unexpected(held.error());
     }
     SANQUAN_TRY_ASSIGN(auto keys, open_service_keys(context, flags, folder, published));
-    SANQUAN_TRY_ASSIGN(const auto place, listening_place(flags, published.address));
+    SANQUAN_TRY_ASSIGN(const auto places, chosen_places(context, flags, published.address));
     SANQUAN_TRY_ASSIGN(const auto ledger,
                        seller::load_ledger_link_settings(context, published.seller));
     const std::chrono::milliseconds claim_interval(
         parse_duration_ms(flags.claim_every).value_or(0));
     const seller::ServiceSettings settings{.ledger = ledger,
                                            .keys = std::move(keys),
-                                           .listen = place,
+                                           .places = places,
                                            .downloads_per_buyer = flags.downloads_per_buyer,
                                            .claims = {claim_interval, flags.claim_calls},
-                                           .keeps_copies = !flags.keeps_no_copies};
+                                           .keeps_copies = !flags.keeps_no_copies,
+                                           .refresh = [&](client::HostPort& place) {
+                                               return refresh_spare(context, published, place);
+                                           }};
     AccessLog log(context, flags.as, published);
     Status served = seller::run_service(*held, settings, log);
-    if (!served && served.error().code == Code::kAddressInUse) {
+    if (!served && served.error().code == Code::kAddressInUse &&
+        !served.error().context.starts_with("--metrics")) {
         served.error().context +=
             context.say("; publish another with --address HOST:PORT, or give --listen",
                         "；请用 --address 主机:端口 公布其他地址，或指定 --listen");
@@ -180,6 +210,14 @@ void add_serve_command(Subcommand& app, Context& context) {
         *serve, context, "--listen", flags->listen,
         context.say("Listen here, if a router or proxy holds the published address",
                     "已公布的地址属于路由器或代理时，改在此处监听"));
+    add_host_port_option(
+        *serve, context, "--metrics", flags->metrics,
+        context.say("Serve /metrics only here, in plain HTTP, with /healthz and /readyz",
+                    "只在此处以 HTTP 提供 /metrics，并提供 /healthz 与 /readyz"));
+    add_host_port_option(
+        *serve, context, "--watch", flags->watch,
+        context.say("Stand by while another copy answers here (default: the published address)",
+                    "另一实例在此地址应答时保持待命（默认为已公布的地址）"));
     serve->add_options({{"--downloads-per-buyer", &flags->downloads_per_buyer,
                          "Downloads that one buyer may run at once", "每个买方可同时进行的下载数",
                          from_to(1U, 1'024U)},
@@ -192,6 +230,7 @@ void add_serve_command(Subcommand& app, Context& context) {
     const auto has_run = std::make_shared<bool>(false);
     add_service_key_commands(*serve, context, *has_run);
     add_clean_command(*serve, context, *has_run);
+    add_rebuild_command(*serve, context, *has_run);
     // The parser calls this after a subcommand too.
     on_call(serve, context, [&context, flags, has_run] {
         return *has_run ? Status() : run_serve(context, *flags);

@@ -46,9 +46,10 @@ Result<seller::NewServiceKeys> make_service_keys(Context& context, const fs::pat
                                      {std::move(delivery), std::move(tls)});
 }
 
-Status replace_service_keys(Context& context, const fs::path& folder,
-                            const seller::PublishedService& service, const std::string& address,
-                            const KeyChoice& choice, const fs::path& out) {
+Result<seller::NewServiceKeys> replace_service_keys(Context& context, const fs::path& folder,
+                                                    const seller::PublishedService& service,
+                                                    const std::string& address,
+                                                    const KeyChoice& choice, const fs::path& out) {
     if (const fs::path present = seller::published_key_file(folder, service); !present.empty()) {
         SANQUAN_TRY(check_stays_in_device(context, present, choice, /*is_tls=*/false));
         SANQUAN_TRY(check_stays_in_device(context, seller::tls_key_file(folder, service.tls_pin),
@@ -56,7 +57,7 @@ Status replace_service_keys(Context& context, const fs::path& folder,
                                           /*is_tls=*/true));
     }
     SANQUAN_TRY_ASSIGN(const auto ordinary, signing_keys(context)(service.seller));
-    SANQUAN_TRY_ASSIGN(const auto made,
+    SANQUAN_TRY_ASSIGN(auto made,
                        make_service_keys(context, folder, service.seller,
                                          ordinary.front()->public_key().algorithm, choice));
     SANQUAN_TRY(send_service_change(context, service.seller,
@@ -64,7 +65,7 @@ Status replace_service_keys(Context& context, const fs::path& folder,
     if (out.empty()) {
         seller::remove_other_keys(folder, made);
     }
-    return {};
+    return made;
 }
 
 Status publish_service_address(Context& context, const seller::PublishedService& service,

@@ -19,9 +19,9 @@ Result<seller::NewServiceKeys> make_service_keys(Context& context,
 // The next three sign with the seller's ordinary keys. With a file `out`, they write the transaction for other signers.
 
 // Makes new keys in the folder, publishes them with the address, and revokes all earlier delivery keys.
-Status replace_service_keys(Context& context, const std::filesystem::path& folder,
-                            const seller::PublishedService& service, const std::string& address,
-                            const KeyChoice& choice, const std::filesystem::path& out = {});
+Result<seller::NewServiceKeys> replace_service_keys(
+    Context& context, const std::filesystem::path& folder, const seller::PublishedService& service,
+    const std::string& address, const KeyChoice& choice, const std::filesystem::path& out = {});
 
 Status publish_service_address(Context& context, const seller::PublishedService& service,
                                const std::string& address);

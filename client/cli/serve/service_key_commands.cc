@@ -85,7 +85,9 @@ Status renew_service(Context& context, const ServiceKeyFlags& flags,
                      const seller::PublishedService& service, const fs::path& folder,
                      const std::string& next) {
     SANQUAN_TRY_ASSIGN(const auto address, chosen_address(context, flags, service));
-    SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.keys, flags.out));
+    SANQUAN_TRY_ASSIGN(const auto made, replace_service_keys(context, folder, service, address,
+                                                             flags.keys, flags.out));
+    SANQUAN_TRY(flags.directory.empty() ? Status() : seller::save_fixed_names(folder, made));
     if (flags.out.empty()) {
         show(context,
              {{"seller", service.seller},
@@ -110,10 +112,10 @@ Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
     SANQUAN_TRY(make_private_folder(flags.directory));
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(write_server_profile(*profile, flags.directory, service.seller));
-    SANQUAN_TRY(copy_if_absent(own_folder / seller::kFileListName, folder / seller::kFileListName));
-    SANQUAN_TRY(copy_if_absent(own_folder / seller::kApisFolder, folder / seller::kApisFolder));
-    SANQUAN_TRY(
-        copy_if_absent(own_folder / seller::kEditionsFolder, folder / seller::kEditionsFolder));
+    for (const std::string_view part : {seller::kFileListName, seller::kApisFolder,
+                                        seller::kEditionsFolder, std::string_view("samples")}) {
+        SANQUAN_TRY(copy_if_absent(own_folder / part, folder / part));
+    }
     return renew_service(
         context, flags, service, folder,
         context.say("{0} holds no key that can sell or pay. Copy it to the server, check the "
@@ -129,10 +131,21 @@ Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
 Status rotate_service(Context& context, const ServiceKeyFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context, flags.as));
     SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context, service.seller));
+    std::error_code absent;
+    const bool seems_lost = !service.address.empty() &&
+                            !fs::exists(folder / seller::kFileListName, absent) &&
+                            seller::count_served_apis(folder) == 0;
+    const std::string rebuild = context.say(
+        "The folder lists no files. If you have lost it, find them again:\n  sanquan serve rebuild "
+        "DATA_FOLDER{0}\n",
+        "该目录未列出任何文件。如原目录已丢失，请重新找回文件：\n  sanquan serve rebuild "
+        "数据目录{0}\n",
+        flag_with("as", flags.as));
     return renew_service(
         context, flags, service, folder,
-        context.say("Start the service again on this machine:\n  sanquan serve{0}\n",
-                    "请在本机重新启动服务：\n  sanquan serve{0}\n", flag_with("as", flags.as)));
+        (seems_lost ? rebuild : "") +
+            context.say("Start the service again on this machine:\n  sanquan serve{0}\n",
+                        "请在本机重新启动服务：\n  sanquan serve{0}\n", flag_with("as", flags.as)));
 }
 
 Status revoke_service(Context& context, const ServiceKeyFlags& flags) {

@@ -3,7 +3,7 @@
 #include <sys/resource.h>
 
 #include <algorithm>
-#include <boost/asio/signal_set.hpp>
+#include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <csignal>
 #include <map>
@@ -49,20 +49,30 @@ void raise_descriptor_limit() {
     }
 }
 
+Result<TcpAcceptor> open_for_both_families(boost::asio::io_context& context, std::uint16_t port) {
+    try {
+        TcpAcceptor acceptor(context.get_executor(), tcp::v6());
+        // The system's default may be IPv6 alone.
+        acceptor.set_option(boost::asio::ip::v6_only(false));
+        acceptor.set_option(TcpAcceptor::reuse_address(true));
+        acceptor.bind({tcp::v6(), port});
+        acceptor.listen();
+        return acceptor;
+    } catch (const boost::system::system_error&) {
+        // The machine has no IPv6, or the second attempt names the trouble.
+        return open_acceptor(context, {"0.0.0.0", port});
+    }
+}
+
 class Listener {
   public:
     explicit Listener(ServerParts& parts)
-        : parts_(parts),
-          acceptor_(parts.network.get_executor()),
-          timer_(parts.network),
-          signals_(parts.network, SIGTERM, SIGINT) {}
+        : parts_(parts), acceptor_(parts.network.get_executor()), timer_(parts.network) {}
 
     Status listen(const client::HostPort& place) {
-        SANQUAN_TRY_ASSIGN(acceptor_, open_acceptor(parts_.network, place));
-        signals_.async_wait([this](const boost::system::error_code&, int) {
-            stop_at_ = std::chrono::steady_clock::now() + kLastDownloads;
-            acceptor_.close();
-        });
+        SANQUAN_TRY_ASSIGN(acceptor_, place.host.empty()
+                                          ? open_for_both_families(parts_.network, place.port)
+                                          : open_acceptor(parts_.network, place));
         tick();
         return {};
     }
@@ -122,6 +132,10 @@ class Listener {
 
     void tick() {
         const auto now = std::chrono::steady_clock::now();
+        if (!stop_at_ && parts_.settings.must_stop()) {
+            stop_at_ = now + kLastDownloads;
+            acceptor_.close();
+        }
         for (const auto& connection : connections_) {
             if (stop_at_ && (connection->is_idle() || now > *stop_at_)) {
                 connection->close({Code::kUnreachable, "the service is stopping"});
@@ -147,7 +161,6 @@ class Listener {
     ServerParts& parts_;
     TcpAcceptor acceptor_;
     boost::asio::steady_timer timer_;
-    boost::asio::signal_set signals_;
     tcp::endpoint remote_;
     std::vector<std::shared_ptr<TlsConnection>> connections_;  // oldest first
     std::optional<SteadyTime> stop_at_;

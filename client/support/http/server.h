@@ -63,15 +63,17 @@ struct AsyncRoute {
 };
 
 struct ServerSettings {
-    client::HostPort listen;
+    client::HostPort listen;  // an empty host: all addresses, of both families
     ByteView certificate_pem;
     TlsKey key;
     std::function<ServerResponse(const ServerRequest&)> handler;
     std::function<void()> on_listening;
     AsyncRoute async;
+    // The network thread asks it several times a second.
+    std::function<bool()> must_stop;
 };
 
-// Serves until SIGTERM or SIGINT. Running requests then get two more seconds. kAddressInUse, kKeyInvalid.
+// Serves until it must stop. Running requests then get two more seconds. kAddressInUse, kKeyInvalid.
 Status run_https_server(const ServerSettings& settings);
 
 }  // namespace sanquan::inline support
