@@ -1,7 +1,7 @@
 // A device's PIN, and the memory of those that were refused; included by the .cc files of this folder only.
 //
-// A device locks itself after a few wrong PINs. So the whole process tries a PIN on a device once, and again only after
-// somebody has written the PIN's file.
+// A device locks itself after a few wrong PINs. So a PIN is tried on a device once, and again only after somebody has written
+// the PIN's file. A note on disk tells later processes.
 #pragma once
 
 #include <string>
@@ -23,8 +23,9 @@ class DevicePin {
   private:
     SecretBytes pin_;
     std::string file_;
-    std::string device_;
-    std::string written_;  // when the file was, and a digest of the PIN
+    std::string note_name_;  // stands for the device and the file
+    // SECURITY: it says when the file was written. A digest of a mistyped PIN would give the right one away.
+    std::string written_;
 };
 
 }  // namespace sanquan

@@ -161,7 +161,14 @@ Result<SigningKey> load_key(const std::string& path, const SecretBytes& passphra
     }
     auto key = SigningKey::from_pem(pem.view(), passphrase.view());
     if (!key) {
-        return fail(key.error().code, path + ": " + key.error().context);
+        // These bytes cannot be dropped, since other keys may have been encrypted with them.
+        const ByteView text = passphrase.view();
+        const bool is_marked = text.ends_with('\r') || without_byte_order_mark(text) != text;
+        return fail(key.error().code,
+                    path + ": " + key.error().context +
+                        (is_marked ? "; the passphrase's file has a Windows line end (CR LF) or a "
+                                     "byte order mark, which counts as part of the passphrase"
+                                   : ""));
     }
     return key;
 }

@@ -96,8 +96,9 @@ class ProgramLink final : public DeviceLink {
         if (address_.key_name.empty()) {
             return fail(Code::kKeyAddressInvalid, "name the key with ?key=NAME");
         }
-        SANQUAN_TRY_ASSIGN(
-            pin_, DevicePin::read(address_.pin_file, address_.program + " " + address_.key_name));
+        // Each new key has a new name, which must not earn a refused PIN another try.
+        const std::string device = address_.program + " " + (create ? "" : address_.key_name);
+        SANQUAN_TRY_ASSIGN(pin_, DevicePin::read(address_.pin_file, device));
         pin_hex_ = hex_of_secret(pin_.view());
         SANQUAN_TRY(start());
         const std::string head = create ? "create 1 " : "open 1 ";

@@ -1,4 +1,4 @@
-// Small files that only their owner may read; included by the .cc files of this folder only.
+// Small files that only their owner may read.
 #pragma once
 
 #include <string>
@@ -12,5 +12,10 @@ namespace sanquan {
 Result<SecretBytes> read_owner_only(const std::string& path);
 // Syncs the file and its folder; never overwrites (kIo).
 Status create_owner_only(const std::string& path, ByteView content);
+
+// Editors on Windows may put this mark before a text.
+inline ByteView without_byte_order_mark(ByteView text) {
+    return text.substr(text.starts_with("\xEF\xBB\xBF") ? 3 : 0);
+}
 
 }  // namespace sanquan

@@ -102,6 +102,12 @@ Result<PublicKey> public_key_in(const TokenSession& session, CK_OBJECT_HANDLE ob
     return key;
 }
 
+bool is_about_template(CK_RV error) {
+    return error == CKR_ATTRIBUTE_VALUE_INVALID || error == CKR_ATTRIBUTE_TYPE_INVALID ||
+           error == CKR_ATTRIBUTE_READ_ONLY || error == CKR_TEMPLATE_INCONSISTENT ||
+           error == CKR_ARGUMENTS_BAD;
+}
+
 Bytes der_of_pair(ByteView pair) {
     const std::unique_ptr<ECDSA_SIG, OpensslDeleter<ECDSA_SIG_free>> signature(ECDSA_SIG_new());
     SANQUAN_ASSERT(
@@ -135,7 +141,9 @@ Result<TokenKey> find_token_key(const TokenSession& session, const DeviceAddress
         return fail(Code::kDeviceKeyMissing, "the token has no public key of the same name or id");
     }
     SANQUAN_TRY_ASSIGN(PublicKey public_key, public_key_in(session, halves.front()));
-    return TokenKey{keys.front(), std::move(public_key)};
+    const Bytes wants_pin = attribute_of(session, keys.front(), CKA_ALWAYS_AUTHENTICATE);
+    return TokenKey{keys.front(), std::move(public_key),
+                    wants_pin.find_first_not_of('\0') != Bytes::npos};
 }
 
 Status generate_token_key(const TokenSession& session, const DeviceAddress& address,
@@ -162,22 +170,34 @@ Status generate_token_key(const TokenSession& session, const DeviceAddress& addr
     CK_MECHANISM mechanism{is_p256 ? CKM_EC_KEY_PAIR_GEN : CKM_EC_EDWARDS_KEY_PAIR_GEN, nullptr, 0};
     CK_OBJECT_HANDLE public_key = CK_INVALID_HANDLE;
     CK_OBJECT_HANDLE private_key = CK_INVALID_HANDLE;
-    const CK_RV error = session.module->C_GenerateKeyPair(
-        session.handle, &mechanism, public_half.data(), public_half.size(), private_half.data(),
-        private_half.size(), &public_key, &private_key);
+    const auto generate = [&] {
+        return session.module->C_GenerateKeyPair(session.handle, &mechanism, public_half.data(),
+                                                 public_half.size(), private_half.data(),
+                                                 private_half.size(), &public_key, &private_key);
+    };
+    CK_RV error = generate();
+    // nShield demands that the public key is not private, and AWS CloudHSM forbids saying so.
+    if (is_about_template(error)) {
+        std::erase_if(public_half, [](const CK_ATTRIBUTE& one) { return one.type == CKA_PRIVATE; });
+        error = generate();
+    }
     if (error != CKR_OK) {
         return token_failure("cannot generate a key for " + std::string(name(algorithm)), error);
     }
     return {};
 }
 
-Result<Bytes> sign_in_token(const TokenSession& session, const TokenKey& key, ByteView input) {
+Result<Bytes> sign_in_token(const TokenSession& session, const TokenKey& key, ByteView input,
+                            const std::function<Status()>& log_in_again) {
     const bool is_p256 = key.public_key.algorithm == KeyAlgorithm::kEcdsaP256;
     CK_MECHANISM mechanism{is_p256 ? CKM_ECDSA : CKM_EDDSA, nullptr, 0};
     Bytes data(input);
     Bytes signature(kEd25519SignatureBytes, '\0');  // r and s of P-256 are as long
     CK_ULONG size = signature.size();
     CK_RV error = session.module->C_SignInit(session.handle, &mechanism, key.handle);
+    if (error == CKR_OK && key.always_wants_pin) {
+        SANQUAN_TRY(log_in_again());
+    }
     if (error == CKR_OK) {
         error = session.module->C_Sign(session.handle, octets_of(data.data()), data.size(),
                                        octets_of(signature.data()), &size);

@@ -1,6 +1,8 @@
 // Finds, generates and uses a key in a PKCS #11 session; included by the .cc files of this folder only.
 #pragma once
 
+#include <functional>
+
 #include "ledger/crypto/signature.h"
 #include "ledger/crypto/token_modules.h"
 
@@ -14,6 +16,7 @@ struct TokenSession {
 struct TokenKey {
     CK_OBJECT_HANDLE handle = CK_INVALID_HANDLE;  // of the private key
     PublicKey public_key;
+    bool always_wants_pin = false;  // CKA_ALWAYS_AUTHENTICATE
 };
 
 // The one key that the address's `object` and `id` name.
@@ -22,6 +25,8 @@ Result<TokenKey> find_token_key(const TokenSession& session, const DeviceAddress
 Status generate_token_key(const TokenSession& session, const DeviceAddress& address,
                           KeyAlgorithm algorithm);
 // `input` is the message for Ed25519, and its digest for P-256. In the form that verify() takes.
-Result<Bytes> sign_in_token(const TokenSession& session, const TokenKey& key, ByteView input);
+// `log_in_again` is called for a key that wants the PIN with each signature.
+Result<Bytes> sign_in_token(const TokenSession& session, const TokenKey& key, ByteView input,
+                            const std::function<Status()>& log_in_again);
 
 }  // namespace sanquan

@@ -102,7 +102,15 @@ class TokenLink final : public DeviceLink {
         if (generation_ != modules_->generation()) {
             return fail(Code::kDeviceAbsent, "the module was initialised again");
         }
-        return noted(sign_in_token(session_, key_, input));
+        return noted(sign_in_token(session_, key_, input, [this] { return log_in_again(); }));
+    }
+
+    // The count of tries may have changed since the session began.
+    Status log_in_again() {
+        CK_TOKEN_INFO facts{};
+        const CK_RV error = session_.module->C_GetTokenInfo(slot_, &facts);
+        return error == CKR_OK ? log_in(facts, CKU_CONTEXT_SPECIFIC)
+                               : token_failure("cannot log in", error);
     }
 
     // SECURITY: the PIN goes to one token only, since it would use up another's tries.
@@ -130,8 +138,9 @@ class TokenLink final : public DeviceLink {
             return token_failure("cannot open a session", error);
         }
         session_.module = token.module;
+        slot_ = token.slot;
         if ((token.facts.flags & CKF_LOGIN_REQUIRED) != 0) {
-            SANQUAN_TRY(log_in(token.facts));
+            SANQUAN_TRY(log_in(token.facts, CKU_USER));
         }
         if (create) {
             SANQUAN_TRY(generate_token_key(session_, address_, *create));
@@ -140,12 +149,12 @@ class TokenLink final : public DeviceLink {
         return {};
     }
 
-    Status log_in(const CK_TOKEN_INFO& facts) {
+    Status log_in(const CK_TOKEN_INFO& facts, CK_USER_TYPE user) {
         if ((facts.flags & CKF_USER_PIN_LOCKED) != 0) {
             return fail(Code::kDeviceLocked,
                         "the token's PIN is locked; have its officer unlock it");
         }
-        // A new process does not know what the last one tried.
+        // Other programs use up tries too.
         if ((facts.flags & CKF_USER_PIN_FINAL_TRY) != 0) {
             return fail(Code::kDeviceLocked,
                         "one more wrong PIN would lock the token; log in once with its own tool");
@@ -155,7 +164,7 @@ class TokenLink final : public DeviceLink {
                             Bytes(as_view(facts.serialNumber, sizeof facts.serialNumber));
         SANQUAN_TRY_ASSIGN(const DevicePin pin, DevicePin::read(address_.pin_file, token));
         SecretBytes digits(pin.view());
-        const CK_RV error = session_.module->C_Login(session_.handle, CKU_USER,
+        const CK_RV error = session_.module->C_Login(session_.handle, user,
                                                      octets_of(digits.data()), digits.size());
         if (error == CKR_PIN_INCORRECT || error == CKR_PIN_INVALID || error == CKR_PIN_LEN_RANGE) {
             return pin.refused();
@@ -170,6 +179,7 @@ class TokenLink final : public DeviceLink {
     std::shared_ptr<TokenModules> modules_;
     std::uint64_t generation_ = 0;
     bool may_be_stale_ = false;  // what the module knows of its tokens
+    CK_SLOT_ID slot_ = 0;
     TokenSession session_;
     TokenKey key_;
 };

@@ -177,4 +177,18 @@ def vote_key_behind_program(bin_dir: str) -> None:
         expect("the log holds no PIN", CARD_PIN not in node.log() and CARD_PIN.encode().hex() not in node.log())
 
 
-CASES = [vote_key_in_token, tls_key_in_token, vote_key_behind_program]
+def refused_pin_is_remembered(bin_dir: str) -> None:
+    """Several commands with a wrong PIN cost the card one try, and another once the PIN's file has been written."""
+    with Network(bin_dir, validators=1) as network:
+        card, pin, tries = (network.directory / name for name in ("card", "pin", "card.tries"))
+        card.write_text('#!/bin/sh\nread -r request\necho >> "$0.tries"\necho wrong-pin\n')
+        card.chmod(0o700)
+        for count in (1, 2):
+            write_secret(pin, "mistyped")
+            for _ in range(2):
+                said = network.cli("key", "new", "newcomer", "--device", f"program:{card}?pin-source={pin}", check=False).stderr
+                expect(f"the refusal is named: {said}", "not tried again" in said)
+            expect(f"the card has seen {count} tries", len(tries.read_text()) == count)
+
+
+CASES = [vote_key_in_token, tls_key_in_token, vote_key_behind_program, refused_pin_is_remembered]
