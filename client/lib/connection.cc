@@ -9,6 +9,7 @@
 #include <boost/asio/ssl/error.hpp>
 #include <boost/asio/steady_timer.hpp>
 #include <boost/asio/this_coro.hpp>
+#include <boost/asio/write.hpp>
 #include <boost/beast/http/error.hpp>
 #include <boost/beast/http/parser.hpp>
 #include <boost/beast/http/read.hpp>
@@ -19,6 +20,7 @@
 #include <thread>
 
 #include "client/lib/host_port.h"
+#include "ledger/base/number.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/crypto/x509_chain.h"
 #include "ledger/crypto/x509_profile.h"
@@ -101,8 +103,8 @@ struct Lookup {
 
 // In a thread that nobody waits for: a look-up cannot be cancelled, and a name server that does not answer would hold up the
 // caller's deadline and end.
-void look_up(const std::shared_ptr<Lookup>& lookup, const NodeAddress& node) {
-    std::thread([lookup, host = node.host, port = node.port] {
+void look_up(const std::shared_ptr<Lookup>& lookup, const HostPort& server) {
+    std::thread([lookup, host = server.host, port = std::to_string(server.port)] {
         asio::io_context context;
         tcp::resolver resolver(context);
         boost::system::error_code error;
@@ -188,22 +190,51 @@ Connection::Request Connection::make(const HttpRequest& request) const {
 
 awaitable<Status> Connection::open(Deadline deadline) {
     close();
-    Status status = co_await connect(deadline);
-    if (!status) {
+    const Deadline began = std::chrono::steady_clock::now();
+    const HostPort server{node_.host, parse_whole<std::uint16_t>(node_.port).value_or(0)};
+    auto ways = ServerWays::to(server, is_loopback(node_.host) ? ServerWays::Proxies::kOnlyOurOwn
+                                                               : ServerWays::Proxies::kAny);
+    if (!ways) {
+        co_return tl::unexpected(ways.error());
+    }
+    for (time_lost_ = {};; time_lost_ = std::chrono::steady_clock::now() - began) {
+        const WebProxy* proxy = ways->proxy();
+        const HostPort first_hop = proxy != nullptr ? proxy->address : server;
+        proxy_status_ = 0;
+        Status status = co_await connect(first_hop, deadline + time_lost_);
+        if (status && proxy != nullptr) {
+            status = co_await open_tunnel(proxy->authorization);
+        }
+        if (status) {
+            status = co_await shake_hands();
+        }
+        if (status) {
+            ways->note_success();
+            co_return status;
+        }
         close();
-        if (status.error().code == Code::kTimeout) {
-            status.error().code = Code::kUnreachable;
+        if (!ways->turn_after(status.error(), proxy_status_)) {
+            break;
         }
     }
-    co_return status;
+    Error failure = ways->failure();
+    failure.code = failure.code == Code::kTimeout ? Code::kUnreachable : failure.code;
+    // A proxy's administrator will ask for the address.
+    if (!ways->has_choice() && proxy_status_ >= 300) {
+        failure.context =
+            node_.name + " (" + host_port(node_.host, node_.port) + "): " + failure.context;
+    }
+    co_return tl::unexpected(std::move(failure));
 }
 
-awaitable<Result<tcp::resolver::results_type>> Connection::resolve(Deadline deadline) {
+awaitable<Result<tcp::resolver::results_type>> Connection::resolve(HostPort server,
+                                                                   Deadline deadline) {
     boost::system::error_code is_a_name;
-    asio::ip::make_address(node_.host, is_a_name);
+    asio::ip::make_address(server.host, is_a_name);
     if (!is_a_name) {
         tcp::resolver resolver(context_);
-        co_return resolver.resolve(node_.host, node_.port, tcp::resolver::numeric_host);
+        co_return resolver.resolve(server.host, std::to_string(server.port),
+                                   tcp::resolver::numeric_host);
     }
     const auto lookup = std::make_shared<Lookup>();
     asio::steady_timer waiter(context_, deadline);
@@ -213,7 +244,7 @@ awaitable<Result<tcp::resolver::results_type>> Connection::resolve(Deadline dead
         lookup->waiter = nullptr;
     });
     lookup->waiter = &waiter;
-    look_up(lookup, node_);
+    look_up(lookup, server);
     co_await waiter.async_wait(kWait);
     const std::lock_guard lock(lookup->mutex);
     if (lookup->error) {
@@ -222,8 +253,8 @@ awaitable<Result<tcp::resolver::results_type>> Connection::resolve(Deadline dead
     co_return std::move(lookup->endpoints);
 }
 
-awaitable<Status> Connection::connect(Deadline deadline) {
-    auto endpoints = co_await resolve(deadline);
+awaitable<Status> Connection::connect(HostPort server, Deadline deadline) {
+    auto endpoints = co_await resolve(std::move(server), deadline);
     if (!endpoints) {
         co_return tl::unexpected(std::move(endpoints.error()));
     }
@@ -245,7 +276,31 @@ awaitable<Status> Connection::connect(Deadline deadline) {
     }
     boost::system::error_code ignored;
     socket.socket().set_option(tcp::no_delay(true), ignored);
-    co_return co_await shake_hands();
+    co_return Status();
+}
+
+awaitable<Status> Connection::open_tunnel(std::string authorization) {
+    const std::string server = host_port(node_.host, node_.port);
+    std::string request =
+        "CONNECT " + server + " HTTP/1.1\r\nHost: " + server + "\r\nUser-Agent: sanquan\r\n";
+    request +=
+        authorization.empty() ? "\r\n" : "Proxy-Authorization: " + authorization + "\r\n\r\n";
+    auto& socket = beast::get_lowest_layer(*stream_);
+    auto [write_error, written] = co_await asio::async_write(socket, asio::buffer(request), kWait);
+    if (write_error) {
+        co_return tl::unexpected(network_error(node_, write_error, "asking the proxy"));
+    }
+    // SECURITY: a buffer of its own, so that nothing which the proxy appends can pass for the node's answer.
+    beast::flat_buffer untrusted;
+    http::response_parser<http::string_body> parser;
+    parser.header_limit(kHeaderBytesMax);
+    parser.skip(true);
+    auto [read_error, size] = co_await http::async_read_header(socket, untrusted, parser, kWait);
+    if (read_error) {
+        co_return tl::unexpected(network_error(node_, read_error, "asking the proxy"));
+    }
+    proxy_status_ = parser.get().result_int();
+    co_return proxy_status_ / 100 == 2 ? Status() : fail(Code::kUnreachable);
 }
 
 awaitable<Status> Connection::shake_hands() {
@@ -271,6 +326,7 @@ awaitable<Status> Connection::shake_hands() {
 }
 
 awaitable<Result<HttpResponse>> Connection::exchange(Request request, Deadline deadline) {
+    const auto allowed = deadline - std::chrono::steady_clock::now();
     beast::get_lowest_layer(*stream_).expires_at(deadline);
     auto [write_error, written] = co_await http::async_write(*stream_, request, kWait);
     if (write_error) {
@@ -282,10 +338,18 @@ awaitable<Result<HttpResponse>> Connection::exchange(Request request, Deadline d
     parser.body_limit(kAnswerBytesMax);
     parser.header_limit(kHeaderBytesMax);
     parser.skip(request.method() == http::verb::head);
-    auto [read_error, size] = co_await http::async_read(*stream_, buffer_, parser, kWait);
-    if (read_error) {
-        close();
-        co_return tl::unexpected(network_error(node_, read_error, "receiving"));
+    parser.eager(true);
+    for (std::size_t credited_bytes = 0; !parser.is_done();) {
+        auto [read_error, size] = co_await http::async_read_some(*stream_, buffer_, parser, kWait);
+        if (read_error) {
+            close();
+            co_return tl::unexpected(network_error(node_, read_error, "receiving"));
+        }
+        // BOUND: only the body counts, which has a limit. A node that sends a byte now and then has stalled too.
+        if (parser.get().body().size() >= credited_bytes + kTlsRecordBytes) {
+            credited_bytes += kTlsRecordBytes;
+            beast::get_lowest_layer(*stream_).expires_after(allowed);
+        }
     }
     auto message = parser.release();
     HttpResponse response;

@@ -19,6 +19,7 @@
 #include <vector>
 
 #include "client/lib/http_client.h"
+#include "client/lib/web_proxy.h"
 #include "ledger/base/bytes.h"
 
 namespace sanquan::client {
@@ -45,9 +46,12 @@ class Connection {
                std::shared_ptr<ServerTrust> trust);
 
     // Resolves, connects, shakes hands and checks the server's key or certificate before a byte is sent. kUnreachable also
-    // when the deadline passes: nothing was asked yet.
+    // when the deadline passes: nothing was asked yet. A second way (web_proxy.h) gets as much time as the first.
     boost::asio::awaitable<Status> open(Deadline deadline);
+    // What the last open() spent on a way that failed.
+    [[nodiscard]] Deadline::duration time_lost() const { return time_lost_; }
     // Sends and reads one answer; the connection is closed afterwards if either side asked for it.
+    // The deadline moves on while the answer keeps arriving.
     boost::asio::awaitable<Result<HttpResponse>> exchange(Request request, Deadline deadline);
     [[nodiscard]] bool is_open() const { return stream_ != nullptr; }
     void close();
@@ -60,8 +64,9 @@ class Connection {
 
   private:
     boost::asio::awaitable<Result<boost::asio::ip::tcp::resolver::results_type>> resolve(
-        Deadline deadline);
-    boost::asio::awaitable<Status> connect(Deadline deadline);
+        HostPort server, Deadline deadline);
+    boost::asio::awaitable<Status> connect(HostPort server, Deadline deadline);
+    boost::asio::awaitable<Status> open_tunnel(std::string authorization);
     boost::asio::awaitable<Status> shake_hands();
 
     boost::asio::io_context& context_;
@@ -69,6 +74,8 @@ class Connection {
     std::shared_ptr<ServerTrust> trust_;
     std::unique_ptr<Stream> stream_;
     boost::beast::flat_buffer buffer_;
+    Deadline::duration time_lost_{};
+    unsigned proxy_status_ = 0;  // of the answer to CONNECT
 };
 
 // The library's error as one of ours: kTimeout, kBadAnswer, kUnreachable; `what` names the step.

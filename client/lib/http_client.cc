@@ -83,7 +83,8 @@ struct HttpClient::State {
         if (!opened) {
             co_return tl::unexpected(std::move(opened).error());
         }
-        co_return co_await connection->exchange(std::move(request), deadline);
+        co_return co_await connection->exchange(std::move(request),
+                                                deadline + connection->time_lost());
     }
 
     // As exchange, but a second attempt must not hide that the first may have been admitted.

@@ -63,7 +63,7 @@ class HttpClient {
 
     // Any HTTP status is an answer; failures are kUnreachable (no connection in time, closed),
     // kTimeout (asked, and no answer), kWrongServer (the pin or certificate does not fit),
-    // kBadAnswer (not HTTP, or larger than 64 MiB). `timeout` holds for all of it.
+    // kBadAnswer (not HTTP, or larger than 64 MiB). `timeout` begins anew with each 16 KiB of the answer.
     Result<HttpResponse> request(const HttpRequest& request, std::chrono::milliseconds timeout,
                                  std::chrono::milliseconds connect_timeout = kConnectTimeout);
 

@@ -6,6 +6,8 @@
 #include <array>
 #include <utility>
 
+#include "client/lib/web_proxy.h"
+#include "ledger/base/host_name.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::inline support {
@@ -13,6 +15,34 @@ namespace {
 
 constexpr int kCurlPollMs = 200;
 constexpr std::size_t kUnreadBytesMax = 32U << 10U;
+// A firewall may drop a direct connection in silence, and the proxy must still get its turn.
+constexpr std::chrono::milliseconds kDirectGlance{3'000};
+constexpr std::chrono::milliseconds kOneWayWait{10'000};
+
+using CurlLines = std::unique_ptr<curl_slist, void (*)(curl_slist*)>;
+
+Result<client::ServerWays> ways_for(const CurlRequest& request) {
+    if (request.is_direct && !request.may_tunnel) {
+        return client::ServerWays();
+    }
+    const std::unique_ptr<CURLU, void (*)(CURLU*)> url(curl_url(), &curl_url_cleanup);
+    curl_url_set(url.get(), CURLUPART_URL, request.url.c_str(), 0);
+    const auto part = [&url](CURLUPart which) {
+        char* text = nullptr;
+        curl_url_get(url.get(), which, &text, CURLU_DEFAULT_PORT);
+        const std::unique_ptr<char, void (*)(void*)> owned(text, &curl_free);
+        return std::string(text != nullptr ? text : "");
+    };
+    const std::string address = part(CURLUPART_HOST) + ':' + part(CURLUPART_PORT);
+    const HostAndPort server = split_host_port(address).value_or(HostAndPort());
+    // SECURITY: a proxy can read plain HTTP, so it gets that only on request.
+    using Proxies = client::ServerWays::Proxies;
+    const bool takes_any = request.is_direct && request.url.starts_with("https://");
+    auto ways = client::ServerWays::to({std::string(server.host), server.port},
+                                       takes_any ? Proxies::kAny : Proxies::kOnlyOurOwn);
+    // For other requests, libcurl reads the usual variables itself.
+    return request.is_direct || !ways || ways->proxy() != nullptr ? ways : client::ServerWays();
+}
 
 CURL* make_easy_handle() {
     static const CURLcode started = curl_global_init(CURL_GLOBAL_DEFAULT);
@@ -55,7 +85,6 @@ void describe_request(CurlOptions& options, const CurlRequest& request) {
     options.set(CURLOPT_USERAGENT, "sanquan");
     options.set(CURLOPT_FOLLOWLOCATION, 0L);
     options.set(CURLOPT_NOSIGNAL, 1L);
-    options.set(CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(request.connect_timeout.count()));
     options.set(CURLOPT_TIMEOUT_MS, static_cast<long>(request.timeout.count()));
     // Only a wish: libcurl refuses it while the handle still has a buffer.
     curl_easy_setopt(options.easy, CURLOPT_BUFFERSIZE,
@@ -79,6 +108,20 @@ void describe_request(CurlOptions& options, const CurlRequest& request) {
     }
 }
 
+void choose_tunnel(CurlOptions& options, const client::WebProxy& proxy, CurlLines& headers) {
+    const std::string url =
+        "http://" + client::host_port(proxy.address.host, std::to_string(proxy.address.port));
+    options.set(CURLOPT_PROXY, url.c_str());
+    options.set(CURLOPT_NOPROXY, "");
+    options.set(CURLOPT_HTTPPROXYTUNNEL, 1L);
+    options.set(CURLOPT_SUPPRESS_CONNECT_HEADERS, 1L);
+    if (!proxy.authorization.empty()) {
+        headers.reset(
+            curl_slist_append(nullptr, ("Proxy-Authorization: " + proxy.authorization).c_str()));
+        options.set(CURLOPT_PROXYHEADER, headers.get());
+    }
+}
+
 }  // namespace
 
 struct Curl::State {
@@ -88,8 +131,11 @@ struct Curl::State {
         std::size_t head_bytes = 0;
         unsigned sendings = 0;
         bool has_told_head = false;
-        Status verdict = {};  // of the hooks
+        Status verdict = {};  // of the preparation and the hooks
         std::chrono::milliseconds silence_max = {};
+        curl_off_t moved_bytes = 0;
+        std::chrono::steady_clock::time_point moved = std::chrono::steady_clock::now();
+        bool is_silent = false;
         std::string unread = {};
         std::optional<CURLcode> ended = {};
     };
@@ -102,9 +148,44 @@ struct Curl::State {
         }
     }
 
-    Status prepare(const CurlRequest& request, const CurlHooks* hooks) {
+    // Runs `drive` on one way after the other. Once a request may have left, no other way is tried.
+    Status send(const CurlRequest& request, const CurlHooks* hooks,
+                const std::function<Status()>& drive) {
+        exchange = {};
+        SANQUAN_TRY_ASSIGN(client::ServerWays ways, ways_for(request));
+        const bool shares_time = ways.has_choice() && request.connect_timeout.count() == 0;
+        bool was_hasty = false;
+        for (bool is_first = true;; is_first = false) {
+            const bool is_glance = shares_time && is_first && ways.proxy() == nullptr;
+            const auto share = is_glance ? kDirectGlance : kOneWayWait;
+            exchange.verdict = prepare(request, hooks, ways.proxy(),
+                                       shares_time ? share : request.connect_timeout);
+            SANQUAN_TRY(Status(exchange.verdict));
+            const Status driven = drive();
+            Status result = exchange.verdict ? driven : exchange.verdict;
+            if (result || exchange.sendings > 0) {
+                ways.note_success();
+                return result;
+            }
+            was_hasty = was_hasty || (is_glance && exchange.ended == CURLE_OPERATION_TIMEDOUT);
+            const bool has_other =
+                ways.turn_after(result.error(), status(CURLINFO_HTTP_CONNECTCODE));
+            if (!exchange.verdict) {
+                return fail(result.error().code, ways.failure().context);
+            }
+            // The direct way may be only slow, and the proxy meant for other programs.
+            if (!has_other && !std::exchange(was_hasty, false)) {
+                return tl::unexpected(ways.failure());
+            }
+        }
+    }
+
+    Status prepare(const CurlRequest& request, const CurlHooks* hooks,
+                   const client::WebProxy* proxy, std::chrono::milliseconds connect_timeout) {
         abandon();
-        exchange = {.hooks = hooks, .head_bytes_max = request.head_bytes_max};
+        exchange = {.hooks = hooks,
+                    .head_bytes_max = request.head_bytes_max,
+                    .silence_max = request.silence_max};
         if (!easy) {
             return fail(Code::kInternal, "cannot start libcurl");
         }
@@ -120,12 +201,16 @@ struct Curl::State {
         CurlOptions options{easy.get()};
         describe_request(options, request);
         choose_trust(options, request);
+        if (proxy != nullptr) {
+            choose_tunnel(options, *proxy, proxy_headers);
+        }
+        options.set(CURLOPT_CONNECTTIMEOUT_MS, static_cast<long>(connect_timeout.count()));
         options.set(CURLOPT_HTTPHEADER, headers.get());
         options.set(CURLOPT_PREREQFUNCTION, &on_sending);
         options.set(CURLOPT_HEADERFUNCTION, &on_header);
         options.set(CURLOPT_WRITEFUNCTION, hooks != nullptr ? &pass_piece : &keep_piece);
         options.set(CURLOPT_XFERINFOFUNCTION, &on_tick);
-        options.set(CURLOPT_NOPROGRESS, hooks != nullptr && hooks->on_tick ? 0L : 1L);
+        options.set(CURLOPT_NOPROGRESS, hooks != nullptr ? 0L : 1L);
         for (const CURLoption data :
              {CURLOPT_PREREQDATA, CURLOPT_HEADERDATA, CURLOPT_WRITEDATA, CURLOPT_XFERINFODATA}) {
             options.set(data, this);
@@ -166,18 +251,28 @@ struct Curl::State {
         return size;
     }
 
-    static int on_tick(void* self, curl_off_t /*down_total*/, curl_off_t /*down*/,
-                       curl_off_t /*up_total*/, curl_off_t /*up*/) {
+    static int on_tick(void* self, curl_off_t /*down_total*/, curl_off_t down,
+                       curl_off_t /*up_total*/, curl_off_t up) {
         Exchange& running = static_cast<State*>(self)->exchange;
-        if (running.verdict && !running.ended) {
+        if (running.ended || running.hooks == nullptr) {
+            return 0;
+        }
+        const auto now = std::chrono::steady_clock::now();
+        const curl_off_t bytes = down + up + static_cast<curl_off_t>(running.head_bytes);
+        if (std::exchange(running.moved_bytes, bytes) != bytes) {
+            running.moved = now;
+        }
+        running.is_silent =
+            running.silence_max.count() > 0 && now - running.moved > running.silence_max;
+        if (running.verdict && running.hooks->on_tick) {
             running.verdict = running.hooks->on_tick();
         }
-        return running.verdict ? 0 : 1;
+        return running.verdict && !running.is_silent ? 0 : 1;
     }
 
-    [[nodiscard]] unsigned status() const {
+    [[nodiscard]] unsigned status(CURLINFO whose = CURLINFO_RESPONSE_CODE) const {
         long code = 0;
-        curl_easy_getinfo(easy.get(), CURLINFO_RESPONSE_CODE, &code);
+        curl_easy_getinfo(easy.get(), whose, &code);
         return static_cast<unsigned>(code);
     }
 
@@ -191,6 +286,10 @@ struct Curl::State {
         const CURLcode code = exchange.ended.value_or(CURLE_OK);
         if (code == CURLE_OK) {
             return {};
+        }
+        if (exchange.is_silent) {
+            return fail(Code::kTimeout,
+                        status() == 0 ? "it does not answer" : "it has stopped sending");
         }
         if (exchange.head_bytes > exchange.head_bytes_max) {
             return fail(Code::kTooLong, "its headers are too long");
@@ -222,11 +321,13 @@ struct Curl::State {
                 exchange.ended = message->data.result;
             }
         }
-        return outcome();
+        // What arrived before a cut need not be asked for again.
+        return exchange.unread.empty() ? outcome() : Status();
     }
 
     Exchange exchange;
-    std::unique_ptr<curl_slist, void (*)(curl_slist*)> headers{nullptr, &curl_slist_free_all};
+    CurlLines headers{nullptr, &curl_slist_free_all};
+    CurlLines proxy_headers{nullptr, &curl_slist_free_all};
     std::unique_ptr<CURLM, CURLMcode (*)(CURLM*)> multi{nullptr, &curl_multi_cleanup};
     std::unique_ptr<CURL, void (*)(CURL*)> easy{make_easy_handle(), &curl_easy_cleanup};
 };
@@ -237,26 +338,30 @@ Curl& Curl::operator=(Curl&&) noexcept = default;
 Curl::~Curl() = default;
 
 Result<unsigned> Curl::perform(const CurlRequest& request, const CurlHooks& hooks) {
-    SANQUAN_TRY(state_->prepare(request, &hooks));
-    state_->exchange.ended = curl_easy_perform(state_->easy.get());
-    SANQUAN_TRY(state_->exchange.verdict);
-    if (const Status outcome = state_->outcome(); !outcome) {
-        return tl::unexpected(hooks.reword ? hooks.reword(outcome.error()) : outcome.error());
+    const Status sent = state_->send(request, &hooks, [this] {
+        state_->exchange.ended = curl_easy_perform(state_->easy.get());
+        return state_->outcome();
+    });
+    if (!sent) {
+        return tl::unexpected(hooks.reword && state_->exchange.verdict ? hooks.reword(sent.error())
+                                                                       : sent.error());
     }
     SANQUAN_TRY(state_->tell_head());
     return state_->status();
 }
 
 Result<unsigned> Curl::begin(const CurlRequest& request, std::chrono::milliseconds silence_max) {
-    SANQUAN_TRY(state_->prepare(request, nullptr));
-    state_->exchange.silence_max = silence_max;
     if (!state_->multi) {
         state_->multi.reset(curl_multi_init());
     }
-    if (curl_multi_add_handle(state_->multi.get(), state_->easy.get()) != CURLM_OK) {
-        return fail(Code::kInternal, "cannot start libcurl");
-    }
-    SANQUAN_TRY(state_->wait_for_bytes());
+    const auto drive = [&]() -> Status {
+        state_->exchange.silence_max = silence_max;
+        if (curl_multi_add_handle(state_->multi.get(), state_->easy.get()) != CURLM_OK) {
+            return fail(Code::kInternal, "cannot start libcurl");
+        }
+        return state_->wait_for_bytes();
+    };
+    SANQUAN_TRY(state_->send(request, nullptr, drive));
     return state_->status();
 }
 
@@ -274,6 +379,17 @@ std::optional<std::string> Curl::header(std::string_view name) const {
                                             CURLH_HEADER, -1, &found) == CURLHE_OK &&
                            found->amount == 1;
     return is_single ? std::optional<std::string>(found->value) : std::nullopt;
+}
+
+std::vector<std::pair<std::string, std::string>> Curl::headers() const {
+    std::vector<std::pair<std::string, std::string>> all;
+    const auto after = [this](curl_header* one) {
+        return curl_easy_nextheader(state_->easy.get(), CURLH_HEADER, -1, one);
+    };
+    for (curl_header* one = after(nullptr); one != nullptr; one = after(one)) {
+        all.emplace_back(one->name, one->value);
+    }
+    return all;
 }
 
 unsigned Curl::sendings() const { return state_->exchange.sendings; }

@@ -13,6 +13,7 @@
 #include <span>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 #include "ledger/base/bytes.h"
@@ -31,6 +32,8 @@ struct CurlRequest {
 
     // HTTP/1.1 to the URL's own host, with the path as written. Otherwise a proxy from the environment and HTTP/2 may be used.
     bool is_direct = true;
+    // Whether a direct request may pass through a tunnel of the company's web proxy (client/lib/web_proxy.h).
+    bool may_tunnel = false;
     // SHA-256 of the server's SubjectPublicKeyInfo. It replaces the authorities, and demands TLS 1.3.
     std::optional<Bytes> pinned_key = {};
     std::filesystem::path ca_file = {};  // empty: the system's authorities
@@ -40,6 +43,8 @@ struct CurlRequest {
 
     std::chrono::milliseconds connect_timeout = {};  // 0: five minutes
     std::chrono::milliseconds timeout = {};          // of the whole exchange; 0: none
+    // perform() fails with kTimeout after so long without a byte in either direction; 0: never.
+    std::chrono::milliseconds silence_max = {};
     std::size_t head_bytes_max = 256U << 10U;
     std::size_t receive_buffer_bytes = 16U << 10U;
 };
@@ -75,6 +80,8 @@ class Curl {
 
     // The value of the answer's header, if it occurs exactly once.
     [[nodiscard]] std::optional<std::string> header(std::string_view name) const;
+    // All headers of the answer as names and values, in their order.
+    [[nodiscard]] std::vector<std::pair<std::string, std::string>> headers() const;
     // How often the last request was sent. libcurl repeats it by itself when a kept connection turns out to be dead.
     [[nodiscard]] unsigned sendings() const;
 
