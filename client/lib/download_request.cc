@@ -78,6 +78,16 @@ std::string encode_segment(std::string_view text) {
     return encoded;
 }
 
+Result<std::string> sign_download(const ChainId& chain, const DownloadText& text,
+                                  const SigningKey& key, TimeMs time) {
+    const Bytes nonce = random_bytes(kDownloadNonceBytes);
+    SANQUAN_TRY_ASSIGN(const Bytes signature,
+                       key.try_sign(download_message(chain, text, time, nonce)));
+    return "Sanquan-Download key=" + to_hex(key.public_key().encode()) +
+           ", ts=" + std::to_string(time.value) + ", nonce=" + to_hex(nonce) +
+           ", signature=" + to_hex(signature);
+}
+
 Result<HttpRequest> try_make_download_request(const ChainId& chain, const Download& download,
                                               const SigningKey* key, TimeMs time) {
     HttpRequest request;
@@ -100,14 +110,10 @@ Result<HttpRequest> try_make_download_request(const ChainId& chain, const Downlo
         request.headers.emplace_back("Range", range);
     }
     if (key != nullptr) {
-        const Bytes nonce = random_bytes(kDownloadNonceBytes);
-        const Bytes message =
-            download_message(chain, {download.seller, request.target, range}, time, nonce);
-        SANQUAN_TRY_ASSIGN(const Bytes signature, key->try_sign(message));
-        request.headers.emplace_back(
-            "Authorization", "Sanquan-Download key=" + to_hex(key->public_key().encode()) +
-                                 ", ts=" + std::to_string(time.value) + ", nonce=" + to_hex(nonce) +
-                                 ", signature=" + to_hex(signature));
+        SANQUAN_TRY_ASSIGN(
+            const std::string authorization,
+            sign_download(chain, {download.seller, request.target, range}, *key, time));
+        request.headers.emplace_back("Authorization", authorization);
     }
     return request;
 }

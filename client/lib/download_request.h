@@ -60,6 +60,10 @@ struct DownloadText {
     std::string_view range;
 };
 
+// The Authorization header's value, with a fresh nonce.
+Result<std::string> sign_download(const ChainId& chain, const DownloadText& text,
+                                  const SigningKey& key, TimeMs time);
+
 // kNoSuchResource, kBadRequest.
 Result<Download> parse_download(const DownloadText& text);
 
