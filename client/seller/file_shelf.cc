@@ -110,9 +110,26 @@ void FileShelf::note_content(const ServedFile& file, const std::string& fingerpr
     found_[{file.asset, fingerprint}] = file;
 }
 
+// Only the seller can mend its store, so the log gets each new reason, whoever asked.
+Result<std::unique_ptr<Source>> FileShelf::open_and_report(const ServedFiles& list,
+                                                           const ServedFile& file) {
+    auto source = open_source(list, file);
+    if (!file.store.empty()) {
+        const std::scoped_lock lock(mutex_);
+        if (source) {
+            store_faults_.erase({file.store, file.object});
+        } else if (auto& told = store_faults_[{file.store, file.object}];
+                   told != source.error().context) {
+            told = source.error().context;
+            log_.warn(file.asset, source.error());
+        }
+    }
+    return source;
+}
+
 Result<OfferedFile> FileShelf::open_file(const ServedFiles& list, const ServedFile& file,
                                          const std::string& fingerprint, bool is_listed) {
-    SANQUAN_TRY_ASSIGN(auto source, open_source(list, file));
+    SANQUAN_TRY_ASSIGN(auto source, open_and_report(list, file));
     SANQUAN_TRY_ASSIGN(const std::string found, fingerprint_of(file, *source));
     if (!fingerprint.empty() && found != fingerprint) {
         return fail(Code::kFileChanged);
@@ -204,6 +221,9 @@ void FileShelf::hash_files(const std::stop_token& stop) {
         const auto list = list_;
         lock.unlock();
         const auto source = open_source(*list, file);
+        if (source) {
+            (*source)->persist_while([&stop] { return !stop.stop_requested(); });
+        }
         const auto go_on = [&stop](std::uint64_t) { return !stop.stop_requested(); };
         const auto hashed = source
                                 ? load_fingerprint(folder_, algorithm_, **source, file.salt, go_on)

@@ -50,6 +50,8 @@ class FileShelf {
 
     std::shared_ptr<const ServedFiles> current_list();
     void take_list(ServedFiles list);
+    Result<std::unique_ptr<Source>> open_and_report(const ServedFiles& list,
+                                                    const ServedFile& file);
     Result<OfferedFile> open_file(const ServedFiles& list, const ServedFile& file,
                                   const std::string& fingerprint, bool is_listed);
     Result<std::string> fingerprint_of(const ServedFile& file, Source& source);
@@ -72,6 +74,8 @@ class FileShelf {
     std::map<std::string, std::size_t>
         unhashed_;  // by asset: its files in `added_`, or just taken from there
     std::map<std::string, SteadyTime> next_recheck_;  // by asset
+    // By store and object: the reason that was last logged.
+    std::map<std::pair<std::string, std::string>, std::string> store_faults_;
     std::jthread hasher_;
 };
 

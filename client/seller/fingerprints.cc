@@ -84,10 +84,17 @@ Result<std::string> load_source_fingerprint(const Session& session,
                                             ByteView salt) {
     SANQUAN_TRY_ASSIGN(const Chain chain, session.chain());
     Progress progress(session, session.say("Hashing the file", "正在计算文件指纹"));
-    return load_fingerprint(folder, chain.content_hash(), source, salt, [&](std::uint64_t done) {
-        progress.update(fmt::format("{} / {} MiB", done >> 20U, source.facts().size >> 20U));
+    source.persist_while([&] {
+        progress.update(session.say("asking the store again", "正在重试访问存储"));
         return true;
     });
+    auto fingerprint =
+        load_fingerprint(folder, chain.content_hash(), source, salt, [&](std::uint64_t done) {
+            progress.update(fmt::format("{} / {} MiB", done >> 20U, source.facts().size >> 20U));
+            return true;
+        });
+    source.persist_while({});
+    return fingerprint;
 }
 
 Result<std::string> load_file_fingerprint(const Session& session,

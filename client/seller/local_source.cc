@@ -97,7 +97,9 @@ Result<std::unique_ptr<Source>> open_local_source(const std::filesystem::path& f
     const auto canonical = std::filesystem::canonical(file, error);
     SourceFacts facts{(error ? file : canonical).string(), version_text(status),
                       static_cast<std::uint64_t>(status.st_size)};
-    return std::make_unique<LocalSource>(std::move(facts), *std::move(opened), status);
+    auto source = std::make_unique<LocalSource>(std::move(facts), *std::move(opened), status);
+    SANQUAN_TRY(source->start(0, source->facts().size));
+    return source;
 }
 
 }  // namespace sanquan::seller

@@ -1,39 +1,72 @@
 // An object in an S3-compatible store, read with Signature Version 4. Its version is its ETag.
 //
 // The transfer advances only inside read(), so a slow buyer slows the store down and nothing piles up in memory.
+// After a fault that may pass, it asks again for the missing bytes of the same version.
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <chrono>
+#include <thread>
 #include <utility>
 #include <vector>
 
 #include "client/lib/ledger_client.h"
+#include "client/lib/route_path.h"
+#include "client/seller/s3_credentials.h"
+#include "client/seller/s3_faults.h"
 #include "client/seller/source.h"
 #include "client/support/http/curl.h"
 #include "ledger/base/number.h"
 #include "ledger/crypto/digest.h"
-#include "ledger/crypto/key_store.h"
+#include "ledger/crypto/random.h"
 
 namespace sanquan::seller {
 namespace {
 
 constexpr auto kStoreTimeout = std::chrono::seconds(10);
+constexpr std::size_t kStoreDocumentBytesMax = 4U << 10U;
+constexpr std::chrono::milliseconds kFirstStorePause{100};
+constexpr std::chrono::milliseconds kLongestStorePause{2'000};
+// A waiting request holds one of the service's threads, and its buyer will ask again anyway.
+constexpr std::chrono::seconds kStoreOpeningPatience{1};
+constexpr std::chrono::seconds kStoreReadingPatience{5};
+constexpr std::chrono::seconds kStoreHashingPatience{30};
 
-tl::unexpected<Error> store_refusal(unsigned status) {
-    switch (status) {
-        case 404:
-            return fail(Code::kFileNotServed, "the store has no such object");
-        case 412:
-            return fail(Code::kFileChanged, "the object changed while it was being read");
-        default:
-            return fail(Code::kStoreUnavailable, fmt::format("the store answered HTTP {}", status));
-    }
+template <typename T>
+using StoreResult = tl::expected<T, StoreFault>;
+
+tl::unexpected<StoreFault> store_fault(std::string sentence, bool may_pass) {
+    return tl::unexpected(StoreFault{{Code::kStoreUnavailable, std::move(sentence)}, may_pass});
 }
 
-tl::unexpected<Error> store_failure(const Error& cause) {
-    return fail(Code::kStoreUnavailable, cause.code == Code::kTimeout
-                                             ? "the store does not answer"
-                                             : "the store: " + cause.context);
+tl::unexpected<StoreFault> store_failure(const Error& cause) {
+    return store_fault("the store: " + cause.context,
+                       cause.code == Code::kUnreachable || cause.code == Code::kTimeout);
+}
+
+// Repeats `attempt` until `patience` has passed since its first failure.
+template <typename T>
+Result<T> retry_store(const std::function<StoreResult<T>()>& attempt, std::chrono::seconds patience,
+                      const std::function<bool()>& go_on = {}) {
+    StoreResult<T> result = attempt();
+    const auto end = std::chrono::steady_clock::now() + (go_on ? kStoreHashingPatience : patience);
+    for (auto pause = kFirstStorePause;
+         !result && result.error().may_pass && std::chrono::steady_clock::now() < end &&
+         (!go_on || go_on());
+         pause = std::min(2 * pause, kLongestStorePause)) {
+        // Between half and all of the pause, so that the downloads which failed together do not return together.
+        std::this_thread::sleep_for(pause * (256 + static_cast<std::uint8_t>(random_bytes(1)[0])) /
+                                    512);
+        result = attempt();
+    }
+    return std::move(result).map_error([](const StoreFault& fault) { return fault.error; });
+}
+
+// The signature covers the encoded path. The store's url may be written with escapes or without.
+std::string object_url(std::string_view store, const std::string& object) {
+    const std::string origin(store.substr(0, store.find('/', store.find("//") + 2)));
+    return origin + client::percent_encode(client::decode_escapes(store.substr(origin.size())) +
+                                           "/" + object);
 }
 
 // Requests for one object, one after the other, over one connection.
@@ -43,28 +76,57 @@ struct ObjectTransfer {
     Curl curl = {};
 
     // Sends the request, and returns its status once the first bytes or the end have arrived.
-    Result<unsigned> begin(CurlRequest::Method method, std::vector<std::string> headers) {
-        const auto credentials = load_passphrase(store.credentials_file.string());
-        if (!credentials || credentials->view().find(':') == std::string_view::npos) {
-            return fail(Code::kStoreUnavailable,
-                        "the store's credentials_file must hold ACCESS_KEY:SECRET_KEY, and only "
-                        "its owner may read it");
+    StoreResult<unsigned> begin(CurlRequest::Method method, std::vector<std::string> headers) {
+        // Another program may renew the file at any time, and may be halfway through.
+        const auto credentials = load_store_credentials(store.credentials_file);
+        if (!credentials) {
+            return store_fault(credentials.error().context, /*may_pass=*/true);
         }
         headers.push_back("x-amz-content-sha256: " + hash(HashAlgorithm::kSha256, {}).hex());
-        // SECURITY: requests go to the configured host alone, never to a redirect or a proxy from the environment.
+        if (!credentials->session_token.empty()) {
+            headers.push_back("x-amz-security-token: " + credentials->session_token);
+        }
+        // SECURITY: requests go to the configured host alone, never to a redirect.
         const CurlRequest request{.url = url,
                                   .method = method,
                                   .headers = std::move(headers),
-                                  .is_direct = true,
+                                  .may_tunnel = true,
                                   .ca_file = store.ca_file,
                                   .aws_scope = "aws:amz:" + store.region + ":s3",
-                                  .aws_credentials = credentials->view()};
+                                  .aws_credentials = credentials->keys.view()};
         const auto status = curl.begin(request, kStoreTimeout);
-        return status ? status : store_failure(status.error());
+        return status ? StoreResult<unsigned>(*status) : store_failure(status.error());
     }
 
     [[nodiscard]] std::string header(const char* name) const {
         return curl.header(name).value_or("");
+    }
+
+    tl::unexpected<StoreFault> read_refusal(unsigned status) {
+        std::string document(kStoreDocumentBytesMax, '\0');
+        std::size_t size = 0;
+        for (std::size_t count = 1; count > 0 && size < document.size(); size += count) {
+            count = curl.read(std::span(document).subspan(size)).value_or(0);
+        }
+        document.resize(size);
+        return tl::unexpected(explain_store_refusal(status, document));
+    }
+
+    StoreResult<SourceFacts> load_facts() {
+        SANQUAN_TRY_ASSIGN(const unsigned status, begin(CurlRequest::Method::kHead, {}));
+        if (status != 200) {
+            // Only the answer to a GET carries the store's code. If that succeeds, the fault has just passed.
+            SANQUAN_TRY_ASSIGN(const unsigned again,
+                               begin(CurlRequest::Method::kGet, {"Range: bytes=0-0"}));
+            return again >= 300 && again != 416
+                       ? read_refusal(again)
+                       : tl::unexpected(StoreFault{explain_store_refusal(status, "").error, true});
+        }
+        const auto size = parse_whole<std::uint64_t>(header("Content-Length"));
+        if (!size || header("ETag").empty()) {
+            return store_fault("the store gives no length or no ETag", /*may_pass=*/false);
+        }
+        return SourceFacts{url, header("ETag"), *size, /*is_remote=*/true};
     }
 };
 
@@ -73,52 +135,87 @@ class S3Source final : public Source {
     S3Source(SourceFacts facts, ObjectTransfer transfer)
         : Source(std::move(facts)), transfer_(std::move(transfer)) {}
 
+    void persist_while(const std::function<bool()>& go_on) override { go_on_ = go_on; }
+
     Status start(std::uint64_t first, std::uint64_t length) override {
-        if (length == 0) {
-            return {};
-        }
-        const std::string range = fmt::format("{}-{}", first, first + length - 1);
-        SANQUAN_TRY_ASSIGN(const unsigned status, transfer_.begin(CurlRequest::Method::kGet,
-                                                                  {"If-Match: " + facts().version,
-                                                                   "Range: bytes=" + range}));
-        const bool is_whole = status == 200 && length == facts().size;
-        const bool is_range = status == 206 && transfer_.header("Content-Range") ==
-                                                   fmt::format("bytes {}/{}", range, facts().size);
-        if (!is_whole && !is_range) {
-            return store_refusal(status);
-        }
-        // A store may ignore If-Match.
-        return transfer_.header("ETag") == facts().version ? Status() : store_refusal(412);
+        position_ = first;
+        end_ = first + length;
+        is_flowing_ = false;
+        return length == 0 ? Status()
+                           : retry_store<void>([this] { return ask_for_rest(); },
+                                               kStoreOpeningPatience, go_on_);
     }
 
     Result<std::size_t> read(std::span<char> buffer) override {
-        const auto count = transfer_.curl.read(buffer);
-        if (!count) {
-            return store_failure(count.error());
+        if (position_ == end_) {
+            return fail(Code::kStoreUnavailable, "the requested bytes have all been read");
         }
-        return *count > 0 ? count : fail(Code::kStoreUnavailable, "the store's answer ended early");
+        buffer = buffer.first(std::min<std::uint64_t>(buffer.size(), end_ - position_));
+        return retry_store<std::size_t>([&] { return read_once(buffer); }, kStoreReadingPatience,
+                                        go_on_);
     }
 
   private:
+    StoreResult<void> ask_for_rest() {
+        const std::string range = fmt::format("{}-{}", position_, end_ - 1);
+        SANQUAN_TRY_ASSIGN(const unsigned status, transfer_.begin(CurlRequest::Method::kGet,
+                                                                  {"If-Match: " + facts().version,
+                                                                   "Range: bytes=" + range}));
+        if (status >= 300) {
+            return transfer_.read_refusal(status);
+        }
+        const bool is_whole = status == 200 && position_ == 0;
+        const bool is_range = status == 206 && transfer_.header("Content-Range") ==
+                                                   fmt::format("bytes {}/{}", range, facts().size);
+        if (!is_whole && !is_range) {
+            return store_fault("the store does not send the bytes that were asked for",
+                               /*may_pass=*/false);
+        }
+        // A store may ignore If-Match.
+        if (transfer_.header("ETag") != facts().version) {
+            return tl::unexpected(
+                StoreFault{{Code::kFileChanged, "the object changed while it was being read"}});
+        }
+        is_flowing_ = true;
+        return {};
+    }
+
+    StoreResult<std::size_t> read_once(std::span<char> buffer) {
+        if (!is_flowing_) {
+            SANQUAN_TRY(ask_for_rest());
+        }
+        const auto count = transfer_.curl.read(buffer);
+        is_flowing_ = count && *count > 0;
+        if (!is_flowing_) {
+            return count ? store_fault("the store's answer ended early", /*may_pass=*/true)
+                         : store_failure(count.error());
+        }
+        position_ += *count;
+        return *count;
+    }
+
     ObjectTransfer transfer_;
+    std::function<bool()> go_on_;
+    std::uint64_t position_ = 0;
+    std::uint64_t end_ = 0;
+    bool is_flowing_ = false;  // whether the running answer continues at `position_`
 };
 
 }  // namespace
 
 Result<std::unique_ptr<Source>> open_s3_source(const ObjectStore& store,
                                                const std::string& object) {
-    const std::string url = store.url + "/" + client::percent_encode(object);
-    ObjectTransfer transfer{store, url};
-    SANQUAN_TRY_ASSIGN(const unsigned status, transfer.begin(CurlRequest::Method::kHead, {}));
-    if (status != 200) {
-        return store_refusal(status);
+    ObjectTransfer transfer{store, object_url(store.url, object)};
+    SANQUAN_TRY_ASSIGN(
+        SourceFacts facts,
+        retry_store<SourceFacts>([&] { return transfer.load_facts(); }, kStoreOpeningPatience));
+    auto source = std::make_unique<S3Source>(std::move(facts), std::move(transfer));
+    // An archived object still answers HEAD.
+    if (char first = 0; source->facts().size > 0) {
+        SANQUAN_TRY(source->start(0, 1));
+        SANQUAN_TRY(source->read({&first, 1}));
     }
-    const auto size = parse_whole<std::uint64_t>(transfer.header("Content-Length"));
-    SourceFacts facts{url, transfer.header("ETag"), size.value_or(0), /*is_remote=*/true};
-    if (!size || facts.version.empty()) {
-        return fail(Code::kStoreUnavailable, "the store gives no length or no ETag");
-    }
-    return std::make_unique<S3Source>(std::move(facts), std::move(transfer));
+    return source;
 }
 
 }  // namespace sanquan::seller

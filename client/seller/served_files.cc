@@ -80,11 +80,12 @@ Result<ServedFile> read_served_file(const toml::node& node, const fs::path& fold
 }
 
 Result<ServedFiles> parse_served_files(std::string_view text, const fs::path& folder) {
-    const toml::parse_result parsed = toml::parse(text);
+    const auto parsed = read_toml(text);
     if (!parsed) {
-        return bad_list_line(parsed.error().source(), "this is not valid TOML");
+        return fail(Code::kBadFileList, fmt::format("{}:{}: {}", kFileListName, parsed.error().line,
+                                                    parsed.error().discreet));
     }
-    const toml::table& root = parsed.table();
+    const toml::table& root = *parsed;
     for (const auto& [key, node] : root) {
         if (!(key == "files" && node.is_array()) && !(key == "stores" && node.is_table())) {
             return bad_list_line(node.source(), "write [[files]] or [stores.NAME]");

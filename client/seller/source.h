@@ -5,6 +5,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <memory>
 #include <span>
 #include <string>
@@ -30,6 +31,8 @@ class Source {
 
     [[nodiscard]] const SourceFacts& facts() const { return facts_; }
 
+    // For work that no buyer waits for: a failing store is given longer, as long as `go_on` agrees. An empty one ends that.
+    virtual void persist_while(const std::function<bool()>& /*go_on*/) {}
     // Prepares to read `length` bytes from `first` on, and makes sure that the storage gives them.
     virtual Status start(std::uint64_t first, std::uint64_t length) = 0;
     // Whether the next read() may wait or work for long.
@@ -41,7 +44,7 @@ class Source {
     SourceFacts facts_;
 };
 
-// kFileNotServed, kStoreUnavailable.
+// Both read the first byte, to be sure that the file can come. kFileNotServed, kFileChanged, kStoreUnavailable.
 Result<std::unique_ptr<Source>> open_local_source(const std::filesystem::path& file);
 Result<std::unique_ptr<Source>> open_s3_source(const ObjectStore& store, const std::string& object);
 

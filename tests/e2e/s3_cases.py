@@ -76,7 +76,7 @@ class FaultyAnswers(http.server.BaseHTTPRequestHandler):
         self.head(206, {"Content-Length": last - first + 1, "Content-Range": f"bytes {first}-{last}/{len(data)}",
                         "ETag": '"2"' if fault == "ignores If-Match" else '"1"'})
         with contextlib.suppress(OSError):
-            self.wfile.write(data[first:last // 2 if fault == "ends early" else last + 1])
+            self.wfile.write(data[first:min(last + 1, len(data) // 2) if fault == "ends early" else last + 1])
 
     def log_message(self, *_: object) -> None:
         pass
