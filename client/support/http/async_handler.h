@@ -22,6 +22,8 @@ struct OriginAnswer {
     unsigned status = 0;
     std::string content_type = {};
     std::string body = {};
+    HeaderList headers = {};  // the values of a repeated one are joined with commas
+    bool may_be_cut = false;  // only the connection's end marked the body's end
 };
 
 using OriginReply = std::function<void(Result<OriginAnswer>)>;

@@ -15,7 +15,8 @@ using boost::asio::ip::tcp;
 using SocketError = boost::system::error_code;
 
 constexpr std::size_t kUsualHeadBytes = 384;
-constexpr std::size_t kUsualHeaders = 8;
+constexpr std::size_t kUsualHeaders = 12;
+constexpr std::size_t kBytesPerWrite = 64U << 10U;
 
 }  // namespace
 
@@ -27,6 +28,15 @@ Result<TcpAcceptor> open_acceptor(boost::asio::io_context& context, const client
     } catch (const boost::system::system_error& error) {
         return fail(Code::kAddressInUse,
                     client::host_port(place.host, port) + ": " + error.code().message());
+    }
+}
+
+void append_field(HeaderList& headers, std::string_view name, std::string_view value) {
+    if (!headers.empty() && boost::beast::iequals(headers.back().first, name)) {
+        headers.back().second.append(", ").append(value);
+    } else {
+        headers.reserve(kUsualHeaders);
+        headers.emplace_back(name, value);
     }
 }
 
@@ -68,11 +78,17 @@ void HttpConnection::end_tls(Next next) {
 }
 
 void HttpConnection::send(std::string_view bytes, std::chrono::seconds timeout, Next next) {
-    set_timeout(timeout);
+    // Asio asks it before each write.
+    const auto next_bytes = [this, timeout](const SocketError& error, std::size_t /*sent*/) {
+        set_timeout(timeout);
+        return error ? 0 : kBytesPerWrite;
+    };
     if (tls_) {
-        boost::asio::async_write(*tls_, boost::asio::buffer(bytes), then(std::move(next)));
+        boost::asio::async_write(*tls_, boost::asio::buffer(bytes), next_bytes,
+                                 then(std::move(next)));
     } else {
-        boost::asio::async_write(socket_, boost::asio::buffer(bytes), then(std::move(next)));
+        boost::asio::async_write(socket_, boost::asio::buffer(bytes), next_bytes,
+                                 then(std::move(next)));
     }
 }
 
@@ -81,6 +97,7 @@ void HttpConnection::read_request(Next next) {
     parser_.emplace().header_limit(limits_.head_bytes);
     parser_->body_limit(limits_.body_bytes);
     input_.resize(limits_.head_bytes);
+    has_begun_body_ = false;
     on_request_ = std::move(next);
     parse_request();
 }
@@ -105,6 +122,15 @@ void HttpConnection::parse_request() {
         std::exchange(on_request_, nullptr)();
         return;
     }
+    if (parser_->is_header_done()) {
+        set_timeout(limits_.timeout);
+        // RFC 9110 section 10.1.1.
+        if (!std::exchange(has_begun_body_, true) && parser_->get().version() >= 11 &&
+            boost::beast::iequals(parser_->get()[http::field::expect], "100-continue")) {
+            send("HTTP/1.1 100 Continue\r\n\r\n", limits_.timeout, [this] { parse_request(); });
+            return;
+        }
+    }
     auto received = [this, next = then([this] { parse_request(); })](const SocketError& failure,
                                                                      std::size_t count) {
         input_bytes_ += count;
@@ -122,7 +148,8 @@ void HttpConnection::judge_request(const SocketError& error) {
     const auto& message = parser_->get();
     // SECURITY: an unread body must not be taken for the start of the next request.
     keep_alive_ = !error && message.keep_alive() && parser_->is_done() &&
-                  (message.method() == http::verb::get || takes_body());
+                  (message.method() == http::verb::get || message.method() == http::verb::head ||
+                   takes_body());
     if (error == http::error::body_limit) {
         refusal_ = Refusal{413, {Code::kTooLong, error.message()}};
     } else if (error == http::error::header_limit || error == http::error::need_more) {
@@ -136,16 +163,8 @@ ServerRequest HttpConnection::take_request() {
     auto& message = parser_->get();
     ServerRequest request{
         peer_, message.method_string(), message.target(), {}, std::move(message.body())};
-    HeaderList& headers = request.headers;
-    headers.reserve(kUsualHeaders);
-    // Beast lists fields of the same name next to each other.
     for (const auto& field : message) {
-        const std::string_view value = field.value();
-        if (!headers.empty() && boost::beast::iequals(headers.back().first, field.name_string())) {
-            headers.back().second.append(", ").append(value);
-        } else {
-            headers.emplace_back(std::string_view(field.name_string()), value);
-        }
+        append_field(request.headers, field.name_string(), field.value());
     }
     return request;
 }
@@ -153,7 +172,8 @@ ServerRequest HttpConnection::take_request() {
 std::string HttpConnection::make_answer(unsigned status, const HeaderList& headers,
                                         std::optional<std::uint64_t> length,
                                         std::string_view text) {
-    const bool has_body = parser_->get().method() != http::verb::head;
+    const bool has_content = status != 204 && status != 304;
+    const bool has_body = has_content && parser_->get().method() != http::verb::head;
     const std::string_view reason = http::obsolete_reason(http::int_to_status(status));
     keep_alive_ = keep_alive_ && length.has_value();
     std::string answer;
@@ -164,7 +184,8 @@ std::string HttpConnection::make_answer(unsigned status, const HeaderList& heade
         answer.append(name).append(": ").append(value).append("\r\n");
     }
     answer.append("Cache-Control: no-store\r\nX-Content-Type-Options: nosniff\r\n");
-    if (length && has_body) {
+    // A handler that gives HEAD no body does not know its length.
+    if (length && (has_body || (has_content && *length > 0))) {
         answer.append("Content-Length: ").append(std::to_string(*length)).append("\r\n");
     }
     if (!keep_alive_) {

@@ -33,11 +33,15 @@ using TcpAcceptor = boost::asio::basic_socket_acceptor<boost::asio::ip::tcp,
 // kAddressInUse.
 Result<TcpAcceptor> open_acceptor(boost::asio::io_context& context, const client::HostPort& place);
 
+// Fields of the same name, which Beast lists next to each other, are joined with commas.
+void append_field(HeaderList& headers, std::string_view name, std::string_view value);
+
 struct RequestLimits {
     std::uint32_t head_bytes = 0;
     std::size_t body_bytes = 0;
     std::string_view body_prefix = {};  // a body is read only if the target begins with this
-    std::chrono::seconds timeout = {};  // for the handshake, a whole request, and the shutdown
+    std::chrono::seconds timeout =
+        {};  // for the handshake, a request's head, silence in its body, and the shutdown
 };
 
 class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
@@ -63,7 +67,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     void start_tls(boost::asio::ssl::context& tls, Next next);
     void end_tls(Next next);
     void read_request(Next next);
-    // `bytes` must stay valid until `next` is called.
+    // `bytes` must stay valid until `next` is called. The timeout begins anew with each progress.
     void send(std::string_view bytes, std::chrono::seconds timeout, Next next);
 
     // Why the request that was read is malformed or too large.
@@ -95,6 +99,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     std::string input_;
     std::size_t input_bytes_ = 0;
     std::chrono::steady_clock::time_point deadline_;
+    bool has_begun_body_ = false;
     bool keep_alive_ = true;
 };
 

@@ -1,5 +1,7 @@
 #include "client/support/http/loopback.h"
 
+#include <poll.h>
+
 #include <chrono>
 #include <memory>
 #include <mutex>
@@ -55,6 +57,13 @@ class BlockingConnection final : public LocalConnection, public HttpConnection {
                           body ? std::optional(body->size()) : std::nullopt, body.value_or("")));
     }
 
+    bool deliver(unsigned status, HeaderMap headers, std::string_view body) override {
+        // A client may close its sending half and still read. One that has left answers with a reset.
+        const bool had_ended = has_event(POLLRDHUP);
+        answer(status, std::move(headers), body);
+        return !is_closed() && !(had_ended && has_event(POLLHUP));
+    }
+
     void refuse(unsigned status, const Error& error) override {
         answer(status, {{"Content-Type", "application/problem+json"}},
                problem_document(error, status, chinese_));
@@ -68,11 +77,18 @@ class BlockingConnection final : public LocalConnection, public HttpConnection {
     [[nodiscard]] bool is_own_user() const override { return is_own_connection(ends_); }
 
   private:
+    bool has_event(short event) {
+        pollfd watched{socket().native_handle(), event, 0};
+        return ::poll(&watched, 1, 0) > 0;
+    }
+
     // Runs the operation that has begun; false if it fails or takes too long.
     bool complete() {
         boost::asio::io_context& context = socket().get_executor().context();
         context.restart();
-        context.run_until(deadline());
+        do {
+            context.run_until(deadline());
+        } while (!context.stopped() && std::chrono::steady_clock::now() < deadline());
         if (!context.stopped()) {
             close({});
             context.run();

@@ -21,7 +21,7 @@ using HeaderMap = std::map<std::string, std::string>;
 // SECURITY: a web site may point its own name at 127.0.0.1. Host may name any port, so that an SSH tunnel works.
 bool names_this_machine(const ServerRequest& request);
 
-// Each call blocks for at most 30 seconds.
+// Each call gives up after 30 seconds of silence.
 class LocalConnection {
   public:
     virtual ~LocalConnection() = default;
@@ -31,6 +31,8 @@ class LocalConnection {
     // Answers the request, leaving out empty headers. Without `body`, the answer is a stream that `write` continues.
     virtual void answer(unsigned status, HeaderMap headers,
                         std::optional<std::string_view> body) = 0;
+    // Like `answer`; false if the client had given up, or left while the body was sent.
+    virtual bool deliver(unsigned status, HeaderMap headers, std::string_view body) = 0;
     // Answers with problem details (RFC 9457), as a node would.
     virtual void refuse(unsigned status, const Error& error) = 0;
     // Sends bytes; false when the client is gone.

@@ -26,7 +26,8 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
         request_ = std::move(request);
         deadline_ = deadline;
         reply_ = std::move(reply);
-        may_repeat_ = socket_.is_open() && is_repeatable(request_);
+        is_reused_ = socket_.is_open();
+        may_repeat_ = is_reused_ && is_repeatable(request_);
         if (socket_.is_open()) {
             write();
         } else {
@@ -36,11 +37,19 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
 
     // Whether the service has neither closed it nor sent something unasked. A busy connection saves that question.
     bool is_usable(const std::string& request, SteadyTime now) {
+        const bool is_warm = now < idle_since_ + kSafeIdle;
+        if (closed_ || (!is_repeatable(request) && (!is_warm || now < line_.wary_until))) {
+            return false;
+        }
         char byte = 0;
-        return !closed_ &&
-               ((now < idle_since_ + kTrustedIdle && is_repeatable(request)) ||
-                (::recv(socket_.native_handle(), &byte, 1, MSG_PEEK | MSG_DONTWAIT) < 0 &&
-                 errno == EAGAIN));
+        const bool is_quiet =
+            (now < idle_since_ + kTrustedIdle && is_repeatable(request)) ||
+            (::recv(socket_.native_handle(), &byte, 1, MSG_PEEK | MSG_DONTWAIT) < 0 &&
+             errno == EAGAIN);
+        if (is_warm && !is_quiet) {
+            line_.wary_until = now + kIdleTimeout;
+        }
+        return is_quiet;
     }
 
     void tick(SteadyTime now) {
@@ -58,6 +67,8 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
 
     static constexpr std::size_t kHeadBytesMax = 32U << 10U;
     static constexpr std::chrono::milliseconds kTrustedIdle{5};
+    // Services keep an idle connection for a second or more. The rest of that second is for the way there and back.
+    static constexpr std::chrono::milliseconds kSafeIdle{250};
     static constexpr std::chrono::seconds kIdleTimeout{30};
 
     // The service may close a kept connection just as a request leaves. Only a GET is safe to send again.
@@ -97,7 +108,7 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
         }
         std::string host = line_.origin.place.host;
         SSL* native = tls_.emplace(socket_, *line_.tls).native_handle();
-        if (client::host_kind(host) == client::HostKind::kName) {
+        if (client::host_kind(host) != client::HostKind::kAddress) {
             SSL_ctrl(native, SSL_CTRL_SET_TLSEXT_HOSTNAME, TLSEXT_NAMETYPE_host_name, host.data());
         }
         if (SSL_set1_host(native, host.c_str()) != 1) {
@@ -157,6 +168,9 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
             read();
         } else if (parser_->get().result_int() < 200) {
             await_answer();
+        } else if (is_reused_ && parser_->get().result() == http::status::request_timeout) {
+            // Some services say this as they close an idle connection (RFC 9110 section 15.5.9).
+            start_afresh();
         } else {
             finish(parser_->keep_alive() && input_.size() == 0 && !may_send_stray_body());
         }
@@ -173,32 +187,56 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
                 head.count(http::field::transfer_encoding) > 0);
     }
 
+    void start_afresh() {
+        Failure ignored;
+        is_reused_ = false;
+        parser_.reset();
+        input_.clear();
+        tls_.reset();
+        std::ignore = socket_.close(ignored);
+        resolve();
+    }
+
     void lose(const Failure& error) {
         if (closed_) {
             return;
         }
         if (std::exchange(may_repeat_, false)) {
-            Failure ignored;
-            tls_.reset();
-            std::ignore = socket_.close(ignored);
-            resolve();
+            start_afresh();
         } else if (error == boost::asio::error::eof && parser_ && parser_->is_header_done() &&
                    !parser_->chunked() && !parser_->content_length()) {
             finish(/*keep=*/false);
         } else {
+            if (is_reused_) {
+                line_.wary_until = std::chrono::steady_clock::now() + kIdleTimeout;
+            }
             close("the connection to the service failed: " + error.message());
         }
     }
 
-    void finish(bool keep) {
-        namespace http = boost::beast::http;
-        auto message = parser_.value().release();
-        parser_.reset();
-        const auto encoding = message[http::field::content_encoding];
-        if (!encoding.empty() && encoding != "identity") {
-            close("the service compressed its answer although it was asked not to");
-            return;
+    OriginAnswer take_answer() {
+        using Field = boost::beast::http::field;
+        // Nobody needs these, and most answers have no others.
+        constexpr std::array kSkipped{Field::content_type, Field::content_length,
+                                      Field::date,         Field::server,
+                                      Field::connection,   Field::keep_alive};
+        auto& message = parser_.value().get();
+        OriginAnswer answer{message.result_int(),
+                            message[Field::content_type],
+                            std::move(message.body()),
+                            {},
+                            !parser_->is_done()};
+        for (const auto& field : message) {
+            if (std::ranges::count(kSkipped, field.name()) == 0) {
+                append_field(answer.headers, field.name_string(), field.value());
+            }
         }
+        parser_.reset();
+        return answer;
+    }
+
+    void finish(bool keep) {
+        OriginAnswer answer = take_answer();
         const OriginReply reply = std::exchange(reply_, nullptr);
         if (keep) {
             idle_since_ = std::chrono::steady_clock::now();
@@ -207,8 +245,7 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
         } else {
             close({});
         }
-        reply(OriginAnswer{message.result_int(), message[http::field::content_type],
-                           std::move(message.body())});
+        reply(std::move(answer));
     }
 
     void close(const std::string& reason) {
@@ -230,6 +267,7 @@ class OriginConnection : public std::enable_shared_from_this<OriginConnection> {
     OriginReply reply_;
     SteadyTime deadline_;
     SteadyTime idle_since_;
+    bool is_reused_ = false;
     bool may_repeat_ = false;
     bool closed_ = false;
 };

@@ -24,6 +24,8 @@ struct OriginLine {
     std::shared_ptr<boost::asio::ssl::context> tls = {};
     std::vector<std::shared_ptr<OriginConnection>> all = {};
     std::vector<std::shared_ptr<OriginConnection>> idle = {};  // the most recently used is last
+    // Until then only a GET takes a kept connection, because the service has closed one early.
+    SteadyTime wary_until = {};
 };
 
 class OriginPool {

@@ -1,6 +1,7 @@
 // A request as the server hands it to a handler. Any thread.
 #pragma once
 
+#include <cstdint>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -16,6 +17,7 @@ struct ServerRequest {
     std::string target;
     HeaderList headers = {};  // the values of a repeated one are joined with commas
     std::string body = {};
+    std::uint64_t connection = 0;  // the TLS server numbers its connections from 1
 
     [[nodiscard]] std::string path() const { return target.substr(0, target.find('?')); }
     // The header's value, or an empty text. The case of the name does not matter.

@@ -74,6 +74,7 @@ void TlsConnection::handle_request() {
         return;
     }
     ServerRequest request = take_request();
+    request.connection = number_;
     handling_ = true;
     set_timeout(kStalledTimeout);
     if (request.target.starts_with(parts_.settings.async.prefix)) {
@@ -96,9 +97,9 @@ void TlsConnection::handle_request() {
 
 void TlsConnection::respond(ServerResponse response) {
     handling_ = false;
-    output_ =
-        make_answer(response.status, response.headers,
-                    response.body ? response.body_bytes : response.text.size(), response.text);
+    output_ = make_answer(response.status, response.headers,
+                          response.text.empty() ? response.body_bytes : response.text.size(),
+                          response.text);
     output_bytes_ = output_.size();
     body_ = std::move(response.body);
     body_bytes_ = response.body_bytes;
@@ -149,8 +150,18 @@ void TlsConnection::count_piece() {
     read_piece();
 }
 
+// The kernel asks for more only when half of its bytes have left, which on a very slow link takes longer than the timeout.
+bool TlsConnection::is_draining() {
+    tcp_info state{};
+    socklen_t size = sizeof state;
+    return (body_ || output_.size() > kPieceBytes) &&
+           ::getsockopt(socket().native_handle(), IPPROTO_TCP, TCP_INFO, &state, &size) == 0 &&
+           std::chrono::milliseconds(
+               std::max(state.tcpi_last_data_sent, state.tcpi_last_ack_recv)) < kStalledTimeout;
+}
+
 void TlsConnection::tick(SteadyTime now) {
-    if (now > deadline()) {
+    if (now > deadline() && !is_draining()) {
         close({Code::kTimeout, "the connection made no progress"});
     } else if (body_ && now > permitted_until_ + kRenewalGrace) {
         close({Code::kLedgerUnavailable, "the permission was not renewed"});

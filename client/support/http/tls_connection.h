@@ -38,6 +38,7 @@ struct ServerParts final : NetworkThread {
     boost::asio::thread_pool readers{kReaderThreads};
     OriginPool origins{network, settings.async.origin_answer_bytes_max};
     std::unique_ptr<AsyncHandler> async_handler;
+    std::uint64_t connections_made = 0;
 };
 
 class TlsConnection final : public HttpConnection {
@@ -58,6 +59,7 @@ class TlsConnection final : public HttpConnection {
     void offload(NetworkThread::Workers workers, std::function<void()> work,
                  std::function<void()> done);
     void write(Next next);
+    bool is_draining();
 
     void await_request();
     void handle_request();
@@ -71,6 +73,7 @@ class TlsConnection final : public HttpConnection {
     void finish_response();
 
     ServerParts& parts_;
+    std::uint64_t number_ = ++parts_.connections_made;
     std::string output_;
     std::size_t output_bytes_ = 0;
     bool handling_ = false;
