@@ -1,6 +1,6 @@
-// A paid call: buyers make the request, and `sanquan serve` reads it. docs/DELIVERY.md describes the protocol.
+// A paid call: buyers make the request, and `sanquan serve` reads it. docs/CALLS.md describes the protocol.
 //
-// grammar: GET|POST /v1/calls/METER/ROUTE [?QUERY]
+// grammar: GET|POST /v1/calls/METER/ROUTE [/VALUE]... [?QUERY]
 //          Authorization: Sanquan-Call pass=HEX, total=DECIMAL, signature=HEX
 // ledger/model/meter_messages.h says what the two signatures cover. Stateless; any thread.
 #pragma once
@@ -21,6 +21,11 @@ constexpr std::string_view kCallsPath = "/v1/calls/";
 // Of a request: its id, and on a retry the milliseconds since the first attempt.
 constexpr std::string_view kCallHeader = "X-Sanquan-Call";
 constexpr std::string_view kRetryHeader = "X-Sanquan-Retry";
+// A buyer sends it to ask for the headers of call_headers.h, redirects and 304. An answer that has them repeats it.
+constexpr std::string_view kProtocolHeader = "X-Sanquan-Protocol";
+constexpr std::string_view kCallProtocol = "2";
+// Of a request: the address that stands before the absolute links in a JSON body.
+constexpr std::string_view kBaseHeader = "X-Sanquan-Base";
 // Of an answer that comes from the seller's service: "charged", "repeated" or "free"; the meter that paid; and how many
 // calls the request's meter has been charged.
 constexpr std::string_view kAnswerHeader = "X-Sanquan-Answer";
@@ -30,7 +35,7 @@ constexpr std::string_view kAnsweredHeader = "X-Sanquan-Answered";
 constexpr std::size_t kCallIdBytesMax = 128;
 constexpr std::size_t kCallBodyBytesMax = 256U << 10U;
 constexpr std::size_t kCallAnswerBytesMax = 4U << 20U;
-// For the seller's service. A buyer waits a little longer.
+// For the seller's service. A buyer bears silence a little longer.
 constexpr std::chrono::seconds kCallTimeout{30};
 
 // The value of the Authorization header. Both signatures are raw bytes.
@@ -39,7 +44,7 @@ std::string call_authorization(ByteView pass, std::uint64_t total, ByteView sign
 // The parts of a request. They point into the texts that were parsed.
 struct CallText {
     std::string_view meter;
-    std::string_view route;
+    std::string_view route;  // with the values of its path parameters
     std::string_view query;  // with its "?", or empty
     std::string_view pass_hex;
     std::uint64_t total = 0;

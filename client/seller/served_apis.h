@@ -5,8 +5,10 @@
 
 #include <filesystem>
 #include <map>
+#include <optional>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "client/seller/calls/meter_ledger.h"
 
@@ -21,6 +23,11 @@ struct ApiText {
     std::string ca_file;
     std::string timeout;
     std::map<std::string, std::string> routes;  // "METHOD /PATH" by name
+    // Whether an answer with neither a length nor chunks is sold. Files of earlier releases do not say, which allows it.
+    std::optional<bool> allow_cut_answers = false;
+    std::vector<std::string> unsold_paths = {};    // to which no path parameter may lead
+    std::vector<std::string> answer_headers = {};  // that pass besides the usual ones
+    std::vector<std::string> public_links = {};    // beginnings of links that pass unchanged
 
     bool operator==(const ApiText&) const = default;
 };
@@ -33,6 +40,9 @@ std::size_t count_served_apis(const std::filesystem::path& folder);
 Result<ApiText> load_api_text(const std::filesystem::path& folder, const std::string& asset);
 // Checks the text, and reads the seller's secret headers. kBadApi.
 Result<ServedApi> open_api(const std::filesystem::path& folder, const ApiText& text);
+
+// What the seller should know about its API files, by asset. Reads them all.
+std::multimap<std::string, Error> find_api_warnings(const std::filesystem::path& folder);
 
 Status save_api_text(const std::filesystem::path& folder, const std::string& asset,
                      const ApiText& text);

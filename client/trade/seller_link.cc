@@ -20,16 +20,16 @@ namespace {
 constexpr std::size_t kHeadBytesMax = 16U << 10U;
 constexpr std::size_t kProblemBytesMax = 16U << 10U;
 constexpr std::size_t kReceiveBufferBytes = 256U << 10U;
-// The seller's service has kCallTimeout, and the answer must still travel.
+// The seller's service has kCallTimeout, and the first byte must still travel.
 constexpr std::chrono::milliseconds kAnswerWait = client::kCallTimeout + std::chrono::seconds(10);
 
-// SECURITY: the pin replaces certificate authorities. A proxy would lead to an address that the seller did not publish.
+// SECURITY: the pin replaces certificate authorities. It holds inside a web proxy's tunnel too.
 Result<CurlRequest> aim_at(const Service& service, const client::HttpRequest& request) {
     if (!client::parse_host_port(service.address) || service.tls_key.size() != kDigestBytes) {
         return fail(Code::kBadAnswer, "the seller's service record is malformed");
     }
     CurlRequest aimed{.url = "https://" + service.address + request.target,
-                      .is_direct = true,
+                      .may_tunnel = true,
                       .pinned_key = service.tls_key,
                       .head_bytes_max = kHeadBytesMax};
     for (const auto& [name, value] : request.headers) {
@@ -40,7 +40,9 @@ Result<CurlRequest> aim_at(const Service& service, const client::HttpRequest& re
 
 Error seller_failure(const Service& service, const Error& failure) {
     if (failure.code == Code::kWrongServer) {
-        return {Code::kSellerKeyWrong, service.address};
+        const bool names_proxy = failure.context.find("web proxy") != std::string::npos;
+        return {Code::kSellerKeyWrong,
+                service.address + (names_proxy ? ": " + failure.context : "")};
     }
     if (failure.code == Code::kBadAnswer) {
         return {Code::kSellerAnswerInvalid, service.address + " does not answer in HTTP/1.1"};
@@ -60,9 +62,23 @@ Status append_within(std::string& body, ByteView piece, std::size_t bytes_max) {
 }
 
 // SECURITY: these values go on into the proxy's headers and onto terminals.
-std::string printable_header(const Curl& curl, std::string_view name) {
-    std::string value = curl.header(name).value_or("");
-    return is_header_text(value) ? value : std::string();
+void read_call_headers(const Curl& curl, CallReply& reply) {
+    reply.headers = curl.headers();
+    const auto only = [&reply](std::string_view name) {
+        const auto is_named = [name](const auto& one) {
+            return client::is_same_name(one.first, name);
+        };
+        const std::string_view value = client::header_value(reply.headers, name);
+        return std::ranges::count_if(reply.headers, is_named) == 1 && client::is_header_text(value)
+                   ? value
+                   : std::string_view();
+    };
+    reply.response.content_type = only("Content-Type");
+    reply.kind = only(client::kAnswerHeader);
+    reply.meter = only(client::kMeterHeader);
+    std::erase_if(reply.headers, [](const auto& header) {
+        return !client::may_pass_to_buyer(header.first) || !client::is_header_text(header.second);
+    });
 }
 
 Result<CallReply> perform_call(Curl& curl, const Service& service, const CurlRequest& request) {
@@ -74,9 +90,7 @@ Result<CallReply> perform_call(Curl& curl, const Service& service, const CurlReq
             },
         .reword = [&](const Error& failure) { return seller_failure(service, failure); }};
     SANQUAN_TRY_ASSIGN(reply.response.status, curl.perform(request, hooks));
-    reply.response.content_type = printable_header(curl, "Content-Type");
-    reply.kind = printable_header(curl, client::kAnswerHeader);
-    reply.meter = printable_header(curl, client::kMeterHeader);
+    read_call_headers(curl, reply);
     return reply;
 }
 
@@ -117,7 +131,7 @@ class PinnedLink final : public SellerLink {
             request.method == "POST" ? CurlRequest::Method::kPost : CurlRequest::Method::kGet;
         aimed->body = request.body;
         aimed->connect_timeout = client::kConnectTimeout;
-        aimed->timeout = kAnswerWait;
+        aimed->silence_max = kAnswerWait;
         Curl curl = take_connection();
         CallAttempt attempt{perform_call(curl, service, *aimed)};
         attempt.sendings = curl.sendings();
@@ -149,9 +163,5 @@ Service read_service(const std::string& seller, const boost::json::object& publi
 }
 
 std::unique_ptr<SellerLink> make_seller_link() { return std::make_unique<PinnedLink>(); }
-
-bool is_header_text(std::string_view text) {
-    return std::ranges::all_of(text, [](char one) { return one >= ' ' && one <= '~'; });
-}
 
 }  // namespace sanquan::trade

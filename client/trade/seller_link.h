@@ -8,6 +8,7 @@
 #include <string>
 #include <string_view>
 
+#include "client/lib/call_headers.h"
 #include "client/lib/http_client.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
@@ -37,8 +38,9 @@ struct TransferHooks {
 
 struct CallReply {
     client::HttpResponse response;
-    std::string kind;   // "charged", "repeated" or "free"; empty for a refusal
-    std::string meter;  // that paid
+    std::string kind;                  // "charged", "repeated" or "free"; empty for a refusal
+    std::string meter;                 // that paid
+    client::CallHeaders headers = {};  // of the seller's service
 };
 
 struct CallAttempt {
@@ -61,8 +63,5 @@ class SellerLink {
 
 // It talks only to the published address, and only if that holds the published TLS key. It keeps the connections of calls open.
 std::unique_ptr<SellerLink> make_seller_link();
-
-// Printable ASCII, so that it cannot end a header or steer a terminal.
-bool is_header_text(std::string_view text);
 
 }  // namespace sanquan::trade

@@ -134,4 +134,6 @@ def sell_api(trade: Trade, weather: WeatherService, *flags: str, name: str = "we
     secret = trade.home(SELLER) / "secret.txt"
     secret.touch(mode=0o600)
     secret.write_text(f"Authorization: {SECRET}\n")
-    return sell_calls(trade, name, "--url", weather.url, *ROUTES, "--header-file", secret.name, *flags)
+    sale = sell_calls(trade, name, "--url", weather.url, *ROUTES, "--header-file", secret.name, *flags)
+    weather.requests.clear()  # `sell` has tried the routes
+    return sale

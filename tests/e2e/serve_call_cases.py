@@ -66,12 +66,12 @@ def only_the_route_is_reached(meter: Meter, weather: WeatherService) -> None:
 
 
 def failures_cost_nothing(meter: Meter, weather: WeatherService) -> None:
-    for wish in ("status=500", "status=302", "status=401", "cut=1", f"bytes={(4 << 20) + 1}"):
+    for wish in ("status=500", "status=302", "status=401", "cut=1", "unsized=1", f"bytes={(4 << 20) + 1}"):
         meter.gets(502, "CALL_FAILED", f"trouble?{wish}", "failing")
     expect("no redirect is followed", not any("/v1/private" in seen.target for seen in weather.requests))
     expect("a 404 is the buyer's to read", meter.gets(404, "free", "trouble?status=404").headers["X-Sanquan-Answered"] == "1")
-    for wish in ("chunked=1", "unsized=1"):
-        expect(f"{wish} is understood", meter.gets(200, "charged", f"trouble?{wish}").body == b"rain")
+    for wish, body in (("chunked=1", b"rain"), ("bytes=0", b"")):
+        expect(f"{wish} is understood", meter.gets(200, "charged", f"trouble?{wish}").body == body)
     expect("the total is used up", json.loads(meter.gets(402, "CALL_TOTAL_NEEDED", "rain").body)["answered"] == "3")
 
 

@@ -1,10 +1,11 @@
 // `sanquan call`: one paid call, with the options and the output that curl's users know.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <openssl/evp.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <boost/json/serialize.hpp>
-#include <cctype>
 #include <cerrno>
 #include <csignal>
 #include <cstdio>
@@ -16,6 +17,8 @@
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/call/call_dialogue.h"
 #include "client/cli/call/commands.h"
+#include "client/cli/call/next_call.h"
+#include "client/cli/call/route_help.h"
 #include "client/cli/queries/order_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/input.h"
@@ -45,20 +48,22 @@ struct OneCallFlags : CallFlags {
 };
 
 Status take_header(const Context& context, const std::string& line, trade::CallRequest& request) {
-    std::string name = line.substr(0, line.find(':'));
+    const std::string name = client::lower_ascii(line.substr(0, line.find(':')));
     const std::size_t start = std::min(line.find_first_not_of(' ', name.size() + 1), line.size());
-    std::ranges::transform(name, name.begin(), [](unsigned char letter) {
-        return static_cast<char>(std::tolower(letter));
-    });
+    if (client::is_passed_request_header(name) && name.size() < line.size()) {
+        request.headers.emplace_back(line.substr(0, name.size()), line.substr(start));
+        return {};
+    }
     const std::map<std::string, std::string*> values{{"content-type", &request.content_type},
                                                      {"accept", &request.accept},
                                                      {"idempotency-key", &request.id}};
     if (!values.contains(name) || name.size() == line.size()) {
         return fail(Code::kBadRequest,
-                    context.say("-H takes 'Name: value' for Content-Type, Accept and "
-                                "Idempotency-Key; no other header reaches the service",
-                                "-H 的格式为 '名称: 值'，仅支持 Content-Type、Accept 和 "
-                                "Idempotency-Key；其他请求头不会传给卖方服务"));
+                    context.say("-H takes 'Name: value' for Content-Type, Accept, Idempotency-Key, "
+                                "{0}; no other header reaches the service",
+                                "-H 的格式为 '名称: 值'，仅支持 Content-Type, Accept, "
+                                "Idempotency-Key, {0}；其他请求头不会传给卖方服务",
+                                fmt::format("{}", fmt::join(client::kPassedRequestHeaders, ", "))));
     }
     *values.at(name) = line.substr(start);
     return {};
@@ -131,6 +136,13 @@ boost::json::object answer_json(const OneCallFlags& flags, const trade::CallRequ
                               {"charged", answer.kind == "charged"},
                               {"replayed", answer.kind == "repeated"},
                               {"content_type", response.content_type}};
+    boost::json::object& headers = shown["headers"].emplace_object();
+    for (const auto& [name, value] : answer.headers) {
+        headers[client::lower_ascii(name)] = value;
+    }
+    if (const std::string next = next_target(answer); !next.empty()) {
+        shown["next"] = next;
+    }
     if (!flags.out.empty()) {
         shown["file"] = flags.out.string();
     } else if (check_utf8(response.body)) {
@@ -143,18 +155,27 @@ boost::json::object answer_json(const OneCallFlags& flags, const trade::CallRequ
 
 Status show_answer(const Context& context, const OneCallFlags& flags,
                    const trade::CallRequest& request, const trade::CallAnswer& answer) {
+    // A script must not take a redirect or "try later" for data.
+    if (Status answered = check_answered(context, flags, answer); !answered) {
+        SANQUAN_TRY(print_bytes(flags.include && !context.json ? head_of(answer) : ""));
+        return answered;
+    }
     if (flags.fail && answer.response.status >= 400) {
         return fail(Code::kCallRefused, "HTTP " + std::to_string(answer.response.status));
     }
     const std::string bytes = (flags.include ? head_of(answer) : "") + answer.response.body;
-    SANQUAN_TRY(flags.out.empty() ? Status() : replace_file(flags.out, bytes));
+    // After 304 the file that is there is the answer.
+    SANQUAN_TRY(flags.out.empty() || answer.response.status == 304
+                    ? Status()
+                    : replace_file(flags.out, bytes));
     if (context.json) {
         return print_bytes(boost::json::serialize(answer_json(flags, request, answer)) + '\n');
     }
-    if (!flags.out.empty()) {
-        return {};
+    if (flags.out.empty()) {
+        SANQUAN_TRY(print_bytes(::isatty(STDOUT_FILENO) == 1 ? for_terminal(bytes) : bytes));
     }
-    return print_bytes(::isatty(STDOUT_FILENO) == 1 ? for_terminal(bytes) : bytes);
+    tell_next_call(context, flags, answer);
+    return {};
 }
 
 bool calls_for_complaint(Code code) {
@@ -178,10 +199,7 @@ Status call_offer(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
                   const trade::Offer& offer, trade::CallRequest request) {
     flags.listing = offer.id;
     if (flags.target.empty()) {
-        show(context, offer.listing,
-             listing_text(context, offer) +
-                 context.say("To call:\n    {0}", "调用命令：\n    {0}",
-                             buy::call_command(context, offer.listing, flags.as)));
+        show_call_offer(context, buyer, offer, flags.as);
         return {};
     }
     SANQUAN_TRY(trade::check_request(context, *offer.calls, request));
@@ -226,14 +244,16 @@ void add_curl_flags(Subcommand& command, OneCallFlags& flags) {
         {"-d,--data,--data-binary", &flags.data,
          "The body: a text, @FILE, or @- for standard input",
          "请求正文：文本、@文件，或用 @- 读取标准输入", one_value_each()},
-        {"-H,--header", &flags.headers, "'Content-Type: …', 'Accept: …' or 'Idempotency-Key: …'",
-         "'Content-Type: …'、'Accept: …' 或 'Idempotency-Key: …'", one_value_each()},
+        {"-H,--header", &flags.headers,
+         "A header, such as 'Content-Type: …', 'Accept: …' or 'If-None-Match: …'",
+         "请求头，如 'Content-Type: …'、'Accept: …' 或 'If-None-Match: …'", one_value_each()},
         {"-X,--request", &flags.method, "GET or POST (default: the route's)",
          "GET 或 POST（默认按接口规定）"},
         {"--id", &flags.id,
          "Your name for this call; for a day it gives the same answer, paid once",
          "调用编号；一天之内，同一编号得到同一应答，只计费一次"},
-        {"-o,--out,--output", &flags.out, "Save the answer in this file", "将应答保存到此文件"},
+        {"-o,--out,--output", &flags.out, "Save the answer in this file; - is standard output",
+         "将应答保存到此文件；- 表示标准输出"},
         {"-i,--include", &flags.include, "Show status and headers too", "同时显示状态码和响应头"},
         {"-f,--fail", &flags.fail, "Fail if the service answers with a status of 400 or more",
          "卖方服务的状态码不低于 400 时，按失败处理"},
@@ -248,9 +268,10 @@ void add_call_command(Subcommand& app, Context& context) {
         "call", context.say("Call an API that is sold by the call, and pay for the answer",
                             "调用按次出售的接口，并为应答付费"));
     add_call_flags(*command, context, *flags);
-    command->add_option("route", flags->target,
-                        context.say("ROUTE or 'ROUTE?QUERY'; without it, only the terms are shown",
-                                    "接口名或 '接口名?查询参数'；省略时只显示交易条件"));
+    command->add_option(
+        "route", flags->target,
+        context.say("ROUTE or 'ROUTE/VALUE?QUERY'; without it, only the terms are shown",
+                    "接口名或 '接口名/路径参数?查询参数'；省略时只显示交易条件"));
     add_curl_flags(*command, *flags);
     command
         ->add_option(
@@ -271,6 +292,9 @@ void add_call_command(Subcommand& app, Context& context) {
                        "lake-ferry\n  sanquan call LISTING forecast -d @question.json -H "
                        "'Content-Type: application/json' --as lake-ferry"));
     on_call(command, context, [&context, flags]() -> Status {
+        if (flags->out == "-") {
+            flags->out.clear();
+        }
         SANQUAN_TRY_ASSIGN(const trade::CallRequest request, make_request(context, *flags));
         return buy::run_as_buyer(context, *flags, [&](trade::Buyer& buyer) {
             if (!flags->complaint.empty()) {

@@ -12,6 +12,7 @@
 #include "client/support/http/loopback.h"
 #include "client/support/visible.h"
 #include "client/trade/call/caller.h"
+#include "client/trade/call/missed_answers.h"
 #include "client/trade/call/packages.h"
 #include "ledger/codec/json_format.h"
 
@@ -50,8 +51,7 @@ unsigned status_of(Code code) {
     return info(code).group == CodeGroup::kOperating ? 503 : 403;
 }
 
-Result<trade::CallAnswer> forward(const Context& context, const trade::Offer& offer,
-                                  trade::Caller& caller, ServerRequest& asked) {
+trade::CallRequest read_proxied_call(ServerRequest& asked) {
     trade::CallRequest request;
     trade::set_target(request, asked.target);
     request.method = asked.method;
@@ -59,18 +59,40 @@ Result<trade::CallAnswer> forward(const Context& context, const trade::Offer& of
     request.accept = asked.header("accept");
     request.id = asked.header("idempotency-key");
     request.body = std::move(asked.body);
-    SANQUAN_TRY(trade::check_request(context, *offer.calls, request));
+    request.link_base = "http://" + asked.header("host");
+    request.headers = std::move(asked.headers);
+    std::erase_if(request.headers, [](const auto& header) {
+        return !client::is_passed_request_header(header.first);
+    });
+    return request;
+}
+
+Status forward(trade::Caller& caller, trade::MissedAnswers& missed, trade::CallRequest& request,
+               LocalConnection& program) {
+    const bool is_unnamed = request.id.empty();
+    if (is_unnamed) {
+        request.id = missed.take(request, std::chrono::steady_clock::now());
+        request.was_received = !request.id.empty();
+    }
     // The answer is passed on afterwards, so that a slow reader holds no place in the window.
     trade::CallAnswer answer;
-    SANQUAN_TRY(caller.call(request, [&](const trade::CallAnswer& received) {
+    Status called = caller.call(request, [&](const trade::CallAnswer& received) {
         answer = received;
         return Status();
-    }));
-    return answer;
+    });
+    const bool is_delivered =
+        called &&
+        program.deliver(answer.response.status, trade::answer_headers(answer, request.link_base),
+                        answer.response.body);
+    const bool is_owed = called ? answer.kind != "free" : status_of(called.error().code) == 503;
+    if (is_unnamed && !is_delivered && is_owed) {
+        missed.add(request, called ? answer.id : request.id, std::chrono::steady_clock::now());
+    }
+    return called;
 }
 
 void serve_program(const Context& context, const trade::Offer& offer, trade::Caller& caller,
-                   LocalConnection& program) {
+                   trade::MissedAnswers& missed, LocalConnection& program) {
     const bool is_own_user = program.is_own_user();
     while (auto request = program.read()) {
         if (!is_own_user || !is_from_program(*request)) {
@@ -81,11 +103,11 @@ void serve_program(const Context& context, const trade::Offer& offer, trade::Cal
                                              "发来的请求，不接受浏览器的请求")});
             return;
         }
-        if (const auto answer = forward(context, offer, caller, *request)) {
-            program.answer(answer->response.status, trade::answer_headers(*answer),
-                           answer->response.body);
-        } else {
-            program.refuse(status_of(answer.error().code), answer.error());
+        trade::CallRequest call = read_proxied_call(*request);
+        const Status checked = trade::check_request(context, *offer.calls, call);
+        const Status served = checked ? forward(caller, missed, call, program) : checked;
+        if (!served) {
+            program.refuse(status_of(served.error().code), served.error());
         }
     }
 }
@@ -125,12 +147,13 @@ Status run_proxy(Context& context, ProxyFlags& flags, trade::Buyer& buyer) {
         SANQUAN_TRY_ASSIGN(const auto order, trade::load_order(buyer, caller->meter()->order));
         buy::tell(context, deposit_advice(context, order, flags.as));
     }
+    trade::MissedAnswers missed;
     const Status served = serve_loopback(
         flags.port,
         [&](std::uint16_t port) {
             announce_proxy(context, flags, offer, caller->meter()->id, port);
         },
-        [&](LocalConnection& program) { serve_program(context, offer, *caller, program); },
+        [&](LocalConnection& program) { serve_program(context, offer, *caller, missed, program); },
         kProxyConnectionsMax);
     return served ? served
                   : trade::with_advice(served.error(),

@@ -17,7 +17,10 @@ namespace {
 constexpr std::uint64_t kLogFileBytesMax = 64U << 20U;
 constexpr std::size_t kNumberBytes = 8;
 constexpr std::size_t kRecordHeadBytes = 2 * kNumberBytes;
-constexpr std::size_t kRecordFixedBytes = 256;
+constexpr std::size_t kRecordFixedBytes = 512;
+// BOUND: the answers that may not have arrived. The server has no more connections, and half a file stays free.
+constexpr std::size_t kUnconfirmedMax = 1'024;
+constexpr std::uint64_t kCarriedBytesMax = kLogFileBytesMax / 2;
 // A retry's age does not include its own way to the server.
 constexpr std::uint64_t kRetrySlackMs = 2'000;
 
@@ -32,6 +35,11 @@ void put_number(Bytes& out, std::uint64_t number) {
         number >>= 8U;
     }
     out.append(octets.data(), octets.size());
+}
+
+void put_text(Bytes& out, ByteView text) {
+    put_number(out, text.size());
+    out.append(text);
 }
 
 // Reading past the end gives zeros and empty texts. The checksum has excluded that before.
@@ -75,8 +83,11 @@ Bytes encode_record(const ChargedCall& call, const MeterCount& count, TimeMs now
     record.append(call.id.view()).append(call.request.view());
     for (const std::string* text :
          {&call.meter, &count.signature, &call.answer.content_type, &call.answer.body}) {
-        put_number(record, text->size());
-        record.append(*text);
+        put_text(record, *text);
+    }
+    for (const auto& [name, value] : call.answer.headers) {
+        put_text(record, name);
+        put_text(record, value);
     }
     const ByteView rest = ByteView(record).substr(kRecordHeadBytes);
     Bytes head;
@@ -108,6 +119,10 @@ std::optional<LogRecord> decode_record(ByteView bytes) {
     record.count.signature = reader.text();
     record.call.answer.content_type = reader.text();
     record.call.answer.body = reader.text();
+    while (!reader.rest.empty()) {
+        const ByteView name = reader.text();
+        record.call.answer.headers.emplace_back(name, reader.text());
+    }
     return record;
 }
 
@@ -224,6 +239,30 @@ Status CallLog::write(const ChargedCall& call, const MeterCount& count, TimeMs n
     return {};
 }
 
+void CallLog::note_sending(std::uint64_t connection, const Digest& id, TimeMs now) {
+    if (unconfirmed_.size() == kUnconfirmedMax && !unconfirmed_.contains(connection)) {
+        unconfirmed_.erase(unconfirmed_.begin());
+    }
+    unconfirmed_[connection] = {id, now};
+}
+
+// Copies them out of the oldest file, those of the newest connections first.
+Status CallLog::carry_unconfirmed(TimeMs now) {
+    for (auto entry = unconfirmed_.rbegin();
+         entry != unconfirmed_.rend() && files_.back().size < kCarriedBytesMax; ++entry) {
+        const auto& [id, sent] = entry->second;
+        const std::uint64_t key = first_number(id);
+        if (now.value >= sent.value + kKeptMs || !files_.front().answers.contains(key) ||
+            files_.back().answers.contains(key)) {
+            continue;
+        }
+        if (const auto call = find(id).value_or(std::nullopt)) {
+            SANQUAN_TRY(write(*call, count(call->meter), now));
+        }
+    }
+    return {};
+}
+
 Status CallLog::begin_file(TimeMs now) {
     const std::uint64_t number = files_.empty() ? 1 : files_.back().number + 1;
     std::ignore = make_private_folder(folder_);
@@ -237,6 +276,7 @@ Status CallLog::begin_file(TimeMs now) {
     }
     // ORDER: the oldest file goes only after its counts have been copied.
     while (files_.size() > kFilesMax) {
+        SANQUAN_TRY(carry_unconfirmed(now));
         std::error_code ignored;
         std::filesystem::remove(folder_ / std::to_string(files_.front().number), ignored);
         files_.pop_front();

@@ -1,10 +1,10 @@
 // One buyer's charged calls on disk: the answers for its retries, and the counts for the seller's claims.
 //
 // An answer and the count that charges it are one record, so no crash can keep one without the other. Records are appended
-// to numbered files. A new file begins with the counts so far, and replaces the oldest file.
+// to numbered files. A new file begins with the counts so far and the answers that may not have arrived, and replaces the oldest file.
 //
 // grammar: record = number(length of rest) checksum(8) time answered total status id request
-//                   text(meter) text(signature) text(content type) text(body)
+//                   text(meter) text(signature) text(content type) text(body) { text(header name) text(value) }
 //          number = 8 bytes, little-endian; text = number(length) bytes; status 0 has no answer; total 0 drops the meter
 // One thread at a time.
 #pragma once
@@ -56,6 +56,8 @@ class CallLog {
 
     // The record outlives the process at once, and the machine after the next sync. kStoreUnavailable.
     Status append(const ChargedCall& call, const MeterCount& count, TimeMs now);
+    // An answer may not have arrived until its connection asks for the next one. It then outlasts its file, for a day.
+    void note_sending(std::uint64_t connection, const Digest& id, TimeMs now);
     // Drops the count of a meter that is closed. Its answers stay.
     Status forget(const std::string& meter, TimeMs now);
 
@@ -81,6 +83,7 @@ class CallLog {
 
     Status load(std::uint64_t number);
     Status begin_file(TimeMs now);
+    Status carry_unconfirmed(TimeMs now);
     Status write(const ChargedCall& call, const MeterCount& count, TimeMs now);
     void note(const ChargedCall& call, const MeterCount& count, std::size_t length);
 
@@ -88,6 +91,7 @@ class CallLog {
     std::size_t answers_per_file_;
     std::deque<File> files_;
     std::map<std::string, MeterCount> counts_;
+    std::map<std::uint64_t, std::pair<Digest, TimeMs>> unconfirmed_;  // by connection
     std::uint64_t appended_ = 0;
     SyncedNumber synced_number_ = std::make_shared<std::uint64_t>(0);
 };

@@ -30,6 +30,7 @@ void take_permit(Meter& meter, MeterPermit permit, SteadyTime asked) {
     update_meter(meter, permit.terms);
     if (asked + kUpkeepInterval >= meter.renewal_due) {
         meter.permit = std::move(permit);
+        meter.api = nullptr;
         meter.renewal_due = asked + kUpkeepInterval;
     }
 }

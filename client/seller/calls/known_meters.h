@@ -32,6 +32,7 @@ struct Meter {
     CallSums sums;
 
     MeterPermit permit;
+    std::shared_ptr<const ServedApi> api;  // a copy of the permit's, which running calls keep
     SteadyTime renewal_due;
     bool is_asking = false;
     std::vector<std::function<void()>> waiting;  // for the next permit

@@ -12,22 +12,10 @@
 #include <vector>
 
 #include "client/seller/calls/call_log.h"
+#include "client/seller/calls/served_api.h"
 #include "ledger/crypto/signature.h"
 
 namespace sanquan::seller {
-
-struct ServedRoute {
-    std::string method;
-    std::string path;
-};
-
-// Where the calls of one asset go.
-struct ServedApi {
-    Origin origin = {};
-    std::string header_lines = {};  // for every request; the seller's secrets are among them
-    std::map<std::string, ServedRoute, std::less<>> routes = {};
-    std::chrono::milliseconds timeout = {};
-};
 
 // A meter never returns to an earlier stage.
 enum class MeterStage : std::uint8_t { kOpen, kEnded, kClosed };

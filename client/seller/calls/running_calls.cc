@@ -2,12 +2,12 @@
 
 #include <openssl/crypto.h>
 
-#include <algorithm>
-#include <array>
 #include <utility>
 
+#include "client/lib/call_headers.h"
 #include "client/lib/call_protocol.h"
 #include "client/lib/transaction_builder.h"
+#include "client/seller/calls/relay.h"
 #include "ledger/base/number.h"
 #include "ledger/model/meter_messages.h"
 
@@ -17,6 +17,7 @@ namespace {
 // BOUND: each waiting call holds a connection, of which all buyers together have 1,024.
 constexpr std::size_t kCallsPerBuyerMax = 256;
 constexpr std::size_t kRetriesPerCallMax = 8;
+constexpr std::size_t kOwnAnswerHeaders = 5;
 
 // How an answer of the service is named in its header and in the log.
 struct AnswerKind {
@@ -33,14 +34,17 @@ struct Call {
     client::CallText text = {};  // points into `request`
     std::optional<std::uint64_t> retry_age_ms = {};
     std::shared_ptr<Meter> meter = {};
+    BuyerWishes wishes = {};
+    std::shared_ptr<const ServedApi> api = {};
+    std::string target = {};  // at the service
+    SteadyTime started = {};
+    bool is_corrected = false;
     ChargedCall record = {};
     std::vector<std::shared_ptr<Call>> retries = {};  // that wait for this call's outcome
+
+    [[nodiscard]] RelayedCall relayed() const { return {*api, request, wishes, target}; }
 };
 using CallPointer = std::shared_ptr<Call>;
-
-bool is_header_text(std::string_view value) {
-    return std::ranges::all_of(value, [](char letter) { return letter >= ' ' && letter <= '~'; });
-}
 
 Status read_call(Call& call) {
     const ServerRequest& request = call.request;
@@ -55,42 +59,8 @@ Status read_call(Call& call) {
             Code::kBadRequest,
             "X-Sanquan-Call needs 1 to 128 visible characters, and X-Sanquan-Retry a number");
     }
-    if (!is_header_text(request.header("Content-Type")) ||
-        !is_header_text(request.header("Accept")) ||
-        (request.method != "POST" && !request.body.empty())) {
-        return fail(Code::kBadRequest, "headers are ASCII, and only POST has a body");
-    }
+    SANQUAN_TRY_ASSIGN(call.wishes, read_wishes(request));
     return {};
-}
-
-// SECURITY: the path comes from the seller's configuration alone. Nothing of the buyer's can hold a line break.
-std::string origin_request(const Call& call, const ServedApi& api, const ServedRoute& route) {
-    constexpr std::size_t kUsualHeadBytes = 512;
-    const ServerRequest& request = call.request;
-    const Digest key =
-        hash(HashAlgorithm::kSha256, {call.record.id.view(), call.record.request.view()});
-    std::string text;
-    text.reserve(kUsualHeadBytes + api.header_lines.size() + request.body.size());
-    const auto add = [&text](std::string_view name, std::string_view value) {
-        if (!value.empty()) {
-            text.append(name).append(value).append("\r\n");
-        }
-    };
-    text.append(route.method).append(" ").append(route.path).append(call.text.query);
-    text.append(" HTTP/1.1\r\n").append(api.header_lines);
-    add("Idempotency-Key: ", key.hex());
-    add("X-Sanquan-Buyer: ", call.meter->terms.buyer);
-    add("Content-Type: ", request.header("Content-Type"));
-    add("Accept: ", request.header("Accept"));
-    add("Content-Length: ", route.method == "POST" ? std::to_string(request.body.size()) : "");
-    text.append("\r\n").append(request.body);
-    return text;
-}
-
-// Whether the service refuses the buyer's request. The other statuses are the seller's trouble, and may quote its secrets.
-bool is_buyers_mistake(unsigned status) {
-    constexpr std::array<unsigned, 5> kSellers{401, 403, 407, 408, 429};
-    return status / 100 == 4 && std::ranges::count(kSellers, status) == 0;
 }
 
 // The end of a meter stops new calls. Every other refusal also stops answers.
@@ -187,9 +157,10 @@ class RunningCalls final : public AsyncHandler {
         record.id = hash(HashAlgorithm::kSha256,
                          {meter.terms.buyer, "\n", request.header(client::kCallHeader)});
         record.request =
-            hash(HashAlgorithm::kSha256, {meter.terms.asset, "\n", call->text.route,
-                                          call->text.query, "\n", request.header("Content-Type"),
-                                          "\n", request.header("Accept"), "\n", request.body});
+            hash(HashAlgorithm::kSha256,
+                 {meter.terms.asset, "\n", call->text.route, call->text.query, "\n",
+                  request.header("Content-Type"), "\n", request.header("Accept"),
+                  client::selecting_headers(call->wishes.headers), "\n", request.body});
         SANQUAN_TRY_ASSIGN(const bool is_retry, serve_retry(call));
         if (is_retry) {
             return {};
@@ -255,13 +226,7 @@ class RunningCalls final : public AsyncHandler {
         if (!api) {
             return tl::unexpected(api.error());
         }
-        const auto route = api->routes.find(call->text.route);
-        if (route == api->routes.end()) {
-            return fail(Code::kCallRouteUnknown);
-        }
-        if (route->second.method != call->request.method) {
-            return fail(Code::kMethodNotAllowed, "use " + route->second.method);
-        }
+        SANQUAN_TRY_ASSIGN(call->target, origin_target(*api, call->request.method, call->text));
         SANQUAN_TRY(take_total(*call));
         SANQUAN_TRY(meter.log->health());
         auto& running = running_[meter.terms.buyer];
@@ -271,20 +236,37 @@ class RunningCalls final : public AsyncHandler {
         running.emplace(call->record.id, call);
         ++meter.running;
         call->record.meter = meter.terms.id;
-        network_.forward(
-            api->origin, origin_request(*call, *api, route->second), api->timeout,
-            [this, call](Result<OriginAnswer> answer) { receive(call, std::move(answer)); });
+        if (!meter.api) {
+            meter.api = std::make_shared<const ServedApi>(*api);
+        }
+        call->api = meter.api;
+        call->started = std::chrono::steady_clock::now();
+        forward(call, api->timeout);
         return {};
     }
 
+    void forward(const CallPointer& call, std::chrono::milliseconds timeout) {
+        const Digest key =
+            hash(HashAlgorithm::kSha256, {call->record.id.view(), call->record.request.view()});
+        network_.forward(
+            call->api->origin, origin_request(call->relayed(), call->meter->terms.buyer, key.hex()),
+            timeout,
+            [this, call](Result<OriginAnswer> answer) { receive(call, std::move(answer)); });
+    }
+
     void receive(const CallPointer& call, Result<OriginAnswer> answer) {
-        if (answer && answer->status / 100 != 2 && !is_buyers_mistake(answer->status)) {
-            answer = fail(Code::kCallFailed,
-                          "the service answered with status " + std::to_string(answer->status));
+        auto corrected = answer ? corrected_target(call->relayed(), *answer) : std::nullopt;
+        if (corrected && !std::exchange(call->is_corrected, true)) {
+            call->target = *std::move(corrected);
+            const auto spent = std::chrono::steady_clock::now() - call->started;
+            forward(call, std::chrono::ceil<std::chrono::milliseconds>(call->api->timeout - spent));
+            return;
         }
-        if (!answer) {
+        const Status prepared =
+            answer ? prepare_answer(call->relayed(), *answer) : tl::unexpected(answer.error());
+        if (!prepared) {
             end_running(call);
-            refuse(*call, answer.error());
+            refuse(*call, prepared.error());
             return;
         }
         call->record.answer = *std::move(answer);
@@ -336,10 +318,19 @@ class RunningCalls final : public AsyncHandler {
         }
     }
 
-    static void send_one(Call& call, const ChargedCall& record, AnswerKind kind) {
-        const OriginAnswer& answer = record.answer;
-        ServerResponse response{.status = answer.status, .text = answer.body};
-        response.headers.reserve(4);
+    void send_one(Call& call, ChargedCall record, AnswerKind kind) {
+        OriginAnswer& answer = record.answer;
+        // A retry may accept less than the first attempt. CALL_FAILED would tell it that nothing was charged.
+        if (!fit_coding(call.wishes, answer)) {
+            refuse_one(call, {Code::kCallIdUsed, "send the Accept-Encoding of the first attempt"});
+            return;
+        }
+        call.meter->log->log().note_sending(call.request.connection, record.id, client::now_ms());
+        ServerResponse response{answer.status, std::move(answer.headers), std::move(answer.body)};
+        response.headers.reserve(response.headers.size() + kOwnAnswerHeaders);
+        if (call.wishes.takes_headers) {
+            response.headers.emplace_back(client::kProtocolHeader, client::kCallProtocol);
+        }
         response.headers.emplace_back(client::kAnswerHeader, kind.header);
         response.headers.emplace_back(client::kMeterHeader, record.meter);
         response.headers.emplace_back(client::kAnsweredHeader,
@@ -351,11 +342,11 @@ class RunningCalls final : public AsyncHandler {
         call.reply(std::move(response));
     }
 
-    static void send(Call& call, AnswerKind kind) {
-        send_one(call, call.record, kind);
+    void send(Call& call, AnswerKind kind) {
         for (const auto& retry : call.retries) {
             send_one(*retry, call.record, kind.header == kFree.header ? kFree : kRepeated);
         }
+        send_one(call, std::move(call.record), kind);
     }
 
     void refuse_one(Call& call, const Error& error) {

@@ -2,9 +2,11 @@
 
 #include <algorithm>
 #include <cstddef>
+#include <cstring>
 
 #include "client/lib/call_protocol.h"
-#include "client/trade/seller_link.h"
+#include "client/lib/route_path.h"
+#include "ledger/crypto/digest.h"
 
 namespace sanquan::trade {
 namespace {
@@ -38,30 +40,45 @@ Status check_route(const Language& language, const wire::CallOffer& offer, CallR
 
 }  // namespace
 
+std::uint64_t digest_of_request(const CallRequest& request) {
+    const auto digest =
+        hash(HashAlgorithm::kSha256,
+             {request.route, request.values, request.query, "\n", request.content_type, "\n",
+              request.accept, client::selecting_headers(request.headers), "\n", request.body});
+    std::uint64_t number = 0;
+    std::memcpy(&number, digest.view().data(), sizeof number);
+    return number;
+}
+
 void set_target(CallRequest& request, std::string_view target) {
     target.remove_prefix(target.starts_with('/') ? 1 : 0);
-    request.route = target.substr(0, target.find('?'));
-    for (const char one : target.substr(request.route.size())) {
-        if (one > ' ' && one <= '~' && one != '#') {
-            request.query += one;
-        } else {
-            request.query += fmt::format("%{0:02X}", static_cast<unsigned char>(one));
-        }
-    }
+    const std::string_view path = target.substr(0, target.find('?'));
+    request.route = path.substr(0, path.find('/'));
+    request.values = client::escape_invisible(path.substr(request.route.size()), " #");
+    request.query = client::escape_invisible(target.substr(path.size()), " #");
 }
 
 Status check_request(const Language& language, const wire::CallOffer& offer, CallRequest& request) {
     SANQUAN_TRY(check_route(language, offer, request));
+    if (const auto values = client::parse_path_values(request.values); !values) {
+        return fail(Code::kBadRequest,
+                    language.chinese ? "路径参数须为可见的 UTF-8 "
+                                       "文本，只编码一次，不能为空或只有点号，也不能含 / \\ ; ? #"
+                                     : values.error().context);
+    }
+    std::string headers = request.content_type + request.accept;
+    for (const auto& [name, value] : request.headers) {
+        headers.append(name).append(value);
+    }
     if (request.body.size() > client::kCallBodyBytesMax ||
-        request.query.size() + request.content_type.size() + request.accept.size() >
-            kOwnHeadBytesMax) {
+        request.query.size() + request.values.size() + headers.size() > kOwnHeadBytesMax) {
         return fail(Code::kTooLong,
                     language.say("a body may have {0} bytes, and query and headers {1}",
                                  "正文最多 {0} 字节，查询参数与请求头合计最多 {1} 字节",
                                  client::kCallBodyBytesMax, kOwnHeadBytesMax));
     }
     if (request.id.size() > client::kCallIdBytesMax || !client::is_visible_ascii(request.id) ||
-        !is_header_text(request.content_type + request.accept)) {
+        !client::is_header_text(headers)) {
         return fail(Code::kBadRequest,
                     language.say("headers must be ASCII, and an id at most {0} characters without "
                                  "blanks",

@@ -182,6 +182,10 @@ void CallWindow::use_meter(const MeterTerms& terms) {
 
 // A retry needs no room, because the seller has its answer or says that it never charged for it.
 bool CallWindow::take_again(const PlaceRequest& wanted, WindowPlace& place) {
+    if (wanted.was_received) {
+        place.room = WindowRoom::kTaken;
+        return true;
+    }
     const bool is_named = !wanted.id.empty();
     const IdBytes id = is_named ? digest_of_id(wanted.id) : IdBytes();
     if (is_named) {

@@ -25,6 +25,7 @@ struct PlaceRequest {
     std::uint64_t answered = 0;  // calls of this process so far
     bool must_rise = false;      // the seller found the total too low
     TimeMs now = {};
+    bool was_received = false;  // only the stored answer is wanted, so it needs no room
 };
 
 enum class WindowRoom {

@@ -2,7 +2,6 @@
 
 #include <algorithm>
 #include <chrono>
-#include <cstring>
 #include <optional>
 #include <utility>
 
@@ -13,7 +12,7 @@
 namespace sanquan::trade {
 namespace {
 
-constexpr std::size_t kCallHeadersMax = 5;
+constexpr std::size_t kCallHeadersMax = 7;
 constexpr std::chrono::milliseconds kFirstCallPause{20};
 constexpr std::chrono::milliseconds kLongestCallPause{1'000};
 // The seller's node may not have the new meter yet.
@@ -21,21 +20,26 @@ constexpr std::chrono::seconds kUnknownMeterWait{5};
 // BOUND: a seller that refuses every total or meter cannot keep one call busy.
 constexpr int kRefusedRoundsMax = 4;
 
-std::uint64_t digest_of_request(const CallRequest& request) {
-    const auto digest =
-        hash(HashAlgorithm::kSha256, {request.route, request.query, "\n", request.content_type,
-                                      "\n", request.accept, "\n", request.body});
-    std::uint64_t number = 0;
-    std::memcpy(&number, digest.view().data(), sizeof number);
-    return number;
-}
-
 bool is_paid(const CallReply& reply) { return reply.kind == "charged" || reply.kind == "repeated"; }
+
+// SECURITY: programs follow redirects by themselves, so a seller may send them only to its own routes.
+bool is_own_redirect(const CallReply& reply) {
+    return !client::header_value(reply.headers, "Location").empty() &&
+           std::ranges::all_of(reply.headers, [](const auto& header) {
+               return !client::is_same_name(header.first, "Location") ||
+                      (header.second.starts_with('/') &&
+                       header.second.find_first_not_of("/\\") == 1);
+           });
+}
 
 // SECURITY: only a success counts as a paid answer, whatever the seller calls it.
 bool is_answer(const CallReply& reply) {
-    const unsigned kind = reply.response.status / 100;
-    return is_paid(reply) ? kind == 2 : reply.kind == "free" && kind == 4;
+    const unsigned status = reply.response.status;
+    if (reply.kind != "free") {
+        return is_paid(reply) && status / 100 == 2;
+    }
+    return status / 100 == 4 || status == 503 || status == 304 ||
+           (status / 100 == 3 && is_own_redirect(reply));
 }
 
 // With these the seller says that no attempt of this call was charged.
@@ -48,11 +52,20 @@ bool denies_charge(Code code) {
 
 }  // namespace
 
-std::map<std::string, std::string> answer_headers(const CallAnswer& answer) {
-    return {{"Content-Type", answer.response.content_type},
-            {std::string(client::kAnswerHeader), answer.kind},
-            {std::string(client::kCallHeader), answer.id},
-            {std::string(client::kMeterHeader), answer.meter}};
+std::map<std::string, std::string> answer_headers(const CallAnswer& answer,
+                                                  const std::string& link_base) {
+    std::map<std::string, std::string> headers{{"Content-Type", answer.response.content_type},
+                                               {std::string(client::kAnswerHeader), answer.kind},
+                                               {std::string(client::kCallHeader), answer.id},
+                                               {std::string(client::kMeterHeader), answer.meter}};
+    const auto with_base = [&](std::string_view link) {
+        return (link.starts_with('/') ? link_base : "") + std::string(link);
+    };
+    for (const auto& [name, value] : answer.headers) {
+        headers[name] =
+            client::is_link_header(name) ? client::change_links(name, value, with_base) : value;
+    }
+    return headers;
 }
 
 // One call, from its place in the window to its answer.
@@ -65,6 +78,7 @@ class Caller::Call {
           request_(request),
           take_(take) {
         wanted_.id = request.id;
+        wanted_.was_received = request.was_received;
         wanted_.request = request.id.empty() ? digest_of_request(request) : 0;
         wanted_.answered = caller.answers_;
     }
@@ -138,13 +152,15 @@ class Caller::Call {
     }
 
     client::HttpRequest make_request() {
-        client::HttpRequest request{
-            request_.method,
-            std::string(client::kCallsPath) + meter_->id + '/' + request_.route + request_.query,
-            request_.content_type,
-            request_.body,
-            {}};
-        request.headers.reserve(kCallHeadersMax);
+        client::HttpRequest request{request_.method,
+                                    std::string(client::kCallsPath) + meter_->id + '/' +
+                                        request_.route + request_.values + request_.query,
+                                    request_.content_type, request_.body, request_.headers};
+        request.headers.reserve(request.headers.size() + kCallHeadersMax);
+        request.headers.emplace_back(client::kProtocolHeader, client::kCallProtocol);
+        if (!request_.link_base.empty()) {
+            request.headers.emplace_back(client::kBaseHeader, request_.link_base);
+        }
         request.headers.emplace_back("Authorization", caller_.authorization(*meter_, place_.total));
         request.headers.emplace_back(client::kCallHeader, place_.id);
         request.headers.emplace_back("Accept", request_.accept);
@@ -186,7 +202,8 @@ class Caller::Call {
     }
 
     Status send_patiently() {
-        const auto start = buyer_.time.steady();
+        // Patience begins with the first failure, so that a transfer which is cut late is repeated too.
+        std::optional<std::chrono::steady_clock::time_point> first_failure;
         for (auto pause = kFirstCallPause;; pause = std::min(2 * pause, kLongestCallPause)) {
             auto reply = send();
             if (reply && is_answer(*reply)) {
@@ -198,7 +215,8 @@ class Caller::Call {
             outcome_ = is_free                               ? CallOutcome::kNotCharged
                        : error.code == Code::kCallAnswerGone ? CallOutcome::kLost
                                                              : CallOutcome::kUnknown;
-            const auto waited = buyer_.time.steady() + pause - start;
+            first_failure = first_failure.value_or(buyer_.time.steady());
+            const auto waited = buyer_.time.steady() + pause - *first_failure;
             const bool may_pass =
                 reply ? reply->response.status == 429 || reply->response.status == 503 ||
                             (error.code == Code::kMeterUnknown && waited < kUnknownMeterWait)

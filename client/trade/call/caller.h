@@ -22,8 +22,9 @@ struct CallAnswer : CallReply {
     std::string order;
 };
 
-// The headers that the user gets with an answer. Some values may be empty.
-std::map<std::string, std::string> answer_headers(const CallAnswer& answer);
+// The headers that the user gets with an answer, with `link_base` before the links to routes. Some values may be empty.
+std::map<std::string, std::string> answer_headers(const CallAnswer& answer,
+                                                  const std::string& link_base = {});
 
 class Caller {
   public:
