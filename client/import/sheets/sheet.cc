@@ -55,6 +55,14 @@ Result<std::string> to_utf8(std::string bytes, const std::string& encoding,
 Result<Sheet> read_text(std::string_view bytes, const std::string& encoding,
                         const Language& language) {
     SANQUAN_TRY_ASSIGN(const auto text, to_utf8(std::string(bytes), encoding, language));
+    if (const std::size_t zero = text.find('\0'); zero != std::string_view::npos) {
+        return fail(Code::kBadEncoding,
+                    language.say("line {0} has an invisible NUL character; remove it, or give "
+                                 "--encoding if the file is in UTF-16 or UTF-32",
+                                 "第 {0} 行含有不可见的 NUL 字符；请将其删除；若文件为 UTF-16 或 "
+                                 "UTF-32 编码，请指定 --encoding",
+                                 std::ranges::count(text.substr(0, zero), '\n') + 1));
+    }
     return read_csv(text, language);
 }
 
