@@ -8,6 +8,7 @@
 
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
+#include "client/seller/route_guide.h"
 #include "client/support/answer.h"
 #include "client/trade/seller_link.h"
 #include "ledger/codec/strict_json.h"
@@ -20,6 +21,7 @@ constexpr std::chrono::seconds kSellerSilenceMax{30};
 // SECURITY: a service shows its metrics to its own machine, where this program may run. Only what buyers need passes.
 bool is_for_buyers(std::string_view target) {
     return target.starts_with(client::kFilesPath) || target.starts_with("/v1/samples/") ||
+           target.starts_with(seller::kRoutesPath) ||
            target.substr(0, target.find('?')) == "/readyz";
 }
 
@@ -113,8 +115,9 @@ void forward_to_seller(const ServerRequest& request, NodeForwarder& nodes,
     client::HttpRequest forwarded;
     forwarded.target = rest.substr(seller.size());
     if (request.method != "GET" || !is_for_buyers(forwarded.target)) {
-        browser.refuse(400, {Code::kBadRequest,
-                             "a seller takes GET for /v1/files/, /v1/samples/ and /readyz"});
+        browser.refuse(
+            400, {Code::kBadRequest,
+                  "a seller takes GET for /v1/files/, /v1/samples/, /v1/routes/ and /readyz"});
         return;
     }
     for (const char* name : {"accept-language", "authorization", "range"}) {
