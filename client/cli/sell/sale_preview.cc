@@ -1,4 +1,6 @@
 // What `sanquan sell` shows before it signs. Every term that a run changes has a line here.
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <iterator>
 
@@ -110,7 +112,27 @@ PreviewLines api_preview(const Context& context, const trade::Sale& sale,
         lines.emplace_back(
             context.say("route", "路由"),
             visible(route.name() + " = " +
-                    (served == sale.api.routes.end() ? route.method() : served->second)));
+                    (served == sale.api.routes.end() ? route.method() : served->second) +
+                    (route.about().empty() ? "" : "  " + route.about())));
+        if (const auto guide = sale.guides.find(route.name());
+            guide != sale.guides.end() && !guide->second.parameters.empty()) {
+            lines.emplace_back(
+                "", visible(context.say("  buyers see its parameters, and the example {0}",
+                                        "  买方可见其参数及示例 {0}",
+                                        guide->second.example_call(route.name()))));
+        }
+    }
+    if (!sale.api.answer_headers.empty()) {
+        lines.emplace_back(
+            context.say("headers", "响应头"),
+            visible(context.say("buyers also get {0}", "买方还会收到 {0}",
+                                fmt::to_string(fmt::join(sale.api.answer_headers, ", ")))));
+    }
+    if (sale.api.allow_cut_answers.value_or(true)) {
+        lines.emplace_back(
+            context.say("cut answers", "不完整应答"),
+            context.say("an answer without a length is charged; --withhold-cut-answers ends that",
+                        "未标明长度的应答照常计费；可用 --withhold-cut-answers 取消"));
     }
     if (!sale.api.url.empty()) {
         lines.emplace_back(context.say("your service", "本方服务"),

@@ -214,6 +214,15 @@ json::object sales_json(const std::vector<trade::Sale>& sales) {
                                   {"count", sale.customers.count},
                                   {"agreed_prices", sale.chosen.agreed_prices}};
         }
+        json::array findings;
+        for (const trade::RouteFinding& finding : sale.findings) {
+            findings.push_back(json::object{{"route", finding.route},
+                                            {"kind", finding.kind},
+                                            {"detail", visible(finding.sentence)}});
+        }
+        if (!findings.empty()) {
+            shown["findings"] = std::move(findings);
+        }
         if (sale.registration.has_dataset()) {
             shown["registration"] = to_json(sale.registration);
         }

@@ -9,7 +9,9 @@
 #include <sstream>
 #include <utility>
 
+#include "client/cli/sell/route_dialogue.h"
 #include "client/cli/sell/sale_files.h"
+#include "client/cli/sell/sale_questions.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
@@ -42,6 +44,9 @@ struct SellFlags {
     bool is_sealed = false;
     bool is_sealed_only = false;
     bool allows_unsealed = false;
+    bool allows_cut_answers = false;
+    bool withholds_cut_answers = false;
+    bool skips_probes = false;
 };
 
 struct SellOption {
@@ -98,8 +103,15 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "以此名称出售本方 HTTP 服务的调用，而非文件"},
     {"url", "Where `sanquan serve` reaches that service; buyers never see it",
      "`sanquan serve` 访问该服务的地址，买方不可见"},
-    {"route", "'[NAME=]GET /PATH [ABOUT]', or with POST; may be repeated",
-     "'[名称=]GET /路径 [说明]'，也可用 POST；可多次指定", true},
+    {"openapi", "The service's OpenAPI or Swagger file, for its routes and parameters",
+     "该服务的 OpenAPI 或 Swagger 文件，从中读取路由和参数"},
+    {"pick", "Which of its routes to sell: names with commas, or all; '?' lists them",
+     "出售其中哪些路由：以逗号分隔的名称，或 all；'?' 列出全部路由", true},
+    {"route", "'[NAME=]GET /PATH/{PARAMETER} [ABOUT]', or with POST; may be repeated",
+     "'[名称=]GET /路径/{参数} [说明]'，也可用 POST；可多次指定", true},
+    {"example",
+     "A call to try and to show to buyers, such as 'station/17?day=1'; one for each route",
+     "用于检查并向买方展示的调用示例，如 'station/17?day=1'；每条路由一个", true},
     {"call-price", "Price of one call, such as 0.002:CNY", "每次调用的价格，如 0.002:CNY"},
     {"window", "Calls that a buyer signs for ahead, and may run at once (default: 100)",
      "买方可预签并同时发起的调用次数（默认 100）"},
@@ -145,6 +157,8 @@ Status check_named_parties(Context& context, const trade::SaleChoices& choices) 
 Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::SellingParty& party,
                                              const SellFlags& flags,
                                              const trade::SaleChoices& choices) {
+    const bool may_ask = !flags.yes && !flags.dry_run;
+    SANQUAN_TRY(question_short_term(context, choices, may_ask));
     const std::array given{!flags.files.empty(), !flags.table.empty(), choices.contains("api")};
     if (std::ranges::count(given, true) == 0 && choices.contains("asset") &&
         !choices.at("asset").empty() && !choices.contains("identifier") && !flags.packs) {
@@ -157,18 +171,22 @@ Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::Sell
     }
     if (choices.contains("api")) {
         SANQUAN_TRY_ASSIGN(auto sale, trade::sale_of_api(context, choices));
+        const auto picker = [&](const std::vector<trade::ApiOperation>& operations) {
+            return ask_for_picks(context, !flags.yes && can_ask(context), operations);
+        };
+        SANQUAN_TRY(trade::take_openapi(context, party, picker, sale));
         return std::vector{std::move(sale)};
     }
-    return flags.table.empty()
-               ? sales_of_files(context, party, flags.files, choices, flags.packs)
-               : sales_of_table(context, flags.table, flags.encoding, flags.sheet, choices);
+    return flags.table.empty() ? sales_of_files(context, party, flags.files, choices, flags.packs)
+                               : sales_of_table(context, flags.table, flags.encoding, flags.sheet,
+                                                choices, may_ask);
 }
 
 Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::SellingParty& party,
                                             const SellFlags& flags) {
     trade::SaleChoices choices;
     for (const auto& [option, values] : flags.choices) {
-        const char* separator = option == "route" ? "\n" : ",";
+        const char* separator = option == "route" || option == "example" ? "\n" : ",";
         for (const std::string& value : values) {
             choices[option] += (choices[option].empty() ? "" : separator) + value;
         }
@@ -184,6 +202,9 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
     }
     if (flags.is_sealed_only || flags.allows_unsealed) {
         choices["sealed-only"] = flags.is_sealed_only ? "yes" : "no";
+    }
+    if (flags.allows_cut_answers || flags.withholds_cut_answers) {
+        choices["allow-cut-answers"] = flags.allows_cut_answers ? "yes" : "no";
     }
     for (const auto& [option, is_given] : {std::pair{"public", flags.is_public},
                                            {"trial", flags.is_trial},
@@ -217,6 +238,7 @@ class SaleScreen final : public trade::SaleListener {
         if (!context_.json) {
             std::cerr << sales_preview(context_, party_, sales) << '\n';
         }
+        tell_findings(sales.front());
     }
 
     bool agrees() override {
@@ -229,6 +251,7 @@ class SaleScreen final : public trade::SaleListener {
         if (context_.json) {
             return;
         }
+        tell_findings(sales.front());
         const std::string news =
             contact
                 ? sales_report(context_, party_, with_remedies(context_, party_, flags_.as, sales))
@@ -244,6 +267,7 @@ class SaleScreen final : public trade::SaleListener {
     Status conclude(trade::SaleOutcome outcome) {
         const auto sales = with_remedies(context_, party_, flags_.as, std::move(outcome.sales));
         const trade::Sale& first = sales.front();
+        tell_findings(first);
         if (outcome.is_agreed && sales.size() == 1 && first.failure && first.refusal.empty()) {
             return fail(first.failure->code, first.name + ": " + first.failure->context);
         }
@@ -260,10 +284,18 @@ class SaleScreen final : public trade::SaleListener {
     }
 
   private:
+    // They stand directly above the question, where the seller can still say no.
+    void tell_findings(const trade::Sale& sale) {
+        if (!context_.json && !sale.findings.empty() && !std::exchange(has_told_findings_, true)) {
+            context_.warn(findings_text(context_, sale));
+        }
+    }
+
     Context& context_;
     const SellFlags& flags_;
     const trade::SellingParty& party_;
     std::string told_;
+    bool has_told_findings_ = false;
 };
 
 Status sell_files(Context& context, const SellFlags& flags) {
@@ -279,7 +311,8 @@ Status sell_files(Context& context, const SellFlags& flags) {
     trade::SaleRequest request{.party = party,
                                .sales = std::move(sales),
                                .is_dry_run = flags.dry_run,
-                               .waits = flags.wait};
+                               .waits = flags.wait,
+                               .probes = !flags.skips_probes};
     SANQUAN_TRY_ASSIGN(auto outcome,
                        trade::run_sales(context, *ledger, screen, std::move(request)));
     return screen.conclude(std::move(outcome));
@@ -289,8 +322,8 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
     command.add_options({
         {"--zip", &flags.packs, "Sell a folder and its subfolders as one dataset, in a ZIP file",
          "将目录及其子目录打包为 ZIP 文件，作为一个数据集出售"},
-        {"--table", &flags.table, "CSV or .xlsx file with a row for each file",
-         "CSV 或 .xlsx 表格，每行一个文件"},
+        {"--table", &flags.table, "CSV or Excel file with a row for each file",
+         "CSV 或 Excel 表格，每行一个文件"},
         {"--sheet", &flags.sheet, "Its worksheet", "表格的工作表名称", only_with("--table")},
         {"--encoding", &flags.encoding, "Its encoding, if not UTF-8, UTF-16 or GB18030",
          "表格的编码（UTF-8、UTF-16、GB18030 可自动识别）", only_with("--table")},
@@ -310,6 +343,14 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
          "同 --sealed，且不接受非密封交付的订单"},
         {"--allow-unsealed", &flags.allows_unsealed, "Undo an earlier --sealed-only",
          "取消此前的 --sealed-only"},
+        {"--allow-cut-answers", &flags.allows_cut_answers,
+         "Sell answers without a length, although they may have been cut",
+         "出售未标明长度的应答，即使其可能不完整", only_with("--api")},
+        {"--withhold-cut-answers", &flags.withholds_cut_answers,
+         "Undo an earlier --allow-cut-answers", "取消此前的 --allow-cut-answers",
+         only_with("--api")},
+        {"--no-probe", &flags.skips_probes, "Do not try the API's GET routes",
+         "不试调接口的 GET 路由", only_with("--api")},
         {"--wait", &flags.wait, "Go on until the listing is open", "持续办理，直至挂牌生效"},
         {"--again", &flags.again, "Start anew after a refusal or a withdrawal",
          "被拒绝或撤回后重新申请"},
@@ -317,6 +358,7 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
         {"--yes", &flags.yes, "Do not ask before signing", "签署前不再确认"},
     });
     command.get_option("--allow-unsealed")->excludes("--sealed-only");
+    command.get_option("--withhold-cut-answers")->excludes("--allow-cut-answers");
     command.get_option("--extend")->excludes("--until");
     command.get_option("--zip")->excludes("--table")->excludes("--api");
 }
@@ -341,13 +383,13 @@ void add_sell_command(Subcommand& app, Context& context) {
         "A new file needs --sector, --price and --term. Later runs remember them. New terms "
         "replace your listing;\nwhat cannot change is refused.\nA table has the column file, and "
         "may have title, title_zh, description, description_zh, sector, price,\ncurrency, term, "
-        "purpose, uses, source, level, access, identifier and asset. Its prices are in whole "
-        "units.\n"
+        "purpose, uses, source, level, access, identifier, asset, updates, history and plan.\nIts "
+        "prices are in whole units, and its terms may read 90d, 6 months or 1 year.\n"
         "An API costs --call-price for each call, or --price for a package of --uses calls.\n",
         "首次出售须指定 --sector、--price 与 "
         "--term，此后无须重复；给出新条件即重新挂牌，无法变更的将予拒绝。\n"
         "表格须有“文件”列，可有名称、描述、行业、价格、币种、期限、用途、次数、数据类别、级别、标识"
-        "、资产编码等列；价格以元为单位。\n"
+        "、资产编码、更新频率、历史版次、套餐等列；价格以元为单位，期限可写 90天、半年、1年。\n"
         "接口可按 --call-price 逐次计费，或以 --price 出售含 --uses 次调用的套餐。\n");
     command->add_options({
         {"files", &flags->files, "Files, a folder, or s3://STORE/OBJECT",

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/json/serialize.hpp>
 #include <numeric>
 
 #include "client/lib/take_text.h"
@@ -10,68 +11,28 @@
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/trade/sell/sale_records.h"
+#include "client/trade/sell/typed_routes.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/split.pb.h"
+#include "ledger/codec/strict_json.h"
 #include "ledger/model/meter_messages.h"
 
 namespace sanquan::trade {
 namespace {
 
 constexpr std::uint32_t kUsualWindow = 100;
-// The ledger's own bounds. Checking them here saves the seller the reviews of an asset that it cannot list.
+// The ledger's own bound. Checking it here saves the seller the reviews of an asset that it cannot list.
 constexpr std::uint32_t kWindowMax = 100'000;
-constexpr std::size_t kApiRoutesMax = 32;
-constexpr std::size_t kApiRouteNameBytesMax = 64;
-constexpr std::size_t kApiAboutBytesMax = 200;
 // A call may cost a millionth of a minor unit.
 constexpr unsigned kCallPriceDigits = 6;
 constexpr std::uint64_t kCallPriceScale = 1'000'000;
 
-constexpr std::array kApiOptions{"url", "route", "call-price", "window", "header-file", "ca-file"};
+constexpr std::array kApiOptions{
+    "url",     "route",   "call-price", "window",  "header-file",
+    "ca-file", "openapi", "pick",       "example", "allow-cut-answers"};
+constexpr std::array kServedApiOptions{"url",     "route",   "header-file",      "ca-file",
+                                       "openapi", "example", "allow-cut-answers"};
 constexpr std::array kFileOptions{"salt", "sealed"};
-
-struct TypedRoute {
-    wire::CallRoute offered;
-    std::string path;
-};
-
-bool is_api_route_name(std::string_view name) {
-    return !name.empty() && name.size() <= kApiRouteNameBytesMax && name.front() != '-' &&
-           name.front() != '_' &&
-           name.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789-_") == std::string::npos;
-}
-
-// One line for each route: [NAME=]METHOD /PATH [ABOUT].
-Result<std::vector<TypedRoute>> typed_routes(const Session& session, std::string_view lines) {
-    std::vector<TypedRoute> routes;
-    std::set<std::string> names;
-    while (!lines.empty()) {
-        const std::string line(client::take_until(lines, "\n"));
-        std::string_view rest = line;
-        std::string_view method = client::take_until(rest, " ");
-        const std::string_view path = client::take_until(rest, " ");
-        const std::string name(method.find('=') == std::string_view::npos
-                                   ? path.substr(path.rfind('/') + 1)
-                                   : client::take_until(method, "="));
-        if (!is_api_route_name(name) || !names.insert(name).second ||
-            names.size() > kApiRoutesMax || rest.size() > kApiAboutBytesMax) {
-            return fail(Code::kBadRequest,
-                        session.say("--route '{0}': write 'NAME=GET /PATH' or 'NAME=POST /PATH', "
-                                    "perhaps with a short description. Give at most 32 routes, "
-                                    "each with its own NAME of a-z, 0-9, - and _",
-                                    "--route '{0}'：请写作 '名称=GET /路径' 或 '名称=POST /路径'，"
-                                    "其后可加简短说明。路由至多 32 条，名称不得重复，"
-                                    "限用 a-z、0-9、- 和 _",
-                                    line));
-        }
-        TypedRoute& route = routes.emplace_back();
-        route.offered.set_name(name);
-        route.offered.set_method(std::string(method));
-        route.offered.set_about(std::string(rest));
-        route.path = path;
-    }
-    return routes;
-}
 
 // "0.002:CNY" becomes one fen for five calls.
 Status read_call_price(Session& session, const std::string& typed, wire::CallOffer& offer) {
@@ -117,39 +78,101 @@ Status check_api_prices(const Session& session, const SellingParty& party, const
     return {};
 }
 
-// The served API's text, with this run's choices in it.
-Result<seller::ApiText> planned_api(const Session& session, const SellingParty& party,
-                                    const Sale& sale) {
-    const bool is_listed = seller::has_served_api(party.folder, sale.file.asset);
-    SANQUAN_TRY_ASSIGN(
-        seller::ApiText text,
-        is_listed ? seller::load_api_text(party.folder, sale.file.asset) : seller::ApiText());
-    const auto applies = [&](const char* option) {
-        return is_listed ? sale.stated.contains(option) : sale.choices.contains(option);
-    };
-    for (const auto& [option, member] : {std::pair{"url", &seller::ApiText::url},
-                                         {"header-file", &seller::ApiText::header_file},
-                                         {"ca-file", &seller::ApiText::ca_file}}) {
-        if (applies(option)) {
-            text.*member = sale.choice(option);
+// Once the API has its file, only what this run states may replace what the seller has edited.
+std::optional<std::string> api_choice(const SellingParty& party, const Sale& sale,
+                                      const char* option) {
+    const bool applies = seller::has_served_api(party.folder, sale.file.asset)
+                             ? sale.stated.contains(option)
+                             : sale.choices.contains(option);
+    return applies ? std::optional(sale.choice(option)) : std::nullopt;
+}
+
+Status take_document_facts(const std::string& noted, Sale& sale) {
+    SANQUAN_TRY_ASSIGN(const auto parsed, parse_strict_json(noted, noted.size()));
+    const auto facts = parsed.is_object() ? parsed.get_object() : boost::json::object();
+    for (auto& [name, guide] : seller::read_route_guides(facts)) {
+        sale.guides[name] = std::move(guide);
+    }
+    for (const auto& [key, list] : {std::pair{"unsold_paths", &sale.api.unsold_paths},
+                                    {"answer_headers", &sale.api.answer_headers}}) {
+        for (const std::string& entry : member_texts(facts, key)) {
+            if (std::ranges::count(*list, entry) == 0) {
+                list->push_back(entry);
+            }
         }
     }
-    // Earlier buyers keep the routes of their own listing, so none is removed.
-    SANQUAN_TRY_ASSIGN(const auto routes,
-                       typed_routes(session, applies("route") ? sale.choice("route") : ""));
-    for (const TypedRoute& route : routes) {
-        text.routes[route.offered.name()] = route.offered.method() + ' ' + route.path;
+    return {};
+}
+
+Status plan_served_api(const Session& session, const SellingParty& party, Sale& sale) {
+    SANQUAN_TRY_ASSIGN(sale.api, chosen_api_text(session, party, sale));
+    if (sale.api.url.empty() || sale.api.routes.empty()) {
+        return fail(
+            Code::kBadRequest,
+            session.say(
+                "a new API needs --url and --route, or --url and --openapi; see `sanquan sell "
+                "--help`",
+                "首次出售接口须指定 --url，以及 --route 或 --openapi；见 `sanquan sell --help`"));
     }
-    if (text.url.empty() || text.routes.empty()) {
-        return fail(Code::kBadRequest,
-                    session.say("a new API needs --url and --route; see `sanquan sell --help`",
-                                "首次出售接口须指定 --url 与 --route；见 `sanquan sell --help`"));
+    const auto stored = seller::load_route_guides(party.folder, sale.file.asset);
+    if (!stored) {
+        session.warn(session.say("apis/{0}.json is damaged; --openapi or --example writes it anew.",
+                                 "apis/{0}.json 已损坏；指定 --openapi 或 --example 即可重新生成。",
+                                 sale.file.asset));
     }
-    SANQUAN_TRY(seller::open_api(party.folder, text));
-    return text;
+    sale.guides = stored.value_or(seller::RouteGuides());
+    const auto facts = api_choice(party, sale, kDocumentFacts);
+    SANQUAN_TRY(facts ? take_document_facts(*facts, sale) : Status());
+    SANQUAN_TRY(seller::open_api(party.folder, sale.api));
+    if (facts || api_choice(party, sale, "example")) {
+        // A remembered example may no longer fit its route, which is no mistake of this run.
+        const Status taken =
+            take_examples(session, sale.choice("example"), sale.api.routes, sale.guides);
+        SANQUAN_TRY(sale.stated.contains("example") ? taken : Status());
+    }
+    return boost::json::serialize(seller::route_guides_json(sale.guides)).size() <
+                   seller::kRouteGuidesBytesMax
+               ? Status()
+               : too_many_parameters(session);
 }
 
 }  // namespace
+
+Result<seller::ApiText> chosen_api_text(const Session& session, const SellingParty& party,
+                                        const Sale& sale) {
+    SANQUAN_TRY_ASSIGN(seller::ApiText text,
+                       seller::has_served_api(party.folder, sale.file.asset)
+                           ? seller::load_api_text(party.folder, sale.file.asset)
+                           : seller::ApiText());
+    for (const auto& [option, member] : {std::pair{"url", &seller::ApiText::url},
+                                         {"header-file", &seller::ApiText::header_file},
+                                         {"ca-file", &seller::ApiText::ca_file}}) {
+        text.*member = api_choice(party, sale, option).value_or(text.*member);
+    }
+    if (const auto allows = api_choice(party, sale, "allow-cut-answers")) {
+        text.allow_cut_answers = *allows == "yes";
+    }
+    // Earlier buyers keep the routes of their own listing, so none is removed.
+    SANQUAN_TRY_ASSIGN(const auto routes,
+                       typed_routes(session, api_choice(party, sale, "route").value_or("")));
+    for (const TypedRoute& route : routes) {
+        text.routes[route.name] = route.target();
+    }
+    return text;
+}
+
+bool states_served_api(const Sale& sale) {
+    return std::ranges::any_of(
+        kServedApiOptions, [&sale](const char* option) { return sale.stated.contains(option); });
+}
+
+tl::unexpected<Error> too_many_parameters(const Session& session) {
+    return fail(
+        Code::kTooLong,
+        session.say(
+            "the routes' parameters take more than 256 KiB; sell fewer routes under each --api",
+            "各路由的参数说明合计超过 256 KiB；请减少每个 --api 下的路由"));
+}
 
 Result<Sale> sale_of_api(const Session& session, const SaleChoices& choices) {
     Sale sale{choices.at("api"), {}, choices};
@@ -186,7 +209,10 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
     wire::CallOffer& offer = sale.terms.calls;
     SANQUAN_TRY_ASSIGN(const auto routes, typed_routes(session, sale.choice("route")));
     for (const TypedRoute& route : routes) {
-        *offer.add_routes() = route.offered;
+        wire::CallRoute& offered = *offer.add_routes();
+        offered.set_name(route.name);
+        offered.set_method(route.method);
+        offered.set_about(route.about);
     }
     offer.set_window(is_chosen("window")
                          ? parse_whole<std::uint32_t>(sale.choice("window")).value_or(0)
@@ -201,7 +227,7 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
     SANQUAN_TRY(check_api_prices(session, party, sale));
     // An owner that leaves the selling to an operator serves nothing itself.
     if (sale.terms.seller == party.id) {
-        SANQUAN_TRY_ASSIGN(sale.api, planned_api(session, party, sale));
+        SANQUAN_TRY(plan_served_api(session, party, sale));
     }
     sale.fingerprint = api_fingerprint(party.chain, party.id, sale.name);
     return {};
@@ -209,9 +235,17 @@ Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
 
 Status save_api(const SellingParty& party, const Sale& sale) {
     const auto present = seller::load_api_text(party.folder, sale.file.asset);
-    return present && *present == sale.api
+    // A plan that goes on beside the sale's own must not undo what this run has stated.
+    if (present && !states_served_api(sale)) {
+        return {};
+    }
+    if (!present || *present != sale.api) {
+        SANQUAN_TRY(seller::save_api_text(party.folder, sale.file.asset, sale.api));
+    }
+    const auto guides = seller::load_route_guides(party.folder, sale.file.asset);
+    return sale.guides.empty() || (guides && *guides == sale.guides)
                ? Status()
-               : seller::save_api_text(party.folder, sale.file.asset, sale.api);
+               : seller::save_route_guides(party.folder, sale.file.asset, sale.guides);
 }
 
 Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sale) {

@@ -6,8 +6,19 @@
 
 namespace sanquan::trade {
 
+// The choice that holds, as JSON, what an OpenAPI document says beyond the routes' lines.
+constexpr const char* kDocumentFacts = "openapi-facts";
+
 // The choice "api" is its name.
 Result<Sale> sale_of_api(const Session& session, const SaleChoices& choices);
+
+// The served API's text, with this run's choices in it. It may still lack its URL or routes.
+Result<seller::ApiText> chosen_api_text(const Session& session, const SellingParty& party,
+                                        const Sale& sale);
+// Whether this run states anything that `sanquan serve` uses.
+bool states_served_api(const Sale& sale);
+// kTooLong, with its remedy.
+tl::unexpected<Error> too_many_parameters(const Session& session);
 
 // Refuses the options of an API for a file, and the reverse. For an API, it reads its terms and sets its fingerprint.
 Status read_api_terms(Session& session, const SellingParty& party, Sale& sale);

@@ -12,6 +12,7 @@
 #include <string>
 #include <vector>
 
+#include "client/seller/route_guide.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/served_files.h"
 #include "client/support/session.h"
@@ -21,7 +22,7 @@
 
 namespace sanquan::trade {
 
-// As typed, by the name of the option. Lists are joined by commas, and routes by line breaks.
+// As typed, by the name of the option. Lists are joined by commas, and routes and examples by line breaks.
 using SaleChoices = std::map<std::string, std::string>;
 
 // The organisation that runs the command.
@@ -134,13 +135,22 @@ struct SaleConflict {
     std::string subject = {};
 };
 
+// What a route's document or its probe has shown.
+struct RouteFinding {
+    std::string route;  // empty for the whole service
+    std::string kind;   // "works", "untried", or a word for the trouble
+    std::string sentence;
+};
+
 struct Sale {
     std::string name;  // of the file, as the user would type it; without a file, the asset's code
     seller::ServedFile file;  // its asset is empty until it is registered
     SaleChoices choices;
     std::set<std::string> stated = {};     // the choices of this run; the others are remembered
     std::set<std::string> inherited = {};  // choices that a named plan has from the sale's own
-    bool is_further_plan = false;          // the note has another plan as the sale's own
+    std::string table_row = {};            // "offers.csv, row 3", if the choices come from a table
+    std::map<std::string, std::string> headings = {};  // of that row's cells, by option
+    bool is_further_plan = false;                 // the note has another plan as the sale's own
     std::vector<std::string> pending_plans = {};  // that earlier runs could not list yet
     std::filesystem::path note_file = {};
     std::string earlier_asset = {};  // that the file was, before --identifier made it a new one
@@ -153,6 +163,8 @@ struct Sale {
     std::filesystem::path moved_from = {};
     std::filesystem::path packed_from = {};  // the folder, if `file` is its ZIP file
     seller::ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
+    seller::RouteGuides guides = {};
+    std::vector<RouteFinding> findings = {};
 
     SaleWay way = {};
     bool is_changed = false;  // the file is neither the asset's content nor one of its editions

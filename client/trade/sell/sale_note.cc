@@ -273,6 +273,16 @@ Status recall_choices(const Session& session, const SellingParty& party, const L
     return {};
 }
 
+Status recall_sale(const Session& session, const SellingParty& party, const LostFiles& lost,
+                   Sale& sale) {
+    for (const auto& [option, text] : sale.choices) {
+        sale.stated.insert(option);
+    }
+    SANQUAN_TRY(recall_choices(session, party, lost, sale));
+    sale.file.asset = sale.choice("asset");
+    return {};
+}
+
 void note_waiting_terms(bool are_waiting, Sale& sale) {
     sale.choices.erase(kWaitingTerms);
     for (const char* option : kListingOptions) {

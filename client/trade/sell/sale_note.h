@@ -22,6 +22,9 @@ LostFiles load_lost_files(const SellingParty& party);
 // Adds the choices of earlier runs to those that this run states. kCorrupt.
 Status recall_choices(const Session& session, const SellingParty& party, const LostFiles& lost,
                       Sale& sale);
+// The same for a sale whose choices were all typed just now. It also finds the asset.
+Status recall_sale(const Session& session, const SellingParty& party, const LostFiles& lost,
+                   Sale& sale);
 
 // Whether this run states a choice that belongs to one listing, rather than to the asset.
 bool states_listing_terms(const Sale& sale);

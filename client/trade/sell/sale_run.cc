@@ -11,9 +11,11 @@
 #include <vector>
 
 #include "client/support/patience.h"
+#include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/moves.h"
+#include "client/trade/sell/route_probe.h"
 #include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_records.h"
@@ -62,9 +64,13 @@ class SaleRun {
         SANQUAN_TRY(prepare());
         SANQUAN_TRY(selling_.look(sales_));
         SANQUAN_TRY(refuse_endless_terms());
-        for (const Sale& sale : sales_) {
+        for (Sale& sale : sales_) {
             if (states_lower_level(sale)) {
                 listener_.on_level_kept(sale);
+            }
+            if (request_.probes && sale.is_api() && !sale.failure &&
+                (request_.is_dry_run || states_served_api(sale))) {
+                probe_routes(session_, party_, sale);
             }
         }
         SANQUAN_TRY(foresee_quotas(session_, party_, ledger_, sales_));
@@ -109,7 +115,9 @@ class SaleRun {
     Status prepare_one(const LostFiles& lost, Sale& sale) {
         if (const Status prepared = prepare_sale(session_, ledger_, party_, lost, sale);
             !prepared) {
-            return fail(prepared.error().code, sale.name + ": " + prepared.error().context);
+            return fail(prepared.error().code,
+                        (sale.table_row.empty() ? sale.name : sale.table_row) + ": " +
+                            prepared.error().context);
         }
         sale.chosen.keeps_to_own = party_.again || states_listing_terms(sale);
         return {};

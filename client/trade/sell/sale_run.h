@@ -31,6 +31,8 @@ struct SaleRequest {
     std::vector<Sale> sales;  // with their names, files and choices
     bool is_dry_run = false;
     bool waits = false;  // until every listing is open, or stuck
+    bool probes =
+        false;  // an API's routes, in a dry run or if the run states anything about its service
 };
 
 struct SaleOutcome {

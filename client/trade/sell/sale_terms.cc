@@ -292,9 +292,14 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
                                 missing));
     }
     if (!missing.empty()) {
-        return fail(Code::kBadRequest,
-                    session.say("the first sale needs{0}; see `sanquan sell --help`",
-                                "首次出售须指定{0}；见 `sanquan sell --help`", missing));
+        return fail(
+            Code::kBadRequest,
+            session.say(
+                "the first sale needs{0}; see `sanquan sell --help`. If you sold it before and "
+                "lost the service's folder, see `sanquan serve rebuild --help`",
+                "首次出售须指定{0}；见 `sanquan sell "
+                "--help`。如此前已出售、但交付服务的目录丢失，见 `sanquan serve rebuild --help`",
+                missing));
     }
     wire::RegisterAsset& registration = sale.registration;
     registration.Clear();
@@ -318,11 +323,7 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
     if (sale.choices.contains("trial") && !sale.choices.contains("listing")) {
         sale.choices.emplace("plan", "trial");
     }
-    for (const auto& [option, text] : sale.choices) {
-        sale.stated.insert(option);
-    }
-    SANQUAN_TRY(recall_choices(session, party, lost, sale));
-    sale.file.asset = sale.choice("asset");
+    SANQUAN_TRY(recall_sale(session, party, lost, sale));
     if (sale.choices.contains("listing") && sale.file.asset.empty()) {
         return fail(Code::kBadRequest,
                     session.say("--listing needs a registered file; add --asset CODE",
