@@ -1,7 +1,8 @@
 // Goal: another company sells in a browser alone, and a buyer receives its file.
 // Method: the seller fills in one form behind `sanquan console`, and signs what the page proposes. The offices act by command.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { after, before, test } from 'node:test';
 import { fileOf, openDesk } from './clerk.mjs';
 import { startStage } from './stage.mjs';
@@ -116,4 +117,39 @@ test('the console takes files only from its own pages, and only with their finge
   assert.equal(await post(`${file}/12/6`), 'BAD_REQUEST');
   assert.equal(await post('samples/..%2Fkeys'), 'BAD_REQUEST');
   assert.equal(await post('keys/ED25519'), 'SERVICE_ELSEWHERE');
+});
+
+test('the page of an API shows its parameters to a member, and only harmless examples', async () => {
+  const document = join(stage.profile, 'openapi.json');
+  const parameters = [
+    { name: 'pier', in: 'path', description: 'The <b>pier</b>', example: 4, schema: { type: 'integer', minimum: 1 } },
+    { name: 'by', in: 'query', example: 'week', schema: { type: 'string', enum: ['day', 'week'], default: 'day' } },
+  ];
+  const paths = { '/piers/{pier}/trips': { get: { summary: 'Trips from one pier', parameters } } };
+  writeFileSync(document, JSON.stringify({ openapi: '3.1.0', info: { title: 'Ferry trips' }, paths }));
+  const sell = async (...words) =>
+    JSON.parse((await stage.play('cli', ['--json', 'sell', '--api', 'trips', ...words, '--as', sellerId])).stdout);
+  const terms = '--pick all --no-probe --access members --sector Tourism --call-price 0.002:CNY --term 30d';
+  const { asset } = await sell('--url', stage.url, '--openapi', document, ...terms.split(' '));
+  for (const office of ['secrecy-authority', 'sector-authority']) await approve(office, asset);
+  const offer = (await sell()).listing;
+  await approve('data-exchange', offer);
+
+  const page = await stage.open(`#/product/${offer}`, { as: sellerId });
+  const routes = page.locator('[data-test=routes]');
+  await routes.getByText(`sanquan call ${offer} 'trips/4?by=week' --as ${sellerId} --limit 2.00:CNY`).waitFor();
+  assert.match(await routes.innerText(), /The <b>pier<\/b>.*One of: day, week/s);
+  await stage.shot(page, 'sell-api-en');
+  await page.getByRole('button', { name: '中文' }).click();
+  await page.setViewportSize({ width: 390, height: 844 });
+  await routes.getByText('默认值：day').waitFor();
+  assert(await fitsPhone(page));
+  await stage.shot(page, 'sell-api-zh');
+
+  const odd = { name: 'trips', example: "trips?'x", body_type: 'text/csv', body_example: '@keys', parameters: [null] };
+  await page.route(/\/v1\/routes\//, (request) => request.fulfill({ json: { routes: [7, odd] } }));
+  await visit(page, '#/shop');
+  await routes.waitFor({ state: 'detached' });
+  await visit(page, `#/product/${offer}`);
+  await routes.getByText(`${offer} trips --header 'Content-Type: text/csv' --data @FILE --as`).waitFor();
 });

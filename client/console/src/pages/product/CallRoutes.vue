@@ -1,13 +1,23 @@
-<!-- What a buyer of calls can ask for. -->
+<!-- What a buyer of calls can ask for. The ledger has the routes, and the seller's service has their parameters. -->
 <script setup lang="ts">
-import type { decoded } from '@sanquan/client';
-import { t, visible } from '../../frame';
+import { computed } from 'vue';
+import { t, useLoad, visible } from '../../frame';
+import { limitWords } from '../../shared/calls/limit';
+import { reachesSellers } from '../../shared/downloads/seller';
+import { myId, type Listing } from '../../shared/records/records';
+import { loadGuides } from './route-guides';
+import RouteParameters from './RouteParameters.vue';
 
-defineProps<{ calls: decoded.CallOffer }>();
+const { listing } = defineProps<{ listing: Listing }>();
+const guides = useLoad(async () => (reachesSellers.value ? loadGuides(listing) : undefined));
+const routes = computed(() =>
+  listing.calls?.routes.map((route) => ({ ...route, guide: guides.data?.get(route.name) })),
+);
+const options = computed(() => ['--as', myId() || 'ORGANISATION', ...limitWords(listing)].join(' '));
 </script>
 
 <template>
-  <section class="card stack">
+  <section class="card stack" data-test="routes">
     <h2>{{ t('可调用的接口', 'What you can call') }}</h2>
     <p class="muted">
       {{
@@ -17,19 +27,48 @@ defineProps<{ calls: decoded.CallOffer }>();
         )
       }}
     </p>
-    <dl class="facts">
-      <template v-for="route in calls.routes" :key="route.name">
-        <dt class="code">{{ route.method }} {{ route.name }}</dt>
-        <dd v-if="route.about" translate="no">{{ visible(route.about) }}</dd>
-        <dd v-else class="muted">{{ t('卖方未提供说明。', 'The seller has given no description.') }}</dd>
+    <div v-for="{ name, method, about, guide } in routes" :key="name" class="route">
+      <h3 class="code">{{ method }} {{ name }}</h3>
+      <p v-if="about" translate="no">{{ visible(about) }}</p>
+      <p v-if="guide?.description" class="muted" translate="no">{{ guide.description }}</p>
+      <p v-else-if="!about" class="muted">{{ t('卖方未提供说明。', 'The seller has given no description.') }}</p>
+      <template v-if="guide">
+        <RouteParameters v-if="guide.parameters.length" :parameters="guide.parameters" />
+        <p class="muted">{{ t('调用示例', 'Example call') }}</p>
+        <p class="code example" translate="no">sanquan call {{ listing.id }} {{ guide.call }} {{ options }}</p>
       </template>
-    </dl>
+    </div>
+    <p v-if="guides.data?.size" class="muted">
+      {{
+        t(
+          '参数和示例来自卖方自己的交付服务，未记入账本。',
+          'The parameters and examples come from the seller’s own service, and are not on the ledger.',
+        )
+      }}
+    </p>
+    <p v-else-if="!reachesSellers" class="muted">
+      {{ t('查看参数的命令：', 'This command shows the parameters:') }}
+      <span class="code">sanquan call {{ listing.id }} --as {{ myId() || 'ORGANISATION' }}</span>
+    </p>
+    <p v-else-if="!guides.loading" class="muted">
+      {{ t('卖方的交付服务未提供接口参数。', 'The seller’s service did not tell the parameters.') }}
+    </p>
   </section>
 </template>
 
 <style scoped>
-.card > .facts {
-  align-items: baseline;
-  margin-top: 12px;
+.route {
+  padding-top: 16px;
+  border-top: 1px solid var(--line);
+  overflow-wrap: anywhere;
+}
+h3 {
+  font-size: 15px;
+}
+.example {
+  padding: 8px 10px;
+  border-radius: 6px;
+  background: var(--wash);
+  user-select: all;
 }
 </style>

@@ -61,7 +61,7 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
         <UsageCard v-if="sells && product.listing.calls" :asset="product.asset.code" :listing="product.listing.id" />
         <ListingMoney v-if="manages" :listing="product.listing" />
         <DataFacts v-if="manages" :product="product" />
-        <CallRoutes v-if="product.listing.calls" :calls="product.listing.calls" />
+        <CallRoutes v-if="product.listing.calls" :listing="product.listing" />
         <SealedOffer
           v-if="product.about.sealed === 'OK'"
           :listing="product.listing"

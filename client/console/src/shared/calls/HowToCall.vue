@@ -4,18 +4,17 @@ import { computed } from 'vue';
 import { callCount, money, t } from '../../frame';
 import CommandHint from '../../frame/components/CommandHint.vue';
 import { myId, type Listing } from '../records/records';
+import { limitOf, limitWords, SAMPLE_CALLS } from './limit';
 
-const SAMPLE_CALLS = 1000n;
 const { listing } = defineProps<{ listing: Listing }>();
-const limit = computed(() => {
-  const [{ price: entry }, { price, per_calls } = { price: undefined, per_calls: 0 }] = [listing.terms, listing.calls];
-  const calls = price ? (SAMPLE_CALLS * BigInt(price.amount) + BigInt(per_calls - 1)) / BigInt(per_calls) : 0n;
-  const currency = (price ?? entry)?.currency;
-  return currency ? { currency, amount: String(calls + BigInt(entry?.amount || 0)) } : undefined;
-});
+const limit = computed(() => limitOf(listing));
 const words = computed(() => [
-  ...['call', listing.id, listing.calls?.routes[0].name ?? '', '--as', myId()],
-  ...(limit.value ? ['--limit', `${money(limit.value).replace(/^\D*\s|[^\d.]/g, '')}:${limit.value.currency}`] : []),
+  'call',
+  listing.id,
+  listing.calls?.routes[0].name ?? '',
+  '--as',
+  myId(),
+  ...limitWords(listing),
 ]);
 </script>
 
@@ -37,6 +36,9 @@ const words = computed(() => [
             `This limit of ${money(limit)} pays for ${callCount(SAMPLE_CALLS)}.`,
           )
         }}
+      </p>
+      <p class="muted">
+        {{ t('去掉接口名即可查看各接口的参数。', 'Without the route’s name, it shows each route’s parameters.') }}
       </p>
     </CommandHint>
   </div>
