@@ -207,6 +207,20 @@ def totals_and_dittos(steward):
     steward.run(None, "--catalogue", "marks", "--update", same=3, gone=0)
 
 
+def row_for_each_file(steward):
+    """An earlier release made an asset of each address, and took a placeholder for the name of a parent."""
+    def write(*rows):
+        steward.file.write_text("title,publisher,parent,download\n" + "".join(f"{title},Harbour,-,{link}\n" for title, link in rows))
+
+    old, new = ([(title, f"https://harbour.example/{title}.{end}") for end in ("csv", "xml")] for title in ("Berths", "Cranes"))
+    steward.run([dataset(f"-/Harbour/{title}#{hashlib.sha256(link.encode()).hexdigest()[:12]}", title, "Harbour", "-")
+                 for title, link in old], assets_registered=2)
+    write(*old, *new)
+    steward.run(None, "--update", assets_registered=1, gone=0, left_out=0, organisations_registered=0)
+    write(*reversed(old + new))
+    steward.run(None, "--update", new=0, gone=0)
+
+
 def moved_portal(steward):
     for address, new in (("http://www.bay.example/data.json", 1), ("https://bay.example/data.json", 0)):
         steward.file.write_text(json.dumps({"@id": address, "dataset": [dataset("q", "Quays")]}))
@@ -234,7 +248,8 @@ def import_catalogue(bin_dir):
     with Network(bin_dir, validators=1, kind="demo") as network:
         network.start()
         for part in (updates, owners, released_import, merged_owner, refused_revision, closed_stays_closed, protections_by_hand,
-                     stated_access, renumbered_rows, damaged_identifiers, totals_and_dittos, moved_portal, released_dry_run, own_export):
+                     stated_access, renumbered_rows, damaged_identifiers, totals_and_dittos, row_for_each_file, moved_portal,
+                     released_dry_run, own_export):
             part(Steward(network))
     with Network(bin_dir, validators=1, kind="demo", flags=("--rules", "1")) as network:
         network.start()

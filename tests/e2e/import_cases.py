@@ -127,6 +127,21 @@ def long_file(network, asset):
     expect(f"an edited row shows the booked price: {reason}", "CNY 1.00" in reason)
 
 
+def newest_first(network, asset):
+    """C owns the asset. Each export repeats the older sales below the new ones."""
+    file = network.directory / "export.csv"
+    sales = [f"{asset},{C},{B},3,2026-03-09\n", f"{asset},{A},{C},2,2026-03-05\n", f"{asset},{C},{A},1,2026-03-01\n"]
+    header = "asset,seller,buyer,price,deal_date\n"
+    file.write_text(header + "".join(sales[1:]))
+    imported(network, file, "done done")
+    file.write_text(header + "".join(sales))
+    imported(network, file, "done already_done already_done")
+    # Releases dropped this unit, so they booked what is booked now.
+    file.write_text(header.replace("price", "price_wan") + "".join(sales))
+    rows = imported(network, file, "refused refused refused", "--columns", "price=price_wan", code=3)
+    expect(f"no row is booked again at its true price: {rows}", all("already booked" in row["reason"] for row in rows))
+
+
 def import_trades(bin_dir):
     """A file's sales are booked once and in order, however it is saved, sorted or repeated."""
     with Network(bin_dir, validators=1, kind="demo") as network:
@@ -139,6 +154,7 @@ def import_trades(bin_dir):
             for n, seller, buyer in resales(20)])
         heights = [int(answer["height"]) for answer in answers]
         expect(f"each resale waits for the one before: {heights}", len(heights) == 20 and heights == sorted(set(heights)))
+        newest_first(network, assets[2])
 
 
 CASES = [import_trades]

@@ -122,7 +122,7 @@ Status import_trades(Context& context, const imports::TradeFlags& flags) {
 }
 
 void add_sheet_flags(Subcommand& command, const Context& context, imports::TradeFlags& flags) {
-    command.add_option("file", flags.file, context.say("CSV or .xlsx file", "CSV 或 .xlsx 文件"))
+    command.add_option("file", flags.file, context.say("CSV or Excel file", "CSV 或 Excel 文件"))
         ->required();
     command
         .add_option(

@@ -9,6 +9,7 @@
 #include "client/import/catalogues/canonical_json.h"
 #include "client/import/catalogues/terms.h"
 #include "client/import/catalogues/vocabulary.h"
+#include "client/import/sheets/cell_faults.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/dataset_rules.h"
 
@@ -32,6 +33,9 @@ class Describer {
     void run() {
         write_languages();
         dataset_.set_identifier(line("identifier", value("identifier"), kLineBytesMax));
+        if (const std::string& code = dataset_.identifier(); is_rounded_code(code)) {
+            add_note(record_, {"identifier", code, code, rounded_code_advice(language_)});
+        }
         write_texts();
         write_publisher();
         write_access();

@@ -48,6 +48,7 @@ class Reading {
     const Language language;
     Harvest harvest;
     std::size_t announced = 0;  // the datasets of all pages, if a page tells
+    std::size_t joined = 0;     // the records that became distributions of others
     Pages pages;
 
   private:

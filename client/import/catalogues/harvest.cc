@@ -9,6 +9,7 @@
 #include "client/import/catalogues/decode.h"
 #include "client/import/catalogues/forms.h"
 #include "client/import/catalogues/vocabulary.h"
+#include "client/import/sheets/binary_workbook.h"
 
 namespace sanquan::imports {
 namespace forms {
@@ -93,7 +94,7 @@ Status read_file(Reading& reading, const std::string& name) {
     reading.begin_file(name, "");
     std::string bytes;
     SANQUAN_TRY(load_file(reading, name, bytes));
-    if (bytes.starts_with("PK\x03\x04") || bytes.starts_with("\xD0\xCF\x11\xE0")) {
+    if (bytes.starts_with("PK\x03\x04") || is_binary_workbook(bytes)) {
         auto sheets = read_sheets(bytes, "", language);
         return sheets ? read_inventory(reading, std::move(*sheets))
                       : reading.refuse_form(language.say("an archive or office file: {0}",

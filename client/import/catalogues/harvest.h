@@ -26,6 +26,8 @@ struct HarvestOptions {
     std::string date_order;                       // "dmy", "mdy" or empty
     bool chinese = false;                         // the language of notes and refusals
     HashAlgorithm hash = HashAlgorithm::kSha256;  // of each record's `description`
+    // Whether the ledger has a dataset of this identifier; unset without a ledger.
+    std::function<bool(const std::string&)> is_registered = nullptr;
 };
 
 // A value that was changed or left out. `why` is a fixed phrase, so that notes can be counted by field and reason.
@@ -44,9 +46,10 @@ struct HarvestedText {
 // What else a row of a table may be called on a ledger, because an earlier release or edition gave it another identifier.
 struct RowAliases {
     std::vector<std::string> identifiers;
-    std::string with_address;      // the identifier that it has while it has a namesake
-    std::string digest;            // hexadecimal; set only if its cells were read differently
-    std::string cell;              // of its identifier, such as A4; empty if it has none
+    std::string with_address;  // the identifier that it has while it has a namesake
+    std::string digest;        // hexadecimal; set only if its cells were read differently
+    std::string cell;          // of its identifier, such as A4; empty if it has none
+    std::string parent;        // a placeholder such as 无, which earlier releases took for a name
     bool names_publisher = false;  // by itself, without --publisher
 };
 

@@ -11,6 +11,8 @@
 #include "client/import/catalogues/describe.h"
 #include "client/import/catalogues/forms.h"
 #include "client/import/catalogues/inventory_marks.h"
+#include "client/import/catalogues/repeated_rows.h"
+#include "client/import/catalogues/row_files.h"
 #include "client/import/catalogues/row_terms.h"
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/column_match.h"
@@ -149,8 +151,11 @@ class InventoryRows {
                 terms_.look_for_namesakes(cells_of(row, headings_));
             }
         }
-        for (const SheetRow& row : table_.rows) {
-            SANQUAN_TRY(read_row(row));
+        const RepeatedRows repeats(reading_, terms_, table_.rows.size(), [&](std::size_t i) {
+            return is_sound(table_.rows[i]) ? cells_of(table_.rows[i], headings_) : json::value();
+        });
+        for (std::size_t i = 0; i < table_.rows.size(); ++i) {
+            SANQUAN_TRY(repeats.is_joined(i) ? Status() : read_row(i, repeats));
         }
         warn_of_rows();
         return {};
@@ -186,14 +191,30 @@ class InventoryRows {
         return check_cell(row, column, reading_.language);
     }
 
-    Status read_row(const SheetRow& row) {
+    // A comma too many shifts the cells after it, and could give the dataset another owner.
+    [[nodiscard]] bool is_shifted(const SheetRow& row) const {
+        return is_wider(row) && (!is_padded_ || row.cells.size() > table_.header.separators + 1);
+    }
+
+    [[nodiscard]] bool is_sound(const SheetRow& row) const {
+        return !is_shifted(row) && std::ranges::all_of(table_.columns, [&](const auto& use) {
+            return check_used_cell(row, use.second).has_value();
+        });
+    }
+
+    Status read_row(std::size_t index, const RepeatedRows& repeats) {
+        const SheetRow& row = table_.rows[index];
         const json::value cells = cells_of(row, headings_);
         HarvestedDataset record;
         record.place = reading_.place(row.number);
         json::value terms = terms_.translate(cells, record);
+        repeats.add_files(index, terms, record);
         for (const auto& [field, dates] : dates_) {
             // The column may contradict a date that would pass by itself. Other faults get their notes later.
             const SheetCell& cell = table_.cell(row, field);
+            if (is_placeholder(cell.text)) {
+                continue;
+            }
             if (const auto date = dates.settle(cell)) {
                 terms.get_object()[field] = trim(*date);
             } else if (read_cell_date(cell.text, DateOrder::kUnknown, {})) {
@@ -208,8 +229,7 @@ class InventoryRows {
             record.aliases.cell = cell_address(column->second, row.number);
         }
         drop_faults(row, terms, record);
-        // A comma too many shifts the cells after it, and could give the dataset another owner.
-        if (is_wider(row) && (!is_padded_ || row.cells.size() > table_.header.separators + 1)) {
+        if (is_shifted(row)) {
             record.left_out = reading_.language.say("more cells than headings", "单元格多于表头");
             terms = nullptr;
         }
@@ -234,6 +254,10 @@ class InventoryRows {
                 return;
             }
             terms.get_object().erase(known_fields().terms.at(field));
+            if (is_among(field, {"format", "download"})) {
+                terms.get_object()["distribution"] = listed_distributions(
+                    label_of(term(terms, {"format"})), label_of(term(terms, {"downloadURL"})));
+            }
             add_note(record, {field, cell.error().context, "",
                               reading_.language.say("unreadable cell", "单元格无法读取")});
         }
@@ -338,9 +362,21 @@ Status read_json_list(Reading& reading, const std::vector<Span>& records) {
             terms.look_for_namesakes(value_of(record.text));
         }
     }
-    return reading.add_spans(records, [&](const json::value& row, HarvestedDataset& record) {
-        return terms.translate(row, record);
-    });
+    const RepeatedRows repeats(reading, terms, records.size(),
+                               [&](std::size_t i) { return value_of(records[i].text); });
+    for (std::size_t i = 0; i < records.size(); ++i) {
+        const auto translate = [&](const json::value& row, HarvestedDataset& record) {
+            json::value translated = terms.translate(row, record);
+            repeats.add_files(i, translated, record);
+            return translated;
+        };
+        if (repeats.is_joined(i)) {
+            ++reading.joined;
+        } else {
+            SANQUAN_TRY(reading.add_spans({records[i]}, translate));
+        }
+    }
+    return {};
 }
 
 }  // namespace sanquan::imports::forms

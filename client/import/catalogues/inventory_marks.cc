@@ -23,33 +23,6 @@ bool repeats_header(const SheetTable& table, const SheetRow& row) {
                : std::ranges::equal(row.cells, top.cells, {}, &SheetCell::text, &SheetCell::text);
 }
 
-// Also "合计：3项", "共3条" and "教育局小计".
-bool labels_total(const std::string& text) {
-    const std::size_t number = text.find_first_of(kCellDigits);
-    if (says_total(text) || number == kNowhere) {
-        return says_total(text) || text.ends_with("小计");
-    }
-    const std::string_view label = trim(std::string_view(text).substr(0, number));
-    const std::size_t end = std::min(text.find_first_not_of("0123456789, ", number), text.size());
-    return (says_total(label) || label == "共") &&
-           is_among(text.substr(end), {"", "项", "条", "个", "类", "个数据集", "条记录", "datasets",
-                                       "records", "rows", "items"});
-}
-
-// The label may have a number, as in "注1". One that could also be a dataset's title needs its colon.
-bool begins_note(const std::string& text) {
-    static const auto kLabels = listed_words(
-        "注意 来源 数据来源 资料来源 制表 制表人 填表人 填报人 审核 审核人 负责人 联系人 联系电话 "
-        "填报单位 填表日期 填报日期 制表日期 统计日期 导出时间 notes remark remarks source sources "
-        "preparedby approvedby contact");
-    const std::size_t colon = text.find(':');
-    std::string label = text.substr(0, colon);
-    std::erase_if(label, [](char c) { return c == ' ' || c == '*' || (c >= '0' && c <= '9'); });
-    return is_among(label, {"注", "备注", "附注", "注释", "说明", "填表说明", "填报说明",
-                            "以下空白", "note"}) ||
-           (colon != kNowhere && std::ranges::count(kLabels, label) > 0);
-}
-
 // A dataset may well be called "Total", but no total has an address, a level of access, or an identifier and a publisher.
 bool shows_dataset(const SheetTable& table, const SheetRow& row) {
     const auto text = [&](const char* field) {

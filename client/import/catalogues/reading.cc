@@ -104,7 +104,7 @@ Status Reading::check_expansion() const {
 }
 
 Harvest Reading::finish() {
-    if (const std::size_t seen = records_ - repeated_; seen < announced) {
+    if (const std::size_t seen = records_ + joined - repeated_; seen < announced) {
         harvest.is_complete = false;
         harvest.warnings.push_back(
             language.say("pages are missing: only {0} of {1} datasets are here; download the rest "
@@ -148,10 +148,10 @@ Status Reading::refuse_form(const std::string& likeness) const {
     return refuse(
         0, language.say("this looks like {0}; the forms that are read are DCAT-US, DCAT and "
                         "DCAT-AP (JSON-LD, Turtle, RDF/XML), CKAN package_search, schema.org, "
-                        "FirstData, CSV, .xlsx and a JSON list of datasets",
+                        "FirstData, CSV, Excel and a JSON list of datasets",
                         "此文件看起来是：{0}；可读取的格式有 DCAT-US、DCAT 和 "
                         "DCAT-AP（JSON-LD、Turtle、RDF/XML）、CKAN "
-                        "package_search、schema.org、FirstData、CSV、.xlsx 以及数据集的 JSON 列表",
+                        "package_search、schema.org、FirstData、CSV、Excel 以及数据集的 JSON 列表",
                         likeness));
 }
 

@@ -5,7 +5,8 @@
 #include <utility>
 
 #include "client/import/catalogues/describe.h"
-#include "client/import/catalogues/vocabulary.h"
+#include "client/import/catalogues/row_files.h"
+#include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/heading_parts.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/display/word_tables.h"
@@ -14,7 +15,6 @@ namespace sanquan::imports::forms {
 namespace {
 
 constexpr std::size_t kAddressDigitsKept = 12;
-constexpr std::size_t kListedFormatsMax = 128;
 
 // Under any other heading, such as 是否涉密, "yes" may mean the opposite.
 bool asks_whether_public(const std::string& heading) {
@@ -29,68 +29,6 @@ std::string made_identifier(const std::string& parent, const std::string& publis
     std::string path = parent;
     path.append(path.empty() ? "" : "/").append(publisher);
     return composed(path.append(path.empty() ? "" : "/").append(title));
-}
-
-// An address may itself hold a comma or semicolon, so a list is cut only before the next address.
-std::vector<std::string> listed_addresses(const std::string& text) {
-    std::vector<std::string> addresses;
-    std::size_t start = 0;
-    for (auto at = text.find("http", 1); at != kNowhere; at = text.find("http", at + 1)) {
-        const std::string_view before = std::string_view(text).substr(start, at - start);
-        if (const std::size_t end = before.find_last_not_of(",; \r\n") + 1; end < before.size()) {
-            addresses.emplace_back(before.substr(0, end));
-            start = at;
-        }
-    }
-    if (start < text.size()) {
-        addresses.push_back(text.substr(start));
-    }
-    return addresses;
-}
-
-// Slashes and blanks are also parts of names, so they separate only known formats.
-std::vector<std::string> listed_formats(const std::string& text) {
-    if (text.find('=') != kNowhere) {
-        return {};  // a media type with its parameters
-    }
-    auto formats = split(text, {",", ";", "|", "\n", "，", "；", "、", "[", "]", "\"", "'"});
-    if (formats.size() == 1) {
-        formats = split(text, {"/", " "});
-        const auto is_unknown = [](const auto& one) { return usual_media_type(one).empty(); };
-        return std::ranges::any_of(formats, is_unknown) ? std::vector<std::string>() : formats;
-    }
-    return formats;
-}
-
-// Lists of one length belong together in their order. Otherwise an address has the format that it ends in.
-json::value listed_distributions(const json::object& terms) {
-    const std::string format = label_of(terms.at("format"));
-    auto formats = listed_formats(format);
-    const auto addresses = listed_addresses(label_of(terms.at("downloadURL")));
-    if ((formats.size() < 2 && addresses.size() < 2) || formats.size() > kListedFormatsMax) {
-        return nullptr;
-    }
-    if (formats.empty()) {
-        formats.assign(addresses.size(), format);
-    }
-    json::array distributions;
-    std::set<std::string> placed;
-    for (std::size_t i = 0; i < addresses.size(); ++i) {
-        const auto is_its_ending = [&](const std::string& one) {
-            return lower_case(addresses[i]).ends_with("." + lower_case(one));
-        };
-        const auto own = formats.size() == addresses.size()
-                             ? formats.begin() + static_cast<std::ptrdiff_t>(i)
-                             : std::ranges::find_if(formats, is_its_ending);
-        const std::string& name = *placed.insert(own == formats.end() ? "" : *own).first;
-        distributions.push_back(json::object{{"downloadURL", addresses[i]}, {"format", name}});
-    }
-    for (const std::string& one : formats) {
-        if (placed.insert(one).second) {
-            distributions.push_back(json::object{{"format", one}});
-        }
-    }
-    return distributions;
 }
 
 }  // namespace
@@ -117,11 +55,33 @@ std::string RowTerms::address_in(const json::value& row) const {
     return label_of(page.is_null() ? value(row, "downloadURL") : page);
 }
 
+std::string RowTerms::path_of(const json::value& row) const {
+    return made_identifier(name_in(row, "parent"), name_in(row, "publisher"),
+                           name_in(row, "title"));
+}
+
+std::string RowTerms::dataset_key(const json::value& row) const {
+    std::string key = path_of(row);
+    const auto add = [&](const char* name) {
+        const std::string text = name_in(row, name);
+        key.append("\n").append(text);
+        return !text.empty() && !is_placeholder(text);
+    };
+    add("accessLevel");  // the address of a closed file must not appear in an open dataset
+    if (!add("title")) {
+        return {};
+    }
+    if (!add(makes_identifiers() ? "landingPage" : "identifier")) {
+        for (const char* name : {"description", "spatial", "temporal"}) {
+            add(name);
+        }
+    }
+    return key;
+}
+
 void RowTerms::look_for_namesakes(const json::value& row) {
     const std::string address = address_in(row);
-    const std::string path =
-        made_identifier(name_in(row, "parent"), name_in(row, "publisher"), name_in(row, "title"));
-    Namesakes& namesakes = namesakes_.try_emplace(path, Namesakes{address}).first->second;
+    Namesakes& namesakes = namesakes_.try_emplace(path_of(row), Namesakes{address}).first->second;
     namesakes.differ |= namesakes.first_address != address;
 }
 
@@ -139,6 +99,7 @@ void RowTerms::identify(const json::value& row, json::object& terms,
     }
     record.aliases.identifiers.insert(record.aliases.identifiers.end(), aliases.begin(),
                                       aliases.end());
+    record.aliases.parent = is_placeholder(parent) ? parent : "";
     record.aliases.names_publisher = !publisher.empty();
     const std::string address = address_in(row);
     if (!address.empty()) {
@@ -168,7 +129,17 @@ json::value RowTerms::translate(const json::value& row, HarvestedDataset& record
                        {"format", nullptr},
                        {"downloadURL", nullptr}};
     for (const auto& [name, heading] : headings_) {
-        terms[name] = term(row, {heading});
+        const json::value& cell = term(row, {heading});
+        // An access that is still open must not fall back to --access.
+        if (!cell.is_string() || !is_placeholder(cell.get_string()) || name == "accessLevel") {
+            terms[name] = cell;
+            continue;
+        }
+        add_note(record, {name, label_of(cell), "",
+                          reading_.language.say("only a placeholder", "仅为占位内容")});
+        if (name == "identifier") {
+            record.aliases.identifiers.push_back(label_of(cell));
+        }
     }
     if (const std::string word = label_of(terms["accessLevel"]);
         asks_whether_public_ && is_among(word, {"是", "否"})) {
@@ -176,16 +147,22 @@ json::value RowTerms::translate(const json::value& row, HarvestedDataset& record
     }
     identify(row, terms, record);
     if (terms["distribution"].is_null()) {
-        terms["distribution"] = listed_distributions(terms);
+        json::value files =
+            listed_distributions(label_of(terms.at("format")), address_of(terms.at("downloadURL")));
+        if (each(files).size() == 1) {
+            files.get_array().front().get_object()["accessURL"] = terms.at("accessURL");
+        }
+        terms["distribution"] = std::move(files);
     }
-    if (const json::value& english = value(row, "title_en"); !english.is_null()) {
-        terms["title"] = json::object{{"und", value(row, "title")}, {"en", english}};
+    if (const json::value english = terms["title_en"]; !english.is_null()) {
+        const json::value title = terms["title"];
+        terms["title"] = json::object{{"und", title}, {"en", english}};
     }
     if (terms["title"].is_null()) {
         record.left_out = reading_.language.say("no title", "缺少名称");
     }
-    if (const json::value& parent = value(row, "parent"); !parent.is_null()) {
-        const json::value& own = value(row, "publisher");
+    if (const json::value parent = terms["parent"]; !parent.is_null()) {
+        const json::value own = terms["publisher"];
         terms["publisher"] =
             json::object{{"name", own.is_null() ? json::value(reading_.options.publisher) : own},
                          {"subOrganizationOf", parent}};

@@ -20,6 +20,14 @@ class RowTerms {
     void look_for_namesakes(const json::value& row);
     [[nodiscard]] json::value translate(const json::value& row, HarvestedDataset& record) const;
 
+    [[nodiscard]] bool lists_files() const {
+        return headings_.contains("downloadURL") || headings_.contains("format");
+    }
+    // The identifier that is made for a row without namesakes.
+    [[nodiscard]] std::string path_of(const json::value& row) const;
+    // Equal for rows that describe one dataset, whatever their files; empty for a row without a title.
+    [[nodiscard]] std::string dataset_key(const json::value& row) const;
+
   private:
     struct Namesakes {
         std::string first_address;

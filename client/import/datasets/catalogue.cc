@@ -79,6 +79,7 @@ Publisher* enter_publisher(const CatalogueImport& job, const HarvestedDataset& r
     auto& [key, publisher] = *job.catalogue.publishers.try_emplace(path_key(path)).first;
     if (publisher.datasets++ == 0) {
         publisher.key = key;
+        publisher.keys.insert(key);
         for (const auto& name : path) {
             publisher.path.append(publisher.path.empty() ? "" : " > ").append(name);
         }
@@ -160,7 +161,11 @@ wire::RegisterAsset CatalogueRecord::unpack() const {
 Status load_records(const CatalogueImport& job) {
     SANQUAN_TRY_ASSIGN(const auto mapping, chosen_mapping(job));
     std::set<std::string_view> undetailed;  // only these can carry a digest of release 0.1
+    std::set<std::string_view> registered;
     for (const HeldDataset& held : job.ledger.datasets) {
+        if (!held.has_ended) {
+            registered.insert(held.identifier);
+        }
         if (held.path.empty()) {
             undetailed.insert(held.identifier);
         }
@@ -186,11 +191,17 @@ Status load_records(const CatalogueImport& job) {
             ++job.catalogue.unmapped_subjects[read.subjects.front()];
         }
         record.publisher = enter_publisher(job, read, published);
+        if (const std::string& parent = record.aliases.parent; !parent.empty()) {
+            record.publisher->keys.insert(fold_name(parent) + '\n' + record.publisher->key);
+        }
         recognise_export(job.ledger, published, record);
         record.packed = pack_dataset(job, read);
         return {};
     };
     HarvestOptions options = job.flags.harvest;
+    options.is_registered = [&](const std::string& identifier) {
+        return registered.contains(identifier);
+    };
     SANQUAN_TRY_ASSIGN(options.hash, load_content_hash(job.session));
     SANQUAN_TRY_ASSIGN(job.catalogue.harvest, harvest_catalogue(options, take));
     return {};

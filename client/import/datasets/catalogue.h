@@ -42,8 +42,9 @@ struct ImportFlags {
 };
 
 struct Publisher {
-    std::string path;  // "City of Dali > Education Bureau"
-    std::string key;   // path_key
+    std::string path;            // "City of Dali > Education Bureau"
+    std::string key;             // path_key
+    std::set<std::string> keys;  // that one, and those under the parents of RowAliases
     HarvestedText name;
     bool has_parent = false;
     std::string released_name;  // folded, as release 0.1 read it

@@ -184,10 +184,8 @@ Status check_damaged_rows(const CatalogueImport& job) {
     }
     const CatalogueRecord* first = nullptr;
     for (const CatalogueRecord& record : job.catalogue.records) {
-        const bool is_scientific = record.identifier.find("E+") != std::string::npos &&
-                                   !reference_forms(record.identifier).damaged.empty();
         if (record.aliases.cell.empty() || record.identifier.empty() ||
-            (!is_scientific && !looks_damaged(record.identifier))) {
+            !looks_damaged(record.identifier)) {
             continue;
         }
         if (record.held == nullptr && first == nullptr) {

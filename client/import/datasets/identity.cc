@@ -55,14 +55,16 @@ bool has_same_publisher(const Holdings& ledger, const Pairing& pair) {
     const HeldDataset& held = *pair.held;
     const Publisher& publisher = *pair.record->publisher;
     if (!held.path.empty()) {
-        return held.path == publisher.key;
+        return publisher.keys.contains(held.path);
     }
     // Under rules version 1, the path survives in the source and id of the owner that was made for it.
     for (const std::string& id : held.owners) {
         const auto owner = ledger.organisations.find(id);
         if (owner != ledger.organisations.end() && !pair.has_same_digest() &&
             owner->second.source.starts_with(held.catalogue + ": ")) {
-            return id == unclaimed_id(held.catalogue + '\n' + publisher.key);
+            return std::ranges::any_of(publisher.keys, [&](const std::string& key) {
+                return id == unclaimed_id(held.catalogue + '\n' + key);
+            });
         }
     }
     return held.publisher == publisher.released_name ||

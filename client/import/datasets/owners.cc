@@ -4,6 +4,7 @@
 
 #include "client/import/datasets/normalise.h"
 #include "client/import/datasets/pair_table.h"
+#include "client/import/sheets/cell_faults.h"
 #include "client/support/alias_cache.h"
 #include "client/support/visible.h"
 #include "client/support/write_file.h"
@@ -22,6 +23,9 @@ std::string table_key(const std::string& path) {
         } else {
             names.back().push_back(c);
         }
+    }
+    if (names.size() > 1 && is_placeholder(names.front())) {
+        names.erase(names.begin());  // earlier releases suggested such paths
     }
     return path_key(names);
 }
@@ -85,9 +89,11 @@ std::string unclaimed_owner(const CatalogueImport& job, const Publisher& publish
     names.insert(names.end(), job.catalogue.earlier_names.begin(),
                  job.catalogue.earlier_names.end());
     for (const std::string& name : names) {
-        if (std::string id = unclaimed_id(name + '\n' + publisher.key);
-            organisations.contains(id)) {
-            return id;
+        for (const std::string& key : publisher.keys) {
+            if (std::string id = unclaimed_id(fmt::format("{}\n{}", name, key));
+                organisations.contains(id)) {
+                return id;
+            }
         }
         if (!has_namesake && released != organisations.end() && released->second.source == name &&
             publisher.present_owners.contains(released->first)) {

@@ -47,7 +47,8 @@ bool is_pilot_sector(const std::string& sector) {
 
 Result<SectorMapping> load_sector_mapping(const std::filesystem::path& file) {
     const std::string extension = fold_name(file.extension().string());
-    if (extension == ".csv" || extension == ".tsv" || extension == ".xlsx") {
+    if (extension == ".csv" || extension == ".tsv" || extension == ".xlsx" || extension == ".xls" ||
+        extension == ".et") {
         return load_mapping_sheet(file);
     }
     SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(file, kMappingBytesMax));

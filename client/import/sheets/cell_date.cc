@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/import/sheets/cell_values.h"
+#include "ledger/base/number.h"
 
 namespace sanquan::imports {
 namespace {
@@ -107,6 +108,30 @@ Result<std::string> read_cell_date(std::string_view text, DateOrder order,
                          "不是含四位年份的有效日期；请写成 2026-12-01 的形式"));
     }
     return *date;
+}
+
+std::optional<int> read_second_of_day(std::string_view text) {
+    std::string plain = upper_cell(text).substr(0, kDateBytesMax);
+    if (plain.size() == 14 && plain.find_first_not_of(kCellDigits) == std::string::npos) {
+        plain.insert(12, ":").insert(10, ":").erase(0, 8);
+    }
+    const std::size_t colon = plain.find(':');
+    if (colon == std::string::npos || colon == 0) {
+        return std::nullopt;
+    }
+    const std::size_t start = plain.find_last_not_of(kCellDigits, colon - 1) + 1;
+    const auto hour = parse_whole<int>(plain.substr(start, colon - start));
+    const auto minute = parse_whole<int>(plain.substr(colon + 1, 2));
+    if (!hour || !minute || *hour > 24) {
+        return std::nullopt;
+    }
+    const bool has_second = plain.find(':', colon + 1) == colon + 3;
+    const int second = has_second ? parse_whole<int>(plain.substr(colon + 4, 2)).value_or(0) : 0;
+    const auto says = [&](const char* word) { return plain.find(word) != std::string::npos; };
+    const int afternoon = says("PM") || says("下午") ? 12 : 0;
+    const int hours =
+        afternoon > 0 || says("AM") || says("上午") ? (*hour % 12) + afternoon : *hour;
+    return (hours * 3600) + (*minute * 60) + second;
 }
 
 }  // namespace sanquan::imports

@@ -4,6 +4,8 @@
 #include <array>
 
 #include "client/import/sheets/cell_values.h"
+#include "client/import/sheets/heading_parts.h"
+#include "ledger/display/word_tables.h"
 
 namespace sanquan::imports {
 namespace {
@@ -99,6 +101,40 @@ void mark_doubtful_amounts(std::span<SheetRow> rows, std::size_t column) {
                 mark_around(cell.doubt == AmountDoubt::kMerged ? "MERGED" : shown, cell.text));
         }
     }
+}
+
+bool is_placeholder(std::string_view text) {
+    constexpr std::size_t kPlaceholderBytesMax = 24;
+    static const auto kWords = word_rows("placeholders");
+    const std::string word = text.size() > kPlaceholderBytesMax ? "" : simplified_cell(text);
+    const bool is_stroke =
+        word.find_first_not_of("-/\\") == std::string::npos || word == "—" || word == "——";
+    return !word.empty() && (is_stroke || std::ranges::any_of(kWords, [&](const WordRow& row) {
+                                 return row[0] == word;
+                             }));
+}
+
+bool is_rounded_code(std::string_view text) {
+    constexpr std::size_t kSpreadsheetDigits = 15;
+    const std::string code = upper_cell(text);
+    const std::size_t sign = code.find_first_not_of(kCellDigits);
+    if (sign == std::string::npos) {
+        return code.size() > kSpreadsheetDigits &&
+               code.find_first_not_of('0', kSpreadsheetDigits) == std::string::npos;
+    }
+    // 5E17 may be a code in hexadecimal, so a decimal sign or a plus is needed.
+    std::string signs = code;
+    std::erase_if(signs, [](char c) { return c >= '0' && c <= '9'; });
+    std::ranges::replace(signs, ',', '.');
+    return sign == 1 && code.back() != signs.back() &&
+           (signs == ".E+" || signs == "E+" || (signs == ".E" && code[2] != 'E'));
+}
+
+const char* rounded_code_advice(const Language& language) {
+    return language.say(
+        "looks rounded by a spreadsheet, and cannot be changed later; format the column as text "
+        "and enter it again",
+        "疑似被表格软件舍入，登记后无法更改；请将此列设为文本格式后重新填写");
 }
 
 }  // namespace sanquan::imports

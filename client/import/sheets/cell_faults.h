@@ -26,4 +26,11 @@ Status check_cell(const SheetRow& row, std::size_t column, const Language& langu
 // Marks the cells of a column of amounts that are merged over several rows, or that show another number than they hold.
 void mark_doubtful_amounts(std::span<SheetRow> rows, std::size_t column);
 
+// Whether the text only says that there is no value, as 暂无, N/A and a dash do.
+bool is_placeholder(std::string_view text);
+
+// Whether a code looks as if a spreadsheet had taken it for a number: 5.30102E+17, or only zeros after fifteen digits.
+bool is_rounded_code(std::string_view text);
+const char* rounded_code_advice(const Language& language);
+
 }  // namespace sanquan::imports

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 
@@ -37,5 +38,8 @@ enum class DateOrder : std::uint8_t { kUnknown, kDayFirst, kMonthFirst };
 // A time of day may follow and is ignored. kBadRequest.
 Result<std::string> read_cell_date(std::string_view text, DateOrder order,
                                    const Language& language);
+
+// The time in a date's cell, from 14:30, 2:30:05 PM, 下午2:30 or 20261201143005.
+std::optional<int> read_second_of_day(std::string_view text);
 
 }  // namespace sanquan::imports

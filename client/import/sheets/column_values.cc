@@ -55,6 +55,9 @@ bool is_spelling_of(std::string_view kind, std::string value) {
     static const ValueWords kPeriods = value_words("periods");
     static const ValueWords kFormats = value_words("media_types");
     if (kind == "format") {  // the first of a list such as ['xlsx', 'csv']
+        if (value == "web page") {
+            return true;
+        }
         value.erase(0, value.find_first_not_of("[\"'"));
         value.erase(std::min({value.find_first_of(",;/| \"']"), value.find("、"), value.size()}));
         return kFormats.contains(value);

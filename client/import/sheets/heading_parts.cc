@@ -108,12 +108,16 @@ std::string simplified_cell(std::string_view text) {
     return simple;
 }
 
+std::string heading_words(std::string_view heading) {
+    return simplified_cell(with_words_apart(heading));
+}
+
 HeadingParts parts_of(std::string_view heading) {
     if (heading.size() > kHeadingBytesMax) {
         return {{}, false, true, true};
     }
     HeadingParts found;
-    const std::string text = simplified_cell(with_words_apart(heading));
+    const std::string text = heading_words(heading);
     for (std::string_view rest = text; !rest.empty();) {
         const std::string_view word = first_heading_word(rest);
         rest.remove_prefix(word.size());

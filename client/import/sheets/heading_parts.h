@@ -11,6 +11,9 @@ namespace sanquan::imports {
 // As plain_cell, with ASCII letters in lower case and the characters of traditional.tsv simplified.
 std::string simplified_cell(std::string_view text);
 
+// As simplified_cell, with the words of "updateTime" apart.
+std::string heading_words(std::string_view heading);
+
 struct HeadingParts {
     std::set<std::string_view> parts;  // without fillers
     bool names_data = false;           // as "dataset" and 资源 do

@@ -69,6 +69,12 @@ bool is_remark_heading(std::string_view heading) {
            is_one_of(heading, "注|说明|情况说明|交易说明");
 }
 
+bool names_unit_price(std::string_view heading) {
+    return mentions(
+        heading,
+        "单价|单位价格|unit price|unit_price|unit-price|unitprice|unit cost|price per|price each");
+}
+
 bool says_nothing(std::string_view text) {
     return text.find_first_not_of("0.,-/ ") == std::string_view::npos ||
            is_one_of(text, "no|n|false|none|null|n/a|na|否|无|不是|没有|—|——|×");

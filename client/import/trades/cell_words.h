@@ -21,6 +21,9 @@ bool has_letters(std::string_view text);
 // Whether the heading is that of free remarks on a row.
 bool is_remark_heading(std::string_view heading);
 
+// Whether the heading is that of the price of one unit.
+bool names_unit_price(std::string_view heading);
+
 // Whether the text is empty, or says no, none or zero.
 bool says_nothing(std::string_view text);
 

@@ -6,7 +6,9 @@
 
 #include "client/import/sheets/column_report.h"
 #include "client/import/sheets/heading_parts.h"
+#include "client/import/trades/booking_order.h"
 #include "client/import/trades/cell_words.h"
+#include "client/import/trades/joined_units.h"
 #include "client/import/trades/trade_table.h"
 #include "client/import/trades/trade_warnings.h"
 
@@ -27,8 +29,6 @@ constexpr std::string_view kSellerWords =
     "provider|owner|payee|sold by";
 constexpr std::string_view kQuantityWords =
     "数量|份数|件数|次数|条数|调用量|quantity|qty|units|calls|copies";
-constexpr std::string_view kUnitPriceWords =
-    "单价|单位价格|unit price|unit_price|unitprice|unit cost|price per|price each";
 constexpr std::string_view kAmountWords = "金额|总价|总额|合计|小计|成交额|价款|amount|total|sum";
 
 // Remembers the verdict on each value, since most columns have few.
@@ -142,7 +142,7 @@ void warn_of_quantities(TradeReview& review) {
         return mentions(simplified_cell(heading), kQuantityWords);
     };
     const auto is_per_unit = [](const std::string& heading) {
-        return mentions(simplified_cell(heading), kUnitPriceWords);
+        return names_unit_price(simplified_cell(heading));
     };
     const auto is_amount = [](const std::string& heading) {
         return mentions(simplified_cell(heading), kAmountWords);
@@ -176,11 +176,25 @@ void warn_of_quantities(TradeReview& review) {
     });
 }
 
+void warn_of_heading(TradeReview& review) {
+    const std::string heading = review.heading(review.table.columns.at("price"));
+    const std::string word = joined_unit(heading).strange;
+    review.warn(
+        "heading_word", [&](std::size_t) { return !word.empty(); },
+        [&](std::size_t i) {
+            return review.session.say(
+                "\"{0}\" in the heading {1} is not understood, and the prices are booked in {2}; "
+                "if it names a unit or currency, convert them first",
+                "无法识别列名 {1} 中的“{0}”，价格将按 {2} 入账；如它表示单位或币种，请先换算", word,
+                heading, review.trades[i].price.currency);
+        });
+}
+
 void warn_of_resales(TradeReview& review) {
     // The row in which a party sold an asset that it has not bought back since.
     std::map<std::pair<std::string, std::string>, std::size_t> sold_in;
     std::vector<std::size_t> earlier(review.trades.size());
-    for (std::size_t i = 0; i < review.trades.size(); ++i) {
+    for (const std::size_t i : in_booking_order(review.trades)) {
         if (const TradeRow& trade = review.trades[i]; trade.is_sale() && trade.unfinished.empty()) {
             const auto [sale, is_first] =
                 sold_in.try_emplace({trade.asset, trade.seller}, trade.number);
@@ -218,6 +232,7 @@ void warn_of_contradictions(TradeReview& review) {
             warn_of_seller(review, column);
         }
     }
+    warn_of_heading(review);
     warn_of_quantities(review);
     warn_of_resales(review);
 }

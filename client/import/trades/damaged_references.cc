@@ -8,6 +8,7 @@
 #include <optional>
 #include <string_view>
 
+#include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/import/sheets/heading_parts.h"
 #include "client/import/trades/cell_words.h"
@@ -173,9 +174,8 @@ ReferenceForms reference_forms(const std::string& reference) {
 }
 
 bool looks_damaged(const std::string& reference) {
-    if (reference.find_first_not_of(kCellDigits) == std::string::npos) {
-        return reference.size() > kDigitsKept &&
-               reference.find_first_not_of('0', kDigitsKept) == std::string::npos;
+    if (is_rounded_code(reference)) {
+        return true;
     }
     if (reference.size() > limits::kReferenceBytesMax) {
         return false;

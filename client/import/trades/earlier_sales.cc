@@ -138,9 +138,10 @@ void adopt_earlier_references(const Session& session, const std::vector<TradeRow
             continue;
         }
         if (trades[i].status == TradeStatus::kInvalid) {
-            trades[i].reason +=
+            const std::string booking =
                 session.say("; an earlier import booked this row under the reference {0}",
                             "；此前的导入已将本行入账，业务编号为 {0}", earlier[i].reference);
+            trades[i].reason += trades[i].reason.ends_with(booking) ? "" : booking;
         } else {
             trades[i].reference = earlier[i].reference;
             trades[i].mark(TradeStatus::kAlreadyDone, earlier[i].reason);

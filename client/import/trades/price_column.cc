@@ -10,10 +10,13 @@
 #include <utility>
 #include <vector>
 
+#include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/import/sheets/heading_parts.h"
+#include "client/import/sheets/total_cell.h"
 #include "client/import/trades/cell_words.h"
 #include "client/import/trades/earlier_units.h"
+#include "client/import/trades/joined_units.h"
 #include "client/import/trades/trade_table.h"
 
 namespace sanquan::imports {
@@ -54,7 +57,8 @@ std::string heading_unit(std::string heading, const PriceRules& rules) {
     std::erase_if(heading, [](char c) {
         return std::string_view("()[]/*").find(c) != std::string_view::npos;
     });
-    return heading.erase(0, heading.find(':') + 1);
+    heading.erase(0, heading.find(':') + 1);
+    return heading.erase(0, heading.starts_with("IN ") ? 3 : 0);
 }
 
 PriceUnit price_unit_of(const std::string& words) {
@@ -122,6 +126,10 @@ std::string note_text(const SheetRow& row, const std::vector<std::size_t>& left_
 }
 
 bool is_note_row(const SheetTable& table, const SheetRow& row) {
+    if (table.columns.contains("file")) {  // a table of offers
+        const std::string file = simplified_cell(table.cell(row, "file").text);
+        return file.empty() || begins_note(file) || labels_total(file);
+    }
     const std::string& asset = table.cell(row, "asset").text;
     return asset != table.cell(table.header, "asset").text &&
            (asset.empty() || table.cell(row, "buyer").text.empty());
@@ -163,6 +171,7 @@ Result<Amount> minor_units_of(const CellNumber& number, int places, const Langua
 
 bool is_unit_row(const SheetTable& table, const SheetRow& row) {
     return &row == table.rows.data() && table.cell(row, "asset").text.empty() &&
+           table.cell(row, "file").text.empty() &&
            split_price(table.cell(row, "price")).first.empty();
 }
 
@@ -222,6 +231,12 @@ void PriceColumn::read_heading_and_titles() {
             is_unit_clear_ &=
                 mention.unit.power.value_or(0) <= kPricePowerMax && heading_.add(mention.unit);
         }
+    }
+    if (!rules_.drops_joined_units) {
+        const JoinedUnit joined = joined_unit(table_.cell(table_.header, "price").text);
+        is_unit_clear_ &= joined.is_clear && heading_.add(joined.unit);
+        unit_words_ +=
+            is_unit_clear_ || upper_cell(joined.words) == unit_words_ ? "" : " " + joined.words;
     }
     unit_ = heading_;
     for (const SheetRow& title : table_.titles) {
@@ -308,6 +323,29 @@ Status PriceColumn::check_notes(const SheetRow& row, const PriceUnit& used, Pric
     return {};
 }
 
+Result<CellNumber> PriceColumn::read_number(const std::string& digits, char sign) const {
+    auto number = read_cell_number(digits, sign, language_);
+    if (!number && !rules_.has_options &&
+        (read_cell_number(digits, '.', {}) || read_cell_number(digits, ',', {}))) {
+        return fail(
+            Code::kBadAmount,
+            language_.say(
+                "the decimal sign is unclear; write every price like 1200.00 or 1200.00:CNY",
+                "小数点写法有歧义；请将价格统一写作 1200.00 或 1200.00:CNY 的形式"));
+    }
+    return number;
+}
+
+const char* PriceColumn::currency_advice() const {
+    return rules_.has_options
+               ? language_.say("the currency is unclear; name one in the row, or give --currency",
+                               "币种不明确；请在该行写明一种币种，或指定 --currency")
+               : language_.say(
+                     "the currency is unclear; name one by its code, such as USD, in the cell, in "
+                     "the heading or in a column currency",
+                     "币种不明确；请在单元格、表头或“币种”列中写明一种币种，如 CNY");
+}
+
 Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
     const SheetCell& cell = table_.cell(row, "price");
     const auto [digits, words] = split_price(cell);
@@ -318,7 +356,7 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
             sign = '.';
         }
     }
-    SANQUAN_TRY_ASSIGN(const auto number, read_cell_number(digits, sign, language_));
+    SANQUAN_TRY_ASSIGN(const auto number, read_number(digits, sign));
     if (words.find_first_of("-(") != std::string::npos) {
         return fail(Code::kBadAmount, language_.say("a price cannot be negative or in brackets",
                                                     "价格不能为负数或带括号"));
@@ -330,7 +368,8 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
                           "price, like 1,250.50",
                           "数字前后只能写单位或币种；请填写确切的价格，如 1,250.50"));
     }
-    const std::string named = unit_text(table_.cell(row, "currency").text);
+    const std::string& stated = table_.cell(row, "currency").text;
+    const std::string named = is_placeholder(stated) ? "" : unit_text(stated);
     std::string all_words = words + " " + named;
     PriceUnit own;
     bool is_clear = is_unit_clear_ && own.add(words) && own.add(named);
@@ -356,10 +395,7 @@ Result<RowPrice> PriceColumn::read(const SheetRow& row) const {
     const bool is_left_out =
         table_.columns.contains("currency") && unit.currencies.empty() && rules_.currency.empty();
     if (currency.empty() || is_left_out) {
-        return fail(
-            Code::kBadAmount,
-            language_.say("the currency is unclear; name one in the row, or give --currency",
-                          "币种不明确；请在该行写明一种币种，或指定 --currency"));
+        return fail(Code::kBadAmount, currency_advice());
     }
     own.add(heading_);
     SANQUAN_TRY(check_notes(row, {{currency}, unit.power}, std::move(own)));
@@ -374,7 +410,8 @@ double PriceColumn::scale_of(std::size_t column) const {
     const auto own_power = [&](std::size_t of) {
         std::string heading = unit_text(table_.header.cells[of].text);
         heading = heading.substr(0, heading.find('/', heading.find('(')));  // 单价(元/万条)
-        return price_unit_of(heading_unit(heading, rules_)).power;
+        const auto power = price_unit_of(heading_unit(heading, rules_)).power;
+        return power ? power : joined_unit(table_.header.cells[of].text).unit.power;
     };
     const std::size_t price = table_.columns.at("price");
     const int shared = column == price || !own_power(price) ? unit_.power.value_or(0) : 0;

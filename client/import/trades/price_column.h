@@ -8,6 +8,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/import/sheets/cell_values.h"
 #include "client/import/sheets/columns.h"
 #include "client/import/trades/unit_words.h"
 #include "client/support/language.h"
@@ -24,7 +25,9 @@ struct PriceRules {
     std::string currency;   // for rows that name none; empty means CNY
     char decimal_sign = 0;  // 0: the one that most prices of the table use
     std::function<Result<unsigned>(const std::string& currency)> exponent_of;
-    bool reads_as_before = false;  // see earlier_units.h
+    bool reads_as_before = false;     // see earlier_units.h
+    bool drops_joined_units = false;  // as releases up to 0985a185 did; see joined_units.h
+    bool has_options = true;          // a refusal may advise --currency and --decimal
 };
 
 // Whether the row is a second line of the header, which may hold the unit.
@@ -54,6 +57,8 @@ class PriceColumn {
   private:
     void read_heading_and_titles();
     void read_notes();
+    [[nodiscard]] Result<CellNumber> read_number(const std::string& digits, char sign) const;
+    [[nodiscard]] const char* currency_advice() const;
     // `own` is what the row and the heading state, and `used` has exactly one currency.
     [[nodiscard]] Status check_notes(const SheetRow& row, const PriceUnit& used,
                                      PriceUnit own) const;

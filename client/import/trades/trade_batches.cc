@@ -5,6 +5,7 @@
 #include <map>
 #include <set>
 
+#include "client/import/trades/booking_order.h"
 #include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -25,18 +26,19 @@ wire::Operation sale_operation(const TradeRow& trade) {
     return operation;
 }
 
-// Hands the chosen rows to `deliver` batch by batch, and stops at its first failure.
+// Hands the chosen rows to `deliver` batch by batch, each in its turn, and stops at its first failure.
 template <typename Chosen, typename Deliver>
 Status deliver_rows(std::vector<TradeRow>& trades, Progress& progress, const Chosen& chosen,
                     const Deliver& deliver) {
+    std::size_t passed = 0;
     Batcher<TradeRow*> batcher(
         limits::kOperationsPerTransactionMax, [&](const TradeBatches::Batch& batch) {
-            progress.update(
-                fmt::format("{0} / {1}", batch.items.front()->number, trades.back().number));
+            progress.update(fmt::format("{0} / {1}", passed - batch.items.size(), trades.size()));
             return deliver(batch);
         });
-    for (TradeRow& trade : trades) {
-        if (chosen(trade)) {
+    for (const std::size_t i : in_booking_order(trades)) {
+        ++passed;
+        if (TradeRow& trade = trades[i]; chosen(trade)) {
             SANQUAN_TRY(batcher.add(sale_operation(trade), &trade));
         }
     }
@@ -187,24 +189,27 @@ Status TradeBatches::find_booked(std::vector<TradeRow>& trades) {
 }
 
 Status TradeBatches::hold_overtaken(std::vector<TradeRow>& trades) {
-    std::map<std::string, std::size_t> last_booked;  // the row, by asset
-    for (const TradeRow& trade : trades) {
-        if (trade.status == TradeStatus::kAlreadyDone) {
-            last_booked[trade.asset] = trade.number;
+    const auto order = in_booking_order(trades);
+    std::map<std::string, const TradeRow*> last_booked;  // by asset
+    for (const std::size_t i : order) {
+        if (const TradeRow& trade = trades[i]; trade.status == TradeStatus::kAlreadyDone) {
+            last_booked[trade.asset] = &trade;
         }
     }
     bool held_any = false;
-    for (TradeRow& trade : trades) {
-        const std::size_t booked = last_booked[trade.asset];
-        if (booked > trade.number && trade.is_to_send()) {
+    for (const std::size_t i : order) {
+        TradeRow& trade = trades[i];
+        const TradeRow* booked = last_booked[trade.asset];
+        const bool is_overtaken = booked != nullptr && booked->turn > trade.turn;
+        if (is_overtaken && trade.is_to_send()) {
             trade.mark(TradeStatus::kHeld,
                        session_.say("a later sale of this asset is already booked (row {0}); to "
                                     "send this one anyway, give --out-of-order",
                                     "该资产排在其后的交易（第 {0} 行）已入账；"
                                     "如仍要发送本行，请加 --out-of-order",
-                                    booked));
+                                    booked->number));
             held_any = true;
-        } else if (booked < trade.number && held_any &&
+        } else if (!is_overtaken && held_any &&
                    (trade.is_to_send() || trade.status == TradeStatus::kRefused)) {
             trade.mark(TradeStatus::kNotSent);
         }

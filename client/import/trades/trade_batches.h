@@ -29,7 +29,7 @@ class TradeBatches {
     Status check(std::vector<TradeRow>& trades);
     // Marks the kNotSent rows whose reference already sold their asset, and leaves the others as they are.
     Status find_booked(std::vector<TradeRow>& trades);
-    // Holds back rows that stand above an already booked sale of their asset, and checks the rest without them.
+    // Holds back rows whose turn is before an already booked sale of their asset, and checks the rest without them.
     Status hold_overtaken(std::vector<TradeRow>& trades);
     // Stops at the first batch without a receipt, since a later one could overtake it.
     Status send(std::vector<TradeRow>& trades);

@@ -7,6 +7,7 @@
 #include "client/import/trades/earlier_results.h"
 #include "client/import/trades/earlier_sales.h"
 #include "client/import/trades/held_rows.h"
+#include "client/import/trades/joined_units.h"
 #include "client/import/trades/party_names.h"
 #include "client/import/trades/rival_prices.h"
 #include "client/import/trades/trade_batches.h"
@@ -22,6 +23,10 @@ Result<std::vector<Sheet>> load_sheets(const std::filesystem::path& file,
                                        const std::string& encoding, const Language& language) {
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, kSheetFileBytesMax));
     return read_sheets(bytes, encoding, language);
+}
+
+bool may_be_booked(const TradeRow& trade) {
+    return trade.is_unchecked() || trade.status == TradeStatus::kInvalid;
 }
 
 }  // namespace
@@ -97,27 +102,35 @@ Status TradeImport::read_rows(PartyNames& parties) {
     settle_trade_columns(table_, rules_, session_);
     SANQUAN_TRY(check_rival_prices(table_, rules_, session_));
     SANQUAN_TRY_ASSIGN(trades_, read_trades(table_, rules_, session_));
+    order_ = settle_booking_order(table_, trades_);
     filter_advice_ = find_unfinished(table_, rules_.filter, trades_);
     return {};
 }
 
 // The ledger is asked, and not only its journal, because a node may lack the journal of that time.
 Status TradeImport::recognise_earlier_readings() {
-    const auto is_open = [](const TradeRow& trade) {
-        return trade.is_unchecked() || trade.status == TradeStatus::kInvalid;
-    };
     if ((booked_.is_complete && booked_.by_reference.empty()) ||
-        std::ranges::none_of(trades_, is_open)) {
+        std::ranges::none_of(trades_, may_be_booked)) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(auto earlier, read_trades_as_before(table_, rules_, session_));
+    SANQUAN_TRY(recognise_reading(std::move(earlier)));
+    if (joined_unit(table_.cell(table_.header, "price").text).words.empty() &&
+        std::ranges::count(trades_, TradeStatus::kInvalid, &TradeRow::status) == 0) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(auto literal, read_trades_literally(table_, rules_, session_));
+    return recognise_reading(std::move(literal));
+}
+
+Status TradeImport::recognise_reading(std::vector<TradeRow> earlier) {
     std::set<std::string> references;
     for (const TradeRow& trade : trades_) {
         references.insert(trade.reference);
     }
     for (std::size_t i = 0; i < earlier.size(); ++i) {
         const std::string& reference = earlier[i].reference;
-        if (!is_open(trades_[i]) || references.contains(reference) ||
+        if (!may_be_booked(trades_[i]) || references.contains(reference) ||
             (booked_.is_complete && !booked_.by_reference.contains(reference))) {
             earlier[i].mark(TradeStatus::kSkipped);
         }
@@ -161,6 +174,9 @@ Status TradeImport::hold_doubtful(const TradeConsent& consent) {
 
 void TradeImport::review() {
     TradeReview review{session_, table_, rules_, trades_, {}};
+    if (order_ != BookingOrder::kAsListed) {
+        review.warnings.push_back({"order", booking_order_sentence(order_, session_), {}});
+    }
     warn_of_lost_bookings(review, reported_);
     if (!booked_.is_complete) {
         review.warnings.push_back(

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/import/trades/booked_sales.h"
+#include "client/import/trades/booking_order.h"
 #include "client/import/trades/held_rows.h"
 #include "client/import/trades/party_names.h"
 #include "client/import/trades/trade_batches.h"
@@ -63,6 +64,7 @@ class TradeImport {
     Status load_table();
     Status read_rows(PartyNames& parties);
     Status recognise_earlier_readings();
+    Status recognise_reading(std::vector<TradeRow> earlier);
     [[nodiscard]] bool allows(TradeDoubt doubt) const;
     Status hold_doubtful(const TradeConsent& consent);
     void review();
@@ -77,6 +79,7 @@ class TradeImport {
     TradeRules rules_;
     std::vector<TradeRow> trades_;
     std::set<std::string> reported_;  // the references that result files call booked
+    BookingOrder order_ = BookingOrder::kAsListed;
     std::string filter_advice_;
     BookedSales booked_;
     std::vector<TradeWarning> warnings_;

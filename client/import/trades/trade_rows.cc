@@ -23,7 +23,7 @@ bool has_asset_code(const SheetTable& table, const SheetRow& row) {
         .has_value();
 }
 
-enum class TradeReading : std::uint8_t { kCurrent, kAsBefore };
+enum class TradeReading : std::uint8_t { kCurrent, kLiteral, kAsBefore };
 
 class TradeReader {
   public:
@@ -31,11 +31,12 @@ class TradeReader {
                 const Language& language)
         : table_(table),
           rules_(rules),
+          reading_(reading),
           language_(language),
           prices_(table, rules.prices, language) {
         const auto& columns = table.columns.contains("date") ? table.columns : table.candidates;
         if (const auto column = columns.find("date");
-            reading == TradeReading::kCurrent && column != columns.end()) {
+            reading != TradeReading::kAsBefore && column != columns.end()) {
             dates_.emplace(table.rows, column->second, rules.date_order, language);
         }
     }
@@ -127,7 +128,10 @@ class TradeReader {
         SANQUAN_TRY(check_cell(row, table_.columns.at(field), language_));
         const auto heading = [&] { return plain_cell(table_.cell(table_.header, field).text); };
         const std::string cell = plain_cell(table_.cell(row, field).text);
-        if (cell.empty()) {
+        // A party may have any name.
+        const bool may_be_placeholder =
+            reading_ == TradeReading::kCurrent && field != "seller" && field != "buyer";
+        if (cell.empty() || (may_be_placeholder && is_placeholder(cell))) {
             return fail(Code::kMissingField, language_.say("{0} is empty", "{0}为空", heading()));
         }
         auto parsed = parse(cell);
@@ -171,6 +175,7 @@ class TradeReader {
 
     const SheetTable& table_;
     const TradeRules& rules_;
+    TradeReading reading_;
     Language language_;
     PriceColumn prices_;
     std::optional<DateColumn> dates_;
@@ -251,7 +256,16 @@ Result<std::vector<TradeRow>> read_trades_as_before(const SheetTable& table,
     }
     TradeRules earlier_rules = rules;
     earlier_rules.prices.reads_as_before = true;
+    earlier_rules.prices.drops_joined_units = true;
     return TradeReader(earlier, earlier_rules, TradeReading::kAsBefore, language).read_all();
+}
+
+Result<std::vector<TradeRow>> read_trades_literally(const SheetTable& table,
+                                                    const TradeRules& rules,
+                                                    const Language& language) {
+    TradeRules literal_rules = rules;
+    literal_rules.prices.drops_joined_units = true;
+    return TradeReader(table, literal_rules, TradeReading::kLiteral, language).read_all();
 }
 
 }  // namespace sanquan::imports

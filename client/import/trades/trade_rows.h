@@ -45,6 +45,7 @@ struct TradeRow {
     std::string reference;    // empty if the row is not a readable sale
     std::string unused_date;  // from a column that is only a candidate
     std::string unfinished;   // "HEADING=VALUE" if the row says that it is not a completed sale
+    std::size_t turn = 0;     // see booking_order.h
 
     TradeStatus status = TradeStatus::kNotSent;
     TradeDoubt doubt = TradeDoubt::kNone;
@@ -101,6 +102,11 @@ Result<std::vector<TradeRow>> read_trades(const SheetTable& table, const TradeRu
 
 // The same rows as releases up to dc14a9b read them, which guessed no heading. Their references may be booked.
 Result<std::vector<TradeRow>> read_trades_as_before(const SheetTable& table,
+                                                    const TradeRules& rules,
+                                                    const Language& language);
+
+// The same rows as 0985a185 read them, which dropped a unit that is joined to a heading and took 暂无 for a reference.
+Result<std::vector<TradeRow>> read_trades_literally(const SheetTable& table,
                                                     const TradeRules& rules,
                                                     const Language& language);
 

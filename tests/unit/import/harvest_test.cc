@@ -305,13 +305,91 @@ TEST_CASE("an inventory keeps its namesakes, formats and dates", "[harvest]") {
     CHECK(rows.at(4).left_out == "unreadable cell");
 }
 
+TEST_CASE("rows that repeat a dataset become its distributions", "[harvest]") {
+    const auto files_in = [](const std::string& text, const HarvestOptions& options = {}) {
+        std::string counts;
+        for (const HarvestedDataset& record : harvested(text, options).records) {
+            counts +=
+                record.left_out.empty() ? std::to_string(record.details.distributions_size()) : "-";
+        }
+        return counts;
+    };
+    const auto table = [](const char* heading, const char* first, const char* second) {
+        return fmt::format(
+            "title,publisher,download,{}\nTides,Port,https://p.example/t.csv,{}\n"
+            "Dues,Port,https://p.example/d.csv,d\nTides,Port,https://p.example/t.xml,{}\n",
+            heading, first, second);
+    };
+    CHECK(files_in(table("id", "7", "7")) == "21");
+    CHECK(files_in(table("id", "7", "8")) == "111");
+    CHECK(files_in(table("page", "https://p.example/t", "https://p.example/t")) == "21");
+    CHECK(files_in(table("description", "North", "South")) == "111");
+    CHECK(files_in(table("access", "public", "private")) == "111");
+    CHECK(files_in(table("format", "CSV", "XML")) == "21");
+    CHECK(
+        files_in(
+            R"([{"name":"Tides","owner":"Port","format":"csv"},{"name":"Tides","owner":"Port","format":"xml"}])") ==
+        "2");
+    HarvestOptions imported;
+    imported.is_registered = [](const std::string&) { return true; };
+    CHECK(files_in(table("format", "CSV", "XML"), imported) == "111");
+    CHECK(files_in(table("id", "7", "7"), imported) == "21");
+}
+
+TEST_CASE("a placeholder is empty, but opens nothing", "[harvest]") {
+    HarvestOptions options;
+    options.access = "public";
+    const auto rows = harvested(
+                          "名称,提供单位,上级单位,主题,关键词,格式,开放属性\n潮汐,港务局,无,暂无,N/"
+                          "A,——,待定\n泊位,暂无\n",
+                          options)
+                          .records;
+    CHECK(rows.at(0).details.themes().empty());
+    CHECK(rows.at(0).details.distributions().empty());
+    CHECK(rows.at(0).dataset.keywords().empty());
+    CHECK(rows.at(0).publisher_path.size() == 1);
+    CHECK(rows.at(0).dataset.access() == wire::NON_PUBLIC);
+    CHECK(rows.at(1).left_out == "no publisher");
+}
+
+TEST_CASE("a format is found among the words around it", "[harvest]") {
+    for (const auto& [cell, expected] :
+         SpellingRows{{"电子文件-pdf", "application/pdf;"},
+                      {"Text (.csv)", "text/csv;"},
+                      {"text/csv", "text/csv;"},
+                      {"CSV file", "text/csv;"},
+                      {".csv, .xml, and .pdf", "text/csv;application/xml;application/pdf;"},
+                      {"CSV和PDF格式", "text/csv;application/pdf;"},
+                      {"zipped CSV", ";"}}) {
+        const auto read = harvested("title,publisher,format\nTides,Port,\"" + cell + "\"\n");
+        std::string types;
+        for (const auto& file : read.records.at(0).details.distributions()) {
+            types += file.media_type() + ";";
+        }
+        CHECK(types == expected);
+    }
+}
+
+TEST_CASE("a rounded identifier is noted", "[harvest]") {
+    const auto is_rounded = [](const std::string& code) {
+        return is_noted(harvested("id;title;publisher\n" + code + ";Tides;Port\n").records.at(0),
+                        "looks rounded");
+    };
+    for (const char* code : {"4.40305E+17", "4,4e+17", "4.4E17", "4E+17", "440305202600001000"}) {
+        CHECK(is_rounded(code));
+    }
+    for (const char* code : {"440305202600001007", "440305000000", "4E17", "4.E1", "4.10"}) {
+        CHECK_FALSE(is_rounded(code));
+    }
+}
+
 TEST_CASE("a refused catalogue is told what it looks like", "[harvest]") {
     for (
         const auto& [text, words] : SpellingRows{
             {"", "empty"},
             {"<html>", "web page"},
             {"a,b\n1,2", "--columns title="},
-            {"<html><table><tr><td>", ".xlsx"},
+            {"<html><table><tr><td>", "cut off"},
             {"{\"dataset\":[\n{", "-:2: the JSON is cut off"},
             {"@prefix : <urn:> .\n:a x:b :c .", "-:2: damaged Turtle"},
             {"@prefix : <urn:> . :a :b " + std::string(99, '('), "64 levels"},
