@@ -3,16 +3,16 @@
 #include <algorithm>
 #include <iostream>
 
+#include "client/cli/sell/sale_questions.h"
 #include "client/cli/shell/command.h"
-#include "client/import/sheets/cell_faults.h"
-#include "client/import/sheets/cell_values.h"
-#include "client/import/sheets/columns.h"
-#include "client/import/trades/price_column.h"
+#include "client/import/offers/offer_columns.h"
+#include "client/import/offers/offer_table.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/packed_folder.h"
 #include "client/trade/sell/sale_note.h"
+#include "client/trade/sell/series_sale.h"
 
 namespace sanquan::cli {
 namespace {
@@ -94,6 +94,25 @@ Result<trade::Sale> sale_of_folder(const Context& context, const trade::SellingP
     return sale;
 }
 
+Status refuse_namesake(const Context& context, const trade::Sale& sale,
+                       const std::string& identifier) {
+    const std::string place = sale.table_row.empty() ? "" : sale.table_row + ": ";
+    if (sale.choices.contains("updates")) {
+        return fail(
+            Code::kBadRequest,
+            place + context.say("two files belong to the series '{0}'; keep the first edition, and "
+                                "add the others later with `sanquan publish`",
+                                "两个文件同属系列 '{0}'；请只保留第一个版次，其余文件稍后用 "
+                                "`sanquan publish` 发布",
+                                identifier));
+    }
+    return fail(
+        Code::kBadRequest,
+        place + context.say("two files are called '{0}'; give each an identifier of its own",
+                            "两个文件都名为 '{0}'；请分别指定不同的标识（identifier）",
+                            identifier));
+}
+
 Status check_sales(const Context& context, const std::vector<trade::Sale>& sales) {
     if (sales.empty() || sales.size() > kSalesMax) {
         return fail(Code::kBadRequest,
@@ -106,116 +125,17 @@ Status check_sales(const Context& context, const std::vector<trade::Sale>& sales
                         context.say("--{0} goes with one file", "--{0} 只能用于单个文件", option));
         }
     }
-    if (sales.size() > 1 && sales.front().choices.contains("updates")) {
-        return fail(Code::kBadRequest,
-                    context.say("--updates goes with one file, the first edition; add the others "
-                                "later with `sanquan publish`",
-                                "--updates 只能用于单个文件，即第一个版次；其余文件请稍后用 "
-                                "`sanquan publish` 发布"));
-    }
     std::set<std::string> seen;
     for (const trade::Sale& sale : sales) {
         std::string identifier = sale.choice("asset") + sale.choice("identifier");
         if (identifier.empty()) {
-            identifier = (sale.packed_from.empty() ? fs::path(sale.name) : sale.file.path)
-                             .filename()
-                             .string();
+            identifier = trade::usual_identifier(sale);
         }
         if (!seen.insert(identifier).second) {
-            return fail(
-                Code::kBadRequest,
-                context.say("two files are called '{0}'; give each an identifier of its own",
-                            "两个文件都名为 '{0}'；请分别指定不同的标识（identifier）",
-                            identifier));
+            return refuse_namesake(context, sale, identifier);
         }
     }
     return {};
-}
-
-std::vector<imports::SheetField> sale_fields() {
-    return {{"file", true, {"file", "path", "file name", "文件", "文件名", "路径"}},
-            {"title", false, {"title", "title en", "name", "名称", "标题"}},
-            {"title-zh", false, {"title zh", "中文名称"}},
-            {"description", false, {"description", "description en", "描述", "说明", "简介"}},
-            {"description-zh", false, {"description zh", "中文描述"}},
-            {"identifier", false, {"identifier", "标识"}},
-            {"asset", false, {"asset", "资产编码"}},
-            {"sector", false, {"sector", "行业"}},
-            {"price", false, {"price", "价格", "单价"}},
-            {"currency", false, {"currency", "币种"}},
-            {"term", false, {"term", "期限", "许可期限"}},
-            {"purpose", false, {"purpose", "purposes", "用途"}},
-            {"uses", false, {"uses", "次数", "使用次数"}},
-            {"source", false, {"source", "source class", "数据类别"}},
-            {"level", false, {"level", "级别"}},
-            {"access", false, {"access", "公开范围"}}};
-}
-
-// A column such as "personal data" that is silently ignored could put a false declaration on the ledger.
-Status require_known_columns(const Context& context, const imports::SheetTable& sheet) {
-    for (std::size_t column = 0; column < sheet.header.cells.size(); ++column) {
-        const std::string heading = imports::plain_cell(sheet.header.cells[column].text);
-        const bool is_known = std::ranges::any_of(
-            sheet.columns, [&](const auto& field) { return field.second == column; });
-        if (!is_known && !heading.empty() && !heading.starts_with('#')) {
-            return fail(
-                Code::kBadRequest,
-                context.say("unknown column '{0}'; put # before its heading to ignore it; "
-                            "see `sanquan sell --help`",
-                            "未知的列 '{0}'；如需忽略，请在列名前加 #；见 `sanquan sell --help`",
-                            heading));
-        }
-    }
-    return {};
-}
-
-std::string trimmed_cell(const std::string& text) {
-    const auto first = text.find_first_not_of(" \t\r\n");
-    return first == std::string::npos
-               ? std::string()
-               : text.substr(first, text.find_last_not_of(" \t\r\n") - first + 1);
-}
-
-// Spreadsheets wrap and pad titles with characters that the ledger refuses in a name.
-std::string on_one_line(std::string text) {
-    for (const std::string_view gap : {"\r\n", "\n", "\t", "\u00A0"}) {
-        for (auto at = text.find(gap); at != std::string::npos; at = text.find(gap, at)) {
-            text.replace(at, gap.size(), " ");
-        }
-    }
-    return text;
-}
-
-Result<trade::Sale> sale_of_row(const Context& context, const fs::path& folder,
-                                const imports::SheetTable& sheet, const imports::SheetRow& row,
-                                const imports::PriceColumn& prices, trade::SaleChoices choices) {
-    if (row.cells.size() > sheet.header.cells.size()) {
-        return fail(Code::kBadEncoding,
-                    context.say("the row has more cells than the header; quote values with a comma",
-                                "该行的单元格多于表头；含逗号的值须加引号"));
-    }
-    for (const auto& [field, column] : sheet.columns) {
-        SANQUAN_TRY(imports::check_cell(row, column, context));
-        const std::string& cell = sheet.cell(row, field).text;
-        const bool is_prose = field.starts_with("title") || field.starts_with("description");
-        if (!imports::plain_cell(cell).empty() && field != "file" && field != "currency") {
-            const std::string text = is_prose ? trimmed_cell(cell) : imports::plain_cell(cell);
-            choices[field] = field.starts_with("title") ? on_one_line(text) : text;
-        }
-    }
-    const std::string price = imports::plain_cell(sheet.cell(row, "price").text);
-    if (!price.empty() && price.find(':') == std::string::npos) {
-        const auto read = prices.read(row);
-        if (!read && read.error().context.find("--decimal") != std::string::npos) {
-            return fail(read.error().code,
-                        context.say("the price '{0}' is ambiguous; write it like 1200.00:CNY",
-                                    "价格“{0}”有歧义；请写作 1200.00:CNY 的形式", price));
-        }
-        SANQUAN_TRY(read);
-        choices["price"] = read->amount.to_string() + ':' + read->currency;
-    }
-    const std::string name = trimmed_cell(sheet.cell(row, "file").text);
-    return sale_of(context, name.starts_with(kS3Scheme) ? name : (folder / name).string(), choices);
 }
 
 }  // namespace
@@ -245,6 +165,13 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
             SANQUAN_TRY_ASSIGN(sales.emplace_back(), sale_of(context, file, choices));
         }
     }
+    if (sales.size() > 1 && choices.contains("updates")) {
+        return fail(Code::kBadRequest,
+                    context.say("--updates goes with one file, the first edition; add the others "
+                                "later with `sanquan publish`",
+                                "--updates 只能用于单个文件，即第一个版次；其余文件请稍后用 "
+                                "`sanquan publish` 发布"));
+    }
     SANQUAN_TRY(check_sales(context, sales));
     if (!packs && sales.size() > 1 && (choices.contains("title") || choices.contains("title-zh"))) {
         std::cerr << context.say(
@@ -260,38 +187,38 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
 Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path& file,
                                                 const std::string& encoding,
                                                 const std::string& sheet,
-                                                const trade::SaleChoices& choices) {
-    const Language say{context.chinese};
+                                                const trade::SaleChoices& choices, bool may_ask) {
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, imports::kSheetFileBytesMax));
-    SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, say));
-    SANQUAN_TRY_ASSIGN(auto found, imports::find_table(std::move(sheets), sheet, sale_fields(), say,
-                                                       {.has_columns_option = false}));
-    SANQUAN_TRY(require_known_columns(context, found));
-    for (const std::string& field : found.guessed) {
-        std::cerr << context.say("The column '{0}' is read as {1}.\n", "已将“{0}”列视为 {1}。\n",
-                                 visible(imports::plain_cell(found.cell(found.header, field).text)),
-                                 field);
-    }
-    if (const auto price = found.columns.find("price"); price != found.columns.end()) {
-        imports::mark_doubtful_amounts(found.rows, price->second);
-    }
-    imports::PriceRules rules;
-    rules.exponent_of = [&](const std::string& code) { return context.directory().exponent(code); };
-    const imports::PriceColumn prices(found, rules, say);
+    SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, context));
+    SANQUAN_TRY_ASSIGN(const auto table,
+                       imports::find_offer_table(std::move(sheets), sheet, context));
+    const fs::path folder = file.parent_path();
+    const auto exponent_of = [&](const std::string& code) {
+        return context.directory().exponent(code);
+    };
+    const auto has_file = [&](const std::string& name) {
+        std::error_code absent;
+        return fs::is_regular_file(folder / name, absent);
+    };
+    const imports::OfferRules rules{file.string(), exponent_of, has_file};
+    SANQUAN_TRY_ASSIGN(auto offers, imports::read_offers(table, rules, context));
     std::vector<trade::Sale> sales;
-    for (const imports::SheetRow& row : found.rows) {
-        if (found.cell(row, "file").text == found.cell(found.header, "file").text) {
-            continue;  // a repeated header
-        }
-        auto sale = sale_of_row(context, file.parent_path(), found, row, prices, choices);
+    for (imports::OfferRow& row : offers.rows) {
+        row.choices.insert(choices.begin(), choices.end());
+        const bool is_object = row.file.starts_with(kS3Scheme);
+        auto sale =
+            sale_of(context, is_object ? row.file : (folder / row.file).string(), row.choices);
         if (!sale) {
-            return fail(sale.error().code,
-                        context.say("{0}, row {1}: {2}; see `sanquan sell --help`",
-                                    "{0} 第 {1} 行：{2}；见 `sanquan sell --help`", file.string(),
-                                    row.number, sale.error().context));
+            return fail(sale.error().code, row.place + ": " + sale.error().context);
         }
+        sale->table_row = std::move(row.place);
+        sale->headings = std::move(row.headings);
         sales.push_back(*std::move(sale));
     }
+    for (const std::string& remark : offers.remarks) {
+        context.warn(visible(remark));
+    }
+    SANQUAN_TRY(question_doubts(context, offers.doubts, may_ask));
     SANQUAN_TRY(check_sales(context, sales));
     return sales;
 }

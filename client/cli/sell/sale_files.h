@@ -16,9 +16,11 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
                                                 const trade::SaleChoices& choices, bool packs);
 
 // A cell overrides `choices`, and paths count from the table's folder. Any faulty row fails the whole table.
+// `may_ask` is that of question_doubts.
 Result<std::vector<trade::Sale>> sales_of_table(Context& context, const std::filesystem::path& file,
                                                 const std::string& encoding,
                                                 const std::string& sheet,
-                                                const trade::SaleChoices& choices);
+                                                const trade::SaleChoices& choices,
+                                                bool may_ask = false);
 
 }  // namespace sanquan::cli

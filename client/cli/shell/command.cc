@@ -134,7 +134,8 @@ void report(Context& context, const Error& error) {
                       ? context.say("{0}: \n  {1}\n", "{0}: {1}\n", name, meaning)
                       : context.say("{0}: {2}\n  {1}\n", "{0}: {1}\n  详情：{2}\n", name, meaning,
                                     visible_lines(error.context)));
-    const bool has_own_advice = error.context.find("; see `sanquan ") != std::string::npos;
+    const bool has_own_advice = error.context.find("; see `sanquan ") != std::string::npos ||
+                                error.context.find("；见 `sanquan ") != std::string::npos;
     if (const char* next = has_own_advice ? nullptr : advice(context, error.code)) {
         std::cerr << context.say("  next: {0}\n", "  下一步：{0}\n", next);
     }

@@ -1,0 +1,38 @@
+#include "client/cli/sell/sale_questions.h"
+
+#include "client/cli/shell/confirm.h"
+#include "client/import/offers/quantities.h"
+#include "client/support/visible.h"
+#include "ledger/display/time_text.h"
+
+namespace sanquan::cli {
+
+Status question_doubts(const Context& context, const std::vector<std::string>& doubts,
+                       bool may_ask) {
+    for (const std::string& doubt : doubts) {
+        context.warn(context.say("Warning: {0}", "注意：{0}", visible(doubt)));
+    }
+    if (doubts.empty() || !may_ask || !can_ask(context) ||
+        ask_yes(context.say("Is that what you mean?", "是否确为此意？"))) {
+        return {};
+    }
+    return fail(Code::kBadRequest,
+                context.say("nothing was signed; correct the terms, and run the command again",
+                            "未签署任何内容；请更正后重新执行"));
+}
+
+Status question_short_term(const Context& context, const trade::SaleChoices& choices,
+                           bool may_ask) {
+    const auto term = choices.find("term");
+    const auto length_ms = term == choices.end() ? 0 : parse_duration_ms(term->second).value_or(0);
+    if (length_ms == 0 || length_ms >= imports::kTermDayMs) {
+        return {};
+    }
+    return question_doubts(
+        context,
+        {context.say("--term {0} is less than a day; write months and years in days, such as 180d",
+                     "--term {0} 不足一天；月和年请折算为天，如 180d", term->second)},
+        may_ask);
+}
+
+}  // namespace sanquan::cli

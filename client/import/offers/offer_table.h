@@ -1,0 +1,36 @@
+// Turns each row of a table into the options of `sanquan sell`, as a user would type them.
+#pragma once
+
+#include <functional>
+#include <map>
+#include <string>
+#include <vector>
+
+#include "client/import/sheets/columns.h"
+
+namespace sanquan::imports {
+
+struct OfferRules {
+    std::string name;  // of the table, for messages
+    std::function<Result<unsigned>(const std::string& currency)> exponent_of;
+    std::function<bool(const std::string& name)> has_file;  // one may well be called "Total"
+};
+
+struct OfferRow {
+    std::string place;  // "offers.csv, row 3"
+    std::string file;
+    std::map<std::string, std::string> choices;   // by option; an empty cell gives none
+    std::map<std::string, std::string> headings;  // of those cells
+};
+
+struct Offers {
+    std::vector<OfferRow> rows;
+    std::vector<std::string> remarks;  // what was skipped, guessed or converted
+    std::vector<std::string> doubts;   // what a person should confirm
+};
+
+// Takes the table of find_offer_table. Any faulty cell fails it, and is named with row and heading.
+Result<Offers> read_offers(const SheetTable& table, const OfferRules& rules,
+                           const Language& language);
+
+}  // namespace sanquan::imports
