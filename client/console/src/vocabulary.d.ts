@@ -12,6 +12,7 @@ declare module 'virtual:vocabulary' {
   export const headingPatterns: Map<string, { kind: string; patterns: string[] }>;
   export const simplified: Map<string, string>;
   export const officeWords: string[];
+  export const placeholders: string[];
   export const accessQuestions: string[];
   /** Each value with its spellings. */
   export const accessLevels: Map<string, string[]>;

@@ -1,6 +1,6 @@
 // Files, and what each of their rows must become: "identifier|title|publisher|access|issued", or a pattern for the refusal.
 import { execFileSync } from 'node:child_process';
-import { workbook } from './workbooks.mjs';
+import { binaryWorkbook, workbook } from './workbooks.mjs';
 
 const HEADER = ['编号', '数据集名称', '提供单位', '开放属性', '发布日期'];
 const OPEN = '无条件开放';
@@ -155,8 +155,22 @@ export const CASES = {
     rows: ONE,
   },
   'an HTML table': {
-    file: '<html><body><table><tr><td>编号</td></tr></table></body></html>',
-    refusal: /HTML.*save it as \.xlsx/,
+    file: `<html><style>td {}</style><table><tr><th>${HEADER.join('<th>')}
+      <tr><td>007<td><b>学校</b>&amp;校区<td rowspan=2>教育局<td>${OPEN}<td>2026-03-01
+      <tr><td>008</td><td> 幼儿园 </td><td>${OPEN}</td><td>&nbsp;</td></tr></table>`,
+    rows: ['007|学校&校区|教育局|PUBLIC|2026-03-01', '008|幼儿园|教育局|PUBLIC|'],
+  },
+  'an HTML table that ends too soon': { file: '<html><table><tr><td>名称<tr><td>学', refusal: /cut off/ },
+  'an .xls workbook': {
+    file: binaryWorkbook(
+      [
+        HEADER,
+        [{ value: 7, format: '000' }, '学校', '教育局', OPEN, { value: 46082, format: 'yyyy/m/d' }],
+        ['008', '幼儿园', '', OPEN],
+      ],
+      [1, 2, 2, 2],
+    ),
+    rows: ['007|学校|教育局|PUBLIC|2026-03-01', '008|幼儿园|教育局|PUBLIC|'],
   },
 };
 

@@ -96,3 +96,24 @@ test('the console also tries the identifiers that earlier releases registered', 
     [['甲']],
   );
 });
+
+test('the console reads or refuses an .xls file with any number in it zeroed', async () => {
+  const { file } = CASES['an .xls workbook'];
+  for (let at = 8; at < file.length; at += 4)
+    await readSheets(new File([Buffer.from(file).fill(0, at, at + 4)], 'list')).catch(({ message }) =>
+      assert.match(message, /cannot be read|needs a row/),
+    );
+});
+
+test('the console names a stray NUL', () =>
+  assert.rejects(entriesIn('id,title,publisher\n1,Tides,Ports\0\n'), /Line 2 has an invisible NUL/));
+
+test('the console joins the files of a dataset, empties placeholders and notes a rounded code', async () => {
+  const [entry, ...others] = await entriesIn(
+    '编号,名称,主题,开放属性,格式\n4.40305E+17,潮汐,暂无,公开,电子文件-pdf\n4.40305E+17,潮汐,暂无,公开,".csv, and .xml"\n',
+  );
+  const { themes, distributions } = entry.operation.register_asset.details;
+  assert.deepEqual([others, themes], [[], []]);
+  assert.equal(distributions.map(({ media_type }) => media_type).join(), 'application/pdf,text/csv,application/xml');
+  assert.match(entry.notes.map(({ en }) => en).join(), /looks rounded/);
+});

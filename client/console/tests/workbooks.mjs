@@ -1,4 +1,5 @@
-// Writes small .xlsx files for the tests.
+// Writes small .xlsx and .xls files for the tests.
+import CFB from 'cfb';
 import { strToU8, zipSync } from 'fflate';
 
 const escaped = (text) => text.replace(/[&<"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
@@ -37,4 +38,38 @@ export function workbook(rows, { merges = [], settings = '', folder = 'xl', rena
   return Buffer.from(
     zipSync(Object.fromEntries(Object.entries(parts).map(([name, xml]) => [rename(name), strToU8(xml)]))),
   );
+}
+
+const words = (...values) => Buffer.from(Uint16Array.from(values).buffer);
+const wide = (text) => [words(text.length), Buffer.of(1), Buffer.from(text, 'utf16le')];
+const record = (type, ...parts) => Buffer.concat([words(type, Buffer.concat(parts).length), ...parts]);
+
+/** As Excel 97 saves it. A cell is a text or { value, format }, and a merge is [top, bottom, left, right] from 0. */
+export function binaryWorkbook(rows, merge) {
+  const [strings, formats] = [[], ['General']];
+  const cells = rows.flatMap((row, index) =>
+    row.map((cell, column) =>
+      cell.format
+        ? record(
+            0x203,
+            words(index, column, formats.push(cell.format) - 1),
+            Buffer.from(Float64Array.of(cell.value).buffer),
+          )
+        : record(0xfd, words(index, column, 0, strings.push(cell) - 1, 0)),
+    ),
+  );
+  const globals = (sheetOffset) =>
+    Buffer.concat([
+      record(0x809, words(0x600, 5)),
+      ...formats.map((format, index) => record(0x41e, words(164 + index), ...wide(format))),
+      ...formats.map((_, index) => record(0xe0, words(0, 164 + index))),
+      record(0x85, words(sheetOffset, 0, 0, 4), Buffer.from('List')),
+      record(0xfc, words(0, 0, strings.length, 0)),
+      ...strings.map((text) => record(0x3c, ...wide(text))),
+      record(0x0a),
+    ]);
+  const sheet = [record(0x809, words(0x600, 0x10)), ...cells, record(0xe5, words(1, ...merge)), record(0x0a)];
+  const container = CFB.utils.cfb_new();
+  CFB.utils.cfb_add(container, 'Workbook', Buffer.concat([globals(globals(0).length), ...sheet]));
+  return CFB.write(container, { type: 'buffer' });
 }

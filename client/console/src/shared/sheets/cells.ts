@@ -1,4 +1,5 @@
 // Rows of cells, and the marks that stand for a value that is lost. They are those of client/import/sheets/cell_faults.h.
+import { placeholders } from 'virtual:vocabulary';
 import type { Text } from '../../frame';
 
 export interface Row {
@@ -51,6 +52,13 @@ export const plainCell = (cell = '') =>
     .replace(/[\u2010-\u2013\u2212]/g, '-')
     .replace(/\s+/g, ' ')
     .trim();
+
+/** Whether the cell only says that there is no value, as 暂无, N/A and a dash do. */
+export const isPlaceholder = (cell = '') =>
+  /^[-/\\—]+$/.test(plainCell(cell)) || placeholders.includes(plainCell(cell).toLowerCase());
+
+/** Whether a code looks as if a spreadsheet had taken it for a number: 5.30102E+17, or only zeros after fifteen digits. */
+export const isRoundedCode = (code = '') => /^(\d([.,]\d+E\+?|E\+)\d+|\d{15}0+)$/i.test(code);
 
 /** The number of cells up to the last one that has a text. */
 export const widthOf = ({ cells }: Row) => cells.findLastIndex(Boolean) + 1;

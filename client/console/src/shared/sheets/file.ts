@@ -1,4 +1,4 @@
-// Reads a CSV file or an Excel workbook into cells of text. Each parser is loaded when a file needs it.
+// Reads a CSV file, an Excel workbook or an HTML table into cells of text. Each parser is loaded when a file needs it.
 import { t } from '../../frame';
 import { widthOf, type Row } from './cells';
 
@@ -34,7 +34,10 @@ function guessEncoding(bytes: Uint8Array): string {
   if ((bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0) return 'utf-16be';
   // A text that begins in Chinese has its first zero byte later, at the latest in a line break.
   const lineEnd = bytes.subarray(0, SAMPLE_BYTES).findIndex((byte, at) => byte === 10 && bytes[at ^ 1] === 0);
-  if (lineEnd >= 0) return lineEnd % 2 ? 'utf-16be' : 'utf-16le';
+  // In UTF-16 every separator has a zero byte. A stray NUL before a line break must not pass for that.
+  const count = (...wanted: number[]) => bytes.subarray(0, SAMPLE_BYTES).filter((byte) => wanted.includes(byte)).length;
+  if (lineEnd >= 0 && 2 * count(0) > count(...new TextEncoder().encode(',;\t\n')))
+    return lineEnd % 2 ? 'utf-16be' : 'utf-16le';
   const start = Math.max(
     0,
     bytes.findIndex((byte) => byte > 127),
@@ -56,15 +59,6 @@ function guessEncoding(bytes: Uint8Array): string {
   return traditional > simplified ? 'big5' : 'gb18030';
 }
 
-/** Many portals export such a table under the name .xls. */
-const markupTable = () =>
-  new Error(
-    t(
-      '该文件实为 HTML 或 XML 表格。请用 Excel 或 WPS 打开，另存为 .xlsx。',
-      'This is a table in HTML or XML, whatever the file’s name. Open it in Excel or WPS, and save it as .xlsx.',
-    ),
-  );
-
 const rowsOf = (grid: string[][]): Row[] =>
   grid.map((cells, index) => ({ number: index + 1, cells: cells.map((cell) => cell.trim()) })).filter(widthOf);
 
@@ -76,9 +70,6 @@ function blockOf(rows: Row[]): number {
 }
 
 async function readCsv(written: string): Promise<Row[]> {
-  const start = written.slice(0, SAMPLE_BYTES);
-  if (/^\s*(<|MIME-Version:)/i.test(start) && /<table|schemas-microsoft-com:office:/i.test(start)) throw markupTable();
-  if (written.includes('\0') || /^\s*(<|\{|\[\s*\{|%PDF)/.test(written)) throw unreadable();
   const { default: Papa } = await import('papaparse');
   const body = written.replace(/\r\n?/g, '\n');
   const separators = ['\t', ';', ',', '|'];
@@ -100,30 +91,67 @@ async function readCsv(written: string): Promise<Row[]> {
 }
 
 /** Every row gets the width of its sheet, since a workbook has no separators that could shift its cells. */
-async function readWorkbookSheets(bytes: Uint8Array): Promise<Sheet[]> {
-  const [{ readWorkbook }, { budget }] = await Promise.all([import('./workbook'), import('./workbook-parts')]);
+async function readGrids(read: () => Sheet[]): Promise<Sheet[]> {
+  const { budget } = await import('./workbook-parts');
   try {
     const spendCells = budget(ROWS_MAX * COLUMNS_MAX);
-    return readWorkbook(bytes).map(({ name, rows }) => {
+    return read().map(({ name, rows }) => {
       const length = rows.reduce((widest, row) => Math.max(widest, widthOf(row)), 0);
       spendCells(length * rows.length);
       const filled = (cells: string[] = []) => Array.from({ length }, (_, index) => cells[index] ?? '');
-      return { name, rows: rows.map((row) => ({ ...row, cells: filled(row.cells), earlier: filled(row.earlier) })) };
+      return {
+        name,
+        rows: rows.map((row) => ({ ...row, cells: filled(row.cells), earlier: filled(row.earlier ?? row.cells) })),
+      };
     });
   } catch (error) {
     throw error instanceof RangeError ? tooLarge() : unreadable();
   }
 }
 
+async function readWorkbookSheets(bytes: Uint8Array, isZip: boolean): Promise<Sheet[]> {
+  const read = isZip
+    ? (await import('./workbook')).readWorkbook
+    : (await import('./binary-workbook')).readBinaryWorkbook;
+  return readGrids(() => read(bytes));
+}
+
+/** Many portals export such a page under the name .xls. */
+async function readPage(name: string, page: string): Promise<Sheet[]> {
+  const lower = page.toLowerCase();
+  const lastCell = lower.lastIndexOf('<td');
+  if (lastCell < 0) throw unreadable();
+  // The parser closes whatever is open, so a download that ended inside a cell would pass.
+  if (!/<\/(table|html)/.test(lower.slice(lastCell)))
+    throw new Error(t('表格不完整，请重新导出。', 'The HTML table is cut off. Export it again.'));
+  const { readHtmlTables } = await import('./html-table');
+  return readGrids(() => [{ name, rows: readHtmlTables(page) }]);
+}
+
+async function readText(name: string, written: string): Promise<Sheet[]> {
+  if (/^\s*(MIME-Version:|\{|\[\s*\{|%PDF)/i.test(written) || written.includes('\0\0')) throw unreadable();
+  if (written.includes('\0')) {
+    const line = written.slice(0, written.indexOf('\0')).split('\n').length;
+    throw new Error(
+      t(
+        `第 ${line} 行含有不可见的空字符，请删除后重新选择文件。`,
+        `Line ${line} has an invisible NUL character. Remove it and choose the file again.`,
+      ),
+    );
+  }
+  return /^\s*</.test(written) ? readPage(name, written) : [{ name, rows: await readCsv(written) }];
+}
+
 /** Returns the sheets that have content. A workbook has no `encoding`. */
 export async function readSheets(file: File, chosen?: string): Promise<{ sheets: Sheet[]; encoding?: string }> {
   if (file.size > FILE_BYTES_MAX) throw tooLarge();
   const bytes = new Uint8Array(await file.arrayBuffer());
-  const encoding =
-    String.fromCharCode(...bytes.subarray(0, 4)) === 'PK\x03\x04' ? undefined : (chosen ?? guessEncoding(bytes));
+  const begins = (mark: string) => String.fromCharCode(...bytes.subarray(0, mark.length)) === mark;
+  const isWorkbook = ['PK\x03\x04', '\xd0\xcf\x11\xe0', '\x09\x08'].some(begins);
+  const encoding = isWorkbook ? undefined : (chosen ?? guessEncoding(bytes));
   const all = encoding
-    ? [{ name: file.name, rows: await readCsv(new TextDecoder(encoding).decode(bytes)) }]
-    : await readWorkbookSheets(bytes);
+    ? await readText(file.name, new TextDecoder(encoding).decode(bytes))
+    : await readWorkbookSheets(bytes, begins('PK'));
   const sheets = all.filter(({ rows }) => rows.length > 1);
   if (sheets.some(({ rows }) => rows.length - 1 > ROWS_MAX || rows.some(({ cells }) => cells.length > COLUMNS_MAX)))
     throw tooLarge();

@@ -83,7 +83,10 @@ const KINDS: Record<string, (value: string) => [isEvident: boolean, isPossible: 
     [value.replaceAll(' ', '-'), value.replace(/更新.*/, '')].some((one) => PERIOD_WORDS.has(one)),
     true,
   ],
-  format: (value) => [FORMAT_WORDS.has(value.replace(/^[["']+/, '').split(/[,;/| 、"'\]]/)[0]), true],
+  format: (value) => [
+    value === 'web page' || FORMAT_WORDS.has(value.replace(/^[["']+/, '').split(/[,;/| 、"'\]]/)[0]),
+    true,
+  ],
   link: (value) => [isLink(value), false],
   date: (value) => [isDate(value), /\d/.test(value)],
   office: (value) => [isOffice(value), !isNumber(value) && !isLink(value)],

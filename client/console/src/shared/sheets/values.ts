@@ -35,8 +35,27 @@ const namedPeriod = oneOf(periods);
 export const readPeriod = (cell: string) => (/^R\/P(T?\d+(\.\d+)?[YMWDHS])+$/.test(cell) ? cell : namedPeriod(cell));
 
 const namedType = oneOf(mediaTypes);
-export const readMediaType = (cell: string) =>
+const readMediaType = (cell: string) =>
   /^(application|audio|image|model|text|video)\/[\w.+-]+$/i.test(cell) ? cell.toLowerCase() : namedType(cell);
+
+/** Also for 电子表格-xlsx and "Excel file (.xlsx)". Any other English word may make it another format, as in "zipped CSV". */
+export function describedMediaType(cell: string): string | undefined {
+  let words = cell
+    .toLowerCase()
+    .split(/[^a-z\d]+/)
+    .filter((word) => !/^(and|or|files?|format|data|document|spreadsheet|ms|microsoft|esri|)$/.test(word));
+  if (words.length > 1) words = words.filter((word) => !/^(excel|word|text)$/.test(word));
+  return readMediaType(cell) ?? (words.length === 1 ? readMediaType(words[0]) : undefined);
+}
+
+/** Slashes, blanks and "and" are also parts of names, so they separate only known formats. */
+export function listedFormats(cell: string): string[] {
+  const formats = cell.split(/ ?[,;，；、|] ?/).flatMap((format) => {
+    const parts = ` ${format}`.split(/ and | or |[&和或及/ ]/).filter(Boolean);
+    return parts.every(describedMediaType) && !format.includes('(') ? parts : [format];
+  });
+  return formats.length > 1 && !readMediaType(cell) ? [...new Set(formats)] : [cell];
+}
 
 /** The script decides which text is the Chinese one, because people do not always type in the language of the page. */
 export function bilingual(first: string, second = ''): Text {

@@ -1,11 +1,9 @@
 // Reads the visible sheets of an .xlsx file as their author saw them, as client/import/sheets/workbook.cc does.
 import { NOT_CALCULATED, type Row } from './cells';
+import { FORMAT_COST, Grid, type Range } from './grid';
 import { numberFormat, shownNumber, shownText, type NumberFormat } from './number-format';
-import { budget, child, isTrue, Parts, type XmlNode } from './workbook-parts';
+import { child, isTrue, Parts, type XmlNode } from './workbook-parts';
 
-const CELLS_MAX = 4_000_000;
-const CHARACTERS_MAX = 64 << 20;
-const FORMAT_COST = 4096;
 const GENERAL = numberFormat(0);
 
 /** 27 for "AB7"; -1 without letters. */
@@ -25,36 +23,21 @@ const richText = (item?: XmlNode) =>
 const awaitsCalculation = ({ attributes }: XmlNode) =>
   isTrue(attributes.fullCalcOnLoad) || !isTrue(attributes.calcCompleted ?? '1');
 
-/** The position of the first row that has at least this number. */
-function positionOf(rows: Row[], number: number): number {
-  let [low, high] = [0, rows.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (rows[middle].number < number) low = middle + 1;
-    else high = middle;
-  }
-  return low;
-}
-
-/** The rows that a range such as "A2:C4" touches, and its other ends. */
-function rangeIn(rows: Row[], range: string) {
-  const [first, last = first] = range.split(':');
+/** The range of an address such as "A2:C4". */
+function rangeOf(written = ''): Range {
+  const [first, last = first] = written.split(':');
   const [top, bottom] = [first, last].map((address) => Number(address.replace(/\D/g, '')));
-  const [left, right] = [columnOf(first), columnOf(last)];
-  const within = left < 0 || right < left ? [] : rows.slice(positionOf(rows, top), positionOf(rows, bottom + 1));
-  return { within, top, left, right };
+  return { top, bottom, left: columnOf(first), right: columnOf(last) };
 }
 
-class Workbook {
-  readonly spendCells = budget(CELLS_MAX);
-  readonly spendCovered = budget(CELLS_MAX);
-  readonly spendText = budget(CHARACTERS_MAX);
+class Workbook extends Grid {
   readonly strings: string[] = [];
   styles: NumberFormat[] = [];
-  countsFrom1904 = false;
   awaitsCalculation = false;
 
-  constructor(readonly parts: Parts) {}
+  constructor(readonly parts: Parts) {
+    super();
+  }
 
   readStyles(path: string): void {
     const [codes, formats] = [new Map<number, string | undefined>(), new Map<number, NumberFormat>()];
@@ -98,29 +81,8 @@ class Workbook {
     }
   }
 
-  /** Gives `text` to the cells of a range after its first. */
-  cover(rows: Row[], range: string, text: string): void {
-    const { within, top, left, right } = rangeIn(rows, range);
-    for (const { number, cells } of within) {
-      this.spendCovered(1 + cells.length);
-      cells.fill(text, number === top ? left + 1 : left, right + 1);
-    }
-  }
-
-  repeatDownwards(rows: Row[], range: string): void {
-    const { within, top, left } = rangeIn(rows, range);
-    const text = within[0]?.number === top && within[0].cells[left];
-    if (!text) return;
-    for (const row of within.slice(1)) {
-      this.spendCells(Math.max(0, left + 1 - row.cells.length));
-      this.spendText(text.length);
-      row.cells[left] = text;
-      row.copies?.push(left);
-    }
-  }
-
   readSheet(path: string): Row[] {
-    const [rows, merges, formulas]: [Row[], string[], Parameters<Workbook['readRow']>[2]] = [[], [], []];
+    const [rows, formulas]: [Row[], Parameters<Workbook['readRow']>[2]] = [[], []];
     let [number, isStale] = [0, this.awaitsCalculation];
     this.parts.read(path, {
       row: (stored) => {
@@ -130,7 +92,7 @@ class Workbook {
         if (row.cells.length) rows.push(row);
       },
       sheetCalcPr: (settings) => (isStale ||= awaitsCalculation(settings)),
-      mergeCell: ({ attributes }) => merges.push(attributes.ref ?? ''),
+      mergeCell: ({ attributes }) => this.merges.push(rangeOf(attributes.ref)),
     });
     rows.sort((one, other) => one.number - other.number);
     for (const { row, column, cell } of formulas) {
@@ -139,12 +101,9 @@ class Workbook {
       if (!isStale && result && (result.text || /^(str|inlineStr)$/.test(cell.attributes.t ?? ''))) continue;
       row.cells[column] = NOT_CALCULATED;
       const { t: kind, ref = '' } = child(cell, 'f')?.attributes ?? {};
-      if (kind === 'array') this.cover(rows, ref, NOT_CALCULATED);
+      if (kind === 'array') this.cover(rows, rangeOf(ref), NOT_CALCULATED);
     }
-    for (const merge of merges) this.cover(rows, merge, '');
-    const filled = rows.filter(({ cells }) => cells.some(Boolean));
-    for (const merge of merges) this.repeatDownwards(filled, merge);
-    return filled;
+    return this.take(rows);
   }
 }
 

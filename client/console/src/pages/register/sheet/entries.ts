@@ -2,18 +2,12 @@
 import { digest, toHex, type HashName, type Operation, type wire } from '@sanquan/client';
 import type { Text } from '../../../frame';
 import type { Receipt } from '../../../frame/signing/transact';
-import { faultOf, type Row } from '../../../shared/sheets/cells';
+import { faultOf, isPlaceholder, isRoundedCode, type Row } from '../../../shared/sheets/cells';
 import { listedColumns, type Columns, type FieldName, type Table } from '../../../shared/sheets/columns';
 import { dateColumn } from '../../../shared/sheets/dates';
 import { ownHeading } from '../../../shared/sheets/headings';
-import {
-  bilingual,
-  readAccess,
-  readLevel,
-  readMediaType,
-  readPeriod,
-  readSourceClass,
-} from '../../../shared/sheets/values';
+import { bilingual, readAccess, readLevel, readPeriod, readSourceClass } from '../../../shared/sheets/values';
+import { filesOf, joinRepeats } from './files';
 
 export interface Plan {
   columns: Columns;
@@ -45,6 +39,9 @@ export interface Entry {
 const ROW_CHARACTERS_MAX = 40_000; // More than the rules take, and far less than a transaction holds.
 // Without one of these cells, a row could become another dataset, or get another owner or other rights.
 const DECISIVE = 'identifier title title_en publisher parent access licence sector level source_class'.split(' ');
+// A declaration that is still open must not fall back to the default.
+const DECLARATIONS = ['access', 'level', 'source_class'];
+const FILES_MAX = 128;
 const digestOf = (hash: HashName, written: string) => toHex(digest(hash, new TextEncoder().encode(written)));
 
 const oneLine = (cell = '') => cell.replace(/\s+/g, ' ').normalize('NFC');
@@ -53,7 +50,11 @@ const pathOf = (cells: string[], { columns }: Pick<Plan, 'columns'>, ...fields: 
 
 /** The whole path, because two cities may each have a bureau of the same name. */
 export const publisherOf = (cells: string[], plan: Plan) =>
-  pathOf(cells, plan, 'parent', 'publisher').join(' / ') || plan.defaults.publisher || '';
+  pathOf(cells, plan, 'parent', 'publisher')
+    .filter((name) => !isPlaceholder(name))
+    .join(' / ') ||
+  plan.defaults.publisher ||
+  '';
 
 const identifierOf = (cells: string[], columns: Columns) =>
   columns.identifier < 0
@@ -86,15 +87,22 @@ type DateReader = ReturnType<typeof dateColumn>;
 class RowReader {
   readonly notes: Entry['notes'] = [];
   readonly cells: string[];
+  readonly files: wire.Distribution[];
   readonly faulty = new Set<FieldName>();
   isUsable = true;
 
   constructor(
     readonly row: Row,
     readonly plan: Plan,
+    readonly identifier: string,
   ) {
     this.cells = [...row.cells];
     for (const [field, column] of Object.entries(plan.columns) as [FieldName, number][]) {
+      const cell = row.cells[column];
+      if (isPlaceholder(cell) && !DECLARATIONS.includes(field)) {
+        this.notes.push({ field, zh: `“${cell}”按未填写处理。`, en: `“${cell}” is read as empty.` });
+        this.cells[column] = '';
+      }
       const fault = faultOf(row, column);
       if (!fault) continue;
       this.faulty.add(field);
@@ -102,6 +110,26 @@ class RowReader {
       this.cells[column] = '';
       if (DECISIVE.includes(field)) this.isUsable = false;
     }
+    this.files = filesOf(this.line('format'), this.line('download'));
+    if (isRoundedCode(identifier))
+      this.notes.push({
+        field: 'identifier',
+        zh: `“${identifier}”疑似被表格软件舍入，登记后无法更改。请将此列设为文本格式后重新填写。`,
+        en: `“${identifier}” looks rounded by a spreadsheet, and cannot be changed later. Format the column as text and enter it again.`,
+      });
+  }
+
+  /** Takes the files of the later rows that repeat this dataset. */
+  join(others: RowReader[]): void {
+    if (others.length === 0) return;
+    for (const other of others) {
+      const license = other.line('licence') === this.line('licence') ? undefined : other.line('licence');
+      this.files.push(...other.files.map((file) => ({ ...file, license })));
+    }
+    const numbers = others.map(({ row }) => row.number).join(', ');
+    this.notes.push({ zh: `已并入第 ${numbers} 行的文件。`, en: `It also has the files of these rows: ${numbers}.` });
+    if (this.files.splice(FILES_MAX).length)
+      this.notes.push({ zh: `仅保留前 ${FILES_MAX} 个文件。`, en: `Only the first ${FILES_MAX} files are kept.` });
   }
 
   line(field: FieldName): string {
@@ -159,14 +187,11 @@ class RowReader {
   }
 }
 
-const formatsOf = (row: RowReader) =>
-  row.line('format') && !readMediaType(row.line('format')) ? row.list('format') : [row.line('format')];
-
-function datasetOf(row: RowReader, headings: string[], identifier: string, dates: DateReader[]): wire.Dataset {
+function datasetOf(row: RowReader, headings: string[], dates: DateReader[]): wire.Dataset {
   const [title = '', publisher] = [row.required('title'), row.line('publisher')];
   return {
     catalogue: row.plan.catalogue,
-    identifier: row.plan.columns.identifier < 0 ? identifier : row.required('identifier'),
+    identifier: row.plan.columns.identifier < 0 ? row.identifier : row.required('identifier'),
     title: bilingual(title, row.line('title_en')),
     description: digestOf(row.plan.hash, canonical(headings, row.row.cells)),
     publisher,
@@ -174,7 +199,7 @@ function datasetOf(row: RowReader, headings: string[], identifier: string, dates
       readAccess(cell, ownHeading(headings[row.plan.columns.access] ?? '')),
     ) as wire.Dataset['access'],
     license: row.line('licence'),
-    media_type: formatsOf(row).map(readMediaType).find(Boolean) ?? 'application/octet-stream',
+    media_type: row.files.map(({ media_type }) => media_type).find(Boolean) ?? 'application/octet-stream',
     accrual_periodicity: row.optional('period', readPeriod),
     issued: row.date('issued', dates[0]),
     modified: row.date('modified', dates[1]),
@@ -185,15 +210,12 @@ function datasetOf(row: RowReader, headings: string[], identifier: string, dates
 }
 
 function detailsOf(row: RowReader): wire.DatasetDetails {
-  const download_url = row.line('download');
   const description = row.cells[row.plan.columns.description]?.replace(/\r\n?/g, '\n');
   return {
     description: description ? bilingual(description) : undefined,
     publisher_path: [row.line('parent'), row.line('publisher')].filter(Boolean),
     themes: row.list('theme'),
-    distributions: formatsOf(row)
-      .filter((format) => download_url || format)
-      .map((format) => ({ download_url, format, media_type: readMediaType(format) })),
+    distributions: row.files,
   };
 }
 
@@ -202,13 +224,20 @@ export function entriesOf({ headings, rows }: Table, plan: Plan): Entry[] {
   const isPadded = rows.every(({ cells }) => cells.length > headings.length);
   const dates = [dateColumn(rows, plan.columns.issued), dateColumn(rows, plan.columns.modified)];
   const identifiers = identifiersOf(rows, plan.columns);
-  const claimed = new Set(['', ...identifiers]);
+  const isShifted = (cells: string[]) =>
+    cells.length > headings.length && (!isPadded || cells.slice(headings.length).some(Boolean));
+  const datasets = joinRepeats(
+    rows.map((source, index) => new RowReader(source, plan, identifiers[index])),
+    plan.columns,
+    ({ cells, faulty }) => faulty.size === 0 && !isShifted(cells),
+  );
+  const claimed = new Set(['', ...datasets.map(([{ identifier }]) => identifier)]);
   const layouts = [plan.columns, listedColumns(headings)].filter(({ title }) => title >= 0);
-  return rows.map((source, index) => {
-    const { number, cells } = source;
-    const row = new RowReader(source, plan);
+  return datasets.map(([row, ...repeats]) => {
+    const { number, cells } = row.row;
+    row.join(repeats);
     const owner = plan.owners.get(publisherOf(cells, plan));
-    const dataset = datasetOf(row, headings, identifiers[index], dates);
+    const dataset = datasetOf(row, headings, dates);
     const written = JSON.stringify({
       dataset,
       details: plan.hasDetails ? detailsOf(row) : undefined,
@@ -224,14 +253,15 @@ export function entriesOf({ headings, rows }: Table, plan: Plan): Entry[] {
     if (first && dataset.identifier) row.leaveOut(`与第 ${first} 行重复。`, `It repeats row ${first}.`, 'identifier');
     else firstRows.set(dataset.identifier, number);
     if (!owner) row.leaveOut('请在上方指定所有权人。', 'Choose its owner above.');
-    if (cells.length > headings.length && (!isPadded || cells.slice(headings.length).some(Boolean)))
+    if (isShifted(cells))
       row.leaveOut('单元格比表头多，请检查是否多了逗号。', 'It has more cells than headings. Look for a stray comma.');
     if (written.length > ROW_CHARACTERS_MAX) row.leaveOut('内容过长，请精简。', 'It is too long. Shorten it.');
     if (written.includes('\ufffd'))
       row.notes.push({ zh: '含有乱码，请检查文字编码。', en: 'It has a broken character. Check the encoding.' });
     const operation = { register_asset: JSON.parse(written) };
     const earlier = layouts
-      .map((columns) => identifierOf(source.earlier ?? cells, columns))
+      .map((columns) => identifierOf(row.row.earlier ?? cells, columns))
+      .concat(repeats.map(({ identifier }) => identifier))
       .filter((identifier) => !claimed.has(identifier) && claimed.add(identifier))
       .map((identifier) => ({ register_asset: { ...operation.register_asset, dataset: { ...dataset, identifier } } }));
     return {
