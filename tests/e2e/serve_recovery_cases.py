@@ -117,6 +117,12 @@ def serve_rebuilds_its_folder(bin_dir: str) -> None:
         service = trade.serve("--address", free_address())
         order = trade.answer(BUYER, "buy", sale["listing"], "-o", "first.csv")["order"]
         trade.run(BUYER, "call", api["listing"], "rain", "--limit", "20.00:CNY")
+        replaced, api = api, trade.answer(SELLER, "sell", "--api", "weather", "--route", "rain=GET /v1/rain")
+        trade.run("data-exchange", "approve", api["listing"])
+        trade.run(BUYER, "meters", "close", api["listing"])
+        expect("a listing's id also closes the meter of the one that it replaced",
+               replaced["listing"] != api["listing"] and "No meter is open" in trade.run(BUYER, "meters").stdout)
+        trade.run(BUYER, "call", api["listing"], "rain", "--limit", "20.00:CNY")
         service.stop()
         shutil.rmtree(home / "serve")
 
@@ -124,6 +130,7 @@ def serve_rebuilds_its_folder(bin_dir: str) -> None:
         report = json.loads(trade.run(SELLER, "--json", "serve", "rebuild", "data", code=3).stdout)
         expect(f"the salt, the keys and the count are gone: {report}",
                [one["name"] for one in report["missing"]] == ["雨量.csv"] and report["needs_keys"] and len(report["meters"]) == 1)
+        expect("the routes that only the first listing sold are named", len(report["earlier_routes"]) == 2)
         advice = report["apis"][0]["next"].replace("URL", weather.url).replace("/PATH", "/v1/rain")
         again = trade.answer(SELLER, *shlex.split(advice)[1:-2], "--header-file", "secret.txt")
         expect(f"the API keeps its listing: {again}", again["listing"] == api["listing"])

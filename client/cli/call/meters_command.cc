@@ -16,6 +16,7 @@
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
+#include "client/trade/buy/offer.h"
 #include "client/trade/call/deposits.h"
 #include "client/trade/call/meters.h"
 
@@ -61,7 +62,7 @@ Status take_back_deposits(Context& context, const MetersFlags& flags, trade::Buy
     SANQUAN_TRY_ASSIGN(const auto deposits, load_deposits(context, flags.as));
     for (const boost::json::object& before : deposits) {
         if (member_text(before, "buyer") != buyer.id() ||
-            (!listing.empty() && member_text(before, "listing") != listing)) {
+            (!listing.empty() && !is_same_offer(buyer, member_text(before, "listing"), listing))) {
             continue;
         }
         SANQUAN_TRY_ASSIGN(const trade::Order order,
@@ -127,13 +128,23 @@ Status list_meters(Context& context, const MetersFlags& flags) {
     return {};
 }
 
+// `call` follows a replaced listing to its successor, so the id that the buyer knows must close that meter too.
+bool is_same_offer(trade::Buyer& buyer, const std::string& listing, const std::string& named) {
+    const auto latest_id = [&buyer](const std::string& id) {
+        const auto offer = trade::load_offer(buyer, id);
+        return offer ? offer->latest_id() : id;
+    };
+    return listing == named || latest_id(listing) == latest_id(named);
+}
+
 Result<std::vector<trade::Meter>> find_meters_to_close(Context& context, trade::Buyer& buyer,
                                                        const std::string& what) {
     std::vector<trade::Meter> meters;
     if (what.empty() || what.starts_with("L-")) {
         SANQUAN_TRY_ASSIGN(meters, load_meters(context, buyer.id()));
         std::erase_if(meters, [&](const trade::Meter& meter) {
-            return meter.buyer != buyer.id() || (!what.empty() && meter.listing != what);
+            return meter.buyer != buyer.id() ||
+                   (!what.empty() && !is_same_offer(buyer, meter.listing, what));
         });
     } else {
         SANQUAN_TRY_ASSIGN(meters.emplace_back(), trade::load_meter(buyer, what));

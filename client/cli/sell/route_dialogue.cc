@@ -97,6 +97,17 @@ std::string findings_text(const Context& context, const trade::Sale& sale) {
             "again and signs nothing.\n",
             "请在买方调用前解决标有 ! 的问题。本命令加 --dry-run 可重新检查，且不签署任何内容。\n");
     }
+    const auto has_parameter = [](const auto& route) {
+        return route.second.find('{') != std::string::npos;
+    };
+    if (!lines.empty() && std::ranges::any_of(sale.api.routes, has_parameter)) {
+        lines += context.say(
+            "A path parameter reaches every route of the same shape that `serve` does not know. "
+            "Before you deploy such a route, run this command with --openapi and the new document, "
+            "or add it to unsold_paths in the API's file.\n",
+            "路径参数可以访问 `serve` 不知道的任何同形路由。上线此类路由之前，请用 --openapi "
+            "指定新文档重新运行本命令，或将其写入接口文件的 unsold_paths。\n");
+    }
     return lines.empty() ? lines
                          : context.say("Your service, as seen from this machine:\n{0}",
                                        "在本机检查本方服务的结果：\n{0}", lines);

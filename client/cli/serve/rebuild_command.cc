@@ -88,6 +88,23 @@ std::string lost_business_text(const Context& context, const trade::Stock& stock
     for (const trade::StockApi& api : stock.lost_apis) {
         text += "  " + visible(lost_api_command(api, as)) + '\n';
     }
+    if (!stock.lost_apis.empty()) {
+        text += context.say(
+            "If the service has an OpenAPI document, add --openapi FILE. It keeps path parameters "
+            "away from routes that you do not sell.\n",
+            "服务如有 OpenAPI 文档，请加上 --openapi 文件，以免买方借路径参数访问未出售的路由。\n");
+    }
+    if (!stock.earlier_routes.empty()) {
+        text += context.say(
+            "Buyers of earlier listings may still call these routes. Add each under [routes] in "
+            "its file in the service's folder:\n",
+            "此前挂牌的买方可能仍要调用以下路由。请在服务目录相应文件的 [routes] 下逐条补上：\n");
+    }
+    for (const trade::EarlierRoute& route : stock.earlier_routes) {
+        text += visible(fmt::format(R"(  apis/{}.toml: "{}" = "{} /PATH")", route.asset, route.name,
+                                    route.method)) +
+                '\n';
+    }
     if (!stock.keyless_orders.empty()) {
         text += context.say(
             "These sealed orders have no key here: {0}. A buyer whose download had begun gets its "
@@ -130,10 +147,16 @@ boost::json::object rebuilt_json(const trade::Stock& stock, const std::string& a
         apis.emplace_back(
             boost::json::object{{"asset", api.asset}, {"next", lost_api_command(api, as)}});
     }
+    boost::json::array routes;
+    for (const trade::EarlierRoute& route : stock.earlier_routes) {
+        routes.emplace_back(boost::json::object{
+            {"asset", route.asset}, {"name", route.name}, {"method", route.method}});
+    }
     const auto list = [](const auto& ids) { return boost::json::array(ids.begin(), ids.end()); };
     return {{"found", std::move(found)},
             {"missing", std::move(missing)},
             {"apis", std::move(apis)},
+            {"earlier_routes", std::move(routes)},
             {"sealed_orders", list(stock.keyless_orders)},
             {"meters", list(stock.uncounted_meters)}};
 }

@@ -33,6 +33,7 @@ Result<bool> add_stock_api(const SellerLedger& seller, const StockFile& asset,
                            const StockRows& listings, Stock& stock) {
     const Member& member = seller.ledger->member();
     StockApi api{asset.asset, asset.name, {}};
+    std::map<std::string, std::string> methods;
     for (const auto& row : listings) {
         if (member_is_true(row, "listed")) {
             continue;  // it offers a file
@@ -42,9 +43,21 @@ Result<bool> add_stock_api(const SellerLedger& seller, const StockFile& asset,
             empty_if_refused(seller.ledger->get(
                 "/v1/market/listings/" + client::encode_segment(member_text(row, "listing")))));
         auto routes = member_objects(answer, "listing.calls.routes");
+        for (const auto& route : routes) {
+            methods[member_text(route, "name")] = member_text(route, "method");
+        }
         if (api.routes.empty() ||
             (!routes.empty() && member_text(answer, "listing.effective_status") == "LISTED")) {
             api.routes = std::move(routes);
+        }
+    }
+    for (const auto& route : api.routes) {
+        methods.erase(member_text(route, "name"));
+    }
+    const auto served = seller::load_api_text(seller.folder, asset.asset);
+    for (const auto& [name, method] : methods) {
+        if (!served || !served->routes.contains(name)) {
+            stock.earlier_routes.insert({asset.asset, name, method});
         }
     }
     const bool is_served = seller::has_served_api(seller.folder, asset.asset);

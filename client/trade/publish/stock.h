@@ -3,6 +3,7 @@
 
 #include <boost/json/object.hpp>
 #include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -30,10 +31,20 @@ struct StockApi {
     std::vector<boost::json::object> routes;  // as they are listed; a server cannot read them
 };
 
+// A route that only an earlier listing has. Its licences may still run, and `sell` would not bring it back.
+struct EarlierRoute {
+    std::string asset;
+    std::string name;
+    std::string method;
+
+    auto operator<=>(const EarlierRoute&) const = default;
+};
+
 struct Stock {
     std::vector<StockFile> files;
     // No file can bring these back, so they are named only if the folder lacks them.
     std::vector<StockApi> lost_apis;
+    std::set<EarlierRoute> earlier_routes;
     std::vector<std::string> keyless_orders;    // sealed and still open
     std::vector<std::string> uncounted_meters;  // not closed
 };
