@@ -57,6 +57,15 @@ Status list_deposits(Context& context, const std::string& as) {
     return {};
 }
 
+// `call` follows a replaced listing to its successor, so the id that the buyer knows must close that meter too.
+bool is_same_offer(trade::Buyer& buyer, const std::string& listing, const std::string& named) {
+    const auto latest_id = [&buyer](const std::string& id) {
+        const auto offer = trade::load_offer(buyer, id);
+        return offer ? offer->latest_id() : id;
+    };
+    return listing == named || latest_id(listing) == latest_id(named);
+}
+
 Status take_back_deposits(Context& context, const MetersFlags& flags, trade::Buyer& buyer,
                           const std::string& listing) {
     SANQUAN_TRY_ASSIGN(const auto deposits, load_deposits(context, flags.as));
@@ -126,15 +135,6 @@ Status list_meters(Context& context, const MetersFlags& flags) {
                                   context, meters.size() == 1 ? meters[0].id : "METER", flags.as)));
     }
     return {};
-}
-
-// `call` follows a replaced listing to its successor, so the id that the buyer knows must close that meter too.
-bool is_same_offer(trade::Buyer& buyer, const std::string& listing, const std::string& named) {
-    const auto latest_id = [&buyer](const std::string& id) {
-        const auto offer = trade::load_offer(buyer, id);
-        return offer ? offer->latest_id() : id;
-    };
-    return listing == named || latest_id(listing) == latest_id(named);
 }
 
 Result<std::vector<trade::Meter>> find_meters_to_close(Context& context, trade::Buyer& buyer,
