@@ -13,6 +13,8 @@ namespace {
 // SECURITY: closed datasets keep their terms apart, so that not even the cost of a stranger's search tells of them.
 constexpr char kOpenTerms = 'o';
 constexpr char kClosedTerms = 'c';
+constexpr unsigned kPostedInTitle = 0;
+constexpr unsigned kPostedElsewhere = 1;
 constexpr unsigned kRowBytes = 4;
 constexpr std::size_t kTermsPerScan = 512;
 constexpr std::size_t kCountedValuesMax = 25;
@@ -109,8 +111,8 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
                 }
             }
         };
-        post(titles_of(entry), static_cast<unsigned>(Match::kInTitle));
-        post(other_texts_of(entry), static_cast<unsigned>(Match::kElsewhere));
+        post(titles_of(entry), kPostedInTitle);
+        post(other_texts_of(entry), kPostedElsewhere);
         row_of_[row.code] = static_cast<std::uint32_t>(rows_.size());
         rows_.push_back(std::move(row));
     }
@@ -121,7 +123,8 @@ Status SearchTable::put(const std::vector<CatalogueEntry>& entries) {
     return batch.empty() ? Status() : terms_->write(batch, /*sync=*/false);
 }
 
-Status SearchTable::mark(const Bytes& prefix, std::vector<Match>& matches, double& work) const {
+Status SearchTable::mark(const Bytes& prefix, std::uint64_t bit, std::vector<Found>& found,
+                         double& work) const {
     for (KvRange range{prefix, {}, kTermsPerScan};;) {
         SANQUAN_TRY_ASSIGN(const auto page, terms_->scan(range));
         ++work;
@@ -130,10 +133,11 @@ Status SearchTable::mark(const Bytes& prefix, std::vector<Match>& matches, doubl
             for (std::size_t at = 0; at < list.size(); at += 2) {
                 const auto posting = index_keys::number_in(ByteView(list).substr(at, 2));
                 const std::size_t row = first + (posting >> 1U);
-                if (row >= matches.size()) {
+                if (row >= found.size()) {
                     return fail(Code::kCorrupt, "the search index is damaged; ask again");
                 }
-                matches[row] = std::min(matches[row], static_cast<Match>(posting & 1U));
+                found[row].anywhere |= bit;
+                found[row].in_title |= (posting & 1U) == kPostedInTitle ? bit : 0;
             }
         }
         if (page.size() < kTermsPerScan) {
@@ -143,21 +147,38 @@ Status SearchTable::mark(const Bytes& prefix, std::vector<Match>& matches, doubl
     }
 }
 
-Result<std::vector<SearchTable::Match>> SearchTable::match(const SearchQuestion& question,
-                                                           double& work) const {
-    std::vector<Match> all(rows_.size(), Match::kInTitle);
-    for (const std::string& prefix : question.prefixes) {
-        std::vector<Match> one(rows_.size(), Match::kNone);
-        SANQUAN_TRY(mark(kOpenTerms + prefix, one, work));
-        if (question.sees_closed) {
-            SANQUAN_TRY(mark(kClosedTerms + prefix, one, work));
-        }
-        std::ranges::transform(all, one, all.begin(), std::ranges::max);
+Relevance SearchTable::Found::relevance(const SearchWords& words) const {
+    const auto suffices = [&words](std::uint64_t mask) {
+        return std::ranges::all_of(words.needs,
+                                   [mask](std::uint64_t need) { return (mask & need) != 0; });
+    };
+    if (!suffices(anywhere)) {
+        return Relevance::kNone;
     }
+    if (suffices(in_title)) {
+        return (words.as_typed & ~in_title) == 0 ? Relevance::kTitleAsTyped : Relevance::kTitle;
+    }
+    return (words.as_typed & ~anywhere) == 0 ? Relevance::kTextAsTyped : Relevance::kText;
+}
+
+Result<std::vector<Relevance>> SearchTable::match(const SearchQuestion& question,
+                                                  double& work) const {
+    std::vector<Found> found(rows_.size());
+    std::uint64_t bit = 1;
+    for (const std::string& prefix : question.words.prefixes) {
+        SANQUAN_TRY(mark(kOpenTerms + prefix, bit, found, work));
+        if (question.sees_closed) {
+            SANQUAN_TRY(mark(kClosedTerms + prefix, bit, found, work));
+        }
+        bit <<= 1U;
+    }
+    std::vector<Relevance> all(rows_.size());
+    std::ranges::transform(found, all.begin(),
+                           [&](const Found& one) { return one.relevance(question.words); });
     if (!question.among) {
         return all;
     }
-    std::vector<Match> chosen(rows_.size(), Match::kNone);
+    std::vector<Relevance> chosen(rows_.size(), Relevance::kNone);
     for (const std::string& code : *question.among) {
         PackedCode packed{};
         code.copy(packed.data(), packed.size());
@@ -168,8 +189,8 @@ Result<std::vector<SearchTable::Match>> SearchTable::match(const SearchQuestion&
     return chosen;
 }
 
-bool SearchTable::is_hit(std::size_t row, Match match, const SearchQuestion& question) const {
-    return match != Match::kNone && rows_[row].is_current &&
+bool SearchTable::is_hit(std::size_t row, Relevance match, const SearchQuestion& question) const {
+    return match != Relevance::kNone && rows_[row].is_current &&
            (rows_[row].is_open || question.sees_closed);
 }
 
@@ -199,6 +220,7 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) const {
         for (const auto& [code, row] : row_of_) {
             if (is_hit(row, matches[row], question)) {
                 result.codes.emplace_back(code.data(), code.size());
+                result.relevance.push_back(matches[row]);
             }
         }
         result.total = result.codes.size();
@@ -224,7 +246,7 @@ Result<SearchResult> SearchTable::find(const SearchQuestion& question) const {
         for (const std::uint32_t value : row.values) {
             ++counts[value];
         }
-        const char rank = matches[i] == Match::kInTitle ? '0' : '1';
+        const char rank = matches[i] <= Relevance::kTitle ? '0' : '1';
         place.assign(1, row.is_withdrawn ? '2' : rank).append(row.code.data(), row.code.size());
         const bool is_full = best.size() > question.limit;
         if (place > question.cursor && (!is_full || place < *best.rbegin())) {

@@ -17,6 +17,7 @@
 #include "ledger/model/asset_code.h"
 #include "ledger/store/kv_store.h"
 #include "node/index/catalogue_entry.h"
+#include "node/index/search_words.h"
 
 namespace sanquan::node {
 
@@ -27,8 +28,11 @@ inline constexpr std::array<const char*, 10> kFacets = {
 
 using FacetValue = std::pair<std::string_view, std::string>;  // one of kFacets, and a value
 
+// How well a dataset matches, the best first.
+enum class Relevance : std::uint8_t { kTitleAsTyped, kTitle, kTextAsTyped, kText, kNone };
+
 struct SearchQuestion {
-    std::vector<std::string> prefixes;  // words.h; all must match
+    SearchWords words;
     std::vector<FacetValue> filters;
     std::optional<std::vector<std::string>> among;  // the only codes that may match
     bool sees_closed = false;
@@ -38,7 +42,8 @@ struct SearchQuestion {
 };
 
 struct SearchResult {
-    std::vector<std::string> codes;  // matches in the title first, withdrawn datasets last
+    std::vector<std::string> codes;    // matches in the title first, withdrawn datasets last
+    std::vector<Relevance> relevance;  // of each code, with `wants_all`
     std::string next_cursor;
     std::size_t total = 0;
     std::vector<std::pair<FacetValue, std::uint32_t>> counts;  // each facet's commonest values
@@ -72,15 +77,23 @@ class SearchTable {
         std::uint32_t revisions = 0;
         std::vector<std::uint32_t> values;  // numbers from `values_`
     };
-    enum class Match : std::uint8_t { kInTitle, kElsewhere, kNone };
+    // The prefixes that a row has, as masks of SearchWords.
+    struct Found {
+        std::uint64_t in_title = 0;
+        std::uint64_t anywhere = 0;
+
+        [[nodiscard]] Relevance relevance(const SearchWords& words) const;
+    };
 
     void set_facets(Row& row, const CatalogueEntry& entry);
-    Status mark(const Bytes& prefix, std::vector<Match>& matches, double& work) const;
-    Result<std::vector<Match>> match(const SearchQuestion& question, double& work) const;
-    [[nodiscard]] bool is_hit(std::size_t row, Match match, const SearchQuestion& question) const;
+    Status mark(const Bytes& prefix, std::uint64_t bit, std::vector<Found>& found,
+                double& work) const;
+    Result<std::vector<Relevance>> match(const SearchQuestion& question, double& work) const;
+    [[nodiscard]] bool is_hit(std::size_t row, Relevance match,
+                              const SearchQuestion& question) const;
     void add_counts(const std::vector<std::uint32_t>& counts, SearchResult& result) const;
 
-    // Key: audience, term, the batch's first row. Value: two bytes per row, its offset and its Match.
+    // Key: audience, term, the batch's first row. Value: two bytes per row, its offset and whether the term is outside the title.
     std::unique_ptr<KvStore> terms_;
     std::deque<Row> rows_;
     std::map<PackedCode, std::uint32_t> row_of_;

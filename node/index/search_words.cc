@@ -1,8 +1,9 @@
 #include "node/index/search_words.h"
 
+#include <algorithm>
+#include <array>
 #include <bit>
 #include <cstddef>
-#include <set>
 #include <utility>
 
 namespace sanquan::node {
@@ -10,6 +11,17 @@ namespace {
 
 constexpr std::size_t kWordLettersMax = 64;
 constexpr std::size_t kPrefixLettersMin = 4;
+constexpr std::size_t kPrefixesMax = 64;  // the bits of a mask
+
+// People add these to a question although the text may lack them.
+constexpr auto kFillerWords =
+    std::to_array<std::u32string_view>({U"省", U"市", U"州", U"县", U"区", U"年", U"的", U"和",
+                                        U"与", U"及", U"数据", U"数据集", U"信息"});
+
+// Pairs of characters that catalogues use for the same thing.
+constexpr auto kSynonyms = std::to_array<std::u32string_view>(
+    {U"降水 降雨", U"气象 天气", U"气温 温度", U"企业 公司", U"名单 名录", U"景区 景点",
+     U"客流 人流", U"价格 行情", U"旅游 文旅"});
 
 // Removes the first character from `text`.
 char32_t take_character(std::string_view& text) {
@@ -100,6 +112,63 @@ std::u32string singular(std::u32string word) {
     return word;
 }
 
+// The prefix's bit, or 0 if the masks have no room for it.
+std::uint64_t bit_of_prefix(SearchWords& words, const std::string& prefix) {
+    const auto index = static_cast<std::size_t>(std::ranges::find(words.prefixes, prefix) -
+                                                words.prefixes.begin());
+    if (index == words.prefixes.size()) {
+        words.prefixes.push_back(prefix);
+    }
+    return index < kPrefixesMax ? std::uint64_t{1} << index : 0;
+}
+
+std::vector<std::string> prefixes_of_run(const std::u32string& run) {
+    if (!is_unspaced(run.front())) {
+        const std::u32string word = singular(run);
+        const bool is_whole = word.size() < kPrefixLettersMin || word.back() <= U'9';
+        return {is_whole ? term_bytes(word) + '\0' : term_bytes(word)};
+    }
+    std::vector<std::string> pairs;
+    for (std::size_t i = 0; i == 0 || i + 1 < run.size(); ++i) {
+        pairs.push_back(term_bytes(run.substr(i, 2)));
+    }
+    return pairs;
+}
+
+// Both ends of a run are covered by one pair, and every other character by two.
+void add_needs_of_spelling(SearchWords& words, const std::u32string& run,
+                           std::vector<std::uint64_t>& needs) {
+    for (std::size_t i = 0; i + 1 < run.size(); ++i) {
+        const std::uint64_t bit = bit_of_prefix(words, term_bytes(run.substr(i, 2)));
+        needs[i] |= bit;
+        needs[i + 1] |= bit;
+    }
+}
+
+std::vector<std::uint64_t> needs_of_characters(SearchWords& words, const std::u32string& run) {
+    std::vector<std::uint64_t> needs(run.size());
+    add_needs_of_spelling(words, run, needs);
+    for (const std::u32string_view both : kSynonyms) {
+        for (const auto& [typed, other] :
+             {std::pair{both.substr(0, 2), both.substr(3)}, {both.substr(3), both.substr(0, 2)}}) {
+            if (const std::size_t at = run.find(typed); at != std::u32string::npos) {
+                std::u32string respelled = run;
+                std::ranges::copy(other, &respelled[at]);
+                add_needs_of_spelling(words, respelled, needs);
+            }
+        }
+    }
+    std::vector<std::uint64_t> essential = needs;
+    for (const std::u32string_view filler : kFillerWords) {
+        for (auto at = run.find(filler); at != std::u32string::npos;
+             at = run.find(filler, at + 1)) {
+            std::fill_n(&essential[at], filler.size(), 0U);
+        }
+    }
+    std::erase(essential, 0U);
+    return essential.empty() ? needs : essential;
+}
+
 }  // namespace
 
 std::vector<std::string> terms_of(std::string_view text) {
@@ -117,20 +186,28 @@ std::vector<std::string> terms_of(std::string_view text) {
     return terms;
 }
 
-std::vector<std::string> prefixes_of(std::string_view question) {
-    std::set<std::string> prefixes;
-    for (const std::u32string& run : runs_of(question)) {
-        if (is_unspaced(run.front())) {
-            for (std::size_t i = 0; i == 0 || i + 1 < run.size(); ++i) {
-                prefixes.insert(term_bytes(run.substr(i, 2)));
-            }
-            continue;
+std::optional<SearchWords> words_of_question(std::string_view question) {
+    SearchWords words;
+    const std::vector<std::u32string> runs = runs_of(question);
+    for (const std::u32string& run : runs) {
+        for (const std::string& prefix : prefixes_of_run(run)) {
+            words.as_typed |= bit_of_prefix(words, prefix);
         }
-        const std::u32string word = singular(run);
-        const bool is_whole = word.size() < kPrefixLettersMin || word.back() <= U'9';
-        prefixes.insert(is_whole ? term_bytes(word) + '\0' : term_bytes(word));
     }
-    return {prefixes.begin(), prefixes.end()};
+    if (words.prefixes.size() > kPrefixesMax) {
+        return std::nullopt;
+    }
+    for (const std::u32string& run : runs) {
+        if (is_unspaced(run.front()) && run.size() > 1) {
+            const std::vector<std::uint64_t> needs = needs_of_characters(words, run);
+            words.needs.insert(words.needs.end(), needs.begin(), needs.end());
+        } else {
+            words.needs.push_back(bit_of_prefix(words, prefixes_of_run(run).front()));
+        }
+    }
+    words.prefixes.resize(
+        std::min(words.prefixes.size(), kPrefixesMax));  // only synonyms can be lost
+    return words;
 }
 
 }  // namespace sanquan::node

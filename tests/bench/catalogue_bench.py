@@ -12,13 +12,14 @@ import statistics
 import subprocess
 import sys
 import time
+import urllib.parse
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from network import Network, expect, wait_for
 
 
 def dataset(number):
-    return {"identifier": f"https://data.example.org/id/{number}", "title": f"Climate readings 气候 station{number}",
+    return {"identifier": f"https://data.example.org/id/{number}", "title": f"Climate readings 丽江市气候 station{number}",
             "description": f"Hourly readings of station {number}, with rain, wind and temperature. " * 12,
             "publisher": {"name": f"Office {number % 50}", "subOrganizationOf": {"name": "Example Province"}},
             "keyword": [f"topic{(number + step) % 500}" for step in range(8)], "accessLevel": "public", "modified": "2024-01-31",
@@ -58,7 +59,7 @@ def compare_sheets(options):
 def measure_search(node, word):
     def seconds():
         began = time.monotonic()
-        answer = node.get(f"/v1/assets?q={word}&limit=20&facets=true")
+        answer = node.get(f"/v1/assets?q={urllib.parse.quote(word)}&limit=20&facets=true")
         return answer and answer["assets"] and time.monotonic() - began
 
     times = [wait_for("the search answers", seconds, 120) for _ in range(21)]
@@ -85,7 +86,7 @@ def main():
         measure_import(network, file, "assets_registered", options.datasets)
         network.agreed()
         measure_import(network, file, "same", options.datasets)
-        for word in ("climate", f"station{options.datasets - 1}"):
+        for word in ("climate", "丽江气候", f"station{options.datasets - 1}"):
             measure_search(network.nodes[0], word)
 
 

@@ -59,7 +59,7 @@ def counts(network, facet, *arguments):
 def check_search(network, node):
     finds(network, {"气候": "climate rain", "CLIMAT": "climate rain", "化": "climate", "气候变化 trend pm2": "climate", "候气": "",
                     "city bogota": "rain", "lluvia": "rain", "filler 51": "n51", "climate filler": "", "shelters": "",
-                    "--access NON_PUBLIC": "",
+                    "--access NON_PUBLIC": "", "云南气候": "climate", "贵州气候": "",
                     "climate --as regulator": "climate secret rain", "--format application/json": "climate", "climate --sector S02": "",
                     "filler --all": " ".join(f"n{n}" for n in range(FILLERS))})
     expect_equal("strangers count", counts(network, "publisher", "climate"), {"Bureau": 2})

@@ -16,7 +16,6 @@ namespace {
 namespace json = boost::json;
 
 constexpr std::size_t kQuestionBytesMax = 512;
-constexpr std::size_t kQuestionTermsMax = 64;
 
 Status check_search_filters(const Call& call) {
     if (call.parameter("at") || call.parameter("content")) {
@@ -40,12 +39,12 @@ Result<SearchQuestion> read_search_words(const Call& call, const MaybeViewer& vi
     if (words.size() > kQuestionBytesMax || !check_utf8(words)) {
         return fail(Code::kBadRequest, "q: write at most 512 bytes of UTF-8");
     }
-    SearchQuestion question;
-    question.prefixes = prefixes_of(words);
-    if (question.prefixes.size() > kQuestionTermsMax ||
-        (question.prefixes.empty() && words.find_first_not_of(' ') != std::string::npos)) {
+    auto asked = words_of_question(words);
+    if (!asked || (asked->prefixes.empty() && words.find_first_not_of(' ') != std::string::npos)) {
         return fail(Code::kBadRequest, "q: write 1 to 64 words or Chinese characters");
     }
+    SearchQuestion question;
+    question.words = *std::move(asked);
     wire::AssetRecord closed;
     closed.set_access(wire::NON_PUBLIC);
     question.sees_closed = may_list(closed, viewer);

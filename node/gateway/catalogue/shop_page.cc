@@ -27,28 +27,58 @@ constexpr std::size_t kStoppedOffersMax = 100;
 constexpr std::size_t kShopAssetsMax = 100;
 constexpr double kOffersPerToken = 20;
 
-// A listing's time and id. A cursor joins them with "_".
-using ShopPlace = std::pair<std::uint64_t, std::string>;
+// A listing's score, time and id; the greatest comes first. A cursor joins them with "_", and leaves out a score of 0.
+using ShopPlace = std::tuple<unsigned, std::uint64_t, std::string>;
 
 struct ShopQuestion {
     std::optional<std::string> sector;
     std::set<std::string> assets;       // empty: all
     std::optional<SearchResult> found;  // what ?q= matches
-    ShopPlace before{UINT64_MAX, {}};
+    bool is_by_relevance = false;
+    ShopPlace before{UINT32_MAX, 0, {}};
     std::size_t limit = 0;
 
-    [[nodiscard]] bool takes(const std::string& asset) const {
-        return (assets.empty() || assets.contains(asset)) &&
-               (!found || std::ranges::binary_search(found->codes, asset));
+    // Nothing for an asset that is not asked for. All have 0 unless they are ordered by relevance.
+    [[nodiscard]] std::optional<unsigned> score_of(const std::string& asset) const {
+        if (!assets.empty() && !assets.contains(asset)) {
+            return std::nullopt;
+        }
+        if (!found) {
+            return 0;
+        }
+        const auto code = std::ranges::lower_bound(found->codes, asset);
+        if (code == found->codes.end() || *code != asset) {
+            return std::nullopt;
+        }
+        const Relevance relevance =
+            found->relevance[static_cast<std::size_t>(code - found->codes.begin())];
+        return is_by_relevance
+                   ? static_cast<unsigned>(Relevance::kNone) - static_cast<unsigned>(relevance)
+                   : 0;
     }
 };
 
 struct ShopMatches {
-    std::set<ShopPlace, std::greater<>> newest;  // those after the cursor that one request may read
+    std::set<ShopPlace, std::greater<>> best;  // those after the cursor that one request may read
     bool has_more = false;
     std::size_t total = 0;
     std::set<std::string> sectors;  // whatever ?sector= says
 };
+
+Result<ShopPlace> read_shop_cursor(const std::string& cursor) {
+    auto parts = split_at(cursor, '_');
+    if (parts.size() == 2) {
+        parts.insert(parts.begin(), "0");
+    }
+    if (parts.size() == 3 && given_id('L')(parts[2])) {
+        const auto score = parse_whole<unsigned>(parts[0]);
+        const auto time = parse_whole<std::uint64_t>(parts[1]);
+        if (score && time) {
+            return ShopPlace{*score, *time, parts[2]};
+        }
+    }
+    return tl::unexpected(bad_cursor());
+}
 
 Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
                                         const MaybeViewer& viewer) {
@@ -65,12 +95,12 @@ Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
         }
     }
     if (const auto cursor = call.parameter("cursor")) {
-        const auto parts = split_at(*cursor, '_');
-        const auto time = parts.size() == 2 ? parse_whole<std::uint64_t>(parts[0]) : std::nullopt;
-        if (!time || !given_id('L')(parts[1])) {
-            return tl::unexpected(bad_cursor());
-        }
-        question.before = {*time, parts[1]};
+        SANQUAN_TRY_ASSIGN(question.before, read_shop_cursor(*cursor));
+    }
+    const std::string order = call.parameter("order").value_or("newest");
+    question.is_by_relevance = order == "relevance";
+    if (!question.is_by_relevance && order != "newest") {
+        return fail(Code::kBadRequest, "order: write newest or relevance");
     }
     if (call.parameter("q")) {
         SANQUAN_TRY_ASSIGN(question.found, find_all_assets(index, call, viewer));
@@ -81,7 +111,8 @@ Result<ShopQuestion> read_shop_question(SearchIndex& index, const Call& call,
 Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question, bool only_public) {
     ShopMatches matches;
     const auto note = [&](const std::string& asset, const std::string& id, const ShopRow& row) {
-        if (!question.takes(asset)) {
+        const auto score = question.score_of(asset);
+        if (!score) {
             return;
         }
         matches.sectors.insert(row.sector);
@@ -89,12 +120,11 @@ Result<ShopMatches> match_offers(ShopIndex& index, const ShopQuestion& question,
             return;
         }
         ++matches.total;
-        if (std::tie(row.created_ms, id) <
-            std::tie(question.before.first, question.before.second)) {
-            matches.newest.emplace(row.created_ms, id);
+        if (std::tie(*score, row.created_ms, id) < question.before) {
+            matches.best.emplace(*score, row.created_ms, id);
         }
-        if (matches.newest.size() > question.limit + kStoppedOffersMax) {
-            matches.newest.erase(std::prev(matches.newest.end()));
+        if (matches.best.size() > question.limit + kStoppedOffersMax) {
+            matches.best.erase(std::prev(matches.best.end()));
             matches.has_more = true;
         }
     };
@@ -144,12 +174,13 @@ Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Ca
     json::array offers;
     std::size_t read = 0;
     std::string cursor;
-    for (const auto& [time, id] : matches.newest) {
+    for (const auto& [score, time, id] : matches.best) {
         if (offers.size() == question.limit) {
             break;
         }
         ++read;
-        cursor = std::to_string(time) + '_' + id;
+        cursor = score == 0 ? "" : std::to_string(score) + '_';
+        cursor += std::to_string(time) + '_' + id;
         if (auto offer = offer_json(state, ledger.chain(), id, viewer, call.received, effective)) {
             offers.emplace_back(*std::move(offer));
         }
@@ -159,7 +190,7 @@ Result<Answer> shop_page(const LedgerService& ledger, Indexes& indexes, const Ca
     body["offers"] = std::move(offers);
     body["total"] = matches.total - stopped;
     body["sectors"] = json::array(matches.sectors.begin(), matches.sectors.end());
-    if (matches.has_more || read < matches.newest.size()) {
+    if (matches.has_more || read < matches.best.size()) {
         body["next_cursor"] = cursor;
     }
     Answer answer = json_answer(stamp_of(state), std::move(body));

@@ -13,7 +13,7 @@ const filter = computed(() => ({ q: route.query.q, sector: route.query.sector, a
 const isFiltered = computed(() => Object.values(filter.value).some(Boolean));
 const offers = usePages(
   '/v1/shop',
-  () => filter.value,
+  () => ({ ...filter.value, order: filter.value.q ? 'relevance' : undefined }),
   (answer: ShopAnswer) => answer.offers,
   CARDS,
 );
