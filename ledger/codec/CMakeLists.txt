@@ -8,6 +8,8 @@ sanquan_protobuf(
   agreement.proto
   calls.proto
   delivery.proto
+  team.proto
+  hosting.proto
   sealed.proto
   escrow.proto
   edition.proto

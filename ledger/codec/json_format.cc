@@ -31,7 +31,7 @@ constexpr std::int64_t kExactIntegerMax = std::int64_t{1} << 53U;
 constexpr std::string_view kShownOnlyWhenSet[] = {
     "sanquan.wire.AppealObjection.product", "sanquan.wire.CreateListing.sealed_only",
     "sanquan.wire.GrantRight.per_calls",    "sanquan.wire.PlaceOrder.renews",
-    "sanquan.wire.RevokeRight.evidence",
+    "sanquan.wire.RevokeRight.evidence",    "sanquan.wire.ReportDelivery.seller",
 };
 
 bool is_always_shown(const FieldDescriptor& field) {

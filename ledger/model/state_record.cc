@@ -8,6 +8,10 @@
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/delivery.pb.h"
+#include "ledger/codec/edition.pb.h"
+#include "ledger/codec/escrow.pb.h"
+#include "ledger/codec/holding.pb.h"
+#include "ledger/codec/hosting.pb.h"
 #include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_content.pb.h"
@@ -19,6 +23,7 @@
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/codec/state_right.pb.h"
 #include "ledger/codec/state_stop.pb.h"
+#include "ledger/codec/team.pb.h"
 
 namespace sanquan {
 namespace {
@@ -38,9 +43,6 @@ struct RecordType {
 
 constexpr RecordType kTypes[] = {
 #define SANQUAN_TABLE(Name, word, Record, since) {word, &make<wire::Record>, since},
-#include "ledger/codec/edition.pb.h"
-#include "ledger/codec/escrow.pb.h"
-#include "ledger/codec/holding.pb.h"
 #include "ledger/model/tables.def"
 #undef SANQUAN_TABLE
 };

@@ -7,10 +7,12 @@ from .delivery import *  # noqa: F403
 from .edition import *  # noqa: F403
 from .escrow import *  # noqa: F403
 from .holding import *  # noqa: F403
+from .hosting import *  # noqa: F403
 from .operations_party import *  # noqa: F403
 from .operations_asset import *  # noqa: F403
 from .operations_market import *  # noqa: F403
 from .operations_policy import *  # noqa: F403
 from .sealed import *  # noqa: F403
 from .split import *  # noqa: F403
+from .team import *  # noqa: F403
 from .transaction import *  # noqa: F403

@@ -44,6 +44,7 @@ class ReportDelivery(typing.TypedDict, total=False):
     asset: str
     failing: bool
     edition: int
+    seller: str
 
 
 EditionStatus = typing.Literal[

@@ -23,6 +23,9 @@ from .escrow import ReferComplaint
 from .escrow import SettleDeposit
 from .holding import MakePrivateOffer
 from .holding import RefundOrder
+from .hosting import OfferHosting
+from .hosting import HostAsset
+from .hosting import EndHosting
 from .operations_party import RegisterOrganisation
 from .operations_party import ClaimOrganisation
 from .operations_party import ConfirmOrganisation
@@ -94,6 +97,8 @@ from .sealed import ConfirmCopy
 from .sealed import ReleaseKey
 from .sealed import ProveBadChunk
 from .split import OrderOwnership
+from .team import AddTeamKey
+from .team import ChangeTeamKey
 
 
 Mode = typing.Literal[
@@ -199,6 +204,11 @@ class Operation(typing.TypedDict, total=False):
     separate_asset: SeparateAsset
     add_delivery_key: AddDeliveryKey
     publish_service: PublishService
+    offer_hosting: OfferHosting
+    host_asset: HostAsset
+    end_hosting: EndHosting
+    add_team_key: AddTeamKey
+    change_team_key: ChangeTeamKey
     confirm_copy: ConfirmCopy
     release_key: ReleaseKey
     prove_bad_chunk: ProveBadChunk
