@@ -1,6 +1,7 @@
 #include "contracts/admission.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -12,6 +13,7 @@
 #include "contracts/parties/key_records.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
+#include "contracts/team_guard.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 
@@ -108,43 +110,62 @@ bool may_server_publish(const wire::TransactionBody& body, ByteView organisation
            std::ranges::all_of(body.operations(), is_allowed);
 }
 
+// A key that only reads may be kept by a portal, so it gets not even a refusal into a block. And offline verifiers of a
+// restart know only ordinary keys.
+bool may_team_key_sign(const wire::TransactionBody& body, ByteView key_id, Powers powers) {
+    return std::ranges::all_of(body.operations(), [&](const wire::Operation& operation) {
+        return powers == power::kRead
+                   ? gives_up_key(operation, key_id) && body.operations_size() == 1
+                   : !operation.has_restart_ledger();
+    });
+}
+
 }  // namespace
 
-Result<SigningKeyRecord> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
-                                          std::size_t signatures, TimeMs time,
-                                          const ReadView& view) {
-    if (auto ordinary = peek<wire::KeyRecord>(view, keys::key(key_id))) {
-        SANQUAN_TRY(check_live(*ordinary, key_id, time));
-        return SigningKeyRecord{std::move(ordinary), /*only_delivers=*/false};
-    }
-    auto record = find_delivery_key(view, key_id);
-    if (!record) {
+Result<KeyWithPowers> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
+                                       std::size_t signatures, TimeMs time, const ReadView& view) {
+    KeyWithPowers key = find_key(view, key_id);
+    if (!key.record) {
         return fail(Code::kUnknownKey, "key " + to_hex(key_id));
     }
-    SANQUAN_TRY(check_live(*record, key_id, time));
-    // SECURITY: the one guard of a delivery key. Since it signs alone, it adds to no threshold.
-    if (signatures != 1 || !(may_delivery_key_sign(body, record->organisation()) ||
-                             may_server_publish(body, record->organisation(), view))) {
-        return fail(Code::kDeliveryKeyOnly,
-                    "key " + to_hex(key_id) + " of " + record->organisation());
+    SANQUAN_TRY(check_live(*key.record, key_id, time));
+    const std::string& owner = key.record->organisation();
+    if (key.team && !may_team_key_sign(body, key_id, key.powers)) {
+        return fail(
+            Code::kKeyLacksPower,
+            "key " + to_hex(key_id) + " of " + owner +
+                (key.powers == power::kRead ? " can only read"
+                                            : " is a team key, and a restart needs ordinary keys"));
     }
-    return SigningKeyRecord{std::move(record), /*only_delivers=*/true};
+    // SECURITY: the one guard of a delivery key.
+    if (key.has(power::kDeliver) && (signatures != 1 || !(may_delivery_key_sign(body, owner) ||
+                                                          may_server_publish(body, owner, view)))) {
+        return fail(Code::kDeliveryKeyOnly, "key " + to_hex(key_id) + " of " + owner);
+    }
+    return key;
 }
 
 Result<std::vector<PublicKey>> signing_keys(const Transaction& transaction, TimeMs time,
                                             const ReadView& view) {
     SANQUAN_TRY_ASSIGN(const auto needed, signatures_needed(signers_of(transaction.body), view));
     SignatureCounts counts;
+    std::set<std::string> alone;
     std::vector<PublicKey> keys;
     for (const auto& signature : transaction.signatures) {
         SANQUAN_TRY_ASSIGN(const auto key,
                            find_signing_key(transaction.body, signature.key_id(),
                                             transaction.signatures.size(), time, view));
         keys.push_back(to_public_key(key.record->key()));
-        if (key.only_delivers) {
-            return keys;
-        }
         ++counts[key.record->organisation()];
+        if (key.signs_alone()) {
+            alone.insert(key.record->organisation());
+        }
+    }
+    // SECURITY: such a key never completes the signatures of others.
+    for (const std::string& id : alone) {
+        if (std::exchange(counts[id], UINT32_MAX) != 1) {
+            return fail(Code::kTeamKeyAlone, "several keys of " + id + " have signed");
+        }
     }
     SANQUAN_TRY(check_thresholds(needed, counts));
     return keys;

@@ -7,6 +7,7 @@
 #include <functional>
 
 #include "contracts/core/block_context.h"
+#include "contracts/parties/team_keys.h"
 #include "ledger/base/result.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/crypto/signature.h"
@@ -23,7 +24,7 @@ using SignatureCheck =
 // Whether the sender and every cosigner exist and meet their signature thresholds with keys that are
 // valid at the block's time, and nobody else signed. `block` says where the transaction shall stand:
 // its chain, height and time. kExpired, kWindowTooLong, kUnknownOrganisation, kUnknownKey,
-// kKeyRevoked, kSignerNotNamed, kThresholdNotMet, kDeliveryKeyOnly, kSigInvalid.
+// kKeyRevoked, kSignerNotNamed, kThresholdNotMet, kDeliveryKeyOnly, kKeyLacksPower, kTeamKeyAlone, kSigInvalid.
 Status check_admission(const Transaction& transaction, const BlockContext& block,
                        const ReadView& parent, const SignatureCheck& signature_check);
 
@@ -32,20 +33,14 @@ Status check_admission(const Transaction& transaction, const BlockContext& block
 Status check_vocabulary(const wire::TransactionBody& body, ByteView body_bytes,
                         const BlockContext& block, const ReadView& parent);
 
-struct SigningKeyRecord {
-    Shared<wire::KeyRecord> record;
-    bool only_delivers = false;
-};
-
 // The live key behind one of a body's `signatures`, if it may sign that body. Admission, execution and dry runs all ask
-// here. kUnknownKey, kKeyRevoked, kDeliveryKeyOnly.
-Result<SigningKeyRecord> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
-                                          std::size_t signatures, TimeMs time,
-                                          const ReadView& view);
+// here. kUnknownKey, kKeyRevoked, kDeliveryKeyOnly, kKeyLacksPower. Execution judges a team key's single powers.
+Result<KeyWithPowers> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
+                                       std::size_t signatures, TimeMs time, const ReadView& view);
 
 // The keys that signed, in the order of the signatures: each is live, and they meet the thresholds of the sender and of every
 // cosigner, and nobody else's are among them; the signatures themselves are not verified. Asked again before a transaction is
-// executed. A delivery key stands for the whole threshold. kSignerNotNamed, kThresholdNotMet and the codes above.
+// executed. A key that signs alone stands for the whole threshold. kSignerNotNamed, kTeamKeyAlone, kThresholdNotMet and the codes above.
 Result<std::vector<PublicKey>> signing_keys(const Transaction& transaction, TimeMs time,
                                             const ReadView& view);
 

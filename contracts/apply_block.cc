@@ -8,7 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/party_records.h"
 #include "contracts/invariants/invariant.h"
-#include "contracts/parties/delivery_keys.h"
+#include "contracts/parties/team_keys.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/quotas/daily_quota.h"
 #include "contracts/registry.h"
@@ -79,7 +79,7 @@ class TransactionRun {
     // `unsigned_now` refuses every operation.
     TransactionRun(const BlockContext& block, const TransactionId& id,
                    const wire::TransactionBody& body, std::set<std::string> signers,
-                   Verdict unsigned_now, Workspace& workspace)
+                   std::span<const Bytes> team_keys, Verdict unsigned_now, Workspace& workspace)
         : signers_(std::move(signers)),
           unsigned_now_(std::move(unsigned_now)),
           context_{block.chain, block.height, block.time,      id, 0, body.sender(),
@@ -90,6 +90,7 @@ class TransactionRun {
           trace_(workspace.trace),
           alarms_(workspace.alarms) {
         context_.valid_until = TimeMs{body.valid_until_ms()};
+        context_.team_keys = team_keys;
         context_.rule_book = &workspace.rule_book;
         context_.party_book = &workspace.party_book;
         context_.trade_log = block.has(Change::kTradesProvable) ? &trade_log_ : nullptr;
@@ -224,15 +225,24 @@ bool has_written(const Overlay& overlay, const Bytes& prefix) {
     return first != overlay.writes().end() && first->first.starts_with(prefix);
 }
 
+std::vector<Bytes> team_keys_among(const Transaction& transaction, const ReadView& parent) {
+    std::vector<Bytes> ids;
+    for (const wire::Signature& signature : transaction.signatures) {
+        if (find_team_key(parent, signature.key_id())) {
+            ids.push_back(signature.key_id());
+        }
+    }
+    return ids;
+}
+
 // SECURITY: admission asked the parent's state. A key that this block has revoked since signs nothing more: whoever stole it
 // would else answer the claim, or the revocation, with a fresh key of its own.
-Verdict check_still_signed(const Transaction& transaction, TimeMs time, const Overlay& overlay) {
-    const wire::TransactionBody& body = transaction.body;
-    const bool keys_changed = has_written(overlay, keys::key("")) ||
-                              has_written(overlay, keys::organisation("")) ||
-                              (may_delivery_key_sign(body, body.sender()) &&
-                               has_written(overlay, keys::delivery_key("")));
-    if (!keys_changed) {
+Verdict check_still_signed(const Transaction& transaction, bool has_team_key, TimeMs time,
+                           const Overlay& overlay) {
+    const bool may_differ = has_team_key || has_written(overlay, keys::key("")) ||
+                            has_written(overlay, keys::organisation("")) ||
+                            has_written(overlay, keys::delivery_key(""));
+    if (!may_differ) {
         return kPass;  // the answer is admission's
     }
     const auto keys = signing_keys(transaction, time, overlay);
@@ -259,9 +269,11 @@ BlockResult apply_block(const BlockContext& context,
     Workspace workspace(parent, aids);
     std::uint32_t index = 0;
     for (const Transaction* transaction : transactions) {
+        const std::vector<Bytes> team_keys = team_keys_among(*transaction, workspace.before);
         TransactionRun run(
-            context, transaction->id, transaction->body, signers_of(transaction->body),
-            check_still_signed(*transaction, context.time, workspace.overlay), workspace);
+            context, transaction->id, transaction->body, signers_of(transaction->body), team_keys,
+            check_still_signed(*transaction, !team_keys.empty(), context.time, workspace.overlay),
+            workspace);
         block.receipts.push_back(run.run(index, workspace.receipt));
         ++index;
     }
@@ -281,9 +293,10 @@ BlockResult apply_block(const BlockContext& context,
 
 Bytes dry_run(const BlockContext& context, const TransactionId& id,
               const wire::TransactionBody& body, const std::set<std::string>& signers,
-              const ReadView& view) {
+              const ReadView& view, std::span<const Bytes> team_keys) {
     Workspace workspace(view, {});
-    return TransactionRun(context, id, body, signers, kPass, workspace).run(0, workspace.receipt);
+    return TransactionRun(context, id, body, signers, team_keys, kPass, workspace)
+        .run(0, workspace.receipt);
 }
 
 }  // namespace sanquan::contracts

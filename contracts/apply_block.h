@@ -9,6 +9,7 @@
 #pragma once
 
 #include <set>
+#include <span>
 #include <string>
 #include <vector>
 
@@ -45,9 +46,9 @@ BlockResult apply_block(const BlockContext& context,
                         BlockAids aids = {});
 
 // The canonical wire::Receipt that `body` would get in a block at `context`, if `signers` had
-// signed it. Nothing stays.
+// signed it, with `team_keys` among their keys. Nothing stays.
 Bytes dry_run(const BlockContext& context, const TransactionId& id,
               const wire::TransactionBody& body, const std::set<std::string>& signers,
-              const ReadView& view);
+              const ReadView& view, std::span<const Bytes> team_keys = {});
 
 }  // namespace sanquan::contracts

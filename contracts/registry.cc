@@ -22,6 +22,7 @@ namespace sanquan::contracts {
 namespace {
 
 constexpr Rule kSenderRule{"party.sender", 1};
+constexpr Rule kPowersRule{"party.powers", 1};
 
 constexpr auto kContracts = std::to_array<Registration>({
 #define SANQUAN_OPERATION(Message, field, rule, since, ...)                           \
@@ -32,6 +33,7 @@ constexpr auto kContracts = std::to_array<Registration>({
      [](const wire::Operation& operation, const Context& context, Overlay& overlay) { \
          return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
      }},
+#include "contracts/team_guard.h"
 #include "ledger/model/operations.def"
 #undef SANQUAN_OPERATION
 });
@@ -108,11 +110,18 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     if (!context.has(Change::kDoors)) {
         return run_contract(operation, context, overlay);
     }
+    if (Verdict powers = check_team_powers(operation, context, overlay); powers.refused()) {
+        return {kPowersRule, std::move(powers.refusal())};
+    }
     overlay.begin();  // the overlay remembers earlier values only inside a savepoint
     const Overlay::Position start = overlay.position();
     Execution execution = run_contract(operation, context, overlay);
     if (auto* outcome = std::get_if<Outcome>(&execution.result)) {
         Verdict verdict = pass_doors({operation, context, overlay, start, *outcome});
+        if (verdict.passed() && !context.team_keys.empty()) {
+            note_team_signers(operation, *outcome, context, overlay);
+            verdict = charge_team_keys(context, overlay, start);
+        }
         if (verdict.refused()) {
             execution.result = std::move(verdict.refusal());
         } else if (context.trade_log != nullptr) {

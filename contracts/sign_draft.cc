@@ -11,6 +11,7 @@
 #include "contracts/drafts.h"
 #include "contracts/governance/governance.h"
 #include "contracts/registry.h"
+#include "contracts/team_guard.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -36,13 +37,15 @@ Verdict check_not_claimed_since(const wire::SubmitDraft& terms, const wire::Draf
 }
 
 // Does the draft's operations one after the other: what each made, or why one was refused.
-std::variant<std::vector<Fact>, Refusal> run(const wire::SubmitDraft& terms,
+std::variant<std::vector<Fact>, Refusal> run(ByteView id, const wire::SubmitDraft& terms,
                                              const wire::DraftRecord& draft, const Context& context,
                                              Overlay& overlay) {
     const std::set<std::string> signers = parties_of(terms, draft);
+    const std::vector<Bytes> team_keys = team_signers_of(id, context, overlay);
     std::vector<Fact> made;
     for (int i = 0; i < terms.operations_size(); ++i) {
-        const Context inner = context_in_draft(context, draft, signers, i);
+        Context inner = context_in_draft(context, draft, signers, i);
+        inner.team_keys = team_keys;
         Execution execution = execute(terms.operations(i), inner, overlay);
         if (auto* refusal = std::get_if<Refusal>(&execution.result)) {
             refusal->facts.insert(refusal->facts.begin(),
@@ -84,7 +87,7 @@ Verdict SignDraftContract::check(const Preflighted<Operation>& preflighted, cons
     SANQUAN_TRY_PASS(check_not_claimed_since(terms, *draft, view));
     if (lacks_one_signature(terms, *draft)) {
         Overlay scratch(view);
-        auto tried = run(terms, *draft, context, scratch);
+        auto tried = run(operation.draft(), terms, *draft, context, scratch);
         if (auto* refusal = std::get_if<Refusal>(&tried)) {
             return std::move(*refusal);
         }
@@ -99,7 +102,7 @@ Outcome SignDraftContract::apply(const Checked<Operation>& checked, Overlay& ove
     const wire::SubmitDraft terms = terms_of(draft);
     std::vector<Fact> facts = {fact("status", "open")};
     if (lacks_one_signature(terms, draft)) {
-        auto done = run(terms, draft, context, overlay);
+        auto done = run(operation.draft(), terms, draft, context, overlay);
         SANQUAN_ASSERT(std::holds_alternative<std::vector<Fact>>(done));
         facts = {fact("status", "done")};
         const auto& made = std::get<std::vector<Fact>>(done);

@@ -11,6 +11,7 @@
 
 #include <optional>
 #include <set>
+#include <span>
 #include <string>
 #include <utility>
 #include <vector>
@@ -53,7 +54,8 @@ struct Context {
     // What this block has read so far. The books save time and affect no result.
     RuleBook* rule_book = nullptr;
     PartyBook* party_book = nullptr;
-    TradeLog* trade_log = nullptr;  // none outside a block, and before rules version 3
+    TradeLog* trade_log = nullptr;          // none outside a block, and before rules version 3
+    std::span<const Bytes> team_keys = {};  // ids of those that signed: contracts/team_guard.h
 
     [[nodiscard]] BlockContext block() const { return {chain, height, time, rules, is_restart}; }
     [[nodiscard]] bool has(Change change) const { return contracts::has(rules, change); }

@@ -90,7 +90,7 @@ template <typename Message>
 struct Of;
 
 #define SANQUAN_OPERATION(Message, field, rule, since, journal, weight, surcharge, quota, frozen, \
-                          common, gates)                                                          \
+                          power, common, gates)                                                   \
     template <>                                                                                   \
     struct Of<wire::Message> {                                                                    \
         static constexpr Quota kQuota = quota;                                                    \

@@ -45,6 +45,8 @@ class ListedDays {
 
 std::uint64_t calendar_day(TimeMs time) { return (time.value + kChinaOffsetMs) / kDayMs; }
 
+TimeMs calendar_day_end(std::uint64_t day) { return TimeMs{(day + 1) * kDayMs - kChinaOffsetMs}; }
+
 TimeMs add_periods(const ReadView& view, ChainProfile profile, TimeMs from, std::uint64_t count) {
     if (profile == ChainProfile::kDemo) {
         return TimeMs{from.value + count * 1'000};
@@ -59,7 +61,7 @@ TimeMs add_periods(const ReadView& view, ChainProfile profile, TimeMs from, std:
             --left;
         }
     }
-    return TimeMs{(day + 1) * kDayMs - kChinaOffsetMs};
+    return calendar_day_end(day);
 }
 
 }  // namespace sanquan::contracts

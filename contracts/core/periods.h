@@ -11,6 +11,7 @@ namespace sanquan::contracts {
 
 // The day in China, counted from 1970.
 std::uint64_t calendar_day(TimeMs time);
+TimeMs calendar_day_end(std::uint64_t day);
 
 // The moment at which `count` periods after `from` have passed: on a production chain the midnight
 // that ends the count-th working day after the day of `from`.

@@ -91,8 +91,8 @@ Outcome ClaimOrganisationContract::apply(const Checked<Operation>& checked, Over
     for (const Bytes& old : organisation.keys()) {
         mark_revoked(keys::key(old), kClaimedAnew, context, overlay);
     }
-    // SECURITY: the thief may have added a delivery key, and sent buyers to a server of its own.
-    end_service(operation.id(), kClaimedAnew, context, overlay);
+    // SECURITY: the thief may have added delivery keys and team keys, and sent buyers to a server of its own.
+    end_keys_and_services(operation.id(), kClaimedAnew, context, overlay);
     if (operation.kind() != wire::ORGANISATION_KIND_UNSPECIFIED) {
         organisation.set_kind(operation.kind());
     }

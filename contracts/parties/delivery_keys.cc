@@ -1,36 +1,53 @@
 #include "contracts/parties/delivery_keys.h"
 
 #include <algorithm>
-#include <array>
 
+#include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/parties/key_records.h"
+#include "contracts/parties/powers.h"
 #include "ledger/model/delivery_keys.h"
+#include "ledger/model/hosting_keys.h"
+#include "ledger/model/team_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
-// SECURITY: all that a broken-into server can sign. A further step must neither spend the organisation's money nor give its
-// rights away. Once rules version 3 is released, only an operation of a later version may join, or old blocks would be judged anew.
-constexpr auto kDeliverySteps = std::to_array(
-    {wire::Operation::kDeliver, wire::Operation::kReleaseKey, wire::Operation::kClaimMeter,
-     wire::Operation::kSettleDeposit, wire::Operation::kReportDelivery});
-
 bool is_delivery_step(const wire::Operation& operation) {
-    // A server closes only the meters that its organisation sells.
-    return std::ranges::find(kDeliverySteps, operation.kind_case()) != kDeliverySteps.end() ||
-           operation.close_meter().all_claimed();
+    return (listed_powers(operation) & power::kDeliver) != 0;
 }
 
 }  // namespace
 
-Shared<wire::KeyRecord> find_delivery_key(const ReadView& view, ByteView key_id) {
+Shared<wire::KeyRecord> find_limited_key(const ReadView& view, ByteView key_id) {
     return peek<wire::KeyRecord>(view, keys::delivery_key(key_id));
 }
 
+wire::DeliveryKeysRecord load_key_list(const ReadView& view, ByteView list) {
+    return load<wire::DeliveryKeysRecord>(view, list).value_or(wire::DeliveryKeysRecord());
+}
+
+Verdict check_limited_key(const wire::KeyRegistration& key, ByteView list, std::uint64_t at_most,
+                          const Context& context, const ReadView& view) {
+    const auto total = static_cast<std::uint64_t>(load_key_list(view, list).keys_size()) + 1;
+    if (total > at_most) {
+        return refuse(Code::kTooManyKeys, {fact("keys", total)}, {fact("at_most", at_most)});
+    }
+    return check_new_keys(only(key), context.sender, {}, view, context);
+}
+
+Outcome add_limited_key(const wire::KeyRegistration& key, ByteView list, const Context& context,
+                        Overlay& overlay) {
+    const KeyId id = to_public_key(key.key()).id();
+    store(overlay, keys::delivery_key(id.view()), make_key_record(key, context.sender));
+    wire::DeliveryKeysRecord listed = load_key_list(overlay, list);
+    listed.add_keys(id.bytes());
+    store(overlay, list, listed);
+    return {id.hex(), {fact("keys", static_cast<std::uint64_t>(listed.keys_size()))}};
+}
+
 wire::DeliveryKeysRecord delivery_keys_of(const ReadView& view, ByteView organisation) {
-    return load<wire::DeliveryKeysRecord>(view, keys::delivery_keys(organisation))
-        .value_or(wire::DeliveryKeysRecord());
+    return load_key_list(view, keys::delivery_keys(organisation));
 }
 
 // Whose order it is stays the contract's question. Admission answers before any signature is verified, so it would tell
@@ -40,28 +57,38 @@ bool may_delivery_key_sign(const wire::TransactionBody& body, ByteView organisat
            body.sender() == organisation;
 }
 
-void revoke_delivery_key(ByteView key_id, ByteView reason, const Context& context,
-                         Overlay& overlay) {
+void revoke_limited_key(ByteView key_id, ByteView reason, const Context& context,
+                        Overlay& overlay) {
     const Bytes key = keys::delivery_key(key_id);
     const std::string organisation = peek_existing<wire::KeyRecord>(overlay, key)->organisation();
     mark_revoked(key, reason, context, overlay);
-    wire::DeliveryKeysRecord list = delivery_keys_of(overlay, organisation);
+    const Bytes list_key = exists(overlay, keys::team_key(key_id))
+                               ? keys::team(organisation)
+                               : keys::delivery_keys(organisation);
+    wire::DeliveryKeysRecord list = load_key_list(overlay, list_key);
     auto& ids = *list.mutable_keys();
     ids.erase(std::remove(ids.begin(), ids.end(), key_id), ids.end());
     if (ids.empty()) {
-        overlay.erase(keys::delivery_keys(organisation));
+        overlay.erase(list_key);
     } else {
-        store(overlay, keys::delivery_keys(organisation), list);
+        store(overlay, list_key, list);
     }
 }
 
-void end_service(ByteView organisation, ByteView reason, const Context& context, Overlay& overlay) {
-    const wire::DeliveryKeysRecord list = delivery_keys_of(overlay, organisation);
-    for (const Bytes& id : list.keys()) {
-        revoke_delivery_key(id, reason, context, overlay);
+void end_keys_and_services(ByteView organisation, ByteView reason, const Context& context,
+                           Overlay& overlay) {
+    const Bytes servers = keys::delivery_keys(organisation);
+    const Bytes team = keys::team(organisation);
+    for (const auto& list : {load_key_list(overlay, servers), load_key_list(overlay, team)}) {
+        for (const Bytes& id : list.keys()) {
+            mark_revoked(keys::delivery_key(id), reason, context, overlay);
+        }
     }
-    if (const Bytes key = keys::service(organisation); exists(overlay, key)) {
-        overlay.erase(key);
+    for (const Bytes& key :
+         {servers, team, keys::service(organisation), keys::host_service(organisation)}) {
+        if (exists(overlay, key)) {
+            overlay.erase(key);
+        }
     }
 }
 

@@ -1,7 +1,8 @@
-// Keys that can only deliver, for a server that may be broken into.
+// Limited keys. Such a key can only deliver, for a server that may be broken into, unless a record beside it gives it the
+// powers of an employee (team_keys.h).
 //
-// They stand in a table of their own. Code that knows only ordinary keys therefore takes them for unknown, and no threshold
-// counts them. The table is empty before rules version 3, so its readers need no test of the version. Pure.
+// They stand in a table of their own. Code that knows only ordinary keys therefore takes them for unknown.
+// The table is empty before rules version 3, so its readers need no test of the version. Pure.
 #pragma once
 
 #include "contracts/core/contract.h"
@@ -11,8 +12,17 @@
 
 namespace sanquan::contracts {
 
-// Null when the key is no delivery key. A revoked one keeps its record.
-Shared<wire::KeyRecord> find_delivery_key(const ReadView& view, ByteView key_id);
+// Null when the key is no limited key. A revoked one keeps its record.
+Shared<wire::KeyRecord> find_limited_key(const ReadView& view, ByteView key_id);
+
+// The key ids at the state key `list`. Delivery keys and team keys have separate lists, since `serve` replaces all of the former.
+wire::DeliveryKeysRecord load_key_list(const ReadView& view, ByteView list);
+
+// Whether the sender may add the key to that list: kTooManyKeys, and the codes of check_new_keys().
+Verdict check_limited_key(const wire::KeyRegistration& key, ByteView list, std::uint64_t at_most,
+                          const Context& context, const ReadView& view);
+Outcome add_limited_key(const wire::KeyRegistration& key, ByteView list, const Context& context,
+                        Overlay& overlay);
 
 // The organisation's delivery keys that are not revoked.
 wire::DeliveryKeysRecord delivery_keys_of(const ReadView& view, ByteView organisation);
@@ -21,10 +31,10 @@ wire::DeliveryKeysRecord delivery_keys_of(const ReadView& view, ByteView organis
 bool may_delivery_key_sign(const wire::TransactionBody& body, ByteView organisation);
 
 // Marks the key as revoked by the sender, and takes it off its organisation's list.
-void revoke_delivery_key(ByteView key_id, ByteView reason, const Context& context,
-                         Overlay& overlay);
+void revoke_limited_key(ByteView key_id, ByteView reason, const Context& context, Overlay& overlay);
 
-// Revokes all delivery keys of the organisation and withdraws its service.
-void end_service(ByteView organisation, ByteView reason, const Context& context, Overlay& overlay);
+// Revokes all limited keys of the organisation and withdraws its services.
+void end_keys_and_services(ByteView organisation, ByteView reason, const Context& context,
+                           Overlay& overlay);
 
 }  // namespace sanquan::contracts

@@ -14,7 +14,7 @@ namespace sanquan::contracts {
 // Whether a signature by this key counts in a block of that time.
 bool is_live(const wire::KeyRecord& key, TimeMs time);
 
-// The record of an ordinary key or a delivery key. No id is both.
+// The record of an ordinary key or a limited key. No id is both.
 Shared<wire::KeyRecord> find_any_key(const ReadView& view, ByteView key_id);
 
 // How many of the organisation's keys are live.

@@ -1,7 +1,7 @@
 // RevokeKey: by the organisation itself, or by the informatisation authority for another; from the
 // next transaction on the key signs nothing. Never one when fewer live ones than the threshold needs
 // would be left: an organisation that lost control of its keys is claimed again instead.
-// A delivery key counts toward no threshold, so it can always be revoked.
+// No threshold depends on a delivery key or a team key, so those can always be revoked.
 #include <algorithm>
 
 #include "contracts/core/checks.h"
@@ -61,7 +61,7 @@ Verdict RevokeKeyContract::check(const Preflighted<Operation>& preflighted, cons
         return refuse(Code::kKeyAlreadyRevoked, {hex_fact("key", operation.key_id()),
                                                  fact("revoked", TimeMs{key->revoked_ms()})});
     }
-    if (find_delivery_key(view, operation.key_id())) {
+    if (find_limited_key(view, operation.key_id())) {
         return kPass;
     }
     const auto organisation =
@@ -78,8 +78,8 @@ Verdict RevokeKeyContract::check(const Preflighted<Operation>& preflighted, cons
 Outcome RevokeKeyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const std::string& owner = owner_of(operation, context);
-    if (find_delivery_key(overlay, operation.key_id())) {
-        revoke_delivery_key(operation.key_id(), operation.reason(), context, overlay);
+    if (find_limited_key(overlay, operation.key_id())) {
+        revoke_limited_key(operation.key_id(), operation.reason(), context, overlay);
     } else {
         revoke_ordinary_key(operation, context, overlay);
     }

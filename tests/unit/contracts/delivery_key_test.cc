@@ -1,5 +1,5 @@
-// Goal: a delivery key signs its organisation's deliveries, alone, and nothing else. Method: signed transactions of X-DUO,
-// whose threshold is two, at admission and in blocks.
+// Goal: a delivery key signs its organisation's deliveries, alone, and nothing else, and a team key is no way round a
+// threshold. Method: signed transactions of X-DUO, whose threshold is two, at admission and in blocks.
 #include "contracts/admission.h"
 #include "contracts/apply_block.h"
 #include "contracts/core/records.h"
@@ -19,15 +19,26 @@ namespace {
 // A ledger on which X-DUO has the delivery key "server".
 struct DuoServer {
     DuoServer() {
-        const SigningKey key = sanquan::testing::key_of("server");
         wire::Operation add;
-        auto& registration = *add.mutable_add_delivery_key()->mutable_key();
-        *registration.mutable_key() = to_wire(key.public_key());
-        registration.set_possession(
-            key.sign(possession_message(genesis.chain, "X-DUO", key.public_key())));
+        *add.mutable_add_delivery_key()->mutable_key() = registration_of("server");
         REQUIRE(run({by_owners(add)}) == std::vector{Code::kOk});
     }
 
+    void hire(const std::string& name, wire::Power power) {
+        wire::Operation add;
+        *add.mutable_add_team_key()->mutable_key() = registration_of(name);
+        add.mutable_add_team_key()->set_label(name);
+        add.mutable_add_team_key()->add_powers(power);
+        REQUIRE(run({by_owners(add)}) == std::vector{Code::kOk});
+    }
+    [[nodiscard]] wire::KeyRegistration registration_of(const std::string& name) const {
+        const SigningKey key = sanquan::testing::key_of(name);
+        wire::KeyRegistration registration;
+        *registration.mutable_key() = to_wire(key.public_key());
+        registration.set_possession(
+            key.sign(possession_message(genesis.chain, "X-DUO", key.public_key())));
+        return registration;
+    }
     [[nodiscard]] BlockContext block() const {
         return {genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1}, kNewestRules};
     }
@@ -171,6 +182,56 @@ TEST_CASE("a revoked delivery key signs nothing more, even in the same block",
     CHECK(duo.run({delivery, duo.by_owners(revoke), delivery}) ==
           std::vector{Code::kOrderUnknown, Code::kOk, Code::kKeyRevoked});
     CHECK(duo.admit(delivery.body) == Code::kKeyRevoked);
+}
+
+TEST_CASE("an employee signs alone, and an administrator counts once", "[contracts][team_key]") {
+    DuoServer duo;
+    duo.hire("sales", wire::POWER_SELL);
+    duo.hire("deputy", wire::POWER_ADMINISTER);
+    auto body = duo.body({some_delivery()});
+    CHECK(duo.admit(body, {"sales"}) == Code::kOk);
+    CHECK(duo.admit(body, {"sales", "X-DUO"}) == Code::kTeamKeyAlone);
+    CHECK(duo.admit(body, {"deputy"}) == Code::kThresholdNotMet);
+    CHECK(duo.admit(body, {"deputy", "X-DUO"}) == Code::kOk);
+    body.add_cosigners("X-OW");
+    CHECK(duo.admit(body, {"sales"}) == Code::kThresholdNotMet);
+    CHECK(duo.admit(body, {"sales", "X-OW"}) == Code::kOk);
+    CHECK(duo.admit(sanquan::testing::body_of(duo.genesis, "X-OW", {some_delivery()}), {"sales"}) ==
+          Code::kSignerNotNamed);
+
+    body.mutable_operations(0)->mutable_restart_ledger();
+    CHECK_FALSE(find_signing_key(body, sanquan::testing::key_of("deputy").id().view(), 1,
+                                 duo.block().time, duo.state));
+}
+
+TEST_CASE("a key that only reads can only revoke itself", "[contracts][team_key]") {
+    DuoServer duo;
+    duo.hire("notices", wire::POWER_READ);
+    wire::Operation revoke;
+    revoke.mutable_revoke_key()->set_key_id(sanquan::testing::key_of("server").id().bytes());
+    CHECK(duo.admit(duo.body({revoke}), {"notices"}) == Code::kKeyLacksPower);
+    revoke.mutable_revoke_key()->set_key_id(sanquan::testing::key_of("notices").id().bytes());
+    CHECK(duo.admit(duo.body({revoke}), {"notices"}) == Code::kOk);
+    CHECK(duo.admit(duo.body({revoke, some_delivery()}), {"notices"}) == Code::kKeyLacksPower);
+}
+
+TEST_CASE("a team key's new powers hold within the same block", "[contracts][team_key]") {
+    DuoServer duo;
+    duo.hire("sales", wire::POWER_SELL);
+    const auto change_to = [&](wire::Power power) {
+        wire::Operation change;
+        change.mutable_change_team_key()->set_key_id(
+            sanquan::testing::key_of("sales").id().bytes());
+        change.mutable_change_team_key()->set_label("moved");
+        change.mutable_change_team_key()->add_powers(power);
+        return duo.by_owners(change);
+    };
+    const Transaction delivery =
+        sanquan::testing::signed_transaction(duo.genesis, duo.body({some_delivery()}), {"sales"});
+    CHECK(duo.run({delivery, change_to(wire::POWER_SPEND), delivery,
+                   change_to(wire::POWER_ADMINISTER), delivery}) ==
+          std::vector{Code::kOrderUnknown, Code::kOk, Code::kKeyLacksPower, Code::kOk,
+                      Code::kThresholdNotMet});
 }
 
 }  // namespace

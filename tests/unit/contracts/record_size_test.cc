@@ -20,12 +20,15 @@
 #include "contracts/rights/sources.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/holding.pb.h"
+#include "ledger/codec/hosting.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_office.pb.h"
 #include "ledger/codec/state_ownership.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/codec/state_policy.pb.h"
+#include "ledger/codec/team.pb.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/block.h"
 #include "ledger/model/dataset_rules.h"
 #include "ledger/model/policy_keys.h"
@@ -240,6 +243,10 @@ const std::map<std::string, std::size_t> kBytes = {
     {"SeriesRecord.graded_as", kDigest},
     {"SeriesRecord.reviewed_as", kDigest},
     {"Plan.name", 64},  // plans.cc
+    {"host", kId},
+    {"HostRecord.assets", kAssetCodeBytes},
+    {"HostServiceRecord.portal", kName},
+    {"TeamKeyRecord.label", 64},
     {"Plan.replaces", kId},
     {"PlanRecord.successor", kId},
     {"HoldingRecord.renews", kId},
@@ -253,7 +260,11 @@ constexpr std::size_t kSectors = kSourcesMax;  // of a derived asset
 const std::map<std::string, std::size_t> kCounts = {
     {"NetworkRecord.key_algorithms", 3},
     {"OrganisationRecord.keys", 64},  // the most that parameter party.keys_max may be
-    {"DeliveryKeysRecord.keys", 16},
+    {"DeliveryKeysRecord.keys", (kDraftSignersMax + 1) * 64},  // the signers of a draft
+    {"HostRecord.assets", 1'000},
+    {"TeamKeyRecord.powers", 7},
+    {"TeamKeyRecord.daily", 8},
+    {"TeamKeyRecord.spent", 64},
     {"CallOffer.routes", 32},
     {"MeterRecord.rounding", (2 * limits::kOwnersMax) + 1},
     {"GovernanceRecord.members", 64},
@@ -416,7 +427,8 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
           wire::AgreementRecord::descriptor()->file(), wire::StatementRecord::descriptor()->file(),
           wire::PilotRecord::descriptor()->file(), wire::ServiceRecord::descriptor()->file(),
           wire::MeterRecord::descriptor()->file(), wire::EditionRecord::descriptor()->file(),
-          wire::HoldingRecord::descriptor()->file()}) {
+          wire::HoldingRecord::descriptor()->file(), wire::HostRecord::descriptor()->file(),
+          wire::TeamKeyRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {

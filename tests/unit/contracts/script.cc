@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "tests/support/catch.h"
+#include "tests/support/sample_genesis.h"
 
 namespace sanquan::contracts::testing {
 
@@ -230,14 +231,20 @@ class Runner {
         std::istringstream parties(expected.head.substr(0, colon));
         std::string sender;
         std::set<std::string> signers;
-        std::getline(parties, sender, '+');
+        std::vector<Bytes> team_keys;
         for (std::string signer; std::getline(parties, signer, '+');) {
+            if (const auto slash = signer.find('/'); slash != std::string::npos) {
+                team_keys.push_back(
+                    sanquan::testing::key_of(signer.substr(slash + 1)).id().bytes());
+                signer.erase(slash);
+            }
+            sender = sender.empty() ? signer : sender;
             signers.insert(signer);
         }
         wire::Operation operation;
         REQUIRE(google::protobuf::TextFormat::ParseFromString(expected.head.substr(colon + 2),
                                                               &operation));
-        const Ran ran = world_->run(sender, signers, operation);
+        const Ran ran = world_->run(sender, signers, operation, team_keys);
         std::string facts;
         for (const Fact& fact : ran.facts) {
             facts += " " + fact.name + "=" + fact.value;

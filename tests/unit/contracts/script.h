@@ -17,6 +17,7 @@
 //   repeat N LINE
 //   crowd N LINE                          % in LINE is a new organisation each time
 //   SENDER[+SIGNER…]: operation { fields in protobuf text format } = CODE [as NAME]
+//   PARTY/KEY                             as a sender or signer: it signs with that team key
 //   … = CODE for REQUIREMENT              the line tests that requirement, and a refusal must name it
 //   ask FUNCTION ARGUMENTS = CODE         a question of the table's own
 //   COMMAND ARGUMENTS                     a command of the table's own

@@ -49,7 +49,7 @@ class World {
 
     // Runs one operation as `sender`, signed also by `signers`.
     Ran run(const std::string& sender, const std::set<std::string>& signers,
-            const wire::Operation& operation);
+            const wire::Operation& operation, const std::vector<Bytes>& team_keys = {});
 
     // The id that the next operation's first record will have.
     [[nodiscard]] std::string next_id(const std::string& prefix) const;

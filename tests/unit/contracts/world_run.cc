@@ -41,11 +41,12 @@ void check_names(const std::vector<Fact>& facts) {
 }  // namespace
 
 Ran World::run(const std::string& sender, const std::set<std::string>& signers,
-               const wire::Operation& operation) {
+               const wire::Operation& operation, const std::vector<Bytes>& team_keys) {
     const TransactionId id = numbered_transaction(++transactions_);
     std::set<std::string> all = signers;
     all.insert(sender);
     Context context{chain_, height_, time_, id, 0, sender, all, rules(), is_restart_};
+    context.team_keys = team_keys;
     context.party_book = &party_book_;
     TradeLog trade_log(overlay_);
     context.trade_log = context.has(Change::kTradesProvable) ? &trade_log : nullptr;
