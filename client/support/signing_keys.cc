@@ -26,6 +26,19 @@ SigningKeys live_keys(const SigningKeys& held, const json::object& register_entr
     SigningKeys signing;
     std::copy_if(held.begin(), held.end(), std::back_inserter(signing),
                  [&](const auto* key) { return live.contains(key->id().hex()); });
+    // An employee's key must sign alone. So it yields to any other, and among several the one with the most powers signs.
+    std::map<std::string, std::size_t> limited;
+    for (const auto& entry : member_objects(register_entry, "team_keys")) {
+        if (member_is_true(entry, "signs_alone")) {
+            limited[member_text(entry, "key_id")] = member_list(entry, "powers").size();
+        }
+    }
+    const auto is_limited = [&](const auto* key) { return limited.contains(key->id().hex()); };
+    if (!signing.empty() && std::ranges::all_of(signing, is_limited)) {
+        return {std::ranges::max(signing, {},
+                                 [&](const auto* key) { return limited.at(key->id().hex()); })};
+    }
+    std::erase_if(signing, is_limited);
     return signing;
 }
 
@@ -59,9 +72,11 @@ Result<SigningKeys> ask(Session& session, const std::string& organisation) {
 
 std::set<std::string> live_key_ids(const json::object& register_entry, TimeMs now) {
     std::set<std::string> live;
-    for (const auto& entry : member_objects(register_entry, "keys")) {
-        if (is_live(entry, now)) {
-            live.insert(member_text(entry, "key_id"));
+    for (const char* list : {"keys", "team_keys"}) {
+        for (const auto& entry : member_objects(register_entry, list)) {
+            if (is_live(entry, now)) {
+                live.insert(member_text(entry, "key_id"));
+            }
         }
     }
     return live;

@@ -1,10 +1,12 @@
 // The journal, statements, and the height of a date (docs/JOURNAL.md).
 #include <boost/json/object.hpp>
 
+#include "ledger/base/number.h"
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/journal_page.h"
 #include "node/gateway/views/referenced_journal.h"
+#include "node/gateway/views/team_view.h"
 #include "node/gateway/views/visible_journal.h"
 
 namespace sanquan::node {
@@ -18,13 +20,30 @@ Answer journal_answer(const RouteContext& context, const Call& call, const Visib
     return answer;
 }
 
+Result<Sheet> load_page_with_keys(const RouteContext& context, const journal::Journal& rows,
+                                  Call call, const Viewer& viewer) {
+    if (call.parameter("keys") != "true") {
+        return fail(Code::kBadRequest, "give keys=true, or leave it out");
+    }
+    const auto limit = call.parameter("limit");
+    if (!limit || parse_whole<std::size_t>(*limit).value_or(0) > kRowsWithKeysMax) {
+        call.query["limit"] = std::to_string(kRowsWithKeysMax);
+    }
+    SANQUAN_TRY_ASSIGN(Sheet sheet,
+                       load_journal_page(context.ledger, context.indexes->history(), rows, call));
+    SANQUAN_TRY(add_signing_keys(context.ledger, viewer, sheet.tables[0]));
+    return sheet;
+}
+
 Result<Answer> show_journal(const RouteContext& context, const Call& call, const Viewer& viewer) {
     HistoryIndex& index = context.indexes->history();
     const VisibleJournal rows(index, context.ledger.state(), viewer,
                               VisibleJournal::Reading::kOnePage);
     const ReferencedJournal searched(rows, index);
     return journal_answer(context, call, rows,
-                          load_journal_page(context.ledger, index, searched, call));
+                          call.parameter("keys")
+                              ? load_page_with_keys(context, searched, call, viewer)
+                              : load_journal_page(context.ledger, index, searched, call));
 }
 
 Result<Answer> show_statement(const RouteContext& context, const Call& call, const Viewer& viewer) {
@@ -58,7 +77,7 @@ void add_journal_routes(Router& router, const RouteContextPtr& context) {
     router.add({"GET",
                 "/v1/journal",
                 {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "sector",
-                 "kind", "code", "reference", "order", "limit", "cursor"},
+                 "kind", "code", "reference", "order", "keys", "limit", "cursor"},
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
                     return show_journal(*context, call, viewer);
                 })});

@@ -25,6 +25,7 @@
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/own_grants.h"
+#include "node/gateway/views/team_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -82,6 +83,7 @@ Result<Answer> show_organisation(const RouteContext& context, const Call& call,
     body["organisation"] = to_json(record);
     body["roles"] = std::move(roles);
     body["keys"] = std::move(key_list);
+    add_team_keys(*state.view, id, body);
     if (const auto stakes = contracts::load<wire::StakesRecord>(*state.view, keys::stakes(id))) {
         body["shareholders"] = to_json(*stakes).at("owners");
     }

@@ -106,39 +106,61 @@ Result<Answer> prepare(const RouteContext& context, const Call& call) {
     return json_answer(stamp_of(context.ledger.state()), std::move(answer));
 }
 
-// The organisation that signed with a live key; codes as at admission.
-Result<std::string> check_signature(const Trial& trial, const wire::Signature& signature,
-                                    const Bytes& message, TimeMs time, const ReadView& view) {
+// The live key that signed; codes as at admission.
+Result<contracts::KeyWithPowers> check_signature(const Trial& trial,
+                                                 const wire::Signature& signature,
+                                                 const Bytes& message, TimeMs time,
+                                                 const ReadView& view) {
     const auto signatures = static_cast<std::size_t>(trial.envelope.signatures_size());
-    SANQUAN_TRY_ASSIGN(const auto key, contracts::find_signing_key(trial.body, signature.key_id(),
-                                                                   signatures, time, view));
+    SANQUAN_TRY_ASSIGN(auto key, contracts::find_signing_key(trial.body, signature.key_id(),
+                                                             signatures, time, view));
     if (!verify(contracts::to_public_key(key.record->key()), message, signature.signature())) {
         return fail(Code::kSigInvalid, "invalid signature by key " + to_hex(signature.key_id()));
     }
-    return key.record->organisation();
+    return key;
 }
+
+struct TrialSigners {
+    std::set<std::string> organisations;
+    std::vector<Bytes> team_keys = {};
+};
 
 // The sender, who asks, and the cosigners whose signatures are there. The others have not agreed to be asked about: taking
 // them as signers would show their balances to any sender.
-Result<std::set<std::string>> signers_of(const Trial& trial, const contracts::BlockContext& block,
-                                         const ReadView& view) {
+Result<TrialSigners> signers_of(const Trial& trial, const Viewer& viewer,
+                                const contracts::BlockContext& block, const ReadView& view) {
     const std::set<std::string> named = sanquan::signers_of(trial.body);
     const Bytes message = transaction_message(block.chain, trial.envelope.body());
     std::map<std::string, std::set<std::string>> keys_used;  // by organisation
+    std::set<std::string> alone;
+    TrialSigners signers{{trial.body.sender()}};
     for (const auto& signature : trial.envelope.signatures()) {
-        SANQUAN_TRY_ASSIGN(const auto signer,
+        SANQUAN_TRY_ASSIGN(const auto key,
                            check_signature(trial, signature, message, block.time, view));
+        const std::string& signer = key.record->organisation();
         if (!named.contains(signer)) {
             return fail(Code::kSignerNotNamed, signer + " is neither sender nor cosigner");
         }
-        keys_used[signer].insert(signature.key_id());
+        if (keys_used[signer].insert(signature.key_id()).second && key.team) {
+            signers.team_keys.push_back(signature.key_id());
+        }
+        if (key.signs_alone()) {
+            alone.insert(signer);
+        }
     }
-    std::set<std::string> signers = {trial.body.sender()};
+    // An employee who asks before signing wants to know what its own key would get.
+    if (!viewer.team_key.empty() && viewer.organisation == trial.body.sender() &&
+        !keys_used.contains(viewer.organisation)) {
+        signers.team_keys.push_back(viewer.team_key);
+    }
     for (const auto& [signer, used] : keys_used) {
+        if (alone.contains(signer) && used.size() > 1) {
+            return fail(Code::kTeamKeyAlone, "several keys of " + signer + " have signed");
+        }
         const auto record =
             contracts::load<wire::OrganisationRecord>(view, keys::organisation(signer));
-        if (record && used.size() >= record->threshold()) {
-            signers.insert(signer);
+        if (record && (alone.contains(signer) || used.size() >= record->threshold())) {
+            signers.organisations.insert(signer);
         }
     }
     return signers;
@@ -168,9 +190,10 @@ Result<Answer> dry_run(const RouteContext& context, const Call& call, const View
         contracts::block_on(*state.view, chain, state.height.next(),
                             TimeMs{std::max(state.time.value + 1, call.received.value)});
     SANQUAN_TRY(contracts::check_vocabulary(trial.body, trial.envelope.body(), block, *state.view));
-    SANQUAN_TRY_ASSIGN(const auto signers, signers_of(trial, block, *state.view));
-    const Bytes bytes = contracts::dry_run(block, transaction_id(chain, trial.envelope.body()),
-                                           trial.body, signers, *state.view);
+    SANQUAN_TRY_ASSIGN(const auto signers, signers_of(trial, viewer, block, *state.view));
+    const Bytes bytes =
+        contracts::dry_run(block, transaction_id(chain, trial.envelope.body()), trial.body,
+                           signers.organisations, *state.view, signers.team_keys);
     SANQUAN_TRY_ASSIGN(const auto receipt, decode<wire::Receipt>(bytes, kReceiptBytesMax));
     json::object answer;
     answer["receipt"] = receipt_json(receipt);

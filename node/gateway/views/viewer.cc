@@ -5,13 +5,14 @@
 #include <algorithm>
 #include <vector>
 
+#include "contracts/parties/team_keys.h"
 #include "ledger/base/limits.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/model/asset_code.h"
-#include "ledger/model/delivery_keys.h"
+#include "ledger/model/state_keys.h"
 
 namespace sanquan::node {
 namespace {
@@ -66,29 +67,20 @@ Status check_time(const std::string& timestamp, TimeMs now) {
     return {};
 }
 
-struct ActiveKey {
-    wire::KeyRecord record;
-    bool only_delivers = false;
-};
-
 // A key that is in force.
-Result<ActiveKey> active_key(const StateSnapshot& state, const KeyId& id) {
-    auto bytes = state.view->get(keys::key(id.view()));
-    const bool only_delivers = !bytes;
-    if (only_delivers) {
-        bytes = state.view->get(keys::delivery_key(id.view()));
-    }
-    if (!bytes) {
+Result<contracts::KeyWithPowers> active_key(const StateSnapshot& state, const KeyId& id) {
+    contracts::KeyWithPowers key = contracts::find_key(*state.view, id.view());
+    if (!key.record) {
         return refuse("key " + id.hex() + " is not registered");
     }
-    SANQUAN_TRY_ASSIGN(auto record, decode<wire::KeyRecord>(*bytes, limits::kStateValueBytesMax));
+    const wire::KeyRecord& record = *key.record;
     const auto now = state.time.value;
     const bool revoked = record.revoked_ms() != 0 && record.revoked_ms() <= now;
     const bool ended = record.valid_until_ms() != 0 && record.valid_until_ms() <= now;
     if (revoked || ended || record.valid_from_ms() > now) {
         return refuse("key " + id.hex() + " is revoked or outside its validity period");
     }
-    return ActiveKey{std::move(record), only_delivers};
+    return key;
 }
 
 // SECURITY: every other route, also one that is added later, takes a delivery key for an anonymous caller.
@@ -105,18 +97,20 @@ bool knows_delivery_keys(std::string_view path) {
     if (path.starts_with("/v1/services/")) {
         return path.ends_with("/assets");
     }
-    return path == "/v1/access" || path == "/v1/deposits" || is_list_or_item("/v1/market/orders") ||
-           is_list_or_item("/v1/meters");
+    return path.starts_with("/v1/hosts/") || path == "/v1/access" || path == "/v1/deposits" ||
+           is_list_or_item("/v1/market/orders") || is_list_or_item("/v1/meters");
 }
 
-MaybeViewer viewer_of(const Call& call, const StateSnapshot& state, const ActiveKey& key) {
-    const std::string& organisation = key.record.organisation();
+MaybeViewer viewer_of(const Call& call, const StateSnapshot& state, const KeyId& id,
+                      const contracts::KeyWithPowers& key) {
+    const std::string& organisation = key.record->organisation();
     Viewer viewer;
     viewer.organisation = organisation;
-    if (key.only_delivers) {
+    if (!key.has(contracts::power::kRead)) {
         viewer.only_delivers = true;
         return knows_delivery_keys(call.path) ? MaybeViewer(viewer) : MaybeViewer();
     }
+    viewer.team_key = key.team ? id.bytes() : Bytes();
     viewer.sees_everything = has_role(state, organisation, wire::AUDITOR) ||
                              has_role(state, organisation, wire::INFORMATISATION_AUTHORITY);
     return viewer;
@@ -140,19 +134,19 @@ Result<MaybeViewer> identify(const Call& call, const Chain& chain, const StateSn
         const auto known = active_key(state, call.certificate_key->id());
         // Browsers offer whatever certificate they have: one that nobody registered leaves its
         // holder anonymous.
-        return known ? viewer_of(call, state, *known) : MaybeViewer();
+        return known ? viewer_of(call, state, call.certificate_key->id(), *known) : MaybeViewer();
     }
     SANQUAN_TRY_ASSIGN(const auto challenge, parse_challenge(call.authorization));
     SANQUAN_TRY(check_time(challenge.timestamp, call.received));
     SANQUAN_TRY_ASSIGN(const auto known, active_key(state, challenge.key));
-    const wire::KeyRecord& record = known.record;
+    const wire::KeyRecord& record = *known.record;
     const PublicKey key{static_cast<KeyAlgorithm>(record.key().algorithm()), record.key().key()};
     const Bytes message =
         challenge_message(chain, call.method, call.target, challenge.timestamp, call.body);
     if (!verify(key, message, challenge.signature)) {
         return refuse("the signature does not verify");
     }
-    return viewer_of(call, state, known);
+    return viewer_of(call, state, challenge.key, known);
 }
 
 bool has_role(const StateSnapshot& state, const std::string& organisation, wire::Role role,

@@ -23,6 +23,7 @@ struct Viewer {
     bool sees_everything = false;  // auditor, informatisation authority
     // Known by a delivery key. Only the routes that viewer.cc lists meet such a viewer.
     bool only_delivers = false;
+    Bytes team_key = {};  // its id, when the viewer is known by one
 
     // Whose budget of reads pays. A broken-into server must not use up that of its organisation.
     [[nodiscard]] std::string account() const {
