@@ -56,8 +56,9 @@ Status run_with_event(const std::string& command, std::chrono::seconds timeout,
 }  // namespace
 
 Destination make_command_destination(const std::string& command, std::chrono::seconds timeout) {
-    return [command, timeout](const boost::json::object& event) {
-        return run_with_event(command, timeout, event);
+    return [command, timeout](WatchEvents events) -> Result<std::size_t> {
+        SANQUAN_TRY(run_with_event(command, timeout, events.front().get_object()));
+        return 1U;
     };
 }
 

@@ -4,6 +4,7 @@
 #include <cstdlib>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/watch/reminders.h"
 #include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
 #include "client/lib/ledger_client.h"
@@ -229,6 +230,22 @@ Status note_waiting(const Context& context, const json::object& answer, WatchSta
     }
     state.waiting = std::move(open);
     state.waiting_height = member_number(answer, "height");
+    return {};
+}
+
+Status note_reminders(const Context& context, const json::object& answer, TimeMs now,
+                      WatchState& state) {
+    SANQUAN_TRY_ASSIGN(const auto rows, first_rows(answer));
+    if (member_number(answer, "height") < state.waiting_height) {
+        return {};
+    }
+    for (const auto& value : take_due_reminders(rows, now, state.reminders)) {
+        const auto& row = value.get_object();
+        auto event = row_event(context, "reminder", member_text(row, "id"), row);
+        event["text"] =
+            context.say("The deadline is near. {0}", "期限将至。{0}", member_text(event, "text"));
+        queue_event(std::move(event), state);
+    }
     return {};
 }
 

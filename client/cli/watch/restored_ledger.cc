@@ -15,7 +15,8 @@ namespace {
 std::uint64_t height_in_id(const std::string& id) { return std::strtoull(id.c_str(), nullptr, 10); }
 
 bool is_after_block(const boost::json::object& event, std::uint64_t kept) {
-    return member_text(event, "type") == "waiting" ||
+    const std::string type = member_text(event, "type");
+    return type == "waiting" || type == "reminder" ||
            height_in_id(member_text(event, "data.id")) > kept;
 }
 
@@ -66,6 +67,7 @@ void resume_after(const Context& context, std::uint64_t kept, WatchState& state)
     }
     // The ledger gives the ids of lost orders and cases to new ones, so every open task is announced again.
     state.waiting.clear();
+    state.reminders.clear();
     state.waiting_height = 0;
     const auto void_events = std::ranges::remove_if(
         state.outbox, [&](const auto& event) { return is_after_block(event.get_object(), kept); });

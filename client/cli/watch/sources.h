@@ -18,6 +18,10 @@ std::string alerts_cursor_after(std::uint64_t height);
 // `answer` is /v1/waiting. An item is announced when it appears, and again when it becomes late; kBadAnswer.
 Status note_waiting(const Context& context, const boost::json::object& answer, WatchState& state);
 
+// After note_waiting: reminds of the items that silence will soon decide; kBadAnswer.
+Status note_reminders(const Context& context, const boost::json::object& answer, TimeMs now,
+                      WatchState& state);
+
 // The organisation's own rows of the journal: those that change its balance, or the steps of its orders.
 enum class JournalFeed : std::uint8_t { kPayments, kOrders };
 

@@ -61,6 +61,7 @@ Result<WatchState> load_watch_state(const std::filesystem::path& file, const std
         }
     }
     state.waiting = std::move(saved["waiting"].get_object());
+    state.reminders = member_object(saved, "reminders");
     state.nodes = std::move(saved["nodes"].get_object());
     state.outbox = std::move(saved["outbox"].get_array());
     return state;
@@ -77,8 +78,13 @@ Status save_watch_state(const std::filesystem::path& file, const WatchState& sta
                                     {"orders_cursor", state.orders.cursor},
                                     {"waiting_height", std::to_string(state.waiting_height)},
                                     {"waiting", state.waiting},
+                                    {"reminders", state.reminders},
                                     {"nodes", state.nodes},
                                     {"outbox", state.outbox}};
+    return save_private_json(file, saved);
+}
+
+Status save_private_json(const std::filesystem::path& file, const boost::json::object& saved) {
     // replace_file would let everybody read the new file for a moment.
     const std::filesystem::path beside = file.string() + ".tmp";
     std::error_code error;

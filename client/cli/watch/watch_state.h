@@ -31,9 +31,10 @@ struct WatchState {
     JournalPosition payments;
     JournalPosition orders;
     std::uint64_t waiting_height = 0;
-    boost::json::object waiting;  // the ids that were announced
-    boost::json::object nodes;    // by name: {condition, height, since_ms}
-    boost::json::array outbox;    // events that are not delivered yet
+    boost::json::object waiting;    // the ids that were announced
+    boost::json::object reminders;  // by id: when to remind of it
+    boost::json::object nodes;      // by name: {condition, height, since_ms}
+    boost::json::array outbox;      // events that are not delivered yet
 
     bool operator==(const WatchState&) const = default;
 };
@@ -44,5 +45,7 @@ Result<OpenFile> lock_watch_state(const std::filesystem::path& file);
 Result<WatchState> load_watch_state(const std::filesystem::path& file, const std::string& reader);
 // Only the owner can read the file, since events hold prices; kIo.
 Status save_watch_state(const std::filesystem::path& file, const WatchState& state);
+// Replaces a file as a whole, and lets only its owner read it; kIo.
+Status save_private_json(const std::filesystem::path& file, const boost::json::object& saved);
 
 }  // namespace sanquan::cli

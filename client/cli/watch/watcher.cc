@@ -11,7 +11,9 @@
 #include "client/cli/watch/sources.h"
 #include "client/lib/lagging_nodes.h"
 #include "client/support/answer.h"
+#include "client/support/directory.h"
 #include "client/support/reader.h"
+#include "client/support/time_source.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 #include "ledger/crypto/digest.h"
@@ -30,11 +32,6 @@ bool is_temporary(const Error& error) {
             error.code != Code::kHistoryChanged);
 }
 
-TimeMs watcher_clock() {
-    return {static_cast<std::uint64_t>(std::chrono::system_clock::now().time_since_epoch() /
-                                       std::chrono::milliseconds(1))};
-}
-
 class Watcher {
   public:
     Watcher(Context& context, WatchFlags flags, Destination destination, WatchState state)
@@ -51,10 +48,10 @@ class Watcher {
         for (unsigned failures = 0;;) {
             SANQUAN_TRY(deliver_outbox());
             if (flags_.node_health) {
-                note_health(context_, load_health(nodes), watcher_clock(), state_);
+                note_health(context_, load_health(nodes), machine_time().wall(), state_);
                 SANQUAN_TRY(deliver_outbox());
             }
-            const auto has_more = poll_ledger();
+            const auto has_more = poll_ledger(context_, *ledger_, flags_, early_warnings_, state_);
             SANQUAN_TRY(deliver_outbox());
             failures = has_more ? 0 : failures + 1;
             if (!has_more && (!is_temporary(has_more.error()) || is_last_attempt(failures))) {
@@ -94,80 +91,6 @@ class Watcher {
         return {};
     }
 
-    // A table that continues the history which the cursors have read.
-    Result<boost::json::object> load_table(const std::string& target) {
-        auto answer = ledger_->get(target);
-        // A cursor beyond the node's height is not found.
-        if (!answer && answer.error().code != Code::kNotFound) {
-            return answer;
-        }
-        const auto end = answer ? client::LedgerPosition{member_number(*answer, "height"),
-                                                         member_number(*answer, "time_ms"),
-                                                         member_text(*answer, "header_digest")}
-                                : client::LedgerPosition();
-        const std::uint64_t height = state_.position.height;
-        const auto reached = end == state_.position
-                                 ? Result<std::uint64_t>(height)
-                                 : client::check_position(*ledger_, state_.position);
-        if (!reached && reached.error().code == Code::kHistoryChanged) {
-            return tl::unexpected(explain_restore(context_, *ledger_, state_));
-        }
-        SANQUAN_TRY(reached);
-        if (!answer || *reached < height) {
-            return fail(Code::kNodeBehind, context_.say("waiting for the node to reach block {0}",
-                                                        "正在等待节点到达区块 {0}", height));
-        }
-        if (end.height >= height) {
-            state_.position = end;
-        }
-        return answer;
-    }
-
-    // Each poll_ function returns whether more events are ready.
-    Result<bool> poll_ledger() {
-        const std::string language = context_.say("?lang=en", "?lang=zh");
-        if (flags_.waiting) {
-            SANQUAN_TRY_ASSIGN(auto answer, load_table("/v1/waiting" + language));
-            const TimeMs now = std::max(watcher_clock(), TimeMs{member_number(answer, "time_ms")});
-            SANQUAN_TRY(early_warnings_.remove(*ledger_, now, answer));
-            SANQUAN_TRY(note_waiting(context_, answer, state_));
-        }
-        SANQUAN_TRY_ASSIGN(const bool orders,
-                           flags_.orders ? poll_journal(JournalFeed::kOrders) : false);
-        SANQUAN_TRY_ASSIGN(const bool payments,
-                           flags_.payments ? poll_journal(JournalFeed::kPayments) : false);
-        SANQUAN_TRY_ASSIGN(const bool alerts,
-                           flags_.alerts || flags_.combinations ? poll_alerts(language) : false);
-        return orders || payments || alerts;
-    }
-
-    Result<bool> poll_journal(JournalFeed feed) {
-        JournalPosition& position = position_of(feed, state_);
-        if (flags_.skip_past && position == JournalPosition()) {
-            SANQUAN_TRY_ASSIGN(const auto status, ledger_->get("/v1/status"));
-            position.height = member_number(status, "height");
-        }
-        SANQUAN_TRY_ASSIGN(const auto* profile, context_.profile());
-        const std::string organisation = profile->organisation_id(flags_.as);
-        SANQUAN_TRY_ASSIGN(const auto answer,
-                           load_table(journal_target(feed, organisation, state_)));
-        return note_journal(context_, feed, organisation, answer, state_);
-    }
-
-    Result<bool> poll_alerts(const std::string& language) {
-        std::string target =
-            "/v1/alerts" + language + (flags_.combinations ? "&rule=combination" : "");
-        if (!state_.alerts_cursor.empty()) {
-            target.append("&cursor=").append(client::percent_encode(state_.alerts_cursor));
-        } else if (flags_.skip_past) {
-            SANQUAN_TRY_ASSIGN(const auto status, ledger_->get("/v1/status"));
-            state_.alerts_cursor = alerts_cursor_after(member_number(status, "height"));
-            return true;
-        }
-        SANQUAN_TRY_ASSIGN(const auto answer, load_table(target));
-        return note_alerts(context_, answer, state_);
-    }
-
     Status save() {
         if (state_ != saved_) {
             SANQUAN_TRY(save_watch_state(flags_.state, state_));
@@ -177,18 +100,18 @@ class Watcher {
         return {};
     }
 
-    Status hand_over(const boost::json::object& event) const {
-        const Wait wait("waiting for the webhook or the command to take an event",
-                        "正在等待回调地址或命令接收事件");
-        return destination_(event);
+    Result<std::size_t> hand_over() const {
+        const Wait wait("waiting for the receiver to take an event", "正在等待接收方接收事件");
+        return destination_(WatchEvents(state_.outbox.data(), state_.outbox.size()));
     }
 
-    Status deliver(const boost::json::object& event) {
+    // Returns how many events from the front of the outbox were delivered.
+    Result<std::size_t> deliver() {
         auto pause = kFirstBackOff;
-        for (unsigned attempt = 1; destination_; ++attempt) {
-            const Status delivered = hand_over(event);
+        for (unsigned attempt = 1;; ++attempt) {
+            auto delivered = hand_over();
             if (delivered) {
-                break;
+                return delivered;
             }
             SANQUAN_TRY(save());
             if (is_last_attempt(attempt)) {
@@ -198,6 +121,9 @@ class Watcher {
             pause_after(delivered.error(), pause);
             pause = std::min(2 * pause, kLongestBackOff);
         }
+    }
+
+    Status print(const boost::json::object& event) const {
         show(context_, event,
              paint(context_, 'b', visible(member_text(event, "id")))
                  .append("  ")
@@ -208,8 +134,11 @@ class Watcher {
     Status deliver_outbox() {
         SANQUAN_TRY(save());
         while (!state_.outbox.empty()) {
-            SANQUAN_TRY(deliver(state_.outbox.front().get_object()));
-            state_.outbox.erase(state_.outbox.begin());
+            SANQUAN_TRY_ASSIGN(const std::size_t delivered, deliver());
+            for (std::size_t printed = 0; printed < delivered; ++printed) {
+                SANQUAN_TRY(print(state_.outbox.front().get_object()));
+                state_.outbox.erase(state_.outbox.begin());
+            }
             // Saving after each event would rewrite a long outbox over and over.
             if (std::chrono::steady_clock::now() - saved_at_ >= std::chrono::seconds(1)) {
                 SANQUAN_TRY(save());
@@ -220,7 +149,7 @@ class Watcher {
 
     Context& context_;
     WatchFlags flags_;
-    Destination destination_;  // none: events are only printed
+    Destination destination_;
     std::optional<client::LedgerClient> ledger_;
     EarlyWarnings early_warnings_;
     WatchState state_;
@@ -228,12 +157,14 @@ class Watcher {
     std::chrono::steady_clock::time_point saved_at_;
 };
 
-Result<Destination> open_destination(const WatchFlags& flags) {
-    const std::chrono::seconds timeout(flags.timeout_seconds);
-    if (!flags.webhook.empty()) {
-        return open_webhook(flags.webhook, flags.secret_file, timeout);
+// Each destination has its own file, so a trial on the terminal takes no events away from a webhook.
+std::string watch_state_name(const std::string& reader, const DestinationFlags& flags) {
+    std::string others = flags.exec;
+    for (const std::string& address : flags.mail_to) {
+        others.append("\n").append(address);
     }
-    return flags.exec.empty() ? Destination() : make_command_destination(flags.exec, timeout);
+    const Digest name = hash(HashAlgorithm::kSha256, {reader, "\n", flags.webhook, "\n", others});
+    return std::string("watch-").append(name.hex(), 0, 12).append(".json");
 }
 
 }  // namespace
@@ -247,18 +178,19 @@ Status run_watcher(Context& context, const WatchFlags& flags) {
                 "choose what to watch: --payments, --orders, --waiting, --alerts or --node-health",
                 "请指定关注内容：--payments、--orders、--waiting、--alerts 或 --node-health"));
     }
-    SANQUAN_TRY_ASSIGN(auto destination, open_destination(flags));
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    NoticeStyle style{{context.chinese}, "", flags.console};
+    if (flags.is_for_people() && !flags.as.empty()) {
+        style.reader = context.directory().organisation(profile->organisation_id(flags.as));
+    }
+    SANQUAN_TRY_ASSIGN(auto destination, open_destination(flags, style));
     // The two feeds of alerts must not share a cursor.
     const std::string reader = profile->chain.id.hex() + '/' + profile->organisation_id(flags.as) +
                                (flags.combinations ? "/combination" : "");
     WatchFlags chosen = flags;
+    chosen.reminders = flags.reminders || flags.is_for_people();
     if (chosen.state.empty()) {
-        // Each destination has its own file, so a trial on the terminal takes no events away from a webhook.
-        const Digest name =
-            hash(HashAlgorithm::kSha256, {reader, "\n", flags.webhook, "\n", flags.exec});
-        chosen.state =
-            context.profile_dir / std::string("watch-").append(name.hex(), 0, 12).append(".json");
+        chosen.state = context.profile_dir / watch_state_name(reader, flags);
     }
     SANQUAN_TRY_ASSIGN(const auto lock, lock_watch_state(chosen.state));
     SANQUAN_TRY_ASSIGN(auto state, load_watch_state(chosen.state, reader));

@@ -1,0 +1,28 @@
+// One look at the ledger for one reader, by `sanquan watch` or by the portal for a subscriber. It blocks.
+#pragma once
+
+#include <string>
+
+#include "client/cli/shell/command.h"
+#include "client/cli/watch/early_warnings.h"
+#include "client/cli/watch/watch_state.h"
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::cli {
+
+struct WatchFeeds {
+    std::string as;
+    bool alerts = false;
+    bool combinations = false;  // the alerts of that rule instead
+    bool waiting = false;
+    bool reminders = false;
+    bool payments = false;
+    bool orders = false;
+    bool skip_past = false;
+};
+
+// Adds what is new to the outbox, and returns whether more is ready. kHistoryChanged, kNodeBehind, and what a read fails with.
+Result<bool> poll_ledger(Context& context, client::LedgerClient& ledger, const WatchFeeds& feeds,
+                         EarlyWarnings& early_warnings, WatchState& state);
+
+}  // namespace sanquan::cli
