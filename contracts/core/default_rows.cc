@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <array>
-#include <initializer_list>
 #include <span>
 #include <utility>
 #include <vector>
@@ -56,7 +55,10 @@ constexpr auto kRowsOf3 = std::to_array<DefaultRow>({
 #include "contracts/rows/thresholds_3.def"
 });
 
-const std::initializer_list<DefaultRow> kRowsOf4 = {};
+constexpr auto kRowsOf4 = std::to_array<DefaultRow>({
+#include "contracts/rows/market_4.def"
+#include "contracts/rows/reviews_4.def"
+});
 
 #undef SANQUAN_ENTRY
 #undef SANQUAN_FORM

@@ -13,6 +13,7 @@
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
 #include "node/reports/holding_duties.h"
+#include "node/reports/steps/rehearsal.h"
 #include "node/reports/steps/series_facts.h"
 
 namespace sanquan::reports {
@@ -66,6 +67,16 @@ struct AssetCase {
         }
     }
 
+    // The steps tell a seller to wait for the reviews as soon as its data is registered, so the desk has them by then.
+    // No deadline runs yet, so the report about everybody leaves them out.
+    [[nodiscard]] bool is_ripe_for_review() const {
+        const bool is_desk =
+            agenda.is_paged() || (agenda.has_holdings() && !agenda.party_in_question().empty());
+        return asset.stage() >= wire::PROCESSED ||
+               (is_desk && steps::has_reviewable_content(asset) &&
+                contracts::no_negative_review(code, asset).passed());
+    }
+
     // An office's earlier verdict does not cover a series whose description has changed since.
     [[nodiscard]] Item series_item(std::string_view detail) const {
         Item about = item(0, detail);
@@ -88,7 +99,7 @@ struct AssetCase {
         // Any other state of the review has its item from add_reviews.
         const wire::ReviewMark* last = contracts::find_review(asset, wire::SECRECY);
         if (!lacks.review || asset.level() >= wire::CORE || last == nullptr || !last->passed() ||
-            (agenda.is_near_or_past(last->valid_until_ms()) && asset.stage() >= wire::PROCESSED)) {
+            (agenda.is_near_or_past(last->valid_until_ms()) && is_ripe_for_review())) {
             return;
         }
         for (const std::string& reviewer : secrecy) {
@@ -162,7 +173,7 @@ struct AssetCase {
                               office_deadline(agenda.source, made.time_ms()));
             }
         }
-        if (asset.stage() < wire::PROCESSED) {
+        if (!is_ripe_for_review()) {
             return;
         }
         ask_reviewers(secrecy, wire::SECRECY);

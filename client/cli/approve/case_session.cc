@@ -37,6 +37,7 @@ class CaseSession {
         SANQUAN_TRY_ASSIGN(const OfficerAnswer named, named_answer());
         SANQUAN_TRY_ASSIGN(queue_, await_cases(context_, ledger_, flags_));
         now_ = ripeness_time(context_);
+        check_listings();
         SANQUAN_TRY(flags_.names.empty() ? ask_about_queue() : decide_named(named));
         SANQUAN_TRY(drop_changed());
         SANQUAN_TRY(make_decisions());
@@ -60,6 +61,21 @@ class CaseSession {
             SANQUAN_TRY_ASSIGN(answer.level, parse_level_word(context_, flags_.level));
         }
         return answer;
+    }
+
+    void check_listings() {
+        std::vector<OfficeCase*> cases;
+        std::vector<const wire::ListingRecord*> listings;
+        for (OfficeCase& one : queue_.cases) {
+            if (one.is_listing()) {
+                cases.push_back(&one);
+                listings.push_back(&one.listing);
+            }
+        }
+        auto checks = load_listing_checks(context_, ledger_, *trade::make_seller_link(), listings);
+        for (std::size_t i = 0; i < cases.size(); ++i) {
+            cases[i]->checks = std::move(checks[i]);
+        }
     }
 
     [[nodiscard]] Cases cases_that_are(bool ripe) const {

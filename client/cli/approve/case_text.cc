@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <cctype>
+#include <functional>
 #include <sstream>
 #include <string_view>
 
@@ -12,15 +13,16 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
-#include "client/support/money_text.h"
 #include "client/support/visible.h"
+#include "client/trade/sell/tariff.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/asset_code.h"
 
 namespace sanquan::cli {
 namespace {
 
-constexpr unsigned kPerCentDecimals = 2;
+// A dataset names its fields among its keywords.
+constexpr std::string_view kFieldKeyword = "field:";
 
 // IMPORTANT is "important" or 重要数据.
 std::string plain_word(const Context& context, const std::string& word) {
@@ -29,11 +31,6 @@ std::string plain_word(const Context& context, const std::string& word) {
         return letter == '_' ? ' ' : static_cast<char>(std::tolower(letter));
     });
     return text;
-}
-
-std::string per_cent(std::uint32_t basis_points) {
-    std::string text = decimal_text(std::to_string(basis_points), kPerCentDecimals);
-    return (text.ends_with(".00") ? text.substr(0, text.size() - 3) : text) + '%';
 }
 
 template <typename Items, typename Words>
@@ -60,26 +57,40 @@ void add_both_texts(LabelledLines& lines, const char* english, const char* chine
     }
 }
 
+void add_keyword_lines(const wire::Dataset& dataset, LabelledLines& lines) {
+    std::vector<std::string> topics;
+    std::vector<std::string> fields;
+    for (const std::string& keyword : dataset.keywords()) {
+        if (keyword.starts_with(kFieldKeyword)) {
+            fields.push_back(keyword.substr(kFieldKeyword.size()));
+        } else {
+            topics.push_back(keyword);
+        }
+    }
+    lines.add("keywords", "关键词", listed(topics, std::identity()));
+    lines.add("fields", "字段", listed(fields, std::identity()));
+}
+
 void add_asset_lines(const Context& context, const OfficeCase& one, LabelledLines& lines) {
     Directory& directory = context.directory();
     const wire::AssetRecord& asset = one.asset;
     const wire::Dataset& dataset = one.dataset;
-    const auto same = [](const std::string& text) { return text; };
     if (!dataset.title().en().empty() && !dataset.title().zh().empty()) {
         add_both_texts(lines, "title", "名称", dataset.title());
     }
     lines.add("asset", "资产编码", one.is_listing() ? one.code : "");
-    lines.add("owner", "所有权人", listed(asset.owners(), [&](const wire::OwnershipShare& share) {
-                  return directory.organisation(share.organisation()) +
-                         (asset.owners_size() == 1 ? "" : ' ' + per_cent(share.basis_points()));
-              }));
+    lines.add(
+        "owner", "所有权人", listed(asset.owners(), [&](const wire::OwnershipShare& share) {
+            return directory.organisation(share.organisation()) +
+                   (asset.owners_size() == 1 ? "" : ' ' + trade::share_text(share.basis_points()));
+        }));
     const std::string& officer = asset.responsible_officer();
     if (!officer.empty() &&
         (asset.owners_size() != 1 || asset.owners(0).organisation() != officer)) {
         lines.add("officer", "安全责任方", directory.organisation(officer));
     }
     add_both_texts(lines, "description", "说明", one.description);
-    lines.add("keywords", "关键词", listed(dataset.keywords(), same));
+    add_keyword_lines(dataset, lines);
     lines.add("sector", "行业", directory.sector(std::string(sector_of(one.code))));
     lines.add("level", "级别",
               plain_word(context, wire::Level_Name(asset.level())) +
@@ -145,7 +156,7 @@ void add_split_lines(const Context& context, const wire::CreateListing& terms,
     const auto parts = split_by_basis_points(price, shares);
     std::size_t i = 0;
     for (const wire::SplitShare& share : terms.split()) {
-        std::string part = per_cent(share.basis_points());
+        std::string part = trade::share_text(share.basis_points());
         if (parts && terms.has_price()) {
             // The settlement decides who gets a minor unit that cannot be divided.
             const bool is_exact =
@@ -253,6 +264,9 @@ std::string case_lines(const Context& context, const OfficeCase& one, TimeMs unt
         add_listing_lines(context, one.listing, lines);
         lines.add("plan", "套餐", plan_text(context, one.plan));
         lines.add("replaces", "取代", replaced_listing_text(context, one));
+    }
+    if (one.checks) {
+        add_check_lines(context, *one.checks, lines);
     }
     if (one.edition.number() != 0) {
         add_edition_lines(context, one, lines);

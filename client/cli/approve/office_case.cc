@@ -224,6 +224,9 @@ json::object office_case_json(const OfficeCase& one, TimeMs now) {
     if (one.is_listing()) {
         shown["listing"] = to_json(one.listing);
     }
+    if (one.checks) {
+        shown["checks"] = checks_json(*one.checks);
+    }
     if (one.plan.ByteSizeLong() != 0) {
         shown["plan"] = to_json(one.plan);
     }

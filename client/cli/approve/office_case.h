@@ -3,10 +3,12 @@
 
 #include <boost/json/object.hpp>
 #include <cstddef>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
 
+#include "client/cli/approve/listing_checks.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/codec/edition.pb.h"
@@ -30,6 +32,7 @@ struct OfficeCase {
     wire::ListingRecord replaced;             // the listing whose place it takes
     wire::EditionRecord edition;  // the subject, or the correction that the asset's review lets out
     TimeMs ripe;                  // the end of the public notice, if the case waits for it
+    std::optional<ListingChecks> checks;  // they are no part of the name
 
     [[nodiscard]] bool is_edition() const { return subject.find('/') != std::string::npos; }
     [[nodiscard]] bool is_listing() const { return subject != code && !is_edition(); }

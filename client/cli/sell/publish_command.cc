@@ -238,7 +238,7 @@ const char* publish_outcome_word(PublishOutcome outcome) {
 void warn_of_other_service(Context& context, const PublishFlags& flags,
                            const trade::SellerLedger& seller) {
     const auto service = seller::load_published_service(context, flags.as);
-    if (!service || seller::has_service_keys(seller.folder, *service)) {
+    if (!service || !service->host.empty() || seller::has_service_keys(seller.folder, *service)) {
         return;
     }
     context.warn(

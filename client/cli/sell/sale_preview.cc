@@ -14,6 +14,7 @@
 #include "client/support/visible.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/sale_quotas.h"
+#include "client/trade/sell/tariff.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::cli {
@@ -259,6 +260,29 @@ void add_operator_line(const Context& context, const trade::Sale& sale, PreviewL
                           percent_text(share)));
 }
 
+std::string tariff_preview(const Context& context, const trade::Sale& sale,
+                           const wire::CreateListing& listing) {
+    if (!sale.terms.tariff) {
+        return {};
+    }
+    const std::uint32_t tariff = *sale.terms.tariff;
+    const std::uint32_t fee = trade::fee_of(listing);
+    const std::string asked = percent_text(tariff);
+    if (fee != tariff && sale.listed && !trade::will_replace_listing(context, sale)) {
+        return context.say("{0} for new listings; this one keeps its fee",
+                           "新挂牌为 {0}；本挂牌的费率不变", asked);
+    }
+    if (fee < tariff) {
+        return paint(
+            context, 'y',
+            context.say("the exchange asks {0}, and may refuse less; to pay that, add --fee {1}",
+                        "交易中心收取 {0}，低于该标准可能被驳回；如按标准支付，请加 --fee {1}",
+                        asked, tariff));
+    }
+    return context.say("the exchange asks {0} of each payment", "交易中心收取每笔收入的 {0}",
+                       asked);
+}
+
 void add_offer_lines(const Context& context, const trade::SellingParty& party,
                      const trade::Sale& sale, PreviewLines& lines) {
     Directory& directory = context.directory();
@@ -286,6 +310,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                  ' ' + percent_text(share.basis_points());
     }
     lines.emplace_back(context.say("paid to", "收益分配"), split);
+    lines.emplace_back(context.say("tariff", "收费标准"), tariff_preview(context, sale, listing));
     if (party.has_rules_4 && listing.has_calls() && listing.has_price()) {
         lines.emplace_back(
             context.say("paid when", "付款时间"),

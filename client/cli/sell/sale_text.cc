@@ -18,6 +18,22 @@
 namespace sanquan::cli {
 namespace {
 
+std::string host_advice(const Context& context, const trade::SellingParty& party,
+                        const trade::Sale& sale) {
+    if (sale.is_api()) {
+        return context.say(
+            "  A host answers no calls, so you need a server of your own; see `sanquan serve "
+            "--help`.\n",
+            "  托管方不提供接口调用，贵方须自行运行交付服务；见 `sanquan serve --help`。\n");
+    }
+    return context.say("  If your host does not have the file yet:\n",
+                       "  如托管方尚未收到该文件，请执行：\n") +
+           fmt::format(
+               "    sanquan trade host-asset --asset {0} --host {1} --as {2}\n    sanquan serve "
+               "upload {0} --as {2}\n",
+               visible(sale.file.asset), visible(party.host), party.id);
+}
+
 namespace json = boost::json;
 
 std::string sample_advice(const Context& context, const trade::SellingParty& party,
@@ -145,7 +161,9 @@ std::string what_follows(Context& context, const trade::SellingParty& party,
     }
     std::string text = steps_text(context, with_own_commands(party, shown));
     const bool needs_server = !party.server.empty() && sale.listed && sale.terms.seller == party.id;
-    if (needs_server && sale.is_api()) {
+    if (needs_server && !party.host.empty()) {
+        text += host_advice(context, party, sale);
+    } else if (needs_server && sale.is_api()) {
         text +=
             context.say("  Nobody can call it until your server {0} has a copy of {1}.\n",
                         "  须先将 {1} 复制到服务器 {0}，买方才能调用。\n", visible(party.server),

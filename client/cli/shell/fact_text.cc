@@ -27,7 +27,7 @@ struct Reviewer {
 constexpr auto kReviewers = std::to_array<Reviewer>({
     {"SECRECY", "The secrecy authority reviews secrecy", "保密审查由保密主管部门办理"},
     {"SECURITY_REVIEW", "The cyber-security authority reviews security",
-     "安全审查由网络安全主管部门办理"},
+     "安全审查由信息安全主管部门办理"},
     {"ETHICS", "The sector's authority or the informatisation authority reviews ethics",
      "伦理审查由行业主管部门或信息化主管部门办理"},
     {"SECTOR_REVIEW", "The authority of the source's sector reviews its use in another sector",

@@ -6,6 +6,7 @@
 
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/series_sale.h"
+#include "client/trade/sell/tariff.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::trade {
@@ -236,8 +237,10 @@ Result<wire::CreateListing> planned_listing(const Session& session, const Sale& 
     }
     SANQUAN_TRY(choose_exchange(session, sale, listing));
     if (!sale.listed || is_chosen(sale, "fee") || is_chosen(sale, "tax") ||
-        is_chosen(sale, "exchange")) {
+        is_chosen(sale, "exchange") || (terms.renews_fee && listing.split().empty())) {
         set_split(sale, listing);
+    } else if (terms.renews_fee) {
+        set_fee(terms.fee, terms.seller, listing);
     }
     if (sale.is_api()) {
         set_calls(sale, listing);

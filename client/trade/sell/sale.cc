@@ -115,6 +115,7 @@ Result<SellingParty> load_selling_party(Session& session, const std::string& as)
         service &&
         !std::filesystem::exists(seller::tls_key_file(party.folder, service->tls_pin), absent)) {
         party.server = service->address;
+        party.host = service->host;
     }
     return party;
 }

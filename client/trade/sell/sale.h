@@ -37,6 +37,7 @@ struct SellingParty {
     // Earlier rules know no series, plans or required sealing, and no fee, tax or least price of a call.
     bool has_rules_4 = true;
     std::map<std::string, seller::ObjectStore> stores = {};  // read once, if a sale names one
+    std::string host = {};  // that delivers for it; `server` is then the host's
 };
 
 constexpr std::uint64_t kAllHistory = std::numeric_limits<std::uint64_t>::max();
@@ -52,6 +53,8 @@ struct SaleTerms {
     std::uint32_t owners_share = 0;
     std::string exchange;
     std::uint32_t fee = 0;
+    std::optional<std::uint32_t> tariff;  // the fee that the exchange asks
+    bool renews_fee = false;  // the listing is replaced anyway, so its split takes `fee`
     wire::SplitShare tax;
     wire::CallOffer calls;
     bool rounds_up = false;  // the owners' parts, as the ledger does

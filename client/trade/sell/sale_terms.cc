@@ -13,6 +13,7 @@
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
+#include "client/trade/sell/tariff.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/digest.h"
@@ -34,16 +35,11 @@ std::vector<std::string> comma_list(const std::string& text) {
     return words;
 }
 
-std::optional<std::uint32_t> basis_points_in(const std::string& text) {
-    const auto points = parse_whole<std::uint32_t>(text);
-    return points && *points <= kBasisPointsWhole ? points : std::nullopt;
-}
-
 // "ORGANISATION:BASIS_POINTS".
 std::optional<wire::OwnershipShare> share_in(const client::Profile& profile,
                                              const std::string& text) {
     const auto colon = text.rfind(':');
-    const auto points = basis_points_in(text.substr(colon + 1));
+    const auto points = parse_share(text.substr(colon + 1));
     if (colon == std::string::npos || !points) {
         return std::nullopt;
     }
@@ -63,7 +59,7 @@ Status read_split(Session& session, const client::Profile& profile, Sale& sale) 
     for (const auto& [option, points] :
          {std::pair{"fee", &terms.fee}, std::pair{"owners-share", &terms.owners_share}}) {
         if (sale.choices.contains(option)) {
-            const auto read = basis_points_in(sale.choice(option));
+            const auto read = parse_share(sale.choice(option));
             if (!read) {
                 return bad_choice(session, sale, option, "300 (= 3%)");
             }

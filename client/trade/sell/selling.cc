@@ -22,6 +22,7 @@
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/publicity.h"
+#include "client/trade/sell/sale_fee.h"
 #include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_records.h"
@@ -180,9 +181,23 @@ Status Selling::read_listing(Sale& sale) {
     }
     SANQUAN_TRY(read_series(party_, ledger_, sale));
     SANQUAN_TRY(read_grants(sale));
+    SANQUAN_TRY(read_tariff(sale));
     return states_listing_terms(sale) && will_replace_listing(session_, sale)
                ? chooser.require_one_meaning()
                : Status();
+}
+
+// A run reads the tariffs once, so that it never signs another fee than the one that it has shown.
+Status Selling::read_tariff(Sale& sale) {
+    if (!party_.has_rules_4 || sale.terms.seller != party_.id) {
+        return {};
+    }
+    if (!tariffs_) {
+        const auto get = [&](const std::string& target) { return ledger_.get(target); };
+        SANQUAN_TRY_ASSIGN(tariffs_, load_tariffs(get));
+    }
+    follow_tariff(session_, *tariffs_, sale);
+    return {};
 }
 
 Status Selling::read_grants(Sale& sale) {
@@ -247,6 +262,7 @@ Status Selling::look_at(Sale& sale) {
     SANQUAN_TRY(sale.file.asset.empty() ? find_asset(sale) : Status());
     if (sale.file.asset.empty()) {
         note_first_edition(session_, ledger_.time(), sale);
+        SANQUAN_TRY(read_tariff(sale));
         if (const auto conflict = find_plan_conflict(session_, sale)) {
             sale.stop_at(*conflict);
         }
@@ -272,7 +288,7 @@ Status Selling::look_at(Sale& sale) {
     sale.listed.reset();
     SANQUAN_TRY(describe_sale(session_, party_, sale));
     SANQUAN_TRY(find_asset(sale));
-    return sale.file.asset.empty() ? Status() : read_way(sale);
+    return sale.file.asset.empty() ? read_tariff(sale) : read_way(sale);
 }
 
 Status Selling::look(std::vector<Sale>& sales, bool (*is_finished)(const Sale&)) {

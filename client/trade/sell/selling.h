@@ -1,6 +1,7 @@
 // Takes sales as far as the party's own signatures go. A failure of one sale is noted in it, and the others go on.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <span>
 #include <string>
@@ -13,6 +14,7 @@
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/sale.h"
 #include "client/trade/sell/seller_market.h"
+#include "client/trade/sell/tariff.h"
 
 namespace sanquan::trade {
 
@@ -31,6 +33,7 @@ class Selling {
     Status find_asset(Sale& sale);
     Result<boost::json::object> load_steps(const Sale& sale, const SaleTerms& terms);
     Status read_listing(Sale& sale);
+    Status read_tariff(Sale& sale);
     Status read_grants(Sale& sale);
     Status read_effects(Sale& sale);
     Status read_way(Sale& sale);
@@ -46,6 +49,7 @@ class Selling {
     Ledger& ledger_;
     TimeSource& time_;
     SellerMarket market_{ledger_};
+    std::optional<Tariffs> tariffs_;
     bool has_sent_ = false;
     std::set<const Sale*> new_files_;   // found to be unregistered, for one look
     std::set<const Sale*> sent_alone_;  // their batch was refused, and each of them may be too

@@ -11,6 +11,7 @@
 #include "ledger/model/fact_money.h"
 #include "ledger/model/form_words.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/tariffs.h"
 
 namespace sanquan::node {
 namespace {
@@ -166,6 +167,13 @@ json::object way_json(const steps::Question& question, const steps::Way& way) {
     shown["on_sale"] = way.on_sale;
     shown["steps"] = steps_json(question, way.steps);
     shown["exchanges"] = json::array(way.exchanges.begin(), way.exchanges.end());
+    json::object tariffs;
+    for (const auto& [exchange, tariff] : steps::tariffs_in_force(question)) {
+        tariffs[exchange] = {{"files", tariff.files}, {"calls", tariff.calls}};
+    }
+    if (!tariffs.empty()) {
+        shown["tariffs"] = std::move(tariffs);
+    }
     if (way.listing) {
         shown["listing"] = way.listing->id();
     }

@@ -77,10 +77,13 @@ std::vector<std::string> Rehearsal::offices(
     return found;
 }
 
+bool has_reviewable_content(const wire::AssetRecord& asset) {
+    return !asset.content().empty() &&
+           (asset.source_class() != wire::PERSONAL_DATA || asset.desensitised());
+}
+
 bool Rehearsal::awaits_content() const {
-    const wire::AssetRecord present = load_asset_now(question.state, now(), question.asset);
-    return present.content().empty() ||
-           (present.source_class() == wire::PERSONAL_DATA && !present.desensitised());
+    return !has_reviewable_content(load_asset_now(question.state, now(), question.asset));
 }
 
 State Rehearsal::state_by_order() const {

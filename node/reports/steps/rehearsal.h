@@ -63,4 +63,7 @@ class Rehearsal {
     bool is_halted_ = false;
 };
 
+// Whether the content is there, and need not change before it is sold.
+bool has_reviewable_content(const wire::AssetRecord& asset);
+
 }  // namespace sanquan::steps

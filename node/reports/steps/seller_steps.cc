@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -380,9 +381,7 @@ class SellerSteps {
                                         .refusal = ways_out.refusal()});
             return;
         }
-        const auto service =
-            contracts::load<wire::ServiceRecord>(question_.state, keys::service(way_.seller));
-        if (service && !service->address().empty()) {
+        if (contracts::service_for(question_.state, rehearsal_.now(), way_.seller, code_)) {
             rehearsal_.done(Kind::kServe);
         } else {
             rehearsal_.steps.push_back({Kind::kServe, State::kReady, {way_.seller}});

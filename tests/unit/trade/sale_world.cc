@@ -143,7 +143,8 @@ json::object statements_answer(const World& world, Parameters asked) {
     for (const auto& [key, value] : records_below(world, "statement/")) {
         const json::object one = record_as_json(world, key);
         if (member_text(one, "terms.subject") == asked["subject"] &&
-            member_text(one, "terms.form") == asked["form"]) {
+            member_text(one, "terms.form") == asked["form"] &&
+            (asked["status"].empty() || member_number(one, "ended_ms") == 0)) {
             statements.push_back(json::object{{"statement", one}});
         }
     }
