@@ -130,6 +130,24 @@ class Subscription(unittest.TestCase):
             refunded = self.seller.orders.refund(renewal.order, money="30.00:CNY", reason="A day was late.")
         self.assertEqual((buyer.balances.get().minor - balance, str(refunded.refundable)), (3000, "CNY 300.00"))
 
+    def test_new_terms_follow_the_tariff(self):
+        def publish(fee):
+            self.market.run("data-exchange", "market", "tariff", "--files", fee, "--calls", fee)
+
+        self.addCleanup(publish, "0")
+        publish("3%")
+        file, listings = self.write("tides.csv"), self.seller.listings
+        self.assertEqual(listings.tariffs(), {self.exchange.organisation: sanquan.Tariff(300, 300)})
+        self.refused("BAD_REQUEST", self.seller.sell, file, fee=0.03, **ONCE)
+        asset = self.seller.sell(file, **ONCE).asset
+        for office in (self.secrecy, self.sector):
+            office.cases.approve(asset, evidence=EVIDENCE)
+        first = self.approved(listings.get(self.seller.sell(file, **ONCE).listing))
+        publish("4%")
+        self.assertEqual((first.fee, self.seller.sell(file, **ONCE).listing), (300, first.id))
+        self.assertEqual(listings.add_plan(first, "week", term="7d", price="1.00:CNY", fee=0).fee, 0)
+        self.assertEqual(listings.reprice(first, price="2.00:CNY").fee, 400)
+
     def test_a_corrected_file_reaches_its_buyer(self):
         order = self.buyer.buy(self.once.listing, to=self.home / "depths-copy.csv").order
         corrected = self.seller.publish(self.once.asset, self.write("depths.csv", "deeper"), note="Gauge 4 corrected")

@@ -212,19 +212,20 @@ class AsyncClient(LedgerClient):
                    purposes: Sequence[str] = (), exchange: str | None = None, source: SourceClass | None = None,
                    level: wire.Level = "GENERAL", access: wire.AccessLevel = "PUBLIC", identifier: str | None = None,
                    again: bool = False, wait: Duration = "0s", updates: str | None = None,
-                   history: Duration | Literal["all"] | None = None, plan: str | None = None) -> Sale:
+                   history: Duration | Literal["all"] | None = None, plan: str | None = None, fee: int | None = None) -> Sale:
         """Registers a file, notes it for `sanquan serve`, and signs every step to its listing that you may sign now.
 
         The answer's `next` says who must act. Repeat the call to continue, or let it `wait` for the offices, such as "10m".
         `access` is who may see the description. `again=True` lists a file anew after a refusal or a withdrawal.
         `updates`, such as "daily", makes the file the first edition of a series, and the licence a subscription. It includes the
         editions of the `history` before the order too. `plan` names this plan, and `listings.add_plan` adds others.
-        For co-owners, operators, fees and personal data, use `sanquan sell`.
+        `fee` is the exchange's share in basis points, and its tariff by default.
+        For co-owners, operators, taxes and personal data, use `sanquan sell`.
         """
         require(updates or not history, "BAD_REQUEST", "only a series has a `history`; pass `updates` too")
         first_plan = Plan(plan or "", bool(updates), history or "0s") if updates or plan else None
         terms = Terms(await self._currencies.read(price), duration_ms(term), [purposes] if isinstance(purposes, str) else list(purposes),
-                      exchange and self.profile.organisation_id(exchange), again, first_plan)
+                      exchange and self.profile.organisation_id(exchange), again, first_plan, fee)
         about = Description(title, description, sector, source, level, access, identifier, updates)
         return await Seller(self._session, terms).sell(Path(file), about, duration_ms(wait))
 

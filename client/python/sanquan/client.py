@@ -32,6 +32,7 @@ class Listings(Blocking[AsyncListings]):
     create = blocking(AsyncListings.create)
     list = blocking(AsyncListings.list)
     plans = blocking(AsyncListings.plans)
+    tariffs = blocking(AsyncListings.tariffs)
     add_plan = blocking(AsyncListings.add_plan)
     reprice = blocking(AsyncListings.reprice)
     pause = blocking(AsyncListings.pause)

@@ -62,5 +62,10 @@ class KeyRing:
         """One signature by a revoked or unregistered key would make a transaction inadmissible."""
         entry = parse_json(await self._transport.request(Request(f"/v1/organisations/{organisation}")))
         now = await self._clock.now_ms()
-        live = {key["key_id"] for key in entry["keys"] if int(key["valid_from_ms"]) <= now and not 0 < int(key["valid_until_ms"]) <= now}
-        return [key for key in held if key.public_key.id in live] or held[:1]
+        alone = {key["key_id"]: key.get("signs_alone", False) for key in entry["keys"] + entry.get("team_keys", [])
+                 if int(key["valid_from_ms"]) <= now and not 0 < int(key["valid_until_ms"]) <= now}
+        live = [key for key in held if key.public_key.id in alone]
+        powers = {key["key_id"]: len(key["powers"]) for key in entry.get("team_keys", []) if key["signs_alone"]}
+        live.sort(key=lambda key: -powers.get(key.public_key.id, 0))
+        # An employee's key must be its organisation's only signature.
+        return [key for key in live if not alone[key.public_key.id]] or live[:1] or held[:1]

@@ -3,6 +3,7 @@ export { aliasFor, type Applicant, type Application, readApplication, signApplic
 export { fromHex, toHex } from "./bytes.js";
 export { Client, type ClientOptions, type EventOptions, type Identity } from "./client.js";
 export { decode, decodeRecord, encode } from "./codec.js";
+export { type BrowserKey, createBrowserKey, hidesBrowserKeys, openBrowserKey } from "./crypto/browser_key.js";
 export { type Chain, contentHash, digest, type HashName, type Suite } from "./crypto/digest.js";
 export { createKeyFile, openKeyFile } from "./crypto/key_file.js";
 export { isAdmissible, type KeyAlgorithm, keyId, type PublicKey, verifySignature } from "./crypto/signature.js";
@@ -74,5 +75,16 @@ export {
   readSeries,
   type Series,
 } from "./trade/series.js";
+export {
+  askedFee,
+  feeOf,
+  type RawTariff,
+  readTariffs,
+  type Tariff,
+  TARIFF_QUERY,
+  tariffOperation,
+  type Tariffs,
+  withFee,
+} from "./trade/tariffs.js";
 export type { Duration } from "./trade/values.js";
 export { type BuildOptions, type Operation, Transaction } from "./transaction.js";

@@ -35,7 +35,13 @@ type Profile = {
   organisations?: { alias: string; id: string }[];
 };
 
-type RegisteredKey = { key_id: string; valid_from_ms: string; valid_until_ms: string };
+type RegisteredKey = {
+  key_id: string;
+  valid_from_ms: string;
+  valid_until_ms: string;
+  signs_alone?: boolean;
+  powers?: string[];
+};
 
 function loadText(file: string): string {
   return withCode("IO", `cannot read ${file}`, () => readFileSync(file, "utf8"));
@@ -72,10 +78,21 @@ async function loadKeys(chain: Chain, folder: string, passphraseFile: string, id
 
 /** A revoked key's file stays in the folder, and its signature would make every transaction inadmissible. */
 async function keysInForce(client: Client, id: string, signers: Signer[]): Promise<Signer[]> {
-  const { keys } = await client.get<{ keys: RegisteredKey[] }>(`/v1/organisations/${id}`);
+  type Entry = { keys: RegisteredKey[]; team_keys?: RegisteredKey[] };
+  const { keys, team_keys = [] } = await client.get<Entry>(`/v1/organisations/${id}`);
   const now = await client.ledgerTime();
-  const live = keys.filter((key) => Number(key.valid_from_ms) <= now && now < (Number(key.valid_until_ms) || Infinity));
-  return signers.filter((signer) => live.some((key) => key.key_id === signer.id));
+  const live = [...keys, ...team_keys].filter(
+    (key) => Number(key.valid_from_ms) <= now && now < (Number(key.valid_until_ms) || Infinity),
+  );
+  const held = (alone: boolean) =>
+    signers.filter((signer) => live.some((key) => key.key_id === signer.id && Boolean(key.signs_alone) === alone));
+  const powers = ({ id }: Signer) => live.find((key) => key.key_id === id)?.powers?.length ?? 0;
+  // An employee's key must be its organisation's only signature.
+  return held(false).length > 0
+    ? held(false)
+    : held(true)
+        .sort((a, b) => powers(b) - powers(a))
+        .slice(0, 1);
 }
 
 /** A client for a profile's folder or file. Given an organisation's id or alias, it signs with that organisation's keys. */

@@ -155,3 +155,13 @@ test("the follower renews within its limit", async () => {
   await follow("1.00:CNY", stop.signal).finally(() => clearInterval(watch));
   assert.equal(readdirSync(join(folder, "vouchers")).length, 1);
 });
+
+test("new terms follow the tariff, unless they state a fee", async (context) => {
+  const publish = (fee) => cli("data-exchange", "market", "tariff", "--files", fee);
+  context.after(() => publish("0"));
+  publish("3%");
+  const plan = { name: "week", term: "7d", price: "90.00:CNY" };
+  await assert.rejects(seller.listings.addPlan(listing, { ...plan, fee: 0.03 }), { code: "BAD_REQUEST" });
+  const week = await approved(await seller.listings.addPlan(listing, plan));
+  assert.deepEqual([week.fee, (await seller.listings.reprice(week, { fee: 100 })).fee], [300, 100]);
+});

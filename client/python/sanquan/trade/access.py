@@ -11,6 +11,7 @@ from .session import Session
 
 USE_NEEDED = "ACCESS_USE_NEEDED"
 _LICENCES_TRIED_MAX = 32
+KEY_BASES = ("OWNER", "REVIEW")  # a new owner and a reviewing office need neither an order nor a licence
 _LACKS_LICENCE = ("ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED")
 _ADVICE = dict.fromkeys(_LACKS_LICENCE, "; listings.search finds a licence") | {
     "GRANT_EXPIRED": "; `renew` continues a licence that you bought, and listings.search finds another",
@@ -39,7 +40,7 @@ class AccessFinder:
         # A way that spends no use comes first.
         best = await self._access(asset=what)
         if best["code"] != "OK":
-            if owned := await self._as_new_owner(what):
+            if owned := await self._by_key(what):
                 return owned
             for grant in await AsyncRights(self._session).list(what, holder=self._session.organisation, limit=_LICENCES_TRIED_MAX):
                 if grant.right != "USAGE":
@@ -51,10 +52,10 @@ class AccessFinder:
                     best = access
         return best | {"code": await self._deeper_refusal(what) or best["code"]} if best["code"] in _LACKS_LICENCE else best
 
-    async def _as_new_owner(self, asset: str) -> Json | None:
+    async def _by_key(self, asset: str) -> Json | None:
         signer = await self._session.signer()
         access = await self._access(asset=asset, key=signer.public_key.id) if signer else {}
-        return access if (access.get("code"), access.get("basis")) == ("OK", "OWNER") else None
+        return access if access.get("code") == "OK" and access.get("basis") in KEY_BASES else None
 
     async def _deeper_refusal(self, asset: str) -> str | None:
         """A licence is not the answer for an asset that is stopped, or for its owner."""

@@ -8,7 +8,7 @@ from .. import wire
 from ..amounts import Price
 from ..codec import Json
 from ..errors import Refused, SanquanError, require
-from .access import USE_NEEDED, AccessFinder, check_access
+from .access import KEY_BASES, USE_NEEDED, AccessFinder, check_access
 from .destination import Destination
 from .editions import AsyncEditions, check_edition_number
 from .orders import AsyncOrders
@@ -39,7 +39,7 @@ class Fetcher:
         access, edition = await self._choose(what, edition)
         check_access(access, f"edition {edition} of {what}" if edition else what)
         source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, access["use"],
-                        is_owner=access.get("basis") == "OWNER", edition=edition)
+                        is_owner=access.get("basis") in KEY_BASES, edition=edition)
         is_funded = False
         if access["order"] and not source.grant:
             order = await AsyncOrders(self._session).get(access["order"])

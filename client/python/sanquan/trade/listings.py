@@ -15,6 +15,7 @@ from .call_offer import CallOffer, read_call_offer
 from .plans import Plan, derived_listing
 from .series import Series
 from .session import Session, collect, segment
+from .tariffs import Tariff, fee_of, load_tariffs, set_fee
 from .values import Duration, HasId, duration_ms, duration_of, end_ms, id_of, sorted_actions, text_of, time_of
 
 
@@ -48,6 +49,11 @@ class Listing:
     undeliverable: datetime | None = field(default=None, repr=False)  # since when the seller's service says that it cannot deliver
     trial_used: bool = field(default=False, repr=False)  # it is a trial, and you have had yours
     customers: int | None = field(default=None, repr=False)  # the asset's running licences; only `get` tells their seller
+
+    @property
+    def fee(self) -> int:
+        """The exchange's share of each payment, in basis points. It is 0 for a visitor, who sees no split."""
+        return fee_of(self.raw["terms"].get("split", []))
 
     @property
     def order_price(self) -> Money | None:
@@ -90,6 +96,10 @@ class AsyncListings:
         """All listings of an asset that you may see, whatever their status."""
         return await collect(self._client.items("/v1/market/listings", asset=asset, details="true"), self._read, limit)
 
+    async def tariffs(self) -> dict[str, Tariff]:
+        """What each exchange asks of new listings."""
+        return await load_tariffs(self._session)
+
     async def get(self, listing: HasId | str) -> Listing:
         """One listing, whatever its status."""
         return await self._load(id_of(listing))
@@ -100,7 +110,7 @@ class AsyncListings:
                      reference: str | None = None, sealed_only: bool = False, plan: Plan | None = None) -> Listing:
         """Offers licences under your operating right. The exchange must approve the listing; `sell` does all the steps before it.
 
-        By default, you get the whole price as the owner. A repeated `reference` returns the first listing.
+        By default, the exchange gets its tariff, and you get the rest as the owner. A repeated `reference` returns the first listing.
         `sealed_only` requires sealed delivery, to which each owner must consent with the statement `sealed-consent`.
         """
         name, parts = self._client.profile.organisation_id, get_args(wire.SplitPart)
@@ -115,34 +125,38 @@ class AsyncListings:
         if plan:
             await self._session.require_editions("plans")
             terms["plan"] = plan.to_wire()
+        if not split:
+            await self._charge(terms)
         return await self._submit(terms)
 
     async def add_plan(self, beside: HasId | str, name: str, *, term: Duration, price: Price | None = None, trial: bool = False,
                        history: Duration | Literal["all"] | None = None, subscription: bool | None = None,
-                       until: datetime | Duration | None = None, reference: str | None = None) -> Listing:
+                       until: datetime | Duration | None = None, reference: str | None = None, fee: int | None = None) -> Listing:
         """Adds a plan beside one of your listings, with its other terms. The exchange must approve it.
 
         A trial is free unless it has a `price`. A repeat returns the first listing, and a new `reference` lists the plan anew.
+        `fee` is the exchange's share in basis points, and its present tariff by default.
         """
         require(price or trial, "MISSING_FIELD", "pass a `price`; only a trial is free by default")
         model = await self.get(beside)
         plan = replace(model.plan or Plan(), name=name, trial=trial)
         plan = replace(plan, history=plan.history if history is None else history,
                        subscription=plan.subscription if subscription is None else subscription)
-        return await self._derive(model, plan.to_wire(), price, term, until, reference)
+        return await self._derive(model, plan.to_wire(), price, term, until, reference, fee)
 
     async def reprice(self, listing: HasId | str, *, price: Price | None = None, term: Duration | None = None,
                       history: Duration | Literal["all"] | None = None, until: datetime | Duration | None = None,
-                      reference: str | None = None) -> Listing:
+                      reference: str | None = None, fee: int | None = None) -> Listing:
         """Changes a listing's price or term by making its successor. The old one sells until the exchange has approved that.
 
         Running licences keep their terms, and prices that were agreed on the old listing lapse. A repeat returns the first successor.
+        `fee` is the exchange's share in basis points, and its present tariff by default.
         """
         model = await self.get(listing)
         plan = model.plan or Plan()
         terms = (plan if history is None else replace(plan, history=history)).to_wire()
         terms["replaces"] = model.id
-        return await self._derive(model, terms, price or model.price, model.term if term is None else term, until, reference)
+        return await self._derive(model, terms, price or model.price, model.term if term is None else term, until, reference, fee)
 
     async def pause(self, listing: HasId | str) -> Listing:
         """Takes no orders until you `resume`."""
@@ -157,14 +171,20 @@ class AsyncListings:
         return await self._change(listing, "DELIST")
 
     async def _derive(self, model: Listing, plan: wire.Plan, price: Price | None, term: Duration, until: datetime | Duration | None,
-                      reference: str | None) -> Listing:
+                      reference: str | None, fee: int | None) -> Listing:
         await self._session.require_editions("plans")
         money = await self._session.currencies.read_optional(price)
-        terms = derived_listing(model.raw, plan, money.to_wire() if money and money.minor else None, duration_ms(term))
+        terms = derived_listing(model.raw, plan, money.to_wire() if money and money.minor else None, duration_ms(term), fee)
+        await self._charge(terms, fee)
         if until is not None:
             terms["valid_until_ms"] = end_ms(until, await self._session.now_ms())
         terms["reference"] = reference or terms["reference"]
         return await self._submit(terms)
+
+    async def _charge(self, terms: wire.CreateListing, fee: int | None = None) -> None:
+        if fee is None and (tariff := (await self.tariffs()).get(terms["exchange"])):
+            fee = tariff.calls if terms.get("calls") else tariff.files
+        set_fee(terms, self._session.organisation, fee)
 
     async def _submit(self, terms: wire.CreateListing) -> Listing:
         try:

@@ -35,10 +35,11 @@ class Plan:
         return {"name": self.name, "subscription": self.subscription, "history_ms": history_ms, "trial": self.trial}
 
 
-def derived_listing(model: Json, plan: wire.Plan, price: wire.Money | None, term_ms: int) -> wire.CreateListing:
+def derived_listing(model: Json, plan: wire.Plan, price: wire.Money | None, term_ms: int, fee: int | None = None) -> wire.CreateListing:
     """A listing with the other terms of `model`. The same wish has the same reference, here and in TypeScript, so it is listed once."""
     parts = [model["id"], plan["name"], plan["subscription"] and "true", plan["history_ms"], plan["trial"] and "true",
-             plan.get("replaces"), price and price["currency"], price and price["amount"], term_ms]
+             plan.get("replaces"), *([] if fee is None else [f"fee {fee}"]),
+             price and price["currency"], price and price["amount"], term_ms]
     digest = hashlib.sha256("\n".join(str(part or "") for part in parts).encode()).hexdigest()
     listing: wire.CreateListing = model["terms"].copy()
     # A licence must end within the seller's right, so a longer term leaves less time for the listing.

@@ -22,6 +22,7 @@ from .rights import OPERATING_ACTIONS
 from .served_files import ServedFiles
 from .series import period_of
 from .session import Session, segment
+from .tariffs import check_fee, set_fee
 from .values import duration_ms, fingerprint
 
 SourceClass = Literal["ENTERPRISE_DATA", "PUBLIC_DATA"]
@@ -57,6 +58,7 @@ class Terms:
     exchange: str | None
     again: bool
     plan: Plan | None = None
+    fee: int | None = None
 
 
 def _text(text: str) -> wire.Text:
@@ -71,6 +73,7 @@ class Seller:
 
     async def sell(self, file: Path, about: Description, wait_ms: int) -> Sale:
         require(self._terms.price.minor and self._terms.term_ms > 0, "BAD_REQUEST", "the price and the term must be above zero")
+        check_fee(self._terms.fee)
         if self._terms.plan:
             self._terms.plan.to_wire()  # a malformed history must register nothing
             await self._session.require_editions("series and plans")
@@ -153,15 +156,15 @@ class Seller:
 
         def is_ours(listing: Listing) -> bool:
             has_terms = (listing.price, duration_ms(listing.term)) == (terms.price, terms.term_ms)
-            return has_terms and (not listing.plan or listing.plan.name == name)
+            return has_terms and terms.fee in (None, listing.fee) and (not listing.plan or listing.plan.name == name)
 
         if not sale.listing or is_ours(named := await listings.get(sale.listing)):
             return sale
         for listing in await listings.list(sale.asset) if named.plan else ():
             if listing.seller == named.seller and listing.status in _STANDING and is_ours(listing):
                 return replace(sale, listing=listing.id, on_sale=listing.status == "LISTED")
-        raise SanquanError("NOT_AS_REGISTERED", f"listing {named.id} has another plan, price or term; use listings.add_plan or "
-                                                "listings.reprice, or withdraw it and pass again=True")
+        raise SanquanError("NOT_AS_REGISTERED", f"listing {named.id} has another plan, price or term, or another fee; use "
+                                                "listings.add_plan or listings.reprice, or withdraw it and pass again=True")
 
     async def _advance(self, sale: Sale) -> Sale:
         """Signs each of our steps at most once, whatever the node says."""
@@ -210,6 +213,8 @@ class Seller:
             "price": terms.price.to_wire(), "licence_term_ms": terms.term_ms, "valid_until_ms": until_ms, "actions": ["USE"],
             "purposes": terms.purposes, "exchange": terms.exchange or way["exchanges"][0],
             "split": [{"part": "OWNER", "organisation": self._session.organisation, "basis_points": 10_000}]}
+        tariff = way.get("tariffs", {}).get(listing["exchange"], {})
+        set_fee(listing, self._session.organisation, tariff.get("files") if terms.fee is None else terms.fee)
         if terms.plan:
             listing["plan"] = terms.plan.to_wire()
         return listing

@@ -21,6 +21,9 @@ export type Access = {
 type Ownership = { state: string; owners: { organisation: string }[] };
 
 export const USE_NEEDED = "ACCESS_USE_NEEDED";
+/** A new owner and a reviewing office need neither an order nor a licence, only their signature. */
+export const restsOnKey = ({ basis }: Access) => basis === "OWNER" || basis === "REVIEW";
+
 const LICENCES_TRIED_MAX = 32;
 const OWNER = "OWNER_HAS_NO_DOWNLOAD";
 const LACKS_LICENCE = ["ACCESS_NOT_OPEN", "GRANT_EXPIRED", "GRANT_REVOKED", "USE_COUNT_EXCEEDED"];
@@ -58,7 +61,7 @@ export class AccessFinder {
     let best = await this.access({ asset: what });
     if (best.code === "OK") return best;
     const owned = await this.access({ asset: what, key: this.session.client.identity?.signers.at(0)?.id });
-    if (owned.code === "OK" && owned.basis === "OWNER") return owned;
+    if (owned.code === "OK" && restsOnKey(owned)) return owned;
     for (const { id, right } of await new Rights(this.session).list(what, {
       holder: organisation,
       limit: LICENCES_TRIED_MAX,

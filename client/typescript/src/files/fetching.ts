@@ -8,7 +8,7 @@ import { checkPrice, Orders } from "../trade/orders.js";
 import { useOperation } from "../trade/purchase_operations.js";
 import type { Edition } from "../trade/series.js";
 import { hasCode, type Session } from "../trade/session.js";
-import { type Access, AccessFinder, checkAccess, USE_NEEDED } from "./access.js";
+import { type Access, AccessFinder, checkAccess, USE_NEEDED, restsOnKey } from "./access.js";
 import type { Destination, DownloadOptions } from "./destination.js";
 import { Download, type Source } from "./service.js";
 
@@ -56,7 +56,7 @@ export class Fetcher {
       order: order?.id,
       grant: grant || undefined,
       use,
-      isOwner: access.basis === "OWNER",
+      isOwner: restsOnKey(access),
       edition,
     };
     if ((await this.destination.holds(content)) && order?.status !== "FUNDED") {

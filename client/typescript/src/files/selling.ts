@@ -13,6 +13,7 @@ import { planTerms } from "../trade/plans.js";
 import { grantOperation, nextSaleStep, offerOperation, stageOperation } from "../trade/sale_operations.js";
 import { type Frequency, periodOf } from "../trade/series.js";
 import { hasCode, type Session, subjectOf } from "../trade/session.js";
+import { checkFee } from "../trade/tariffs.js";
 import { type Duration, durationMs, segment, sleep } from "../trade/values.js";
 import type { Operation } from "../transaction.js";
 import { fingerprint, withFiles } from "./disk.js";
@@ -20,7 +21,7 @@ import { keepEdition } from "./kept_editions.js";
 import { dateInName } from "./publishing.js";
 import { ServedFiles } from "./served_files.js";
 
-/** For co-owners, operators, fees and personal data, use `sanquan sell`. */
+/** For co-owners, operators, taxes and personal data, use `sanquan sell`. */
 export interface SellOptions {
   title: string;
   /** A code or a name. */
@@ -32,6 +33,8 @@ export interface SellOptions {
   purposes?: string[];
   /** Needed if the network has several. */
   exchange?: string;
+  /** The exchange's share, in basis points; its tariff by default. */
+  fee?: number;
   /** A government body must name it. */
   source?: "ENTERPRISE_DATA" | "PUBLIC_DATA";
   level?: Level;
@@ -84,6 +87,7 @@ export class Seller {
   ) {
     this.termMs = durationMs(options.term);
     check(price.minor > 0 && this.termMs > 0, "BAD_REQUEST", "the price and the term must be above zero");
+    checkFee(options.fee);
     check(options.updates || !options.history, "BAD_REQUEST", "only a series has a `history`; pass `updates` too");
   }
 
@@ -190,7 +194,8 @@ export class Seller {
   /** The node names one of the asset's listings, which may be of another plan than ours. */
   private async withOwnListing(sale: Sale): Promise<Sale> {
     const listings = new Listings(this.session);
-    const isOurs = ({ price, termMs, plan }: Listing) =>
+    const isOurs = ({ price, termMs, plan, fee }: Listing) =>
+      fee === (this.options.fee ?? fee) &&
       String(price) === String(this.price) &&
       termMs === this.termMs &&
       (!plan || plan.name === (this.options.plan ?? ""));
@@ -199,7 +204,7 @@ export class Seller {
     const others = named.plan ? await listings.list(sale.asset) : [];
     const own = others.find((one) => one.seller === named.seller && STANDING.includes(one.status) && isOurs(one));
     const advice = "use listings.addPlan or listings.reprice, or withdraw it and pass `again`";
-    check(own, "NOT_AS_REGISTERED", `listing ${named.id} has another plan, price or term; ${advice}`);
+    check(own, "NOT_AS_REGISTERED", `listing ${named.id} has another plan, price or term, or another fee; ${advice}`);
     return { ...sale, listing: own.id, onSale: own.status === "LISTED" };
   }
 
@@ -223,7 +228,7 @@ export class Seller {
   private operation(step: string, way: RawSale): Operation {
     const terms = { seller: this.session.organisation, termMs: this.termMs };
     if (step !== "offer") return step === "grant" ? grantOperation(way, terms) : stageOperation(way, step);
-    const { again, exchange, purposes, updates, history, plan: name } = this.options;
+    const { again, exchange, fee, purposes, updates, history, plan: name } = this.options;
     const { exchanges, last_listing: last } = way;
     check(
       again || (last?.status !== "DELISTED" && last?.status !== "LISTING_REVOKED"),
@@ -233,6 +238,6 @@ export class Seller {
     check(exchange || exchanges.length === 1, "BAD_REQUEST", `pass one of these as \`exchange\`: ${exchanges}`);
     const plan = updates || name ? planTerms({ name, subscription: Boolean(updates), history }) : undefined;
     const price = this.price.toJSON();
-    return offerOperation(way, { ...terms, price, exchange: exchange ?? exchanges[0], purposes, plan });
+    return offerOperation(way, { ...terms, price, exchange: exchange ?? exchanges[0], fee, purposes, plan });
   }
 }

@@ -1,6 +1,7 @@
 // `client.assets`: what stands between an asset and its first sale.
 import type * as decoded from "../generated/decoded.js";
 import type { Session } from "./session.js";
+import type { Tariffs } from "./tariffs.js";
 import { optionalTimeOf, segment } from "./values.js";
 
 export type RawStep = {
@@ -23,6 +24,7 @@ export type RawSale = {
   on_sale: boolean;
   steps: RawStep[];
   exchanges: string[];
+  tariffs?: Tariffs;
   listing?: string;
   last_listing?: { id: string; status: decoded.ListingStatus };
   grant?: string;

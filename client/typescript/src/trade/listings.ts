@@ -11,6 +11,7 @@ import { type Plan, planOperation, type PlanOptions, planTerms, readPlan } from 
 import { orderPrice } from "./purchase_operations.js";
 import { type RawSeries, readSeries, type Series } from "./series.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
+import { askedFee, feeOf, type RawTariff, readTariffs, TARIFF_QUERY, type Tariffs, withFee } from "./tariffs.js";
 import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
 
 type About = {
@@ -77,6 +78,8 @@ export interface Listing {
   trialUsed: boolean;
   /** The asset's running licences that you have sold. Only `get` tells its seller. */
   customers?: number;
+  /** The exchange's share of each payment, in basis points. It is 0 for a visitor, who sees no split. */
+  fee: number;
   raw: RawListing;
 }
 
@@ -88,7 +91,7 @@ export interface ListingOptions {
   price: Price;
   term: Duration;
   exchange: string;
-  /** In any order. By default, you get the whole price as the owner. */
+  /** In any order. By default, the exchange gets its tariff, and you get the rest as the owner. */
   split?: Share[];
   /** A year by default. */
   until?: Date | Duration;
@@ -108,6 +111,8 @@ export interface PlanChange extends PlanOptions {
   /** A new trial is free by default. */
   price?: Price;
   term?: Duration;
+  /** The exchange's share, in basis points; its tariff by default. */
+  fee?: number;
   until?: Date | Duration;
   /** A new one lists the same terms again, after a refusal or a withdrawal. */
   reference?: string;
@@ -141,6 +146,12 @@ export class Listings {
     return readAll(found, (raw) => this.read(raw));
   }
 
+  /** What each exchange asks of new listings. */
+  async tariffs(): Promise<Tariffs> {
+    if (!(await this.session.hasEditions())) return {};
+    return readTariffs(await this.session.list<RawTariff>("/v1/statements", "statements", TARIFF_QUERY));
+  }
+
   /** One listing, whatever its status. */
   get(listing: Id): Promise<Listing> {
     return this.load(idOf(listing));
@@ -150,7 +161,7 @@ export class Listings {
   async create(asset: string, options: ListingOptions): Promise<Listing> {
     const { split = [{ part: "OWNER", organisation: this.session.organisation, basisPoints: 10_000 }] } = options;
     if (options.plan) await this.session.requireEditions("plans");
-    return this.submit({
+    const terms: CreateListing = {
       reference: options.reference ?? `listing-${toHex(randomBytes(12))}`,
       asset,
       grant: idOf(options.grant),
@@ -168,7 +179,8 @@ export class Listings {
       licence_term_ms: String(durationMs(options.term)),
       valid_until_ms: endMs(options.until ?? "365d", await this.session.client.ledgerTime()),
       plan: options.plan && planTerms(options.plan),
-    });
+    };
+    return this.submit(options.split ? terms : await this.charged(terms));
   }
 
   /** Adds a plan beside one of your listings, with its other terms. The exchange must approve it. A repeat returns the first. */
@@ -205,7 +217,12 @@ export class Listings {
     const termMs = change.term ? durationMs(change.term) : model.termMs;
     const untilMs = change.until && Number(endMs(change.until, await this.session.client.ledgerTime()));
     const wish = { ...change, price: price?.minor ? price.toJSON() : undefined, termMs, untilMs, replaces };
-    return this.submit(planOperation(model.raw, wish).create_listing);
+    return this.submit(await this.charged(planOperation(model.raw, wish).create_listing, change.fee));
+  }
+
+  private async charged(terms: CreateListing, stated?: number): Promise<CreateListing> {
+    const [seller, fee] = [this.session.organisation, stated ?? askedFee(await this.tariffs(), terms)];
+    return { ...terms, split: withFee(terms.split ?? [], { seller, exchange: terms.exchange, fee }) };
   }
 
   private async submit(create_listing: CreateListing): Promise<Listing> {
@@ -259,6 +276,7 @@ export class Listings {
       undeliverable: about.undeliverable && timeOf(about.undeliverable.since_ms),
       trialUsed: about.trial_used ?? false,
       customers: about.customers === undefined ? undefined : Number(about.customers),
+      fee: feeOf(terms.split),
       raw,
     };
   }

@@ -56,6 +56,8 @@ interface PlanWish extends PlanOptions {
   untilMs?: number;
   /** Whether it takes the model's place. */
   replaces: boolean;
+  /** A stated fee makes it another wish. `withFee` writes it into the split. */
+  fee?: number;
   reference?: string;
 }
 
@@ -77,6 +79,7 @@ export function planOperation(model: Model, wish: PlanWish): { create_listing: w
     Number(plan.history_ms) && plan.history_ms,
     plan.trial,
     plan.replaces,
+    ...(wish.fee === undefined ? [] : [`fee ${wish.fee}`]),
   ];
   const text = [...parts, price?.currency, price?.amount, termMs].map((one) => String(one || "")).join("\n");
   // A licence must end within the seller's right, so a longer term leaves less time for the listing.

@@ -3,9 +3,10 @@ import type { Money, Plan, Stage } from "../generated/wire.js";
 import type { Operation } from "../transaction.js";
 import type { RawSale } from "./assets.js";
 import { OPERATING_ACTIONS } from "./rights.js";
+import { withFee } from "./tariffs.js";
 
 /** What these operations need of the answer of /v1/assets/{code}/steps. */
-type Way = Pick<RawSale, "code" | "grant" | "grant_until_ms" | "last_listing" | "stamp">;
+type Way = Pick<RawSale, "code" | "grant" | "grant_until_ms" | "last_listing" | "stamp" | "tariffs">;
 
 interface Terms {
   seller: string;
@@ -17,6 +18,8 @@ interface Offer extends Terms {
   /** Absent for a free trial. */
   price?: Money;
   exchange: string;
+  /** In basis points; the exchange's tariff by default. */
+  fee?: number;
   purposes?: string[];
   sealedOnly?: boolean;
   plan?: Plan;
@@ -72,7 +75,7 @@ export function stageOperation(
 
 /** A listing for a year, or for as long as the grant allows. */
 export function offerOperation(way: Way, offer: Offer): Operation {
-  const { seller, termMs, price, exchange, purposes, sealedOnly, plan } = offer;
+  const { seller, termMs, price, exchange, purposes, sealedOnly, plan, fee = way.tariffs?.[exchange]?.files } = offer;
   const now = Number(way.stamp.time_ms);
   const spare = Math.max(Number(way.grant_until_ms) - now - termMs, 0);
   const offerMs = Math.min(OFFER_MS, spare - Math.min(Math.floor(spare / 2), SETTLING_MS));
@@ -91,7 +94,9 @@ export function offerOperation(way: Way, offer: Offer): Operation {
       exchange,
       ...(sealedOnly && { sealed_only: true }),
       ...(plan && { plan }),
-      split: price ? [{ part: "OWNER", organisation: seller, basis_points: 10_000 }] : [],
+      split: price
+        ? withFee([{ part: "OWNER", organisation: seller, basis_points: 10_000 }], { seller, exchange, fee })
+        : [],
     },
   };
 }
