@@ -76,6 +76,9 @@ test('the month prints on two pages of A4, with its targets and its height', asy
   await regulator.sees('The month had 2 trades worth ¥80,100.00. Alerts raised: 3; still open: 1.');
   await regulator.main.getByRole('row', { name: /^Active datasets.*200/ }).waitFor();
   await regulator.sees(/the ledger at height \d+/);
+  await regulator.sees('per day');
+  assert((await regulator.main.locator('details tbody tr').count()) >= 28);
+  assert.equal(await regulator.main.locator('[data-test=named-cases] li').count(), 3);
   await stage.shot(regulator.page, 'report');
   const path = process.env.SANQUAN_SHOTS && join(process.env.SANQUAN_SHOTS, 'report.pdf');
   const pdf = (await regulator.page.pdf({ path, preferCSSPageSize: true })).toString('latin1');

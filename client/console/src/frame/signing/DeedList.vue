@@ -1,4 +1,4 @@
-<!-- What stands below a sentence: the terms of its one deed, or each of several deeds with its terms. -->
+<!-- What stands below a sentence: the terms of its deeds, and the deeds that it only counts or leaves out. -->
 <script setup lang="ts">
 import { computed } from 'vue';
 import StatementValues from '../components/StatementValues.vue';
@@ -26,8 +26,12 @@ function notesOf(index: number): string[] {
     <summary v-if="isLong">
       {{ t(`逐项查看（${count(deeds.length)} 项）`, `See each of the ${count(deeds.length)}`) }}
     </summary>
-    <div v-for="(deed, index) in deeds" :key="index" :class="{ deed: deeds.length > 1 }">
-      <p v-if="deeds.length > 1" data-test="deed"><MarkedText :words="closed(capital(deed.does))" /></p>
+    <div
+      v-for="(deed, index) in deeds"
+      :key="index"
+      :class="{ deed: !deed.isSaid || (deeds.length > 1 && notesOf(index).length) }"
+    >
+      <p v-if="!deed.isSaid" data-test="deed"><MarkedText :words="closed(capital(deed.does))" /></p>
       <DeedList v-if="deed.drafted" :deeds="deed.drafted" />
       <StatementValues v-if="deed.statement?.values.length" v-bind="deed.statement" />
       <ul v-if="notesOf(index).length">

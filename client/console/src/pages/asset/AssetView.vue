@@ -16,10 +16,12 @@ import {
   t,
   text,
   useLoad,
+  visible,
   word,
 } from '../../frame';
 import { ElButton } from '../../frame/widgets';
 import CopyNotice from '../../shared/assets/CopyNotice.vue';
+import { fieldsOf } from '../../shared/assets/field-keywords';
 import FreezeButton from '../../shared/assets/FreezeButton.vue';
 import OfficerNotice from '../../shared/assets/OfficerNotice.vue';
 import OwnerList from '../../shared/assets/OwnerList.vue';
@@ -28,6 +30,7 @@ import OfferLink from '../../shared/listings/OfferLink.vue';
 import { useOffers } from '../../shared/listings/offers';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
 import type { Asset, Provenance } from '../../shared/records/assets';
+import FileRequests from '../../shared/reviews/FileRequests.vue';
 import StatementList from '../../shared/statements/StatementList.vue';
 import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
 import AssetAlerts from './AssetAlerts.vue';
@@ -40,6 +43,7 @@ import TimeLine from './TimeLine.vue';
 
 // The page need not wait for the cryptography of the editions' downloads.
 const EditionList = defineAsyncComponent(() => import('../../shared/editions/EditionList.vue'));
+const ReviewCard = defineAsyncComponent(() => import('./ReviewCard.vue'));
 const props = defineProps<{ code: string }>();
 const path = `/v1/assets/${encodeURIComponent(props.code)}`;
 const loaded = useLoad(() => get<Asset>(path), { live: true });
@@ -47,6 +51,8 @@ const provenance = useLoad(() => get<Provenance>(`${path}/provenance`));
 const shown = computed(() => loaded.data);
 const offersOf = useOffers(() => [props.code]);
 const licence = computed(() => shown.value?.details?.license_name || shown.value?.dataset.dataset?.license);
+const fields = computed(() => fieldsOf(shown.value?.dataset.dataset?.keywords));
+const isMine = computed(() => shown.value?.asset.owners.some((one) => one.organisation === me.value?.id));
 const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}));
 
 // Only the state is read at every block. When it changes, the other parts must not contradict it.
@@ -73,6 +79,7 @@ watch(
       <AssetAlerts :code="code" />
       <CopyNotice :code="code" :copy="shown.copy" />
       <OfficerNotice :code="code" :officer="shown.officer_must_sign" />
+      <FileRequests v-if="isMine" :asset="code" />
       <NoticeBar v-if="shown.gone" kind="warn">{{
         t(
           '来源目录已不再收录该数据集，其权利与历史记录仍然保留。',
@@ -122,6 +129,10 @@ watch(
             <dt>{{ t('证书有效期至', 'Certified until') }}</dt>
             <dd>{{ date(shown.asset.certificate_until_ms) }}</dd>
           </div>
+          <div v-if="fields.length" data-test="fields">
+            <dt>{{ t('字段', 'Fields') }}</dt>
+            <dd translate="no">{{ fields.map((field) => visible(field)).join(t('、', ', ')) }}</dd>
+          </div>
         </dl>
         <p class="row no-print">
           <OfferLink :offers="offersOf(code)">{{ t('购买许可：', 'Buy a licence:') }}</OfferLink>
@@ -139,8 +150,9 @@ watch(
           <FieldList :fields="shown.details" />
         </details>
       </section>
+      <ReviewCard v-if="shown.review" :shown="shown" />
       <EditionList v-if="hasRules4()" :asset="code" :owners="shown.asset.owners" />
-      <OwnersFile v-if="shown.asset.owners.some((one) => one.organisation === me?.id)" :code="code" />
+      <OwnersFile v-if="isMine" :code="code" />
       <section class="card">
         <h2>{{ t('来源与去向', 'Provenance') }}</h2>
         <LoadState :of="provenance"

@@ -1,4 +1,4 @@
-<!-- The reader's ways to sell or buy a whole asset. The page needs an ActionDialog. -->
+<!-- The reader's ways to describe, sell or buy a whole asset. The page needs an ActionDialog. -->
 <script setup lang="ts">
 import { computed } from 'vue';
 import { me } from '../../frame';
@@ -7,10 +7,11 @@ import { mandateToBuy, mandateToSell } from '../../shared/accounts/mandates';
 import { bidForOwnership, bookSale, sellOwnership } from '../../shared/accounts/ownership-sale';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import '../../shared/forms/desk.css';
+import { editDescription } from '../../shared/registration/revision';
 
 const { code, owners } = defineProps<{ code: string; owners: string[] }>();
 const actions = computed(() => {
-  if (owners.includes(me.value?.id ?? '')) return [sellOwnership(code), mandateToSell(code)];
+  if (owners.includes(me.value?.id ?? '')) return [editDescription(code), sellOwnership(code), mandateToSell(code)];
   if (isOffice('EXCHANGE')) return [bookSale(code)];
   return isOffice('EXCHANGE_MEMBER') ? [bidForOwnership(code), mandateToBuy(code)] : [];
 });

@@ -128,6 +128,8 @@ const SENTENCES: Record<string, [string, string]> = {
     'recorded a sale of the asset[ from {seller} to {buyer} for {price}]',
   ],
   transfer_shares: ['转让了部分份额', 'transferred shares'],
+  host_asset: ['办理了托管交付[，由{host}保管并交付文件]', 'chose a host[, {host},] to deliver the files'],
+  end_hosting: ['结束了托管交付', 'ended the hosting of the files'],
   set_channel: ['设定了流通渠道', 'set the asset’s channel'],
   propose_agreement: ['发出了协议要约', 'proposed an agreement'],
   sign_agreement: ['签署了协议', 'signed an agreement'],
@@ -146,7 +148,7 @@ const SENTENCES: Record<string, [string, string]> = {
   submit_draft: ['提交了待签文件', 'submitted a draft for signature'],
   sign_draft: ['签署了待签文件', 'signed a draft'],
 };
-const PARTIES = ['holder', 'buyer', 'seller', 'objector', 'owner', 'publisher'];
+const PARTIES = ['holder', 'buyer', 'seller', 'objector', 'owner', 'publisher', 'host'];
 
 /** Plain text, a user's text, or an organisation that the page shows by name. */
 export type Part = string | { written: string } | { party: string };

@@ -1,12 +1,24 @@
 <!-- One task, with its deadline and the buttons that deal with it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { dateTime, hasPassed, money, PartyName, relative, t, useLoad, visible } from '../../frame';
+import { dateTime, hasPassed, link, money, PartyName, relative, t, useLoad, visible } from '../../frame';
 import DisputeSummary from '../../shared/disputes/DisputeSummary.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ListingChecks from '../../shared/listings/ListingChecks.vue';
 import { loadStatement } from '../../shared/records/statements';
+import RequestWords from '../../shared/reviews/RequestWords.vue';
 import GroupTask from './GroupTask.vue';
-import { isDispute, kindName, kindSentence, taskActions, taskDetail, taskHeading, taskLink, type Task } from './tasks';
+import {
+  isDispute,
+  isFileRequest,
+  kindName,
+  kindSentence,
+  taskActions,
+  taskDetail,
+  taskHeading,
+  taskLink,
+  type Task,
+} from './tasks';
 
 const { task } = defineProps<{ task: Task }>();
 const heading = computed(() => taskHeading(task));
@@ -22,7 +34,8 @@ const linkLabel = computed(() => {
     <GroupTask v-if="task.kind === 'vote' || task.kind === 'ratify'" :kind="task.kind" :subject="task.subject" />
     <template v-else>
       <h2 :translate="heading.isName ? 'no' : undefined">{{ heading.words }}</h2>
-      <p>{{ kindSentence(task.kind) || (task.sentence_zh ?? task.sentence) }}</p>
+      <RequestWords v-if="isFileRequest(task) && question.data" :request="question.data" />
+      <p v-else>{{ kindSentence(task.kind) || (task.sentence_zh ?? task.sentence) }}</p>
     </template>
     <p class="desk-facts">
       <span class="badge">{{ kindName(task) }}</span>
@@ -37,6 +50,7 @@ const linkLabel = computed(() => {
       </template>
     </p>
     <DisputeSummary v-if="isDispute(task) || task.kind === 'settle' || task.kind === 'refund'" :order="task.subject" />
+    <ListingChecks v-if="task.kind === 'approve'" :listing="task.subject" is-in-list />
     <details v-if="task.kind === 'key-ends'">
       <summary>{{ t('供密钥保管人使用', 'For whoever keeps your keys') }}</summary>
       <span class="code">{{ task.command }}</span>
@@ -46,6 +60,7 @@ const linkLabel = computed(() => {
     <strong v-if="task.amount" class="desk-price">{{ money(task.amount, task.currency) }}</strong>
     <ActionButtons :actions="taskActions(task)">
       <a v-if="taskLink(task) && !isDispute(task)" :href="taskLink(task)">{{ linkLabel }}</a>
+      <a v-if="task.kind === 'approve'" :href="link('asset', task.asset)">{{ t('查看数据', 'See the data') }}</a>
     </ActionButtons>
   </div>
 </template>

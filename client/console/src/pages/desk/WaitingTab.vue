@@ -1,7 +1,8 @@
 <!-- What waits for the signed-in organisation. The node searches, counts and pages, so no task is out of reach. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { count, language, t } from '../../frame';
+import { count, hasRules4, language, me, t } from '../../frame';
+import ApplicationList from '../../shared/accounts/ApplicationList.vue';
 import OfficeWork from '../../shared/accounts/OfficeWork.vue';
 import RequestTask from '../../shared/accounts/RequestTask.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
@@ -9,6 +10,7 @@ import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import { bulkActions, isForBulk } from './actions/bulk';
 import HandedCases from './HandedCases.vue';
+import TariffCard from './TariffCard.vue';
 import TaskFilters, { type KindCount, type TaskFilter } from './TaskFilters.vue';
 import TaskRow from './TaskRow.vue';
 import { isRequest, taskHeading, type Task } from './tasks';
@@ -53,6 +55,7 @@ watch(
 
 <template>
   <div class="stack">
+    <ApplicationList />
     <HandedCases @count="handed = $event" />
     <TaskFilters v-if="counts.length || isNarrowed" v-model="filter" :counts="counts" />
     <div class="card tasks" :aria-busy="tasks.load.loading">
@@ -80,6 +83,7 @@ watch(
       </PagedList>
     </div>
     <OfficeWork />
+    <TariffCard v-if="hasRules4() && me?.roles.includes('exchange')" />
   </div>
 </template>
 

@@ -9,9 +9,10 @@ import { refer, settleDeposit } from '../../shared/disputes/remedies';
 import type { Action } from '../../shared/forms/form';
 import * as decisions from '../../shared/governance/decisions';
 import { vote } from '../../shared/governance/votes';
-import { approve } from '../../shared/listings/actions';
+import { approve, refuse } from '../../shared/listings/actions';
 import { accept, cancel, complain, deliver, settle } from '../../shared/orders/actions';
 import { ANSWER_FORM } from '../../shared/records/statements';
+import { answerRequest, CONSENT_FORM } from '../../shared/reviews/file-requests';
 import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import { customerActions, customerLink, editionOf } from './actions/customers';
@@ -53,12 +54,14 @@ const formOf = ({ command }: Task) => /^sanquan attest ([a-z0-9-]+)/.exec(comman
 export const isDispute = ({ kind }: Task) => DISPUTE_KINDS.includes(kind);
 /** A request to an exchange or a bank, whose buttons depend on what it asks. */
 export const isRequest = (task: Task) => formOf(task) === ANSWER_FORM;
+export const isFileRequest = (task: Task) => formOf(task) === CONSENT_FORM;
 
 export function taskActions(task: Task): Action[] {
   const { kind, subject } = task;
   const flag = (name: string) => flagOf(task, name);
   // Nobody should decide a dispute without its page.
   const form = isDispute(task) ? undefined : formOf(task);
+  if (form === CONSENT_FORM) return answerRequest(subject);
   if (form) return [attest(form, { of: flag('of'), answers: flag('answers') })];
   const actions: Record<string, () => Action[]> = {
     sign: () => decisions.answerDraft(subject),
@@ -68,7 +71,7 @@ export function taskActions(task: Task): Action[] {
     reveal: () => [decisions.reveal(subject)],
     award: () => [decisions.award(subject), decisions.cancelTender(subject)],
     'close-tender': () => [decisions.cancelTender(subject)],
-    approve: () => [approve(subject)],
+    approve: () => [approve(subject), refuse(subject)],
     deliver: () => [deliver(subject), cancel(subject)],
     accept: () => [accept(subject), complain(subject)],
     complaint: () => decideComplaint(subject),

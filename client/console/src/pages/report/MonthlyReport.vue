@@ -2,7 +2,8 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { count, dateTime, link, me, money, PartyName, type Query, t } from '../../frame';
-import { countOf, ruleName, rulesOf, STATUSES, statusName } from '../../shared/alerts/cases';
+import CaseRows from '../../shared/alerts/CaseRows.vue';
+import { casesOf, countOf, ruleName, rulesOf, STATUSES, statusName } from '../../shared/alerts/cases';
 import { currencyName, type Figures, type Turnover, turnoverIn } from '../../shared/figures/figures';
 import MarketFigures from '../../shared/figures/MarketFigures.vue';
 import MarketRankings from '../../shared/figures/MarketRankings.vue';
@@ -21,6 +22,7 @@ const linkTo = (filter: Query) => link('market', '', { ...period, currency: figu
 const others = computed(() =>
   rowsOf<Turnover>(figures.report, 'totals').filter((row) => (row.currency ?? '') !== figures.currency),
 );
+const unnamed = computed(() => countOf(cases) - casesOf(cases).length);
 const summary = computed(() => {
   const [{ trades = '0', value = '0' } = {}] = turnoverIn(figures.report, 'totals', figures.currency);
   const [sold, worth] = [count(trades), money(value, figures.currency || undefined)];
@@ -61,7 +63,7 @@ const summary = computed(() => {
     </section>
     <section class="whole">
       <h3>{{ t('三、市场结构', '3. Traders and sectors') }}</h3>
-      <MarketRankings :figures="figures" :link-to="linkTo" />
+      <MarketRankings :figures="figures" :link-to="linkTo" is-whole />
     </section>
     <section class="whole">
       <h3>{{ t('四、交易预警', '4. Alerts') }}</h3>
@@ -87,6 +89,15 @@ const summary = computed(() => {
         {{ t('预警过多，仅统计了最近的部分。', 'Only the newest alerts were counted, because there are so many.') }}
       </p>
     </section>
+    <CaseRows :cases="casesOf(cases)" data-test="named-cases" />
+    <p v-if="unnamed > 0" class="muted">
+      {{
+        t(
+          `另有 ${count(unnamed)} 条较早的预警，详见“预警”页。`,
+          `Earlier alerts that only the Alerts page lists: ${count(unnamed)}.`,
+        )
+      }}
+    </p>
     <footer class="whole">
       <h3>{{ t('五、数据依据', '5. What this report rests on') }}</h3>
       <p>

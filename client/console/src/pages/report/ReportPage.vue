@@ -8,9 +8,11 @@ import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
 import { loadFigures, type Turnover } from '../../shared/figures/figures';
 import { monthOf, periodQuery, today } from '../../shared/figures/period';
 import { rowsOf, type Sheet } from '../../shared/records/tables';
+import { loadDays } from './days';
 import MonthlyReport from './MonthlyReport.vue';
 
 const MONTHS_OFFERED = 36;
+const CASES_NAMED = 20;
 const month = computed(() =>
   /^2\d{3}-(0[1-9]|1[0-2])$/.test(route.query.month) ? route.query.month : today().slice(0, 7),
 );
@@ -28,11 +30,12 @@ const loaded = useLoad(async () => {
   const [which, period] = [month.value, monthOf(month.value)];
   const figures = await loadFigures(period, '', route.query.currency);
   const at = figures.report.height;
-  const [targets, cases] = await Promise.all([
+  const [steps, targets, cases] = await Promise.all([
+    loadDays(figures, period),
     get<Sheet>('/v1/reports/targets', { at, lang: 'zh' }),
-    loadCases({ ...periodQuery(period), at, currency: figures.currency, limit: 1 }),
+    loadCases({ ...periodQuery(period), at, currency: figures.currency, limit: CASES_NAMED }),
   ]);
-  return { which, period, figures, targets, cases };
+  return { which, period, figures: { ...figures, steps }, targets, cases };
 });
 const currencies = computed(() =>
   rowsOf<Turnover>(loaded.data?.figures.report, 'totals').map(({ currency, trades }) => ({ currency, count: trades })),

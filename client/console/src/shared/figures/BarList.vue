@@ -13,8 +13,9 @@ export interface Bar {
 }
 
 const SHOWN_AT_FIRST = 5;
-const props = defineProps<{ title: string; bars: Bar[]; hasUsersText?: boolean }>();
-const showsAll = ref(false);
+/** `isWhole` is for paper, where nobody can ask for more. */
+const props = defineProps<{ title: string; bars: Bar[]; hasUsersText?: boolean; isWhole?: boolean }>();
+const showsAll = ref(props.isWhole);
 const shown = computed(() =>
   [...props.bars].sort((a, b) => b.size - a.size).slice(0, showsAll.value ? undefined : SHOWN_AT_FIRST),
 );
@@ -29,7 +30,13 @@ const shown = computed(() =>
       <span class="num">{{ bar.figure }}</span>
       <span class="track"><span :style="{ width: `${(100 * bar.size) / (shown[0]?.size || 1)}%` }" /></span>
     </a>
-    <ElButton v-if="bars.length > SHOWN_AT_FIRST" link type="primary" class="no-print" @click="showsAll = !showsAll">
+    <ElButton
+      v-if="!isWhole && bars.length > SHOWN_AT_FIRST"
+      link
+      type="primary"
+      class="no-print"
+      @click="showsAll = !showsAll"
+    >
       {{ showsAll ? t('收起', 'Show fewer') : t('显示更多', 'Show more') }}
     </ElButton>
   </section>

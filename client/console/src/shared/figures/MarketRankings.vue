@@ -6,7 +6,7 @@ import { rowsOf } from '../records/tables';
 import BarList, { type Bar } from './BarList.vue';
 import { type Figures, turnoverIn } from './figures';
 
-const { figures, linkTo } = defineProps<{ figures: Figures; linkTo: (filter: Query) => string }>();
+const { figures, linkTo } = defineProps<{ figures: Figures; linkTo: (filter: Query) => string; isWhole?: boolean }>();
 const partyName = (id: string): string => text(figures.report.names[id]) || id;
 
 function ranking(table: string, column: 'sector' | 'party', nameOf: (id: string) => string): Bar[] {
@@ -35,9 +35,19 @@ const refusals = computed(() =>
 
 <template>
   <div class="rankings">
-    <BarList :title="t('卖方排名', 'Top sellers')" :bars="ranking('sellers', 'party', partyName)" has-users-text />
-    <BarList :title="t('买方排名', 'Top buyers')" :bars="ranking('buyers', 'party', partyName)" has-users-text />
-    <BarList :title="t('分行业成交', 'Sectors')" :bars="ranking('sectors', 'sector', sectorName)" />
+    <BarList
+      :title="t('卖方排名', 'Top sellers')"
+      :bars="ranking('sellers', 'party', partyName)"
+      :is-whole="isWhole"
+      has-users-text
+    />
+    <BarList
+      :title="t('买方排名', 'Top buyers')"
+      :bars="ranking('buyers', 'party', partyName)"
+      :is-whole="isWhole"
+      has-users-text
+    />
+    <BarList :title="t('分行业成交', 'Sectors')" :bars="ranking('sectors', 'sector', sectorName)" :is-whole="isWhole" />
     <BarList :title="t('拒绝原因', 'Refusals by reason')" :bars="refusals" />
   </div>
 </template>

@@ -93,6 +93,7 @@ async function submit() {
 <template>
   <form ref="root" class="desk-form" @submit.prevent="submit">
     <p v-if="form.note" class="wide">{{ form.note }}</p>
+    <div v-if="form.view" class="wide"><component :is="form.view" /></div>
     <div v-if="form.record" class="wide"><FieldList :fields="form.record" /></div>
     <div
       v-for="field in fields"

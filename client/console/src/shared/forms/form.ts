@@ -1,6 +1,6 @@
 // An action is a button that asks a few questions and turns the answers into operations.
 import type { wire } from '@sanquan/client';
-import { shallowRef } from 'vue';
+import { shallowRef, type VNode } from 'vue';
 import { askSignIn, go, ledgerTime, me, money, parseMoney, t, transact, word, type Money } from '../../frame';
 import { myId } from '../records/records';
 
@@ -40,6 +40,8 @@ export interface Share {
 
 export interface Form {
   note?: string;
+  /** Drawn above the questions. */
+  view?: () => VNode;
   /** A record to read before deciding. */
   record?: object;
   fields?: Field[];
@@ -85,7 +87,19 @@ export const choicesOf = (...values: string[]) => values.map((value) => ({ value
 export const makeReference = () => `web-${crypto.getRandomValues(new BigUint64Array(1))[0].toString(36)}`;
 
 export const reasonField = (): Field => ({ name: 'reason', label: t('理由', 'Reason') });
-export const evidenceField = (): Field => ({ name: 'evidence', kind: 'file', label: t('证明材料', 'Evidence') });
+
+/** `expected` says which document is meant. */
+export const evidenceField = (
+  expected = t('请选择所依据的材料。', 'Choose the document on which you rely.'),
+): Field => ({
+  name: 'evidence',
+  kind: 'file',
+  label: t('证明材料', 'Evidence'),
+  hint: t(
+    `${expected}账本只记录其指纹，不保存也不核验内容；请妥善保管原件备查。`,
+    `${expected} The ledger keeps only its fingerprint, and does not check what it says. Keep the file, so that you can show it later.`,
+  ),
+});
 
 export function daysField(name: string, label: string, initial: number, most = 3650): Field {
   const check = (answer: string) =>

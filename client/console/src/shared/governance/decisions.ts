@@ -31,7 +31,12 @@ export const grade = (asset: string, claimed: string) =>
   primary(t('复核分级', 'Grade'), () => ({
     fields: [
       levelField(claimed),
-      evidenceField(),
+      evidenceField(
+        t(
+          '请选择分级复核意见书，其中应写明查看了哪些数据、依据哪项标准定级。',
+          'Choose your grading report, which says what data you examined and which standard gives this level.',
+        ),
+      ),
       { ...reasonField(), optional: true, hint: t('降低级别时必填。', 'Required when you lower the level.') },
     ],
     operations: ({ level, evidence, reason }) => [
@@ -51,7 +56,12 @@ export const reviewForm = (asset: string, kind: string, sector = ''): Form => ({
       ],
     },
     daysField('days', t('有效期', 'Valid for'), 365),
-    evidenceField(),
+    evidenceField(
+      t(
+        '请选择经签批的审查意见书，其中应写明审查范围、发现的问题和结论。',
+        'Choose your signed review report, which says what you examined, what you found and what you conclude.',
+      ),
+    ),
     { ...reasonField(), optional: true, hint: t('不通过时必填。', 'Required when the data fails.') },
   ],
   operations: ({ result, days, evidence, reason }) => [
@@ -85,7 +95,10 @@ export function decideObjection(asset: string, known: string) {
 
 export const appeal = (asset: string, objector: string) =>
   primary(t('申诉', 'Appeal'), () => ({
-    fields: [reasonField(), evidenceField()],
+    fields: [
+      reasonField(),
+      evidenceField(t('请选择申诉书及支持申诉的材料。', 'Choose your written appeal, with what supports it.')),
+    ],
     operations: ({ reason, evidence }) => [{ appeal_objection: { asset, objector, reason, evidence } }],
   }));
 
@@ -112,7 +125,9 @@ export const confirm = (id: string) =>
   primary(t('核实', 'Confirm'), () => ({
     fields: [
       hexField('keys', t('材料所载的密钥编号，以空格分隔', 'Key ids in the evidence, separated by spaces'), 32),
-      evidenceField(),
+      evidenceField(
+        t('请选择该机构出具的、载明密钥编号的书面材料。', 'Choose the organisation’s own letter that names its keys.'),
+      ),
     ],
     operations: ({ keys, evidence }) => [{ confirm_organisation: { id, key_ids: keys.split(/\s+/), evidence } }],
   }));

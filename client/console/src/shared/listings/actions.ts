@@ -1,8 +1,10 @@
 // What buyers, sellers and the exchange can do with a listing, and each side's turn in a negotiation.
 import type { wire } from '@sanquan/client';
+import { h } from 'vue';
 import { go, parseMoney, t } from '../../frame';
 import { action, just, makeReference, priceField, primary, withReason, type Action, type Form } from '../forms/form';
 import { loadListing, myId, type Listing, type Negotiation } from '../records/records';
+import ListingChecks from './ListingChecks.vue';
 import { orderForm } from './order-form';
 
 const priceForm = (currency: string, message: wire.Negotiate): Form => ({
@@ -18,9 +20,15 @@ export const proposePrice = ({ id, terms }: Listing) =>
 
 export const approve = (listing: string) =>
   primary(t('审核通过', 'Approve'), async () => ({
+    view: () => h(ListingChecks, { listing }),
     record: (await loadListing(listing)).terms,
     ...just({ change_listing: { listing, change: 'APPROVE' } }),
   }));
+
+export const refuse = (listing: string) =>
+  action(t('驳回', 'Refuse'), () =>
+    withReason((reason) => ({ change_listing: { listing, change: 'DELIST', reason } })),
+  );
 
 function sellerActions({ id: listing, status }: Listing): Action[] {
   const change = (label: string, to: wire.ChangeListing['change']) =>
@@ -34,7 +42,8 @@ function sellerActions({ id: listing, status }: Listing): Action[] {
 export function listingActions(listing: Listing): Action[] {
   const { price, exchange } = listing.terms;
   if (listing.seller === myId()) return sellerActions(listing);
-  if (exchange === myId()) return listing.status === 'COMPLIANCE_CHECK' ? [approve(listing.id)] : [];
+  if (exchange === myId())
+    return listing.status === 'COMPLIANCE_CHECK' ? [approve(listing.id), refuse(listing.id)] : [];
   if (listing.effective_status !== 'LISTED') return [];
   // A page makes no calls. The product's page names the program that orders and makes them.
   const order = primary(t('下单', 'Order'), async () =>

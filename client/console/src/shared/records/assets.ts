@@ -49,10 +49,12 @@ export interface Asset extends Standing, CopyAndOfficer {
   asset: AssetRecord;
   channel?: string;
   freeze?: { by: string; reason: string; ratified: boolean; until_ms: string };
-  dataset: { dataset?: { title?: Text; license?: string } };
+  dataset: { dataset?: { title?: Text; license?: string; keywords?: string[] } };
   details?: { description?: Text; license_name?: string };
   gone?: boolean;
   revisions?: number;
+  /** For an office whose review is open, and for any exchange. `sample` is a digest, or empty. */
+  review?: { seller: string; sample: string; file: 'NOT_ASKED' | 'ASKED' | 'REFUSED' | 'AGREED' };
 }
 
 /** A payee who is not a party to the trade sees neither its buyer nor its price. */

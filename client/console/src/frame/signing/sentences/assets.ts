@@ -9,6 +9,7 @@ import type { Reading } from './reading';
 
 type Facts = Pick<decoded.AssetRecord, 'owners' | 'level' | 'source_class'> & { access?: string };
 const DESCRIPTION_MAX = 300;
+const shortened = (about: string) => (about.length > DESCRIPTION_MAX ? `${about.slice(0, DESCRIPTION_MAX)}…` : about);
 
 async function factNotes({ owners, level, source_class, access = '' }: Facts, read: Reading): Promise<string[]> {
   const kinds = [isSet(level) && levelText(level), ...[source_class, access].filter(isSet).map(term)];
@@ -23,12 +24,11 @@ async function factNotes({ owners, level, source_class, access = '' }: Facts, re
 export async function caseNotes(code: string, read: Reading): Promise<Deed['notes']> {
   const found = await read.asset(code).catch(() => undefined); // The same transaction may register it.
   const about = text(found?.details?.description);
-  const short = about.length > DESCRIPTION_MAX ? `${about.slice(0, DESCRIPTION_MAX)}…` : about;
   return (
     found && [
       ...(await factNotes(found.asset, read)),
       seriesNote(found.dataset.dataset),
-      about && t('简介：', 'Described as ') + quoted(short),
+      about && t('简介：', 'Described as ') + quoted(shortened(about)),
     ]
   );
 }
@@ -57,16 +57,24 @@ export const assetWordings = {
       notes: [...((output && (await registrationNotes(output, read))) ?? []), limitsNote(constraints)],
     };
   },
-  async revise_dataset({ asset, dataset, source_class, gone, restored }, read) {
+  async revise_dataset({ asset, dataset, details, replace, source_class, gone, restored }, read) {
+    const now = await read.asset(asset).catch(() => undefined); // The same transaction may register it.
+    const [before, about] = [now?.dataset.dataset, text(details?.description)];
+    const isReworded = Boolean(about || replace) && about !== text(now?.details?.description);
+    const series = seriesNote(dataset) !== seriesNote(before) && seriesNote(dataset);
     const title = await read.title(asset);
     const renamed = text(dataset?.title) && titled(text(dataset?.title));
     return {
       does: t(`修订${title}的目录信息`, `revise what the catalogue says about ${title}`),
       notes: [
         renamed && renamed !== title && t('新名称：', 'New title: ') + renamed,
-        dataset && isSet(dataset.access) && t('开放程度：', 'Access: ') + term(dataset.access),
-        seriesNote(dataset),
-        seriesNote(dataset) &&
+        isReworded && t('新简介：', 'New description: ') + quoted(shortened(about)),
+        dataset &&
+          isSet(dataset.access) &&
+          dataset.access !== before?.access &&
+          t('开放程度：', 'Access: ') + term(dataset.access),
+        series,
+        (series || (isReworded && seriesNote(before))) &&
           t(
             '主管部门须重新定级和保密审查，之后才能继续出售',
             'The offices must grade and review it again before it sells',

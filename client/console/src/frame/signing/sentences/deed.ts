@@ -20,6 +20,8 @@ export interface Deed {
   drafted?: Deed[];
   /** It only accompanies the transaction's other deeds, so the sentence may leave it to the list below. */
   isAside?: boolean;
+  /** The sentence has its very words, so the list below gives only its terms. */
+  isSaid?: boolean;
 }
 
 type Operations = Required<decoded.Operation>;

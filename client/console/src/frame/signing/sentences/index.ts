@@ -9,23 +9,28 @@ import type { Deed, Wording, Wordings } from './deed';
 import { editionWordings } from './editions';
 import { escrowWordings } from './escrow';
 import { governanceWordings } from './governance';
+import { hostingWordings } from './hosting';
 import { marketWordings } from './market';
 import { closed, quoted, when } from './marks';
 import { meterWordings } from './meters';
 import { moneyWordings } from './money';
 import { partyWordings } from './parties';
+import { preparationDeed } from './preparation';
 import type { Reading } from './reading';
 import { rightWordings } from './rights';
 import { sealedWordings } from './sealed';
 import { statementWordings } from './statements';
 import { stopWordings } from './stops';
-import { summed } from './sums';
+import { belowSum, summed } from './sums';
 
 const LANES = 4; // A batch of a thousand operations must not flood the node.
 
 export interface Meaning {
   sentence: string;
+  /** One for each operation. */
   deeds: Deed[];
+  /** What stands below the sentence. */
+  below: Deed[];
   /** The operations of the drafts that are signed. The signature binds them through their digest. */
   drafted: decoded.Operation[];
 }
@@ -40,7 +45,7 @@ async function clauseOf(actor: string, operations: decoded.Operation[], outer: R
   const read = outer.within(actor, operations);
   const drafted = await deedsOf(operations, read);
   const who = actor === me.value?.id ? t('贵方', 'you') : await read.name(actor);
-  return { clause: who + t('', ' will ') + summed(operations, drafted), drafted };
+  return { clause: who + t('', ' will ') + summed(operations, drafted), drafted: belowSum(operations, drafted) };
 }
 
 const WORDINGS: Wordings = {
@@ -55,6 +60,7 @@ const WORDINGS: Wordings = {
   ...escrowWordings,
   ...meterWordings,
   ...sealedWordings,
+  ...hostingWordings,
   ...stopWordings,
   ...statementWordings,
   async submit_draft({ signers, operations, expires_ms }, read) {
@@ -135,9 +141,11 @@ export async function meaningOf(body: Signed, outer: Reading, onDeed?: () => voi
   const drafts = await Promise.all(
     operations.flatMap(({ sign_draft }) => (sign_draft ? readDraft(sign_draft.draft, read) : [])),
   );
+  const whole = sender === reader && !cosigners.length ? await preparationDeed(operations, read) : undefined;
   return {
-    sentence: closed(who + summed(operations, deeds)),
+    sentence: closed(who + (whole?.does ?? summed(operations, deeds))),
     deeds,
+    below: whole ? [{ ...whole, isSaid: true }] : belowSum(operations, deeds),
     drafted: drafts.flatMap(({ draft }) => draft.operations),
   };
 }

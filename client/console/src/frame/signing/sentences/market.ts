@@ -4,6 +4,7 @@ import { callPriceText, money } from '../../format';
 import { t, text } from '../../language';
 import { sellsOwnership } from '../../refunds';
 import { hasRules4 } from '../../state';
+import { lowFeeText } from '../../tariffs';
 import { caseNotes } from './assets';
 import { planNotes, renewalNote, replacementNotes, subscriptionNote } from './customers';
 import type { Deed, Wordings } from './deed';
@@ -42,6 +43,7 @@ async function offerNotes(terms: decoded.CreateListing, read: Reading): Promise<
     callsNote(terms.calls),
     terms.sealed_only && t('仅限密封交付', 'It is delivered only sealed'),
     split && t('价款分配：', 'The price goes to ') + split,
+    lowFeeText(await read.tariffs(), terms),
     actionsNote(terms.actions),
     purposeNote(...terms.purposes),
     limitsNote(terms.constraints),

@@ -4,6 +4,7 @@ import { errorText, t, text } from '../../language';
 import { get, post, Problem } from '../../ledger';
 import { findRow, loadRules } from '../../rules';
 import { me } from '../../state';
+import { loadTariffs } from '../../tariffs';
 import { listed, named, titled } from './marks';
 
 export interface AssetAnswer {
@@ -148,6 +149,9 @@ export class Reading {
 
   statement = async (id: string) =>
     (await this.get<{ statement: decoded.StatementRecord }>(t('声明', 'statement'), '/v1/statements/', id)).statement;
+
+  /** They only add a warning, so a signature does not depend on them. */
+  tariffs = () => this.once(t('收费标准', 'tariff'), 'tariffs', loadTariffs).catch(() => ({}));
 
   /** Afterwards `findRow` knows every form. */
   forms = () => this.once(t('表单', 'form'), 'forms', () => loadRules('form'));

@@ -94,6 +94,42 @@ const OWN = new Map<string, Own>(
       does: t(`为${about}提供密封交付`, `offer sealed delivery for ${about}`),
       notes: [t('买方证明内容不符的，订单立即退款', 'An order is refunded at once if its buyer proves wrong content')],
     }),
+    'exchange-tariff'({ take }) {
+      const [files, calls] = [take('files'), take('calls')].map((fee) =>
+        /^\d{1,4}$/.test(fee) ? percent(fee) : quoted(fee),
+      );
+      return {
+        does: t(
+          `公布收费标准：数据文件 ${files}，接口调用 ${calls}`,
+          `publish a tariff of ${files} for files and ${calls} for calls`,
+        ),
+        notes: [t('仅适用于新挂牌，已有挂牌的费率不变', 'It is for new listings. Running listings keep their fee')],
+      };
+    },
+    'file-request': ({ about, to }) => ({
+      does: t(`向${to}调阅${about}的数据文件`, `ask ${to} for the file of ${about}`),
+      notes: [
+        t('对方同意后，可在作出审查结论前下载', 'Once they agree, it can be downloaded until the review is decided'),
+      ],
+    }),
+    async 'file-consent'({ read, terms }) {
+      const { signer, terms: asked } = await read.statement(terms.answers);
+      const [who, about] = [await read.party(signer), await subjectText(asked?.subject ?? '', read)];
+      if (terms.negative) return t(`拒绝${who}调阅${about}的数据文件`, `decline to give ${who} the file of ${about}`);
+      return {
+        does: t(
+          `同意${who}下载${about}的完整文件用于审查`,
+          `let ${who} download the whole file of ${about} for its review`,
+        ),
+        notes: [
+          t(
+            '作出结论后即不能再下载，对方不因此取得使用许可',
+            'This ends when the review is decided, and gives no licence',
+          ),
+          t('此同意可随时撤回', 'This consent can be withdrawn'),
+        ],
+      };
+    },
     async 'alert-closure'(occasion) {
       const alert = await alertText(occasion);
       return t(`将${alert}结案，不再处理`, `close ${alert} without further action`);

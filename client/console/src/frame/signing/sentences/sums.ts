@@ -23,6 +23,8 @@ function counted(operation: decoded.Operation, n: string): string {
   if (operation.refund_order) return t(`办理 ${n} 笔退款`, `make ${n} refunds`);
   if (operation.change_edition?.change === 'APPROVE_EDITION') return t(`批准 ${n} 个版次`, `approve ${n} editions`);
   if (operation.change_edition?.change === 'STOP_EDITION') return t(`叫停 ${n} 个版次`, `stop ${n} editions`);
+  if (operation.host_asset)
+    return t(`委托托管 ${n} 项资产，托管方可读取其文件`, `let a host read and deliver the files of ${n} assets`);
   if (operation.sign_draft) return t(`同意 ${n} 份草案`, `agree to ${n} drafts`);
   if (review_grading) {
     const level = levelText(review_grading.level);
@@ -63,7 +65,7 @@ function totalText(deeds: Deed[]): string {
 }
 
 /** `deeds` has one entry for each operation. */
-export function summed(operations: decoded.Operation[], deeds: Deed[]): string {
+function kindsOf(operations: decoded.Operation[], deeds: Deed[]) {
   const hasLead = deeds.length <= OPEN_DEEDS_MAX && deeds.some(({ isAside }) => !isAside);
   const kinds = new Map<string, { operation: decoded.Operation; alike: Deed[] }>();
   operations.forEach((operation, index) => {
@@ -72,7 +74,18 @@ export function summed(operations: decoded.Operation[], deeds: Deed[]): string {
     if (!kinds.has(kind)) kinds.set(kind, { operation, alike: [] });
     kinds.get(kind)!.alike.push(deeds[index]);
   });
-  const phrases = [...kinds.values()].map(({ operation, alike }) =>
+  return [...kinds.values()];
+}
+
+/** The deeds for the list below the sum. A long list is folded away, and names every deed. */
+export function belowSum(operations: decoded.Operation[], deeds: Deed[]): Deed[] {
+  if (deeds.length > OPEN_DEEDS_MAX) return deeds;
+  const said = kindsOf(operations, deeds).flatMap(({ alike }) => (alike.length === 1 ? alike : []));
+  return deeds.map((deed) => ({ ...deed, isSaid: said.includes(deed) }));
+}
+
+export function summed(operations: decoded.Operation[], deeds: Deed[]): string {
+  const phrases = kindsOf(operations, deeds).map(({ operation, alike }) =>
     alike.length === 1 ? alike[0].does : counted(operation, count(alike.length)) + totalText(alike),
   );
   const last = phrases.pop() ?? '';

@@ -57,13 +57,21 @@ function operationsOf(table: Record<string, Decide>, tasks: Task[], answers: Ans
   return [...new Map(all.map((operation) => [JSON.stringify(operation), operation])).values()];
 }
 
+const reportField = () =>
+  evidenceField(
+    t(
+      '请选择审查意见书，其中应列明所选各项及其结论。',
+      'Choose your report, which names each selected case and what you found.',
+    ),
+  );
+
 export function bulkActions(tasks: Task[]): Action[] {
   const has = (...kinds: string[]) => tasks.some(({ kind }) => kinds.includes(kind));
   const number = count(tasks.length);
   const approval = primary(t('批量通过', 'Approve the selected'), () => {
     const fields: Field[] = [
       ...(has('review') ? [daysField('days', t('审查有效期', 'Reviews are valid for'), 365)] : []),
-      ...(has('grade', 'review') ? [evidenceField()] : []),
+      ...(has('grade', 'review') ? [reportField()] : []),
     ];
     return {
       note: t(
@@ -79,7 +87,7 @@ export function bulkActions(tasks: Task[]): Action[] {
       `以同一理由驳回所选 ${number} 项：登记申请不予登记，审查不通过，版次予以叫停，挂牌予以摘牌。`,
       `You refuse ${number} tasks for one reason. A registration ends, a review fails, an edition is stopped, and a listing is taken down.`,
     ),
-    fields: [reasonField(), ...(has('grade', 'certify', 'review') ? [evidenceField()] : [])],
+    fields: [reasonField(), ...(has('grade', 'certify', 'review') ? [reportField()] : [])],
     operations: (answers) => operationsOf(REFUSALS, tasks, answers),
   }));
   return tasks.every(({ kind }) => kind in REFUSALS) ? [approval, refusal] : [approval];
