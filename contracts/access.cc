@@ -6,11 +6,13 @@
 #include <vector>
 
 #include "contracts/assets/edition_log.h"
+#include "contracts/assets/open_reviews.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/former_seller.h"
 #include "contracts/gate/gate.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/gate/licensee.h"
 #include "contracts/market/first_fee.h"
 #include "contracts/market/included_editions.h"
@@ -24,13 +26,12 @@
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/odrl/odrl_usable.h"
-#include "contracts/parties/key_records.h"
-#include "contracts/policy/statements.h"
+#include "contracts/parties/team_keys.h"
 #include "contracts/policy/withdrawn_content.h"
 #include "contracts/registry.h"
+#include "contracts/review_access.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
-#include "contracts/rights/content_ties.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/earlier_content.h"
 #include "contracts/rights/editions.h"
@@ -168,23 +169,12 @@ AccessTerms terms_of_open_channel(const ReadView& view, const std::string& code)
     return terms;
 }
 
-// Data of unknown class has the duties of public data, as in the requirements.
-bool is_raw_public_data(const ReadView& view, const Context& now, const AccessTerms& terms) {
-    const wire::AssetRecord asset = load_asset(view, terms.asset);
-    const bool is_public =
-        asset.source_class() <= wire::PUBLIC_DATA || is_also_public_data(view, now, terms.asset);
-    if (!is_public || asset.derived()) {
-        return false;
-    }
-    const auto first = peek<wire::ProcessingRecord>(view, keys::processing(terms.asset, 1));
-    return !first || first->steps().empty() || first->steps(0).input() == terms.fingerprint;
-}
-
 Verdict require_servable(const ReadView& view, const Context& now, const AccessTerms& terms) {
     if (terms.fingerprint.empty()) {
         return refuse(Code::kAccessNoContent);
     }
-    return is_raw_public_data(view, now, terms) && !is_in_open_channel(view, terms.asset)
+    return is_raw_public_data(view, now, terms.asset, terms.fingerprint) &&
+                   !is_in_open_channel(view, terms.asset)
                ? refuse(Code::kAccessRawPublicData)
                : kPass;
 }
@@ -423,25 +413,20 @@ Verdict check_open_file(const ReadView& view, const Context& now, const AccessTe
     return terms.fingerprint.empty() ? refuse(Code::kAccessNoContent) : kPass;
 }
 
-// The digest that every present owner has consented to, or nothing.
-Bytes consented_sample(const ReadView& view, const Context& now, const std::string& code,
-                       const wire::AssetRecord& asset) {
-    const Bytes subject = keys::asset(code);
-    const auto consents = live_statements(view, now.time, {"sample-consent", subject});
-    std::set<Bytes> digests;
-    for (const wire::OwnershipShare& owner : asset.owners()) {
-        const auto mark =
-            std::ranges::find(consents, owner.organisation(), &wire::StatementMark::signer);
-        const auto consent =
-            mark == consents.end() ? std::nullopt : find_statement(view, mark->id());
-        digests.insert(consent ? consent->terms().evidence() : Bytes());
-    }
-    return digests.size() == 1 ? *digests.begin() : Bytes();
-}
-
 bool may_have_sample(const ReadView& view, const Context& now, const std::string& code,
                      const wire::AssetRecord& asset) {
     return asset.access() == wire::PUBLIC && is_general_without_persons(view, now, code, asset);
+}
+
+const std::string& giver_of(const AccessQuestion& question) {
+    return question.hosted_for.empty() ? question.asker : question.hosted_for;
+}
+
+// Whether the asker is the seller, or the host that it has named for the asset.
+bool asks_for(const ReadView& view, const AccessQuestion& question, const std::string& seller,
+              const std::string& asset) {
+    return (question.hosted_for.empty() || question.hosted_for == seller) &&
+           (question.asker == seller || is_agreed(view, {question.asker, seller, asset}));
 }
 
 // Anybody gets a sample, so it needs all that a file in the open channel needs.
@@ -449,14 +434,14 @@ Verdict judge_sample(const ReadView& view, const Context& now, const AccessQuest
                      Access& access) {
     const auto asset = load<wire::AssetRecord>(view, keys::asset(question.asset));
     const Bytes digest = asset && may_have_sample(view, now, question.asset, *asset)
-                             ? consented_sample(view, now, question.asset, *asset)
+                             ? consented_sample(view, now, question.asset)
                              : Bytes();
     // SECURITY: one code for all reasons, so that a hidden asset looks like one that does not exist.
     if (digest.empty()) {
         return refuse(Code::kSampleNotAllowed);
     }
     AccessTerms terms = terms_of_open_channel(view, question.asset);
-    SANQUAN_TRY_PASS(check_open_file(view, now, terms, question.asker, Way::kSample));
+    SANQUAN_TRY_PASS(check_open_file(view, now, terms, giver_of(question), Way::kSample));
     SANQUAN_TRY_PASS(require_servable(view, now, terms));
     SANQUAN_TRY_PASS(digest_not_banned(view, now, digest));
     terms.basis = AccessBasis::kSample;
@@ -505,7 +490,9 @@ Verdict judge_owners_file(const ReadView& view, const Context& now, const Access
     const auto servers = servers_for_owner(view, now, question.asset, owner);
     const auto server = question.asker == owner && !question.only_delivers
                             ? servers.begin()
-                            : std::ranges::find(servers, question.asker);
+                            : std::ranges::find_if(servers, [&](const std::string& seller) {
+                                  return asks_for(view, question, seller, question.asset);
+                              });
     if (server == servers.end()) {
         return refuse(Code::kAccessNotOpen);
     }
@@ -518,9 +505,15 @@ Verdict judge_owners_file(const ReadView& view, const Context& now, const Access
     return require_servable(view, now, terms);
 }
 
-bool may_ask_about(const AccessQuestion& question, const AccessTerms& terms) {
-    const bool is_party = question.asker == terms.seller ||
-                          (question.asker == terms.holder && !question.only_delivers);
+bool asks_as_party(const AccessQuestion& question, const AccessTerms& terms) {
+    return question.hosted_for.empty() &&
+           (question.asker == terms.seller ||
+            (question.asker == terms.holder && !question.only_delivers));
+}
+
+bool may_ask_about(const ReadView& view, const AccessQuestion& question, const AccessTerms& terms) {
+    const bool is_party = asks_as_party(question, terms) ||
+                          (!terms.calls && asks_for(view, question, terms.seller, terms.asset));
     return is_party && (question.asset.empty() || question.asset == terms.asset);
 }
 
@@ -529,21 +522,24 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     if (question.is_sample) {
         return judge_sample(view, now, question, access);
     }
-    if (question.order.empty() && question.grant.empty() && question.meter.empty()) {
+    if (!question.names_licence()) {
         if (!is_in_open_channel(view, question.asset)) {
             return judge_owners_file(view, now, question, access);
         }
         access.terms = terms_of_open_channel(view, question.asset);
         SANQUAN_TRY_PASS(choose_edition(view, now, question.edition, *access.terms));
-        return check_open_file(view, now, *access.terms, question.asker, Way::kOpenChannel);
+        return check_open_file(view, now, *access.terms, giver_of(question), Way::kOpenChannel);
     }
     // SECURITY: somebody else's order looks like one that does not exist.
     std::optional<AccessTerms>& terms = access.terms = terms_of_licence(view, now, question);
-    if (!terms || !may_ask_about(question, *terms)) {
+    if (!terms || !may_ask_about(view, question, *terms)) {
         terms.reset();
         return refuse(Code::kAccessUnknown);
     }
     if (question.key && (!access.signer || access.signer->organisation() != terms->holder)) {
+        return refuse(Code::kAccessWrongKey);
+    }
+    if (terms->meter && is_opener_removed(view, question.meter, now.time)) {
         return refuse(Code::kAccessWrongKey);
     }
     if (question.is_for_calls || terms->meter) {
@@ -562,6 +558,24 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
         return refuse(Code::kOrderSealed);
     }
     return check_licensed_file(view, now, *terms, question.use);
+}
+
+// A host is answered only while its hosting is in force for these very bytes. Anybody may ask about a sample or the open
+// channel, so there the host has to say for whom it asks.
+Verdict check_asking_host(const ReadView& view, const Context& now, const AccessQuestion& question,
+                          AccessTerms& terms) {
+    if (terms.basis == AccessBasis::kOpen || terms.basis == AccessBasis::kSample) {
+        if (question.hosted_for.empty()) {
+            return kPass;
+        }
+        terms.seller = question.hosted_for;
+    } else if (asks_as_party(question, terms)) {
+        return kPass;
+    }
+    return asks_for(view, question, terms.seller, terms.asset)
+               ? require_hosting(view, now,
+                                 {question.asker, terms.seller, terms.asset, terms.fingerprint})
+               : refuse(Code::kNotHosted);
 }
 
 Verdict check_listed_file(const ReadView& view, const Context& now,
@@ -604,15 +618,27 @@ Code decide_edition(const ReadView& view, const BlockContext& block,
 
 Access decide_access(const ReadView& view, const BlockContext& block,
                      const AccessQuestion& question) {
+    const Context now = question_context(block);
     Access access;
     if (question.key) {
-        auto record = load<wire::KeyRecord>(view, keys::key(*question.key));
-        if (record && is_live(*record, block.time)) {
-            access.signer = std::move(record);
+        const Powers downloads = question.names_licence()
+                                     ? power::kSpend
+                                     : power::kSpend | power::kSell | power::kPublish;
+        if (const auto key = find_key_with(view, *question.key, downloads, block.time)) {
+            access.signer = *key;
         }
     }
-    const Verdict verdict = judge_access(view, question_context(block), question, access);
-    access.code = verdict.refused() ? verdict.refusal().code : Code::kOk;
+    if (const Verdict verdict = judge_access(view, now, question, access); verdict.refused()) {
+        access.code = verdict.refusal().code;
+        access = access_for_review(view, now, question).value_or(access);
+    }
+    if (access.terms) {
+        if (const Verdict host = check_asking_host(view, now, question, *access.terms);
+            host.refused()) {
+            access.code = host.refusal().code;
+            access.terms.reset();
+        }
+    }
     return access;
 }
 

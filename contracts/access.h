@@ -20,22 +20,27 @@
 namespace sanquan::contracts {
 
 struct AccessQuestion {
-    std::string asker;  // the seller or the holder; anybody for the open channel
+    std::string asker;  // the seller, its host or the holder; anybody for the open channel
     bool only_delivers =
         false;  // the asker is a server, which learns nothing about its organisation's purchases
     std::string asset;  // may be empty beside an order or a grant
     std::string order;  // at most one of these two; neither for the open channel
     std::string grant;
-    std::string use;            // the reference of the use that pays for this download
-    std::optional<Bytes> key;   // the id of the key that signed the request
-    bool is_sample = false;     // asks about the asset's sample instead of its file
-    bool is_for_calls = false;  // asks about an order of calls instead of a file
-    std::string meter = {};     // asks about its calls, instead of an order or a grant
-    bool is_sealed = false;     // asks about an order's sealed copy instead of its file
-    std::uint32_t edition = 0;  // asks about this edition instead of what was delivered
+    std::string use;              // the reference of the use that pays for this download
+    std::optional<Bytes> key;     // the id of the key that signed the request
+    bool is_sample = false;       // asks about the asset's sample instead of its file
+    bool is_for_calls = false;    // asks about an order of calls instead of a file
+    std::string meter = {};       // asks about its calls, instead of an order or a grant
+    bool is_sealed = false;       // asks about an order's sealed copy instead of its file
+    std::uint32_t edition = 0;    // asks about this edition instead of what was delivered
+    std::string hosted_for = {};  // the asker would send the bytes as this seller's host
+
+    [[nodiscard]] bool names_licence() const {
+        return !order.empty() || !grant.empty() || !meter.empty();
+    }
 };
 
-enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample, kMeter, kOwner };
+enum class AccessBasis : std::uint8_t { kOrder, kGrant, kOpen, kSample, kMeter, kOwner, kReview };
 
 struct AccessTerms {
     AccessBasis basis = AccessBasis::kOpen;
@@ -60,7 +65,7 @@ struct AccessTerms {
 struct Access {
     Code code = Code::kOk;
     std::optional<AccessTerms> terms;       // only for their parties
-    std::optional<wire::KeyRecord> signer;  // if the question names a live ordinary key
+    std::optional<wire::KeyRecord> signer;  // if the question names a live key that may download
 };
 
 // A missing use is reported last, so kAccessUseNeeded and kUseCountExceeded mean that nothing else stands in the way.

@@ -1,6 +1,7 @@
 #include "contracts/gate/former_seller.h"
 
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/pledges.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -34,7 +35,7 @@ std::vector<std::string> servers_for_owner(const ReadView& view, const Context& 
     servers.push_back(
         peek_existing<wire::DatasetRecord>(view, keys::dataset(code))->registered_by());
     std::erase_if(servers, [&](const std::string& server) {
-        return server == owner || !exists(view, keys::service(server));
+        return server == owner || !service_for(view, context, server, code);
     });
     return servers;
 }

@@ -1,7 +1,7 @@
 // Who decides a complaint: nobody alone and for good against a party's will, and never silence. Pure.
 //
 //  1. The order's exchange is the arbiter. Either side can refer the complaint to the stand-ins, which are the informatisation
-//     authority and the members of the leading group.
+//     authority and the members of the leading group. They decide from the start if the exchange has hosted the order.
 //  2. A deadline decides only against a side that has not referred the complaint.
 //  3. Where the network requires panels, an arbiter decides only a small complaint alone. Elsewhere it decides any.
 //  4. A stand-in's decision waits for an appeal. So does the exchange's, if panels are required or a side has referred.

@@ -9,6 +9,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/call_offer.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/market_gate.h"
@@ -222,6 +223,9 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
         *listing.mutable_terms() = operation;
         SANQUAN_TRY_PASS(
             require_least_call_price(view, listing, operation.calls(), operation.price()));
+    }
+    if (operation.has_calls() || operation.sealed_only()) {
+        SANQUAN_TRY_PASS(require_no_host(view, context.sender));
     }
     SANQUAN_TRY_PASS(check_owners_allow_exchange(view, context, operation));
     SANQUAN_TRY_PASS(check_plan(view, context, operation));

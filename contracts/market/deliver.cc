@@ -1,15 +1,31 @@
-// Deliver 交付: the seller states the digest of what it handed over, before the delivery deadline, of data that may
+// Deliver 交付: the seller or its host states the digest of what it handed over, before the delivery deadline, of data that may
 // still be traded, under a right that it still has.
 #include <utility>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/handover.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/sealed_orders.h"
+#include "contracts/money/meter_records.h"
 
 namespace sanquan::contracts {
+namespace {
+
+Verdict require_seller_or_host(const ReadView& view, const Context& context,
+                               const wire::OrderRecord& order, ByteView content) {
+    const Hosting hosting{context.sender, order.seller(), order.asset(), content};
+    if (context.sender == order.seller() || !is_agreed(view, hosting) ||
+        find_call_offer(view, order.listing())) {
+        return require_seller(order, context);
+    }
+    SANQUAN_TRY_PASS(require_active(view, context, order.seller()));
+    return require_hosting(view, context, hosting);
+}
+
+}  // namespace
 
 Verdict DeliverContract::preflight(const Operation& operation, const Context& /*context*/) {
     return check_digest("delivered", operation.delivered());
@@ -21,7 +37,8 @@ Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadVi
         return verdict;
     }
     const wire::OrderRecord& order = *found;
-    SANQUAN_TRY_PASS(require_seller(order, stage.context));
+    SANQUAN_TRY_PASS(
+        require_seller_or_host(view, stage.context, order, stage.operation.delivered()));
     // Otherwise the seller's word alone would be paid, because an undecided complaint pays the seller of a sealed order.
     if (find_seal(view, order.id())) {
         return refuse(Code::kOrderSealed, {fact("order", order.id())},

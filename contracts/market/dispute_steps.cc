@@ -14,6 +14,7 @@
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/arbiters.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
@@ -123,7 +124,7 @@ Verdict convene_panel(const Hearing& hearing, wire::DisputeRecord& dispute) {
     for (const std::string& member : terms.addressees()) {
         SANQUAN_TRY_PASS(require_active(view, context, member));
         if (member == order.buyer() || member == order.seller() || member == order.exchange() ||
-            owners.contains(member) || has_seat(panel, member) ||
+            owners.contains(member) || has_hosted(view, member, order) || has_seat(panel, member) ||
             (dispute.has_appeal() && has_seat(dispute.panel(), member))) {
             return refuse(Code::kPanelInvalid, {fact("organisation", member)});
         }
@@ -224,6 +225,7 @@ Verdict require_undecided(const ReadView& view, const Context& context,
 Verdict may_convene(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                     const wire::DisputeRecord& dispute) {
     const std::string& sender = context.sender;
+    SANQUAN_TRY_PASS(require_not_its_host(view, sender, order));
     // The exchange chooses only the first panel. Otherwise it could try panels until one pleased it.
     const bool is_convener =
         sender == order.exchange()

@@ -7,6 +7,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/holding.h"
@@ -129,9 +130,14 @@ Verdict require_arbiter(const ReadView& view, const Context& context,
         return refuse(Code::kNotTheExchange, {fact("sender", sender)},
                       {fact("sender", "neither buyer nor seller nor an owner of the data")});
     }
+    const bool is_complaint = is_disputed(view, order);
+    if (is_complaint) {
+        SANQUAN_TRY_PASS(require_not_its_host(view, sender, order));
+    }
     const bool is_absent = !holds_role(view, context, order.exchange(), wire::EXCHANGE) ||
                            context.time.value > order.acceptance_deadline_ms() ||
-                           is_party(view, order, order.exchange());
+                           is_party(view, order, order.exchange()) ||
+                           (is_complaint && has_hosted(view, order.exchange(), order));
     const bool is_asked = context.has(Change::kBothSidesHeard) &&
                           (is_referred(view, order) || dispute_of(view, order).has_appeal());
     return (is_absent || is_asked) && is_stand_in(view, context, sender)

@@ -9,6 +9,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/rules.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/ownership_orders.h"
 #include "contracts/market/sealed_offer.h"
@@ -147,6 +148,7 @@ Verdict OrderOwnershipContract::check(const Preflighted<Operation>& stage, const
     SANQUAN_TRY_PASS(
         check_periods_of_sale(periods_of_sale(operation, context, view), context, view));
     if (operation.sealed()) {
+        SANQUAN_TRY_PASS(require_no_host(view, operation.seller()));
         SANQUAN_TRY_PASS(check_sealable(view, context, operation.asset(), asset->content()));
     }
     return require_new(view, keys::order(make_id("O", context)));

@@ -6,6 +6,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/fair_split.h"
 #include "contracts/market/first_fee.h"
 #include "contracts/market/holding.h"
@@ -16,6 +17,7 @@
 #include "contracts/market/sealed_offer.h"
 #include "contracts/market/sealed_orders.h"
 #include "contracts/money/balances.h"
+#include "contracts/money/meter_records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
@@ -139,6 +141,9 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
         return refuse(Code::kAgreementRequired,
                       {fact("mode", wire::AgreementMode_Name(listing.terms().mode()))},
                       {fact("operation", "propose_agreement")});
+    }
+    if (find_call_offer(view, listing.id()) && chosen_host(view, listing.seller())) {
+        return refuse(Code::kNotHosted, {fact("listing", listing.id())});
     }
     SANQUAN_TRY_PASS(check_acceptance_time(view, context, operation));
     if (listing.seller() == context.sender) {

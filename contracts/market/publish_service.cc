@@ -3,6 +3,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/governance/nodes.h"
 #include "ledger/model/delivery_keys.h"
 
@@ -18,9 +19,8 @@ Verdict PublishServiceContract::preflight(const Operation& operation, const Cont
     return check_digest("tls_key", operation.tls_key());
 }
 
-Verdict PublishServiceContract::check(const Preflighted<Operation>& /*preflighted*/,
-                                      const ReadView& /*view*/) {
-    return kPass;
+Verdict PublishServiceContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
+    return stage.operation.address().empty() ? kPass : require_no_host(view, stage.context.sender);
 }
 
 Outcome PublishServiceContract::apply(const Checked<Operation>& checked, Overlay& overlay) {

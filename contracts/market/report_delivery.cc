@@ -1,9 +1,10 @@
-// ReportDelivery: a seller's server says whether it can deliver an asset. The mark warns buyers and the seller, and binds nobody.
+// ReportDelivery: a seller's server or host says whether it can deliver an asset. The mark warns buyers and the seller, and binds nobody.
 #include <string>
 
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/edition_keys.h"
@@ -20,6 +21,9 @@ Verdict ReportDeliveryContract::check(const Preflighted<Operation>& stage, const
     const auto& [operation, context] = stage;
     const std::string& code = operation.asset();
     SANQUAN_TRY_PASS(require_asset(view, code));
+    if (!operation.seller().empty() && operation.seller() != context.sender) {
+        return require_hosting(view, context, {context.sender, operation.seller(), code});
+    }
     const bool may_sell = share_of(*peek_asset(view, code), context.sender) > 0 ||
                           exists(view, keys::right(code, context.sender));
     return may_sell || !operation.failing()
@@ -29,7 +33,8 @@ Verdict ReportDeliveryContract::check(const Preflighted<Operation>& stage, const
 
 Outcome ReportDeliveryContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [operation, context] = stage;
-    const Bytes key = keys::undeliverable(operation.asset(), context.sender);
+    const std::string& seller = operation.seller().empty() ? context.sender : operation.seller();
+    const Bytes key = keys::undeliverable(operation.asset(), seller);
     const auto earlier = peek<wire::UndeliverableRecord>(overlay, key);
     if (operation.failing()) {
         wire::UndeliverableRecord mark;

@@ -8,6 +8,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/first_fee.h"
 #include "contracts/market/plans.h"
 #include "contracts/money/meter_records.h"
@@ -124,6 +125,9 @@ Verdict check_sealed_offer(const ReadView& view, const Context& context,
     if (!is_offered || find_call_offer(view, listing.id())) {
         return refuse(Code::kSealedNotOffered, {fact("listing", listing.id())},
                       {fact("form", kSealedOfferForm)});
+    }
+    if (const auto chosen = chosen_host(view, listing.seller())) {
+        return refuse(Code::kSealedNotOffered, {fact("host", chosen->host())});
     }
     // Only the first of its editions would be sealed.
     if (plan_of(view, listing.id())->plan().subscription()) {

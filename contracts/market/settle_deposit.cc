@@ -1,6 +1,7 @@
 // SettleDeposit 结算预付款: carries out what escrow.h says about the rest of a deposit. The sender chooses nothing but the moment.
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/escrow.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/deposit_records.h"
@@ -16,7 +17,8 @@ Verdict SettleDepositContract::check(const Preflighted<Operation>& stage, const 
     const Context& context = stage.context;
     const auto [order, verdict] = find_order(view, stage.operation.order());
     SANQUAN_TRY_PASS(verdict);
-    if (!has_stake_in(view, order, context.sender)) {
+    if (!has_stake_in(view, order, context.sender) &&
+        !hosts_order(view, context, context.sender, order)) {
         SANQUAN_TRY_PASS(require_arbiter(view, context, order));
     }
     if (!is_running(deposit_status(view, order.id()))) {

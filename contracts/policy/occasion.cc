@@ -199,9 +199,12 @@ void Occasion::describe(const wire::PlaceOrder& order) {
     set_price(order.price());
 }
 
-void Occasion::describe(const wire::Deliver& delivery) { set_order(delivery.order()); }
+// A row about the sender of a delivery means the seller, although a host may sign here, and the buyer signs below.
+void Occasion::describe(const wire::Deliver& delivery) {
+    set_order(delivery.order());
+    set("sender", first("seller"));
+}
 
-// A row about the sender of a delivery means the seller, although the buyer signs here.
 void Occasion::describe(const wire::ConfirmCopy& confirmation) {
     set_order(confirmation.order());
     set("sender", first("seller"));

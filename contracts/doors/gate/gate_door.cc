@@ -8,6 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/doors/doors.h"
 #include "contracts/gate/gate.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/gate/licensee.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
@@ -88,7 +89,8 @@ void note_product_content(Passage& passage, const std::string& code, ByteView di
 // The new owner finds the file at that seller's service.
 void note_former_owner(Overlay& overlay, const Written<wire::AssetRecord>& asset) {
     const std::string& seller = largest_owner(*asset.before);
-    if (seller != largest_owner(*asset.after) && exists(overlay, keys::service(seller))) {
+    if (seller != largest_owner(*asset.after) &&
+        (exists(overlay, keys::service(seller)) || chosen_host(overlay, seller))) {
         wire::ReferenceRecord record;
         record.set_subject(seller);
         store(overlay, keys::former_owner(asset.id), record);

@@ -1,0 +1,41 @@
+// What an office may see of the data that it has to judge. No block depends on it. Pure.
+//
+// It gets the sample while its review is open. For the file it asks with a statement file-request, and an owner or operator
+// agrees with a statement file-consent. The office's decision ends both. Here the office is the sender of `office`.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/state_policy.pb.h"
+
+namespace sanquan::contracts {
+
+enum class FileAnswer : std::uint8_t { kNotAsked, kAsked, kRefused, kAgreed };
+
+struct FileRequest {
+    FileAnswer answer = FileAnswer::kNotAsked;
+    std::string seller;  // who was asked, or has answered
+    wire::MakeStatement terms;
+};
+
+// The office's open request, or else the one that was answered last. The asset exists, here and below.
+FileRequest file_request_of(const ReadView& view, const Context& office, const std::string& code);
+
+// Whether the asset awaits the office's certificate, grading or review, or the listing or ethics review that `request` names.
+bool awaits_office(const ReadView& view, const Context& office, const std::string& code,
+                   const wire::MakeStatement& request);
+
+// The editions that await the office, ascending.
+std::vector<std::uint32_t> editions_awaiting(const ReadView& view, const Context& office,
+                                             const std::string& code);
+
+// Either of the two.
+bool is_reviewing(const ReadView& view, const Context& office, const std::string& code);
+
+// The digest of the sample that every present owner has consented to, or nothing.
+Bytes consented_sample(const ReadView& view, const Context& now, const std::string& code);
+
+}  // namespace sanquan::contracts

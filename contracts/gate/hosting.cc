@@ -1,0 +1,189 @@
+#include "contracts/gate/hosting.h"
+
+#include <algorithm>
+#include <cstdint>
+#include <memory>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/content_ties.h"
+#include "ledger/model/delivery_keys.h"
+#include "ledger/model/edition_keys.h"
+#include "ledger/model/hosting_keys.h"
+#include "ledger/model/ownership_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: one record lists them, and one operation can end them all.
+constexpr int kHostedAssetsMax = 1'000;
+
+// Former owners and operators count, because they still owe the files of the licences that they sold.
+bool sells_or_sold(const ReadView& view, const std::string& seller, const std::string& code) {
+    if (share_of(*peek_asset(view, code), seller) > 0 || exists(view, keys::seller(code, seller))) {
+        return true;
+    }
+    const auto held = or_blank(peek<wire::HolderRecord>(view, keys::right(code, seller)));
+    return std::ranges::any_of(held->grants(), [&](const std::string& id) {
+        return peek_existing<wire::GrantRecord>(view, keys::grant(id))->right() ==
+               wire::OPERATION_MANAGEMENT;
+    });
+}
+
+Verdict require_host_standing(const ReadView& view, const Context& context,
+                              const std::string& host) {
+    return standing_offer(view, context, host) ? kPass
+                                               : refuse(Code::kNotAHost, {fact("host", host)});
+}
+
+Verdict require_hostable_data(const ReadView& view, const Context& context,
+                              const Hosting& hosting) {
+    const std::string& code = hosting.asset;
+    const bool is_raw =
+        is_raw_public_data(view, context, code, peek_asset(view, code)->content()) ||
+        (!hosting.content.empty() && is_raw_public_data(view, context, code, hosting.content));
+    return is_raw ? refuse(Code::kRawDataNotHosted, {fact("asset", code)},
+                           {fact("operation", "process_asset")})
+                  : kPass;
+}
+
+}  // namespace
+
+// Data of unknown class has the duties of public data, as in the requirements.
+bool is_raw_public_data(const ReadView& view, const Context& context, const std::string& code,
+                        ByteView content) {
+    const auto asset = peek_asset(view, code);
+    const bool is_public =
+        asset->source_class() <= wire::PUBLIC_DATA || is_also_public_data(view, context, code);
+    if (!is_public || asset->derived()) {
+        return false;
+    }
+    const auto first = peek<wire::ProcessingRecord>(view, keys::processing(code, 1));
+    return !first || first->steps().empty() || first->steps(0).input() == content;
+}
+
+Shared<wire::HostServiceRecord> standing_offer(const ReadView& view, const Context& context,
+                                               const std::string& host) {
+    const auto offer = peek<wire::HostServiceRecord>(view, keys::host_service(host));
+    if (!offer || require_active(view, context, host).refused()) {
+        return nullptr;
+    }
+    const wire::Role role = offer->sector().empty() ? wire::EXCHANGE : wire::PLATFORM_COMPANY;
+    return holds_role(view, context, host, role, offer->sector()) ? offer : nullptr;
+}
+
+Shared<wire::HostRecord> chosen_host(const ReadView& view, const std::string& seller) {
+    return peek<wire::HostRecord>(view, keys::host_of(seller));
+}
+
+Verdict require_no_host(const ReadView& view, const std::string& seller) {
+    const auto chosen = chosen_host(view, seller);
+    return chosen ? refuse(Code::kHostedElsewhere, {fact("host", chosen->host())},
+                           {fact("operation", "end_hosting")})
+                  : kPass;
+}
+
+Verdict may_choose_host(const ReadView& view, const Context& context, const std::string& seller,
+                        const std::string& host) {
+    SANQUAN_TRY_PASS(require_host_standing(view, context, host));
+    if (const auto own = peek<wire::ServiceRecord>(view, keys::service(seller))) {
+        return refuse(Code::kHasOwnService, {fact("address", own->address())},
+                      {fact("operation", "publish_service")});
+    }
+    return or_blank(chosen_host(view, seller))->host() == host ? kPass
+                                                               : require_no_host(view, seller);
+}
+
+Verdict may_begin_hosting(const ReadView& view, const Context& context, const Hosting& hosting) {
+    SANQUAN_TRY_PASS(require_asset(view, hosting.asset));
+    if (is_agreed(view, hosting)) {
+        return require_hosting(view, context, hosting);
+    }
+    SANQUAN_TRY_PASS(may_choose_host(view, context, hosting.seller, hosting.host));
+    if (!sells_or_sold(view, hosting.seller, hosting.asset)) {
+        return refuse(Code::kNotTheSeller, {fact("sender", hosting.seller)});
+    }
+    SANQUAN_TRY_PASS(require_hostable_data(view, context, hosting));
+    return or_blank(chosen_host(view, hosting.seller))->assets_size() < kHostedAssetsMax
+               ? kPass
+               : refuse(Code::kHostedAssetsFull, {fact("host", hosting.host)},
+                        {fact("at_most", std::uint64_t{kHostedAssetsMax})});
+}
+
+bool is_agreed(const ReadView& view, const Hosting& hosting) {
+    const auto record =
+        peek<wire::HostedRecord>(view, keys::hosted(hosting.host, hosting.asset, hosting.seller));
+    return record && record->ended_ms() == 0;
+}
+
+Verdict require_hosting(const ReadView& view, const Context& context, const Hosting& hosting) {
+    if (!is_agreed(view, hosting)) {
+        return refuse(Code::kNotHosted, {fact("host", hosting.host), fact("asset", hosting.asset)});
+    }
+    SANQUAN_TRY_PASS(require_hostable_data(view, context, hosting));
+    return require_host_standing(view, context, hosting.host);
+}
+
+std::string host_of(const ReadView& view, const Context& context, const std::string& seller,
+                    const std::string& asset) {
+    const auto chosen = chosen_host(view, seller);
+    return chosen && require_hosting(view, context, {chosen->host(), seller, asset}).passed()
+               ? chosen->host()
+               : std::string();
+}
+
+bool hosts_order(const ReadView& view, const Context& context, const std::string& host,
+                 const wire::OrderRecord& order) {
+    return require_hosting(view, context, {host, order.seller(), order.asset()}).passed() &&
+           !find_call_offer(view, order.listing());
+}
+
+bool has_hosted(const ReadView& view, const std::string& organisation,
+                const wire::OrderRecord& order) {
+    const auto record =
+        peek<wire::HostedRecord>(view, keys::hosted(organisation, order.asset(), order.seller()));
+    return record && (record->ended_ms() == 0 || record->ended_ms() >= order.placed_ms());
+}
+
+Verdict require_not_its_host(const ReadView& view, const std::string& office,
+                             const wire::OrderRecord& order) {
+    return has_hosted(view, office, order)
+               ? refuse(Code::kHostIsNoArbiter, {fact("host", office)},
+                        {fact("signers", "informatisation-authority, leading-group")})
+               : kPass;
+}
+
+Shared<wire::ServiceRecord> service_of(const ReadView& view, const Context& context,
+                                       const std::string& seller) {
+    const auto chosen = chosen_host(view, seller);
+    if (!chosen) {
+        return peek<wire::ServiceRecord>(view, keys::service(seller));
+    }
+    const auto offer = standing_offer(view, context, chosen->host());
+    return offer ? std::make_shared<const wire::ServiceRecord>(offer->service()) : nullptr;
+}
+
+Shared<wire::ServiceRecord> service_for(const ReadView& view, const Context& context,
+                                        const std::string& seller, const std::string& asset) {
+    return chosen_host(view, seller) && host_of(view, context, seller, asset).empty()
+               ? nullptr
+               : service_of(view, context, seller);
+}
+
+std::optional<wire::UndeliverableRecord> undeliverable_mark(const ReadView& view,
+                                                            const Context& context,
+                                                            const std::string& seller,
+                                                            const std::string& asset) {
+    auto mark = load<wire::UndeliverableRecord>(view, keys::undeliverable(asset, seller));
+    if (!mark && chosen_host(view, seller) && host_of(view, context, seller, asset).empty() &&
+        sells_or_sold(view, seller, asset)) {
+        mark.emplace().set_since_ms(context.time.value);
+    }
+    return mark;
+}
+
+}  // namespace sanquan::contracts
