@@ -39,6 +39,7 @@ info:
       (CLIENT_CERTIFICATE_EXPIRED), and event streams are closed.
     * A delivery key reads /v1/access, editions, and the assets, orders, deposits, meters and customers that its organisation
       has as a seller. On every other path it is anonymous.
+    * A team key reads all that its organisation reads. A dry run without a signature of the sender is judged as that key.
     * Prices and parties of trades are shown to those whom the record names, to the asset's owners and sector authority, to
       the informatisation authority and to auditors. A batch is shown operation by operation: who signed it sees all of it,
       everybody else what is theirs.
@@ -352,6 +353,15 @@ paths:
                       authority_decides: {type: string, description: "The command by which an authority decides"}
                   consented_copies: {type: array, items: {type: string}, description: "For members: the copies that the owners consented to"}
                   officer_must_sign: {type: string, description: "For members: the responsible officer that the registration named, until it signs `officer-acceptance`"}
+                  review:
+                    title: OpenReview
+                    description: For an office whose review of the asset is open, and for exchanges
+                    type: object
+                    required: [seller, sample, file]
+                    properties:
+                      seller: {type: string, description: "Whom to ask, and whose service has the sample and the file"}
+                      sample: {$ref: "#/components/schemas/Hex", description: "Its digest; empty if the owners have consented to none"}
+                      file: {type: string, enum: [NOT_ASKED, ASKED, REFUSED, AGREED], description: "Where the office's `file-request` stands"}
                   channel: {type: string, enum: [CHANNEL_EXCHANGE, CHANNEL_SHARE, CHANNEL_OPEN], description: "Absent for an asset that may be traded"}
                   bodies: {type: array, items: {type: string}, description: "The authorised bodies of a shared asset; for them, its owners and its supervisors"}
                   freeze: {$ref: "#/components/schemas/ActiveFreeze"}
@@ -752,6 +762,7 @@ paths:
         - {name: kind, in: query, description: "Kinds of rows, separated by commas; `trade` stands for sale, settlement and paid-use", schema: {type: string}}
         - {name: code, in: query, description: "OK, or the name of a refusal", schema: {type: string}}
         - {name: reference, in: query, description: "The sender's own reference. If `kind` includes settlements, an order's reference finds its settlement too", schema: {type: string}}
+        - {name: keys, in: query, description: "Adds the columns `keys` and `key_label`: which of your keys signed. A page then has at most 200 rows", schema: {type: string, enum: ["true"]}}
         - {name: order, in: query, description: "`desc` puts the newest row first", schema: {type: string, enum: [asc, desc]}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
@@ -1280,6 +1291,7 @@ paths:
         - {name: q, in: query, description: "Words that must all occur in the asset's entry, as in /v1/assets", schema: {type: string}}
         - {name: sector, in: query, schema: {type: string}}
         - {name: asset, in: query, description: "Up to 100 asset codes, with commas between them", schema: {type: string}}
+        - {name: order, in: query, description: "With `relevance`, the best matches of `q` come first", schema: {type: string, enum: [newest, relevance], default: newest}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
       responses:
@@ -1527,6 +1539,7 @@ paths:
                   holding: {$ref: "#/components/schemas/HoldingRecord", description: "Of a renewal, a renewed order and an order of a series"}
                   refund: {$ref: "#/components/schemas/RefundRecord", description: "What the seller has given back of its own accord"}
                   refundable: {$ref: "#/components/schemas/Money", description: "Of a settled order, from rules version 4: what the seller can still give back"}
+                  host: {type: string, description: "Its exchange, if that has hosted the order and so may not judge it; otherwise the present host, if any"}
                   licence:
                     title: OrderedLicence
                     description: Of a settled order, from rules version 4
@@ -1595,10 +1608,10 @@ paths:
       tags: [market]
       summary: Whether a seller's server may send an asset's file or answer a call now
       description: |
-        For the seller, also by its delivery key, and for the holder. It tries the delivery and a use out under the ledger's
+        For the seller and its host, also by their delivery keys, and for the holder. It tries the delivery and a use out under the ledger's
         rules. A refusal is an answer too, with `allowed` false. The terms are absent with ACCESS_UNKNOWN and ACCESS_NOT_OPEN.
       parameters:
-        - {name: asset, in: query, description: "Alone, it asks about the open channel. With `key`, it also asks whether the buyer of the asset may download it", schema: {type: string}}
+        - {name: asset, in: query, description: "Alone, it asks about the open channel. With `key`, it also asks whether the buyer of the asset, or an office that reviews it, may download it", schema: {type: string}}
         - {name: order, in: query, schema: {type: string}}
         - {name: grant, in: query, schema: {type: string}}
         - {name: edition, in: query, description: "Asks about this edition instead of what was delivered; not with `sample`, `calls` or `meter`", schema: {type: integer, minimum: 1}}
@@ -1608,6 +1621,7 @@ paths:
         - {name: calls, in: query, description: "With `order` or `grant`, it asks about a licence for calls instead of a file", schema: {type: string, enum: ["true", "1"]}}
         - {name: sealed, in: query, description: "With `order`, it asks about the sealed copy. Without it, a sealed order answers ORDER_SEALED until its key is released", schema: {type: string, enum: ["true"]}}
         - {name: sample, in: query, description: "With `asset` alone, it asks about the sample. `fingerprint` is then the sample's digest, and a refusal has no terms", schema: {type: string, enum: ["true"]}}
+        - {name: hosted_for, in: query, description: "The seller for whom the caller would send the bytes as a host. Samples and the open channel are then refused unless that hosting is in force", schema: {type: string}}
       responses:
         "200":
           description: The decision
@@ -1623,13 +1637,13 @@ paths:
                   number: {type: integer}
                   signer:
                     title: AccessSigner
-                    description: Present if `key` is a live ordinary key
+                    description: Present if `key` is live and has the power for this download
                     type: object
                     required: [organisation, key]
                     properties:
                       organisation: {type: string}
                       key: {$ref: "#/components/schemas/PublicKey"}
-                  basis: {type: string, enum: [ORDER, GRANT, OPEN, SAMPLE, METER, OWNER], description: "A settled order answers GRANT"}
+                  basis: {type: string, enum: [ORDER, GRANT, OPEN, SAMPLE, METER, OWNER, REVIEW], description: "A settled order answers GRANT"}
                   asset: {type: string}
                   seller: {type: string}
                   holder: {type: string}
@@ -1742,6 +1756,9 @@ paths:
                 properties:
                   organisation: {type: string}
                   service: {oneOf: [{$ref: "#/components/schemas/ServiceRecord"}, {type: "null"}]}
+                  host: {type: string, description: "The host that it has named. `service` is then that host's, or null if the host has lost its standing"}
+                  hosted_assets: {type: array, items: {type: string}, description: "For the organisation itself"}
+                  hosting: {$ref: "#/components/schemas/HostServiceRecord", description: "Its own offer to deliver for others"}
                   delivery_keys:
                     type: array
                     description: Those that are not revoked
@@ -1783,6 +1800,99 @@ paths:
                   rules: {type: integer, description: "The rules version in force"}
                   assets: {type: array, items: {$ref: "#/components/schemas/ServedAsset"}}
                   next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/hosts:
+    get:
+      operationId: listHosts
+      tags: [market]
+      summary: The exchanges and platform companies that deliver for others
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: Those that are active and still have their role
+          content:
+            application/json:
+              schema:
+                title: HostPage
+                type: object
+                required: [hosts, stamp]
+                properties:
+                  hosts: {type: array, items: {$ref: "#/components/schemas/Host"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/hosts/{organisation}/assets:
+    get:
+      operationId: listHostedAssets
+      tags: [market]
+      summary: What a host has to deliver; for that host and its delivery keys
+      parameters:
+        - {name: organisation, in: path, required: true, schema: {type: string}}
+        - {name: asset, in: query, schema: {type: string}}
+        - {name: seller, in: query, schema: {type: string}}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {$ref: "#/components/parameters/Limit"}
+      responses:
+        "200":
+          description: One row for each asset and seller, whether it is listed or not
+          content:
+            application/json:
+              schema:
+                title: HostedAssetPage
+                type: object
+                required: [rules, assets, stamp]
+                properties:
+                  rules: {type: integer, description: "The rules version in force"}
+                  assets: {type: array, items: {$ref: "#/components/schemas/HostedAsset"}}
+                  next_cursor: {type: string}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/hosts/{organisation}/uploader:
+    get:
+      operationId: getUploader
+      tags: [market]
+      summary: Whether a host may take an upload that a key has signed; for that host and its delivery keys
+      parameters:
+        - {name: organisation, in: path, required: true, schema: {type: string}}
+        - {name: key, in: query, required: true, description: "The id of that key", schema: {type: string}}
+        - {name: asset, in: query, schema: {type: string}}
+        - {name: content, in: query, description: "The fingerprint of the file, with `asset`", schema: {type: string}}
+      responses:
+        "200":
+          description: The decision. The host verifies the signature itself
+          content:
+            application/json:
+              schema:
+                title: UploaderAnswer
+                type: object
+                required: [allowed, code, number, may_sell, may_publish, hosted, stamp]
+                properties:
+                  allowed: {type: boolean, description: "The key's organisation has named this host, or could do so"}
+                  code: {type: string, description: "OK, or why not"}
+                  number: {type: integer}
+                  may_sell: {type: boolean}
+                  may_publish: {type: boolean}
+                  hosted: {type: boolean, description: "It has named this host, and for `asset` if that is given"}
+                  signer:
+                    title: UploadSigner
+                    description: Present if the key is live and may sell or publish
+                    type: object
+                    required: [organisation, key]
+                    properties:
+                      organisation: {type: string}
+                      key: {$ref: "#/components/schemas/PublicKey"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1836,7 +1946,94 @@ paths:
                   organisation: {$ref: "#/components/schemas/OrganisationRecord"}
                   roles: {type: array, items: {$ref: "#/components/schemas/HeldRole"}}
                   keys: {type: array, items: {$ref: "#/components/schemas/HeldKey"}}
+                  team_keys:
+                    type: array
+                    description: Those that are not revoked; absent without any
+                    items:
+                      title: TeamKey
+                      type: object
+                      required: [key_id, organisation, key, valid_from_ms, valid_until_ms, revoked_ms, revoked_by, reason, powers, signs_alone]
+                      properties:
+                        key_id: {$ref: "#/components/schemas/Hex"}
+                        organisation: {type: string}
+                        key: {$ref: "#/components/schemas/PublicKey"}
+                        valid_from_ms: {$ref: "#/components/schemas/Number64"}
+                        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+                        revoked_ms: {$ref: "#/components/schemas/Number64"}
+                        revoked_by: {type: string}
+                        reason: {type: string}
+                        powers: {type: array, items: {type: string, enum: [POWER_READ, POWER_SPEND, POWER_SELL, POWER_PUBLISH, POWER_PAYOUT, POWER_DECIDE, POWER_ADMINISTER]}}
+                        signs_alone: {type: boolean, description: "It meets the whole threshold, and no other key of its organisation may sign beside it"}
                   shareholders: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/organisations/{id}/team:
+    get:
+      operationId: getTeam
+      tags: [organisations]
+      summary: An organisation's keys with their labels, powers and spending, for itself and its supervisors
+      parameters: [{name: id, in: path, required: true, schema: {type: string}}]
+      responses:
+        "200":
+          description: The keys that are not revoked
+          content:
+            application/json:
+              schema:
+                title: Team
+                type: object
+                required: [organisation, threshold, day_ends_ms, people, stamp]
+                properties:
+                  organisation: {type: string}
+                  threshold: {type: integer}
+                  day_ends_ms: {$ref: "#/components/schemas/Number64"}
+                  people:
+                    type: array
+                    items:
+                      title: TeamMember
+                      type: object
+                      required: [key_id, kind, live, powers, label, daily, spent_today, added_ms, valid_until_ms]
+                      properties:
+                        key_id: {$ref: "#/components/schemas/Hex"}
+                        kind: {type: string, enum: [ORDINARY, TEAM, DELIVERY]}
+                        live: {type: boolean}
+                        powers: {type: array, items: {type: string, enum: [POWER_READ, POWER_SPEND, POWER_SELL, POWER_PUBLISH, POWER_PAYOUT, POWER_DECIDE, POWER_ADMINISTER]}}
+                        label: {type: string, description: Empty unless it is a team key}
+                        daily: {type: array, items: {$ref: "#/components/schemas/Money"}}
+                        spent_today: {type: array, items: {$ref: "#/components/schemas/Money"}}
+                        added_ms: {$ref: "#/components/schemas/Number64"}
+                        valid_until_ms: {$ref: "#/components/schemas/Number64"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/keys/{key_id}:
+    get:
+      operationId: getKey
+      tags: [organisations]
+      summary: Whose a key is, and what it may do
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters: [{name: key_id, in: path, required: true, schema: {type: string}}]
+      responses:
+        "200":
+          description: An administrator's key has all powers, and a delivery key none of them. Check `live`, because a revoked key keeps its entry
+          content:
+            application/json:
+              schema:
+                title: KeyAnswer
+                type: object
+                required: [key_id, kind, live, powers, organisation, key, stamp]
+                properties:
+                  key_id: {$ref: "#/components/schemas/Hex"}
+                  kind: {type: string, enum: [ORDINARY, TEAM, DELIVERY]}
+                  live: {type: boolean}
+                  powers: {type: array, items: {type: string, enum: [POWER_READ, POWER_SPEND, POWER_SELL, POWER_PUBLISH, POWER_PAYOUT, POWER_DECIDE, POWER_ADMINISTER]}}
+                  organisation: {type: string}
+                  key: {$ref: "#/components/schemas/PublicKey"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -2787,6 +2984,7 @@ components:
         grant_until_ms: {$ref: "#/components/schemas/Number64", description: "the end of that grant, or the latest end of a new one"}
         dues: {type: object, additionalProperties: {type: integer}, description: "least basis points of the other owners"}
         exchanges: {type: array, items: {type: string}}
+        tariffs: {type: object, description: "By exchange, for those that have published one: its fee in basis points", additionalProperties: {type: object, required: [files, calls], properties: {files: {type: integer}, calls: {type: integer}}}}
         listing: {type: string, description: "open, or waiting for approval"}
         last_listing:
           type: object
@@ -3103,6 +3301,7 @@ components:
             holding: {$ref: "#/components/schemas/HoldingRecord"}
             refund: {$ref: "#/components/schemas/RefundRecord"}
             refundable: {$ref: "#/components/schemas/Money"}
+            host: {type: string}
     Deposit:
       description: "The price of an order for calls, which claims draw down, or of a subscription, which is released month by month. A time is absent while it depends on a decision"
       allOf:
@@ -3185,6 +3384,31 @@ components:
         until_ms: {$ref: "#/components/schemas/Number64"}
         order: {type: string, description: "Empty, like `listing`, for a licence that was granted directly"}
         listing: {type: string}
+    Host:
+      type: object
+      required: [organisation, service, sector, portal]
+      properties:
+        organisation: {type: string}
+        service: {$ref: "#/components/schemas/ServiceRecord"}
+        sector: {type: string, description: "Of a platform company; empty for an exchange"}
+        portal: {type: string, description: "The address of its console; may be empty"}
+    HostedAsset:
+      type: object
+      description: Unless `code` is OK, it has only the required members. Those that ServedAsset has too mean the same.
+      required: [asset, seller, since_ms, code]
+      properties:
+        asset: {type: string}
+        seller: {type: string}
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        code: {type: string, enum: [OK, RAW_DATA_NOT_HOSTED, NOT_A_HOST]}
+        listing: {type: string}
+        listed: {type: boolean}
+        sold: {type: boolean}
+        content: {$ref: "#/components/schemas/Hex"}
+        edition: {type: integer}
+        editions: {type: integer, description: "How many are on record"}
+        sample: {$ref: "#/components/schemas/Hex", description: "The digest that the owners have consented to; may be empty"}
+        undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
     ServedAsset:
       type: object
       required: [asset, listing, listed, sold, content, edition]
@@ -3195,6 +3419,7 @@ components:
         sold: {type: boolean, description: "The asset has had a licensee, or has an open delivery"}
         content: {$ref: "#/components/schemas/Hex", description: "What a new order would be delivered; empty if there is nothing"}
         edition: {type: integer, description: "Its number; 0 without editions on record"}
+        host: {type: string, description: "Who delivers it for the seller"}
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
     Meter:
       description: "A buyer's deposit for calls (docs/DELIVERY.md)"
@@ -3231,7 +3456,8 @@ components:
         download: {type: string, description: "OK, or the code with which /v1/access would refuse every buyer"}
         public: {type: boolean, description: "Visitors find the listing in /v1/shop"}
         sealed: {type: string, description: "OK, or the code with which an order for a sealed delivery would be refused"}
-        has_service: {type: boolean, description: "The seller has published a service to download from"}
+        has_service: {type: boolean, description: "The seller has published a service to download from, or a host delivers this asset"}
+        host: {type: string}
         first_fee: {$ref: "#/components/schemas/Money", description: "The fee per use. Add it once to the order's price, for the first download"}
         sealed_required: {type: boolean, description: "The seller accepts only orders for a sealed delivery"}
         deposit: {type: boolean, description: "The price stays in escrow, and claims or a subscription's months draw it down"}
@@ -3437,6 +3663,14 @@ components:
       properties:
         node: {type: string}
         tls_key: {$ref: "#/components/schemas/KeyRegistration"}
+    AddTeamKey:
+      type: object
+      description: "An employee's key, which signs only what its powers allow. RevokeKey ends it."
+      properties:
+        key: {$ref: "#/components/schemas/KeyRegistration"}
+        label: {type: string, description: "a role such as \"Purchasing 1\", never a personal name"}
+        powers: {type: array, items: {$ref: "#/components/schemas/Power"}}
+        daily: {type: array, items: {$ref: "#/components/schemas/Money"}, description: "what it may take from the balance in a day; nothing in any other currency"}
     AdmitNode:
       type: object
       description: "A node that the leading group lets in: it may connect to the others and read every block (D3)."
@@ -3763,6 +3997,14 @@ components:
         change: {$ref: "#/components/schemas/SeriesChange"}
         publisher: {type: string, description: "with the last two changes"}
         by_server: {type: boolean, description: "with ALLOW_PUBLISHER: its delivery keys may publish too"}
+    ChangeTeamKey:
+      type: object
+      description: "Replaces a team key's label, powers and daily sums. What it has spent today still counts."
+      properties:
+        key_id: {$ref: "#/components/schemas/Hex"}
+        label: {type: string}
+        powers: {type: array, items: {$ref: "#/components/schemas/Power"}}
+        daily: {type: array, items: {$ref: "#/components/schemas/Money"}}
     Channel:
       type: string
       description: "CHANNEL_TRADE: 交易: no restriction; every asset begins here · CHANNEL_EXCHANGE: 交换: for other data or for free, never for money · CHANNEL_SHARE: 共享: for free, between authorised bodies · CHANNEL_OPEN: 开放: for free, and never exclusively"
@@ -4066,7 +4308,7 @@ components:
         delivered: {$ref: "#/components/schemas/Hex", description: "SHA-256 of what was handed over"}
     DeliveryKeysRecord:
       type: object
-      description: "\"delivery-keys/<organisation>\": absent when there are none. Each has a KeyRecord at \"delivery-key/<hex of key id>\"."
+      description: "\"delivery-keys/<organisation>\": absent when there are none. Each has a KeyRecord at \"delivery-key/<hex of key id>\". The lists of team keys have the same shape."
       required: [keys]
       properties:
         keys: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "ids of the keys that are not revoked, in order of registration"}
@@ -4218,6 +4460,12 @@ components:
         appeal: {type: string, description: "the owner's reason"}
         appealed_ms: {$ref: "#/components/schemas/Number64"}
         upheld_by: {type: string, description: "a member of the leading group, whose word is final"}
+    EndHosting:
+      type: object
+      description: "Sent by the seller or by its host. Licences run on, and the seller still owes their files."
+      properties:
+        asset: {type: string, description: "empty: all assets of the seller"}
+        seller: {type: string, description: "empty: the sender"}
     EndStatement:
       type: object
       properties:
@@ -4547,6 +4795,37 @@ components:
       required: [objections]
       properties:
         objections: {type: array, items: {$ref: "#/components/schemas/OpenObjection"}}
+    HostAsset:
+      type: object
+      description: "The sender lets a host keep the asset's files, which the host can read, and deliver them for the sender."
+      properties:
+        asset: {type: string}
+        host: {type: string}
+    HostRecord:
+      type: object
+      description: "\"host/<seller>\": absent when nothing is hosted."
+      required: [host, assets]
+      properties:
+        host: {type: string}
+        assets: {type: array, items: {type: string}}
+    HostServiceRecord:
+      type: object
+      description: "\"host-service/<host>\""
+      required: [sector, portal]
+      properties:
+        service: {$ref: "#/components/schemas/ServiceRecord"}
+        sector: {type: string}
+        portal: {type: string}
+    HostedRecord:
+      type: object
+      description: "\"hosted/<host>/<asset>/<seller>\": it outlasts the hosting, because a host never judges the orders that it served."
+      required: [host, asset, seller, since_ms, ended_ms]
+      properties:
+        host: {type: string}
+        asset: {type: string}
+        seller: {type: string}
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        ended_ms: {$ref: "#/components/schemas/Number64", description: "0: not ended"}
     IssueMoney:
       type: object
       properties:
@@ -4846,6 +5125,14 @@ components:
     ObjectionState:
       type: string
       enum: [OBJECTION_STATE_UNSPECIFIED, OBJECTION_OPEN, OBJECTION_UPHELD, OBJECTION_DISMISSED, OBJECTION_APPEALED]
+    OfferHosting:
+      type: object
+      description: "Where the sender delivers for others from now on. Without any field, it withdraws the offer."
+      properties:
+        address: {type: string, description: "host:port, reached by https"}
+        tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the server's SubjectPublicKeyInfo"}
+        sector: {type: string, description: "of a platform company's franchise; empty for an exchange"}
+        portal: {type: string, description: "optional; the https address of the console where sellers upload and buyers download"}
     OffersRecord:
       type: object
       description: "offers/<asset>: how long sellers rely on the asset's present content and reviews."
@@ -4983,6 +5270,11 @@ components:
         separate_asset: {$ref: "#/components/schemas/SeparateAsset"}
         add_delivery_key: {$ref: "#/components/schemas/AddDeliveryKey"}
         publish_service: {$ref: "#/components/schemas/PublishService"}
+        offer_hosting: {$ref: "#/components/schemas/OfferHosting"}
+        host_asset: {$ref: "#/components/schemas/HostAsset"}
+        end_hosting: {$ref: "#/components/schemas/EndHosting"}
+        add_team_key: {$ref: "#/components/schemas/AddTeamKey"}
+        change_team_key: {$ref: "#/components/schemas/ChangeTeamKey"}
         confirm_copy: {$ref: "#/components/schemas/ConfirmCopy"}
         release_key: {$ref: "#/components/schemas/ReleaseKey"}
         prove_bad_chunk: {$ref: "#/components/schemas/ProveBadChunk"}
@@ -5187,6 +5479,10 @@ components:
         grantor_bound: {type: boolean, description: "whoever passed this right on"}
         sellers: {type: array, items: {type: string}, description: "the latest sellers of such products, newest last"}
         spared: {type: boolean, description: "the grant was revoked, and still serves the products that rest on it"}
+    Power:
+      type: string
+      description: "POWER_READ: every team key has it · POWER_SPEND: buy, download and call · POWER_SELL: register, list and deliver · POWER_PUBLISH: add and withdraw editions · POWER_PAYOUT: ask the bank for a payout, and sign it · POWER_DECIDE: decide an office's cases · POWER_ADMINISTER: all powers without a daily sum, as one signature toward the threshold"
+      enum: [POWER_UNSPECIFIED, POWER_READ, POWER_SPEND, POWER_SELL, POWER_PUBLISH, POWER_PAYOUT, POWER_DECIDE, POWER_ADMINISTER]
     PrivateOfferRecord:
       type: object
       description: "\"private-offer/<negotiation>\""
@@ -5438,6 +5734,7 @@ components:
         asset: {type: string}
         failing: {type: boolean}
         edition: {type: integer, format: int64, minimum: 0, description: "one that is missing, if the asset has editions"}
+        seller: {type: string, description: "for whom a host reports; empty: the sender"}
     ReportReadiness:
       type: object
       description: "That one's own node is up and has executed the chain to this point: needed before it may become a validator."
@@ -5978,6 +6275,18 @@ components:
       properties:
         issued: {$ref: "#/components/schemas/Amount"}
         redeemed: {$ref: "#/components/schemas/Amount"}
+    TeamKeyRecord:
+      type: object
+      description: "\"team-key/<hex of key id>\": stands beside the KeyRecord at \"delivery-key/<hex of key id>\", also after a revocation."
+      required: [organisation, label, powers, daily, since_ms, day, spent]
+      properties:
+        organisation: {type: string}
+        label: {type: string}
+        powers: {type: array, items: {$ref: "#/components/schemas/Power"}}
+        daily: {type: array, items: {$ref: "#/components/schemas/Money"}}
+        since_ms: {$ref: "#/components/schemas/Number64"}
+        day: {$ref: "#/components/schemas/Number64", description: "of its latest payment, in days since 1970 in Beijing"}
+        spent: {type: array, items: {$ref: "#/components/schemas/Money"}, description: "on that day"}
     TenderRecord:
       type: object
       description: "\"tender/<id>\""
@@ -6177,6 +6486,11 @@ components:
         separate_asset: {oneOf: [{$ref: "#/components/schemas/SeparateAsset"}, {type: "null"}]}
         add_delivery_key: {oneOf: [{$ref: "#/components/schemas/AddDeliveryKey"}, {type: "null"}]}
         publish_service: {oneOf: [{$ref: "#/components/schemas/PublishService"}, {type: "null"}]}
+        offer_hosting: {oneOf: [{$ref: "#/components/schemas/OfferHosting"}, {type: "null"}]}
+        host_asset: {oneOf: [{$ref: "#/components/schemas/HostAsset"}, {type: "null"}]}
+        end_hosting: {oneOf: [{$ref: "#/components/schemas/EndHosting"}, {type: "null"}]}
+        add_team_key: {oneOf: [{$ref: "#/components/schemas/AddTeamKey"}, {type: "null"}]}
+        change_team_key: {oneOf: [{$ref: "#/components/schemas/ChangeTeamKey"}, {type: "null"}]}
         confirm_copy: {oneOf: [{$ref: "#/components/schemas/ConfirmCopy"}, {type: "null"}]}
         release_key: {oneOf: [{$ref: "#/components/schemas/ReleaseKey"}, {type: "null"}]}
         prove_bad_chunk: {oneOf: [{$ref: "#/components/schemas/ProveBadChunk"}, {type: "null"}]}

@@ -4,6 +4,7 @@
 #include <string>
 
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -155,13 +156,17 @@ class SeriesDuties {
                 sellers.insert(contracts::peek_listing(agenda_.state, id).record->seller());
             }
             for (const std::string& seller : sellers) {
-                if (const auto report = contracts::peek<wire::UndeliverableRecord>(
-                        agenda_.state, keys::undeliverable(code, seller))) {
+                if (const auto report = contracts::undeliverable_mark(
+                        agenda_.state, agenda_.source.context, seller, code)) {
                     Item item{keys::asset(code), code, code};
                     if (const std::string number = std::to_string(report->edition());
                         report->edition() != 0) {
                         item.about = Cell("It lacks the file of edition " + number + '.',
                                           "缺少第 " + number + " 版的文件。");
+                    } else if (!contracts::service_for(agenda_.state, agenda_.source.context,
+                                                       seller, code)) {
+                        item.about = Cell("Neither a host nor a server of yours delivers it.",
+                                          "该资产目前既无托管方，也无自有服务器交付。");
                     }
                     agenda_.add(Duty::kUndeliverable, seller, item);
                 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/codec/state_asset.pb.h"
@@ -37,6 +38,7 @@ bool leading_group_hears(const ReadView& state, const wire::OrderRecord& order) 
         contracts::load_existing<wire::GovernanceRecord>(state, keys::governance());
     return contracts::dispute_of(state, order).has_appeal() ||
            contracts::is_referred(state, order) ||
+           contracts::has_hosted(state, governance.informatisation_authority(), order) ||
            contracts::is_party(state, order, governance.informatisation_authority());
 }
 

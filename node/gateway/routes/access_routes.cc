@@ -4,11 +4,14 @@
 #include "contracts/access.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/delivery_keys.h"
+#include "ledger/model/hosting_keys.h"
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/meter_view.h"
@@ -35,6 +38,7 @@ Result<contracts::AccessQuestion> read_access_question(const Call& call, const V
         return fail(Code::kBadRequest, "give order or grant, not both");
     }
     const bool names_licence = !question.order.empty() || !question.grant.empty();
+    question.hosted_for = call.parameter("hosted_for").value_or("");
     question.meter = call.parameter("meter").value_or("");
     if (!question.meter.empty() && (names_licence || call.parameter("sample"))) {
         return fail(Code::kBadRequest, "give meter without order, grant or sample");
@@ -87,6 +91,9 @@ std::string_view basis_name(contracts::AccessBasis basis) {
     }
     if (basis == contracts::AccessBasis::kOwner) {
         return "OWNER";
+    }
+    if (basis == contracts::AccessBasis::kReview) {
+        return "REVIEW";
     }
     if (basis == contracts::AccessBasis::kMeter) {
         return "METER";
@@ -142,7 +149,21 @@ Result<Answer> show_access(const RouteContext& context, const Call& call, const 
     return answer;
 }
 
-Result<Answer> show_service(const RouteContext& context, const Call& call) {
+void add_hosting(const ReadView& view, const std::string& id, const MaybeViewer& viewer,
+                 json::object& body) {
+    if (const auto offer = contracts::peek<wire::HostServiceRecord>(view, keys::host_service(id))) {
+        body["hosting"] = to_json(*offer);
+    }
+    if (const auto chosen = contracts::chosen_host(view, id)) {
+        body["host"] = chosen->host();
+        if (viewer && viewer->organisation == id) {
+            body["hosted_assets"] = json::array(chosen->assets().begin(), chosen->assets().end());
+        }
+    }
+}
+
+Result<Answer> show_service(const RouteContext& context, const Call& call,
+                            const MaybeViewer& viewer) {
     const std::string& id = call.value("organisation");
     SANQUAN_TRY(check_organisation_id(id));
     const StateSnapshot state = context.ledger.state();
@@ -162,26 +183,28 @@ Result<Answer> show_service(const RouteContext& context, const Call& call) {
                          {"valid_from_ms", std::to_string(key.valid_from_ms())},
                          {"valid_until_ms", std::to_string(key.valid_until_ms())}});
     }
-    const auto service = contracts::load<wire::ServiceRecord>(view, keys::service(id));
+    const auto block = present_block(state, context.ledger.chain(), call);
+    const auto service = contracts::service_of(view, contracts::question_context(block), id);
     json::object body;
     body["organisation"] = id;
     body["service"] = service ? json::value(to_json(*service)) : json::value();
     body["delivery_keys"] = std::move(key_list);
+    add_hosting(view, id, viewer, body);
     return json_answer(stamp_of(state), std::move(body));
 }
 
 }  // namespace
 
 void add_access_routes(Router& router, const RouteContextPtr& context) {
-    router.add(
-        "GET", "/v1/access",
-        {"asset", "order", "grant", "use", "key", "meter", "calls", "sample", "sealed", "edition"},
-        member_read(context, [context](const Call& call, const Viewer& viewer) {
-            return show_access(*context, call, viewer);
-        }));
+    router.add("GET", "/v1/access",
+               {"asset", "order", "grant", "use", "key", "meter", "calls", "sample", "sealed",
+                "edition", "hosted_for"},
+               member_read(context, [context](const Call& call, const Viewer& viewer) {
+                   return show_access(*context, call, viewer);
+               }));
     router.add("GET", "/v1/services/{organisation}", {},
-               public_read(context, [context](const Call& call, const MaybeViewer&) {
-                   return show_service(*context, call);
+               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return show_service(*context, call, viewer);
                }));
 }
 

@@ -28,6 +28,7 @@
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/receipt_json.h"
 #include "node/gateway/views/record_access.h"
+#include "node/gateway/views/review_view.h"
 #include "node/gateway/views/revision_view.h"
 #include "node/gateway/views/sale_view.h"
 #include "node/gateway/views/series_view.h"
@@ -124,7 +125,9 @@ Result<Answer> show_asset(const RouteContext& context, const Call& call,
     const auto dataset = load<wire::DatasetRecord>(state, keys::dataset(code));
     body["dataset"] = dataset ? json::value(to_json(*dataset)) : json::value(json::object());
     add_dataset_details(state, code, viewer, body);
-    add_series(*state.view, present_block(state, context.ledger.chain(), call), code, body);
+    const auto block = present_block(state, context.ledger.chain(), call);
+    add_series(*state.view, block, code, body);
+    add_review(*state.view, block, code, viewer, body);
     add_copies(state, context.ledger.chain(), code, asset, viewer, body);
     return json_answer(stamp_of(state), std::move(body));
 }

@@ -16,6 +16,7 @@
 #include "ledger/state/read_cache.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/host_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/record_access.h"
@@ -66,15 +67,19 @@ Result<EditionRange> read_edition_range(const Call& call, std::uint32_t count) {
     return EditionRange{last - std::min(size, last), last, true};
 }
 
-// SECURITY: a server learns nothing about its organisation's purchases.
-bool may_ask_about_licence(const StateSnapshot& state, const Bytes& key, const std::string& seller,
-                           const Viewer& viewer) {
-    return seller == viewer.organisation || (!viewer.only_delivers && may_read(state, key, viewer));
+// To a host's server, an asset that it does not deliver is as open as it is to a stranger.
+Status require_readable_editions(const RouteContext& context, const StateSnapshot& state,
+                                 const std::string& code, const MaybeViewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const auto asset, readable_asset(state, code, viewer));
+    if (!may_list(asset, std::nullopt) && is_foreign_to_host(context.ledger, code, *viewer)) {
+        return fail(Code::kForbidden, "a host's server reads only the assets that it hosts");
+    }
+    return {};
 }
 
 // The licence of ?order= or ?grant=, if the call names one.
-Result<AskedLicence> read_asked_licence(const StateSnapshot& state, const Call& call,
-                                        const MaybeViewer& viewer) {
+Result<AskedLicence> read_asked_licence(const RouteContext& context, const StateSnapshot& state,
+                                        const Call& call, const MaybeViewer& viewer) {
     const auto order_id = call.parameter("order");
     const auto grant_id = call.parameter("grant");
     if (!order_id && !grant_id) {
@@ -88,18 +93,22 @@ Result<AskedLicence> read_asked_licence(const StateSnapshot& state, const Call& 
     }
     const ReadView& view = *state.view;
     const std::string& code = call.value("code");
+    // SECURITY: a server learns nothing about its organisation's purchases.
+    const auto may_ask = [&](const Bytes& key, const std::string& seller) {
+        return (!viewer->only_delivers && may_read(state, key, viewer)) ||
+               std::ranges::count(sellers_served(context.ledger, code, *viewer), seller) > 0;
+    };
     if (order_id) {
         const Bytes key = keys::order(*order_id);
         const auto order = contracts::peek<wire::OrderRecord>(view, key);
-        if (order && order->asset() == code &&
-            may_ask_about_licence(state, key, order->seller(), *viewer)) {
+        if (order && order->asset() == code && may_ask(key, order->seller())) {
             return AskedLicence(contracts::IncludedEditions::of_order(view, *order));
         }
     } else {
         const Bytes key = keys::grant(*grant_id);
         const auto grant = contracts::peek<wire::GrantRecord>(view, key);
         if (grant && grant->asset() == code &&
-            may_ask_about_licence(state, key, contracts::seller_of_use(view, *grant), *viewer)) {
+            may_ask(key, contracts::seller_of_use(view, *grant))) {
             return AskedLicence(contracts::IncludedEditions::of_grant(view, *grant_id));
         }
     }
@@ -113,8 +122,9 @@ Result<Answer> list_editions(const RouteContext& context, const Call& call,
                              const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
     const StateSnapshot state = context.ledger.state();
-    SANQUAN_TRY(readable_asset(state, code, viewer));
-    SANQUAN_TRY_ASSIGN(const AskedLicence licence, read_asked_licence(state, call, viewer));
+    SANQUAN_TRY(require_readable_editions(context, state, code, viewer));
+    SANQUAN_TRY_ASSIGN(const AskedLicence licence,
+                       read_asked_licence(context, state, call, viewer));
     const ReadCache view(*state.view);
     const std::uint32_t count = contracts::edition_count(view, code);
     SANQUAN_TRY_ASSIGN(const EditionRange range, read_edition_range(call, count));
@@ -138,7 +148,7 @@ Result<Answer> list_editions(const RouteContext& context, const Call& call,
         body["next_after"] = range.last;
     }
     if (viewer) {
-        add_undeliverable(view, code, viewer->organisation, body);
+        add_undeliverable(view, block, code, viewer->organisation, body);
     }
     Answer answer = json_answer(stamp_of(state), std::move(body));
     answer.work = size / kEditionsPerToken;
@@ -149,10 +159,11 @@ Result<Answer> show_edition(const RouteContext& context, const Call& call,
                             const MaybeViewer& viewer) {
     const std::string& code = call.value("code");
     const StateSnapshot state = context.ledger.state();
-    SANQUAN_TRY(readable_asset(state, code, viewer));
+    SANQUAN_TRY(require_readable_editions(context, state, code, viewer));
     SANQUAN_TRY_ASSIGN(const std::uint32_t number,
                        parse_edition_number("number", call.value("number")));
-    SANQUAN_TRY_ASSIGN(const AskedLicence licence, read_asked_licence(state, call, viewer));
+    SANQUAN_TRY_ASSIGN(const AskedLicence licence,
+                       read_asked_licence(context, state, call, viewer));
     const auto edition = contracts::find_edition(*state.view, code, number);
     if (!edition) {
         return fail(Code::kNotFound, "the asset has no edition " + std::to_string(number) +

@@ -3,6 +3,7 @@
 #include <optional>
 #include <string>
 #include <utility>
+#include <vector>
 
 #include "contracts/rights/rights_query.h"
 #include "ledger/model/asset_code.h"
@@ -11,6 +12,7 @@
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/holding_view.h"
+#include "node/gateway/views/host_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/present_time.h"
 
@@ -74,23 +76,30 @@ Result<Answer> list_holdings(const RouteContext& context, const Call& call, cons
 
 Result<Answer> list_customers(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const std::string& code = call.value("code");
-    std::string seller = viewer.organisation;
+    bool sees_all = false;
     {
         const StateSnapshot state = context.ledger.state();
         SANQUAN_TRY_ASSIGN(const auto asset, load_asset(state, code));
-        if (!viewer.only_delivers && sees_asset(state, code, asset, viewer)) {
-            seller.clear();
-        }
+        sees_all = !viewer.only_delivers && sees_asset(state, code, asset, viewer);
     }
+    const auto sellers =
+        sees_all ? std::vector{std::string()} : sellers_served(context.ledger, code, viewer);
     const auto licence_of = [&](const StateSnapshot& state, const std::string& holder) {
         const auto block = present_block(state, context.ledger.chain(), call);
-        return running_licence(*state.view, contracts::question_context(block), code, holder,
-                               seller);
+        std::optional<contracts::HeldLicence> last;
+        for (const std::string& seller : sellers) {
+            auto licence = running_licence(*state.view, contracts::question_context(block), code,
+                                           holder, seller);
+            if (licence && (!last || licence->until_ms > last->until_ms)) {
+                last = std::move(licence);
+            }
+        }
+        return last;
     };
     // SECURITY: a cursor names a holder, so another seller's customers must not count as read.
     const auto is_readable = [&](const StateSnapshot& state, const std::string& holder,
                                  const Bytes&) {
-        return seller.empty() || licence_of(state, holder).has_value();
+        return sees_all || licence_of(state, holder).has_value();
     };
     const auto show = [&](const StateSnapshot& state, const std::string& holder,
                           const Bytes&) -> Result<ShownHolder> {

@@ -20,6 +20,7 @@
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/hearing_view.h"
 #include "node/gateway/views/holding_view.h"
+#include "node/gateway/views/host_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/open_end.h"
@@ -44,8 +45,8 @@ bool sees(const StateSnapshot& state, const Record& record, const std::string& a
 }
 
 // Whoever may list an asset sees what it is offered for, unless the seller has said no to visitors.
-bool may_read_trade(const StateSnapshot& state, const wire::ListingRecord& listing,
-                    const MaybeViewer& viewer) {
+bool may_read_trade(const RouteContext& /*context*/, const StateSnapshot& state,
+                    const wire::ListingRecord& listing, const MaybeViewer& viewer) {
     if (viewer) {
         return true;
     }
@@ -55,10 +56,11 @@ bool may_read_trade(const StateSnapshot& state, const wire::ListingRecord& listi
     return publicity.is_asset_public && !is_withheld;
 }
 
-bool may_read_trade(const StateSnapshot& state, const wire::OrderRecord& order,
-                    const MaybeViewer& viewer) {
+bool may_read_trade(const RouteContext& context, const StateSnapshot& state,
+                    const wire::OrderRecord& order, const MaybeViewer& viewer) {
     if (viewer && viewer->only_delivers) {
-        return order.seller() == viewer->organisation;
+        return order.seller() == viewer->organisation ||
+               is_host_of(state, context.ledger.chain(), order, *viewer);
     }
     return hears_dispute(state, order, viewer) || sees(state, order, order.asset(), viewer);
 }
@@ -104,14 +106,14 @@ Result<Answer> list_records(const RouteContext& context, const Call& call,
             context.ledger, call, prefix, given_id(serial_of),
             [&](const StateSnapshot& state, const std::string&, const Bytes& value) {
                 const auto record = decode<Record>(value, limits::kStateValueBytesMax);
-                return record && may_read_trade(state, *record, viewer);
+                return record && may_read_trade(context, state, *record, viewer);
             },
             [&](const StateSnapshot& state, const std::string&,
                 const Bytes& value) -> Result<Shown> {
                 SANQUAN_TRY_ASSIGN(auto record, decode<Record>(value, limits::kStateValueBytesMax));
                 // SECURITY: opening an asset does not open the time in which it was closed.
                 if ((status && record.status() != *status) || !fits(record) ||
-                    (now && !may_read_trade(state, record, viewer))) {
+                    (now && !may_read_trade(context, state, record, viewer))) {
                     return Shown();
                 }
                 return finish(state, record,
@@ -196,7 +198,8 @@ Result<Answer> list_deposits(const RouteContext& context, const Call& call, cons
     SANQUAN_TRY_ASSIGN(const bool only_ripe, read_switch(call, "ripe"));
     const auto is_readable = [&](const StateSnapshot& state, const std::string& id, const Bytes&) {
         return contracts::find_deposit(*state.view, id) &&
-               may_read_trade(state, *contracts::peek_order(*state.view, id).record, viewer);
+               may_read_trade(context, state, *contracts::peek_order(*state.view, id).record,
+                              viewer);
     };
     const auto show_one = [&](const StateSnapshot& state, const std::string& id,
                               const Bytes&) -> Result<Shown> {
@@ -225,7 +228,7 @@ Result<Answer> list_complaints(const RouteContext& context, const Call& call,
         }
         const bool governs = has_role(state, viewer.organisation, wire::LEADING_GROUP) ||
                              has_role(state, viewer.organisation, wire::OFFICE);
-        return governs || may_read_trade(state, *order, viewer);
+        return governs || may_read_trade(context, state, *order, viewer);
     };
     const auto show_one = [&](const StateSnapshot& state, const std::string&,
                               const Bytes& value) -> Result<Shown> {
@@ -247,14 +250,15 @@ Result<Answer> list_complaints(const RouteContext& context, const Call& call,
 
 // `closed` is said to those who may not see the record.
 template <typename Record>
-Result<Record> load_readable_trade(const StateSnapshot& state, const Bytes& key,
-                                   const MaybeViewer& viewer, const Error& closed) {
+Result<Record> load_readable_trade(const RouteContext& context, const StateSnapshot& state,
+                                   const Bytes& key, const MaybeViewer& viewer,
+                                   const Error& closed) {
     const auto bytes = state.view->get(key);
     if (!bytes) {
         return fail(Code::kNotFound, key);
     }
     SANQUAN_TRY_ASSIGN(auto record, decode<Record>(*bytes, limits::kStateValueBytesMax));
-    if (!may_read_trade(state, record, viewer)) {
+    if (!may_read_trade(context, state, record, viewer)) {
         return tl::unexpected(closed);
     }
     return record;
@@ -266,7 +270,7 @@ Result<Answer> show_listing(const RouteContext& context, const Call& call,
     const Error closed{Code::kAuthenticationRequired, "the asset of this listing is not open"};
     SANQUAN_TRY_ASSIGN(const auto listing,
                        load_readable_trade<wire::ListingRecord>(
-                           state, keys::listing(call.value("id")), viewer, closed));
+                           context, state, keys::listing(call.value("id")), viewer, closed));
     EffectiveStatus effective(context.ledger.chain(), viewer);
     json::object body;
     body["listing"] = show(state, state, listing, viewer, effective);
@@ -286,8 +290,9 @@ Result<Answer> show_order(const RouteContext& context, const Call& call, const V
     const StateSnapshot state = context.ledger.state();
     const Error closed{Code::kForbidden,
                        "only its parties, their authority and auditors may read an order"};
-    SANQUAN_TRY_ASSIGN(const auto order, load_readable_trade<wire::OrderRecord>(
-                                             state, keys::order(call.value("id")), viewer, closed));
+    SANQUAN_TRY_ASSIGN(const auto order,
+                       load_readable_trade<wire::OrderRecord>(
+                           context, state, keys::order(call.value("id")), viewer, closed));
     return json_answer(
         stamp_of(state),
         order_answer(*state.view, asked_by(next_block(state, context, call), viewer), order));
@@ -299,7 +304,7 @@ void add_market_routes(Router& router, const RouteContextPtr& context) {
     router.add(
         {"GET",
          "/v1/shop",
-         {"q", "sector", "asset", "cursor", "limit"},
+         {"q", "order", "sector", "asset", "cursor", "limit"},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
              return shop_page(context->ledger, *context->indexes, call, viewer);
          })});

@@ -163,6 +163,8 @@ Result<std::unique_ptr<Router>> make_router(LedgerService& ledger, AdmissionGate
     add_market_routes(*router, context);
     add_access_routes(*router, context);
     add_served_routes(*router, context);
+    add_host_routes(*router, context);
+    add_team_routes(*router, context);
     add_membership_routes(*router, context);
     add_journal_routes(*router, context);
     add_record_routes(*router, context);

@@ -6,11 +6,13 @@
 #include "contracts/access.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/plans.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
 #include "contracts/rights/paid.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/delivery_keys.h"
@@ -40,6 +42,11 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
     const auto seller =
         contracts::load<wire::OrganisationRecord>(view, keys::organisation(listing.seller()))
             .value_or(wire::OrganisationRecord());
+    const std::string& code = listing.terms().asset();
+    const std::string host =
+        sells_calls
+            ? ""
+            : contracts::host_of(view, contracts::question_context(block), listing.seller(), code);
     boost::json::object about{
         {"title", to_json(entry.dataset().title())},
         {"description", to_json(entry.details().description())},
@@ -52,20 +59,22 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
         {"sealed_required", contracts::is_sealed_only(view, listing.id())},
         {"deposit", (sells_calls || plan->plan().subscription()) && listing.terms().has_price() &&
                         block.has(contracts::Change::kOneEscrow)},
-        {"has_service", view.get(keys::service(listing.seller())).has_value()}};
+        {"has_service", !host.empty() || contracts::exists(view, keys::service(listing.seller()))}};
+    if (!host.empty()) {
+        about["host"] = host;
+    }
     const auto fee = contracts::least_payment(listing.terms().constraints());
     if (fee && !contracts::amount_of(*fee).is_zero() && block.has(contracts::Change::kOnePaid) &&
         !sells_calls && !contracts::needs_agreement(listing.terms())) {
         about["first_fee"] = to_json(*fee);
     }
-    const std::string& code = listing.terms().asset();
     add_plan(view, listing.id(), about);
     add_successor(view, listing.id(), about);
     add_series(view, contracts::block_on(view, chain, block.height, std::max(state.time, clock)),
                code, about);
     // The mark is about the asset's file, which a buyer of calls never downloads.
     if (!sells_calls) {
-        add_undeliverable(view, code, listing.seller(), about);
+        add_undeliverable(view, block, code, listing.seller(), about);
     }
     if (viewer && plan->plan().trial()) {
         about["trial_used"] = contracts::has_had_trial(view, code, viewer->organisation);

@@ -6,6 +6,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/market/complaint_time.h"
 #include "contracts/market/escrow.h"
 #include "contracts/market/plans.h"
@@ -89,6 +90,12 @@ json::object deposit_json(const ReadView& view, const contracts::Context& now,
 
 void add_order_details(const ReadView& view, const contracts::Context& now,
                        const wire::OrderRecord& order, json::object& body) {
+    const std::string host = contracts::has_hosted(view, order.exchange(), order)
+                                 ? order.exchange()
+                                 : contracts::host_of(view, now, order.seller(), order.asset());
+    if (!host.empty()) {
+        body["host"] = host;
+    }
     if (contracts::find_deposit(view, order.id())) {
         body["deposit"] = deposit_json(view, now, order);
     }

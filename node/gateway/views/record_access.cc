@@ -18,11 +18,12 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::string_view kPublic[] = {
-    "network",      "governance",   "sector",         "region",     "currency",      "parameter",
-    "node",         "node-key",     "nodes",          "epoch",      "epochs",        "role",
-    "organisation", "key",          "supply",         "franchise",  "franchise-end", "pilot",
-    "tender",       "unconfirmed",  "former-periods", "acceptance", "stakes",        "rule",
-    "rule-index",   "delivery-key", "delivery-keys",  "service",    "sealing"};
+    "network",        "governance",    "sector",       "region",  "currency",
+    "parameter",      "node",          "node-key",     "nodes",   "epoch",
+    "epochs",         "role",          "organisation", "key",     "supply",
+    "franchise",      "franchise-end", "pilot",        "tender",  "unconfirmed",
+    "former-periods", "acceptance",    "stakes",       "rule",    "rule-index",
+    "delivery-key",   "delivery-keys", "service",      "sealing", "host-service"};
 
 constexpr std::string_view kBesideOrder[] = {"order-sale", "deposit", "first-fee", "holding",
                                              "refund"};

@@ -4,11 +4,11 @@
 
 #include "contracts/access.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_asset.pb.h"
-#include "ledger/model/edition_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::node {
@@ -75,10 +75,10 @@ void add_series(const ReadView& view, const contracts::BlockContext& block, cons
     }
 }
 
-void add_undeliverable(const ReadView& view, const std::string& code, const std::string& seller,
-                       json::object& shown) {
+void add_undeliverable(const ReadView& view, const contracts::BlockContext& block,
+                       const std::string& code, const std::string& seller, json::object& shown) {
     if (const auto report =
-            contracts::peek<wire::UndeliverableRecord>(view, keys::undeliverable(code, seller))) {
+            contracts::undeliverable_mark(view, contracts::question_context(block), seller, code)) {
         shown["undeliverable"] = to_json(*report);
     }
 }

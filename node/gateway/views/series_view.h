@@ -20,8 +20,9 @@ boost::json::object series_json(const ReadView& view, const contracts::BlockCont
 void add_series(const ReadView& view, const contracts::BlockContext& block, const std::string& code,
                 boost::json::object& shown);
 
-// Adds `undeliverable`, if the seller's server has said that it cannot deliver the asset.
-void add_undeliverable(const ReadView& view, const std::string& code, const std::string& seller,
+// Adds `undeliverable`, if the seller's server has said that it cannot deliver the asset, or its host may not.
+void add_undeliverable(const ReadView& view, const contracts::BlockContext& block,
+                       const std::string& code, const std::string& seller,
                        boost::json::object& shown);
 
 // The record with its `state`, and with `included` if there is a licence to ask about.
