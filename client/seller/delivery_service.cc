@@ -9,23 +9,12 @@
 #include "client/seller/served_apis.h"
 #include "client/seller/service_problem.h"
 #include "client/seller/shown_routes.h"
-#include "ledger/base/text.h"
 
 namespace sanquan::seller {
 namespace {
 
 // Anybody may ask whether the service is ready, so the ledger is asked at most this often.
 constexpr std::chrono::milliseconds kReadyInterval{250};
-
-Status check_download_names(const client::Download& download) {
-    for (const std::string* name : {&download.asset, &download.order, &download.grant,
-                                    &download.use, &download.sealed, &download.calls}) {
-        if (!check_utf8(*name)) {
-            return fail(Code::kBadRequest, "the names in the target must be UTF-8");
-        }
-    }
-    return {};
-}
 
 ServerResponse file_head(const OfferedFile& file, const std::string& fingerprint) {
     ServerResponse response{
@@ -49,7 +38,10 @@ DeliveryService::DeliveryService(DeliverySettings settings, const SigningKey& de
       ledger_(settings_.ledger, delivery_key),
       replays_(settings_.start),
       limits_(settings_.downloads_per_buyer),
-      shelf_(settings_.folder, settings_.ledger.chain.content_hash(), log) {}
+      shelf_(settings_.folder, settings_.ledger.chain.content_hash(), log),
+      host_(settings_.host
+                ? std::make_unique<Host>(settings_.folder, *settings_.host, ledger_, shelf_, log)
+                : nullptr) {}
 
 CallLinks DeliveryService::make_call_links() {
     return {make_node_meter_ledger(settings_.folder, ledger_, log_),
@@ -65,20 +57,21 @@ ServerResponse DeliveryService::answer(const ServerRequest& request) {
     const bool is_head =
         request.method == "HEAD" &&
         !(request.target.starts_with(client::kFilesPath) && request.has_header("Authorization"));
-    if (request.method != "GET" && !is_head) {
+    const bool is_upload = request.target.starts_with(kUploadsPath);
+    if (request.method != "GET" && !is_head && !is_upload) {
         return delivery_problem(request, {Code::kMethodNotAllowed, "use GET"});
     }
     const std::string path = request.target.substr(0, request.target.find('?'));
-    if (path.starts_with(kSamplesPath)) {
-        return answer_sample(request, path.substr(kSamplesPath.size()));
-    }
-    if (!path.starts_with(client::kFilesPath)) {
+    const bool is_sample = path.starts_with(kSamplesPath);
+    if (!path.starts_with(client::kFilesPath) && !is_sample && !is_upload) {
         auto response =
             path.starts_with(kRoutesPath) ? show_routes(request) : answer_operator(request, path);
         return response ? *std::move(response) : delivery_problem(request, response.error());
     }
     Attempt attempt{request, {{}, {std::chrono::steady_clock::now(), request.peer}}};
-    auto response = answer_download(attempt);
+    auto response = is_upload   ? answer_seller(attempt)
+                    : is_sample ? answer_sample(attempt)
+                                : answer_download(attempt);
     if (response) {
         attempt.parts.logged.status = response->status;
         if (attempt.parts.source && !is_head) {
@@ -144,27 +137,37 @@ Status DeliveryService::check_offered(std::string_view query) {
     const std::size_t end = std::min(query.find(kContent), query.size());
     const std::string target = std::string(client::kFilesPath).append(query.substr(0, end));
     SANQUAN_TRY_ASSIGN(const auto download, client::parse_download({{}, target, {}}));
-    SANQUAN_TRY(check_download_names(download));
+    SANQUAN_TRY(check_names(download));
     const std::string content(query.substr(std::min(end + kContent.size(), query.size())));
+    if (host_) {
+        SANQUAN_TRY_ASSIGN(const auto offers, host_->load_offers(download.asset));
+        Status ready = fail(Code::kFileNotServed);
+        for (auto offer = offers.begin(); offer != offers.end() && !ready; ++offer) {
+            ready = open_file({download.asset, offer->seller}, 0,
+                              content.empty() ? offer->content : content)
+                        .map([](const OfferedFile&) {});
+        }
+        return ready;
+    }
     if (content.empty() && has_served_api(settings_.folder, download.asset)) {
         SANQUAN_TRY(load_served_api(settings_.folder, download.asset, log_));
         return {};
     }
     // A series may have no listed file at all.
-    SANQUAN_TRY(
-        open_file(download, content.empty() ? offers_.offered_content(download.asset) : content));
+    SANQUAN_TRY(open_file({download.asset}, 0,
+                          content.empty() ? offers_.offered_content(download.asset) : content));
     return {};
 }
 
-Result<OfferedFile> DeliveryService::open_file(const client::Download& download,
+Result<OfferedFile> DeliveryService::open_file(const OfferName& name, std::uint32_t edition,
                                                const std::string& fingerprint) {
-    auto file = shelf_.open(download.asset, fingerprint);
+    auto file = stock_.open(name, fingerprint);
     if (file) {
         return file;
     }
-    offers_.doubt(download.asset);
-    if (download.edition != 0 && info(file.error().code).group != CodeGroup::kOperating) {
-        return fail(Code::kEditionNotServed, fmt::format("edition {}", download.edition));
+    offers_.doubt(name);
+    if (edition != 0 && info(file.error().code).group != CodeGroup::kOperating) {
+        return fail(Code::kEditionNotServed, fmt::format("edition {}", edition));
     }
     return file;
 }
@@ -174,73 +177,38 @@ Result<ServerResponse> DeliveryService::show_routes(const ServerRequest& request
     return answer_routes(request, settings_.folder, settings_.ledger.chain, ledger_);
 }
 
-Result<Bytes> DeliveryService::permitted_sample(const LoggedRequest& asked) {
-    SANQUAN_TRY(limits_.take_request(asked.peer, nullptr, asked.received));
-    if (!is_plain_code(asked.download.asset)) {
-        return fail(Code::kBadRequest, "write /v1/samples/ASSET");
-    }
-    SANQUAN_TRY_ASSIGN(const auto access,
-                       ledger_.ask({asked.download, std::nullopt, /*is_sample=*/true}));
-    // SECURITY: a visitor is not told why, because the reason may be a freeze or a review.
-    if (access.code != Code::kOk) {
-        return fail(Code::kSampleNotAllowed);
-    }
-    return load_sample(settings_.folder, settings_.ledger.chain.content_hash(),
-                       asked.download.asset, access.fingerprint);
-}
-
-ServerResponse DeliveryService::answer_sample(const ServerRequest& request,
-                                              const std::string& asset) {
-    LoggedRequest logged{std::chrono::steady_clock::now(), request.peer};
-    logged.download.asset = asset;
-    const auto sample = permitted_sample(logged);
-    ServerResponse response =
-        sample ? ServerResponse{200, {{"Content-Type", "application/octet-stream"}}, *sample}
-               : delivery_problem(request, sample.error());
-    logged.status = response.status;
-    logged.outcome = sample ? Error{Code::kOk, "sample"} : sample.error();
-    logged.bytes = sample ? sample->size() : 0;
-    log_.record(logged);
-    return response;
-}
-
-Status DeliveryService::identify(Attempt& attempt) {
-    const ServerRequest& request = attempt.request;
-    const client::DownloadText text{settings_.ledger.seller, request.target,
-                                    request.header("Range")};
-    const auto signer =
-        client::verify_download(settings_.ledger.chain.id, text, request.header("Authorization"));
-    SANQUAN_TRY(limits_.take_request(request.peer, signer ? &signer->key : nullptr,
-                                     attempt.parts.logged.received));
-    SANQUAN_TRY_ASSIGN(const auto download, client::parse_download(text));
-    attempt.parts.logged.download = download;
-    SANQUAN_TRY(check_download_names(download));
-    attempt.parts.question.download = download;
-    if (request.header("Authorization").empty()) {
-        const bool is_open = download.order.empty() && download.grant.empty();
-        return is_open ? Status() : fail(Code::kAuthenticationRequired, "sign the request");
-    }
-    SANQUAN_TRY(signer);
-    attempt.parts.question.key = signer->key;
-    const TimeMs now = client::now_ms();
-    Status admitted = replays_.admit(*signer, now);
-    if (!admitted && admitted.error().code == Code::kRequestStale) {
-        attempt.problem_members["time_ms"] = std::to_string(now.value);
-    }
-    return admitted;
+// A reviewing office signs its request, and so gets the sample before the public does.
+Result<ServerResponse> DeliveryService::answer_sample(Attempt& attempt) {
+    LoggedRequest& logged = attempt.parts.logged;
+    AccessQuestion& question = attempt.parts.question;
+    logged.download.asset = attempt.request.path().substr(kSamplesPath.size());
+    question.is_sample = true;
+    SANQUAN_TRY(identify(attempt, is_plain_code(logged.download.asset)
+                                      ? Result<client::Download>(logged.download)
+                                      : fail(Code::kBadRequest, "write /v1/samples/ASSET")));
+    SANQUAN_TRY_ASSIGN(const auto access, ask_about(attempt));
+    const auto folder = host_ ? host_->files().folder_of(question.hosted_for) : settings_.folder;
+    SANQUAN_TRY_ASSIGN(auto sample, load_sample(folder, settings_.ledger.chain.content_hash(),
+                                                question.download.asset, access.fingerprint));
+    logged.outcome.context = "sample";
+    logged.bytes = sample.size();
+    return ServerResponse{200, {{"Content-Type", "application/octet-stream"}}, std::move(sample)};
 }
 
 Result<ServerResponse> DeliveryService::answer_download(Attempt& attempt) {
-    SANQUAN_TRY(identify(attempt));
+    const ServerRequest& request = attempt.request;
+    const auto download =
+        client::parse_download({ledger_.seller(), request.target, request.header("Range")});
+    SANQUAN_TRY(identify(attempt, download));
+    if (host_ && !(download->sealed.empty() && download->calls.empty())) {
+        return fail(Code::kBadRequest, "a host delivers neither sealed copies nor calls");
+    }
+    SANQUAN_TRY_ASSIGN(auto access, ask_about(attempt));
+    return send_permitted(attempt, std::move(access));
+}
+
+Result<ServerResponse> DeliveryService::send_permitted(Attempt& attempt, AccessAnswer access) {
     FileBodyParts& parts = attempt.parts;
-    SANQUAN_TRY_ASSIGN(auto access, ledger_.ask(parts.question));
-    parts.logged.buyer = access.signer;
-    if (parts.question.key && !access.signer.empty()) {
-        limits_.recognise(*parts.question.key, access.signer);
-    }
-    if (access.code != Code::kOk) {
-        return fail(access.code);
-    }
     SANQUAN_TRY_ASSIGN(
         parts.place,
         limits_.take_download(access.signer.empty() ? attempt.request.peer : access.signer));
@@ -270,7 +238,8 @@ Result<ServerResponse> DeliveryService::prepare_api(const client::Download& down
 
 Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const AccessAnswer& access) {
     const client::Download& download = attempt.parts.question.download;
-    SANQUAN_TRY_ASSIGN(auto file, open_file(download, access.fingerprint));
+    const OfferName name{download.asset, attempt.parts.question.hosted_for};
+    SANQUAN_TRY_ASSIGN(auto file, open_file(name, download.edition, access.fingerprint));
     if (settings_.keeps_copies && !(download.order.empty() && download.grant.empty())) {
         keeper_.keep(download.asset, access.fingerprint, file);
     }

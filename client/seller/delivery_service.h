@@ -10,6 +10,7 @@
 #include "client/seller/edition_keeper.h"
 #include "client/seller/file_body.h"
 #include "client/seller/file_shelf.h"
+#include "client/seller/host/host.h"
 #include "client/seller/offer_watch.h"
 #include "client/seller/replay_guard.h"
 #include "client/seller/sealed/sealed_service.h"
@@ -25,6 +26,7 @@ struct DeliverySettings {
     bool keeps_copies = true;
     std::string copy_name = {};
     ServicePlaces places = {};
+    std::optional<HostSettings> host = {};
 };
 
 class DeliveryService {
@@ -52,14 +54,22 @@ class DeliveryService {
     Status check_offered(std::string_view query);
 
     Result<ServerResponse> show_routes(const ServerRequest& request);
-    ServerResponse answer_sample(const ServerRequest& request, const std::string& asset);
-    Result<Bytes> permitted_sample(const LoggedRequest& asked);
 
+    // These five are in delivery_callers.cc.
+    static Status check_names(const client::Download& download);
+    Result<client::DownloadSigner> verify_for(const std::vector<std::string>& sellers,
+                                              Attempt& attempt) const;
+    Status identify(Attempt& attempt, const Result<client::Download>& download);
+    Result<AccessAnswer> ask_about(Attempt& attempt);
+    Result<ServerResponse> answer_seller(Attempt& attempt);
+
+    Result<ServerResponse> answer_sample(Attempt& attempt);
     Result<ServerResponse> answer_download(Attempt& attempt);
-    Status identify(Attempt& attempt);
+    Result<ServerResponse> send_permitted(Attempt& attempt, AccessAnswer access);
     Result<ServerResponse> prepare_api(const client::Download& download,
                                        const AccessAnswer& access);
-    Result<OfferedFile> open_file(const client::Download& download, const std::string& fingerprint);
+    Result<OfferedFile> open_file(const OfferName& name, std::uint32_t edition,
+                                  const std::string& fingerprint);
     Result<ServerResponse> prepare_file(Attempt& attempt, const AccessAnswer& access);
 
     DeliverySettings settings_;
@@ -68,9 +78,11 @@ class DeliveryService {
     ReplayGuard replays_;
     BuyerLimits limits_;
     FileShelf shelf_;
+    std::unique_ptr<Host> host_;  // null in a seller's own service
+    OfferStock stock_{shelf_, host_ ? &host_->files() : nullptr};
     SealedService sealed_{settings_.folder, ledger_, shelf_, log_};
     EditionKeeper keeper_{settings_.folder, settings_.ledger.chain.content_hash(), shelf_, log_};
-    OfferWatch offers_{ledger_, shelf_, settings_.keeps_copies ? &keeper_ : nullptr, log_};
+    OfferWatch offers_{ledger_, stock_, settings_.keeps_copies ? &keeper_ : nullptr, log_};
     DepositCollector deposits_{ledger_, log_};
     std::mutex ready_mutex_;
     SteadyTime ready_checked_;

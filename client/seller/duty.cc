@@ -87,9 +87,10 @@ bool Duty::watch(const std::string& own, const std::function<void()>& on_blind) 
         next = std::min(next * 3 / 2, kDutyPauseMax);
         const Sighting seen = look_(kCopyTimeout);
         if (!seen) {
-            if (looks_until_blind > 0 && --looks_until_blind == 0) {
+            if (looks_until_blind == 1) {
                 on_blind();
             }
+            looks_until_blind = std::max(looks_until_blind - 1, 0);
             continue;
         }
         looks_until_blind = 0;

@@ -41,14 +41,18 @@ class FileShelf {
 
     // An empty `fingerprint` matches any listed file. kFileNotServed, kFileChanged, kFileNotReady, kStoreUnavailable.
     Result<OfferedFile> open(const std::string& asset, const std::string& fingerprint);
+    // The same for a file that the caller has found.
+    Result<OfferedFile> open_unlisted(const ServedFile& file, const std::string& fingerprint) {
+        return open_file(*current_list(), file, fingerprint, /*is_listed=*/false);
+    }
 
+    std::shared_ptr<const ServedFiles> current_list();
     ListedPlaces places_of(const std::string& asset);
     std::size_t size() { return current_list()->files.size(); }
 
   private:
     using Content = std::pair<std::string, std::string>;  // asset and fingerprint
 
-    std::shared_ptr<const ServedFiles> current_list();
     void take_list(ServedFiles list);
     Result<std::unique_ptr<Source>> open_and_report(const ServedFiles& list,
                                                     const ServedFile& file);

@@ -21,6 +21,8 @@ std::filesystem::path fingerprint_note(const std::filesystem::path& folder, Hash
     return folder / "fingerprints" / hash(algorithm, {to_hex(salt), "\n", facts.location}).hex();
 }
 
+}  // namespace
+
 Result<std::string> hash_source(HashAlgorithm algorithm, Source& source, ByteView salt,
                                 const std::function<bool(std::uint64_t)>& go_on) {
     RunningDigest hasher(algorithm, salt);
@@ -37,8 +39,6 @@ Result<std::string> hash_source(HashAlgorithm algorithm, Source& source, ByteVie
     }
     return hasher.digest().hex();
 }
-
-}  // namespace
 
 Result<std::unique_ptr<Source>> open_source(const ServedFiles& list, const ServedFile& file) {
     const auto store = list.stores.find(file.store);
@@ -66,6 +66,12 @@ void remember_fingerprint(const std::filesystem::path& folder, HashAlgorithm alg
     if (make_private_folder(folder) && make_private_folder(note.parent_path())) {
         std::ofstream(note) << facts.version + '\n' + fingerprint + '\n';
     }
+}
+
+void forget_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                        const SourceFacts& facts, ByteView salt) {
+    std::error_code ignored;
+    std::filesystem::remove(fingerprint_note(folder, algorithm, facts, salt), ignored);
 }
 
 Result<std::string> load_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,

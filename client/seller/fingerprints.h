@@ -24,6 +24,12 @@ std::optional<std::string> load_known_fingerprint(const std::filesystem::path& f
 // For a version that the caller has hashed itself.
 void remember_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
                           const SourceFacts& facts, ByteView salt, const std::string& fingerprint);
+void forget_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                        const SourceFacts& facts, ByteView salt);
+
+// Reads all of the source, and remembers nothing.
+Result<std::string> hash_source(HashAlgorithm algorithm, Source& source, ByteView salt,
+                                const std::function<bool(std::uint64_t)>& go_on);
 
 // The known fingerprint, or a new one that is then remembered. `go_on` hears the bytes read so far, and may stop the work.
 Result<std::string> load_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,

@@ -34,11 +34,6 @@ constexpr std::uint64_t kSpareDiskBytes = 64U << 20U;
 constexpr std::chrono::minutes kAbandonedAfter{10};
 constexpr std::size_t kSaltFileBytesMax = 128;
 
-bool names_a_copy(const std::string& asset, const std::string& fingerprint) {
-    return is_plain_code(asset) && fingerprint.size() == 2 * kDigestBytes &&
-           from_hex(fingerprint).has_value();
-}
-
 fs::path salt_file_of(const fs::path& copy) { return copy.string() + ".salt"; }
 
 void remove_abandoned_copies(const fs::path& unfinished) {
@@ -52,17 +47,6 @@ void remove_abandoned_copies(const fs::path& unfinished) {
             fs::remove(entry->path(), ignored);
         }
     }
-}
-
-std::vector<std::string> sorted_names_in(const fs::path& place) {
-    std::vector<std::string> names;
-    std::error_code error;
-    for (fs::directory_iterator entry(place, error), end; !error && entry != end;
-         entry.increment(error)) {
-        names.push_back(entry->path().filename().string());
-    }
-    std::ranges::sort(names);
-    return names;
 }
 
 std::optional<KeptCopy> find_good_copy(const fs::path& folder, HashAlgorithm algorithm,
@@ -83,18 +67,6 @@ std::optional<KeptCopy> find_good_copy(const fs::path& folder, HashAlgorithm alg
 bool share_blocks(const fs::path& file, const OpenFile& copy) {
     const auto original = OpenFile::open(file, O_RDONLY | O_NONBLOCK);
     return original && ::ioctl(copy.descriptor(), FICLONE, original->descriptor()) == 0;
-}
-
-Status check_room(const fs::path& place, std::uint64_t size) {
-    std::error_code error;
-    const std::uint64_t available = fs::space(place, error).available;
-    if (error || available >= size + std::min(size, kSpareDiskBytes)) {
-        return {};
-    }
-    return fail(Code::kIo,
-                fmt::format("the disk of the service's folder has {} bytes free, too few "
-                            "for a copy of {} bytes",
-                            available, size));
 }
 
 // Hashes the source, and writes it to `copy` unless that is null.
@@ -139,18 +111,8 @@ Result<std::string> write_copy(HashAlgorithm algorithm, const FileToKeep& wanted
 
 Result<KeptCopy> put_in_place(const fs::path& folder, HashAlgorithm algorithm,
                               const FileToKeep& wanted, const fs::path& unfinished) {
-    const fs::path copy = folder / kEditionsFolder / wanted.asset / wanted.fingerprint;
-    SANQUAN_TRY(make_private_folder(copy.parent_path()));
-    if (!wanted.salt.empty()) {
-        SANQUAN_TRY(replace_file(salt_file_of(copy), to_hex(wanted.salt) + '\n'));
-    }
-    std::error_code error;
-    fs::rename(unfinished, copy, error);
-    if (error) {
-        return fail(Code::kIo, "cannot name the copy: " + error.message());
-    }
-    sync_folder_of(copy);
-    sync_folder_of(copy.parent_path());
+    const FileToKeep whole{wanted.asset, unfinished, wanted.salt, wanted.fingerprint};
+    SANQUAN_TRY_ASSIGN(const auto copy, move_into_editions(folder, whole));
     // The service then sends even a large copy at once.
     SANQUAN_TRY_ASSIGN(const auto source, open_local_source(copy));
     remember_fingerprint(folder, algorithm, source->facts(), wanted.salt, wanted.fingerprint);
@@ -168,6 +130,50 @@ Result<KeptCopy> make_copy(const fs::path& folder, HashAlgorithm algorithm, File
 }
 
 }  // namespace
+
+bool names_a_copy(const std::string& asset, const std::string& fingerprint) {
+    return is_plain_code(asset) && fingerprint.size() == 2 * kDigestBytes &&
+           from_hex(fingerprint).has_value();
+}
+
+std::vector<std::string> sorted_names_in(const fs::path& place) {
+    std::vector<std::string> names;
+    std::error_code error;
+    for (fs::directory_iterator entry(place, error), end; !error && entry != end;
+         entry.increment(error)) {
+        names.push_back(entry->path().filename().string());
+    }
+    std::ranges::sort(names);
+    return names;
+}
+
+Status check_room(const fs::path& place, std::uint64_t size) {
+    std::error_code error;
+    const std::uint64_t available = fs::space(place, error).available;
+    if (error || available >= size + std::min(size, kSpareDiskBytes)) {
+        return {};
+    }
+    return fail(Code::kIo,
+                fmt::format("the disk of the service's folder has {} bytes free, too few "
+                            "for a copy of {} bytes",
+                            available, size));
+}
+
+Result<fs::path> move_into_editions(const fs::path& folder, const FileToKeep& wanted) {
+    fs::path copy = folder / kEditionsFolder / wanted.asset / wanted.fingerprint;
+    SANQUAN_TRY(make_private_folder(copy.parent_path()));
+    if (!wanted.salt.empty()) {
+        SANQUAN_TRY(replace_file(salt_file_of(copy), to_hex(wanted.salt) + '\n'));
+    }
+    std::error_code error;
+    fs::rename(wanted.file, copy, error);
+    if (error) {
+        return fail(Code::kIo, "cannot name the copy: " + error.message());
+    }
+    sync_folder_of(copy);
+    sync_folder_of(copy.parent_path());
+    return copy;
+}
 
 Result<KeptCopy> keep_edition(const fs::path& folder, HashAlgorithm algorithm,
                               const FileToKeep& wanted, const GoOn& go_on) {

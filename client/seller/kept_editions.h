@@ -49,6 +49,17 @@ Result<KeptCopy> keep_edition(const std::filesystem::path& folder, HashAlgorithm
 Result<KeptCopy> keep_edition(const Session& session, const std::filesystem::path& folder,
                               const FileToKeep& wanted);
 
+// Renames a file that is synced and has this fingerprint, and returns its new path. kIo.
+Result<std::filesystem::path> move_into_editions(const std::filesystem::path& folder,
+                                                 const FileToKeep& wanted);
+
+// Whether both are well-formed, and so are safe in a path.
+bool names_a_copy(const std::string& asset, const std::string& fingerprint);
+// kIo unless the disk of `place` has room for `size` more bytes, and some to spare.
+Status check_room(const std::filesystem::path& place, std::uint64_t size);
+// Empty if `place` is no folder.
+std::vector<std::string> sorted_names_in(const std::filesystem::path& place);
+
 // The copy with its salt, if there is one. Its bytes are not checked.
 std::optional<ServedFile> find_kept_edition(const std::filesystem::path& folder,
                                             const std::string& asset,

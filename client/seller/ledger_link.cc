@@ -28,6 +28,7 @@ std::string access_target(const AccessQuestion& question) {
                                       {"use", download.use},
                                       {"sealed", download.sealed},
                                       {"calls", download.calls},
+                                      {"hosted_for", question.hosted_for},
                                       {"sample", question.is_sample ? "true" : ""},
                                       {"key", question.key ? question.key->hex() : ""}}) {
         if (!value.empty()) {
@@ -37,6 +38,35 @@ std::string access_target(const AccessQuestion& question) {
     return download.edition == 0 ? target : fmt::format("{}&edition={}", target, download.edition);
 }
 
+Code verdict_of(const boost::json::object& body) {
+    if (member_is_true(body, "allowed")) {
+        return Code::kOk;
+    }
+    const auto code = code_from_number(static_cast<std::uint32_t>(member_number(body, "number")));
+    return code && *code != Code::kOk ? *code : Code::kRefusedByLedger;
+}
+
+std::string uploader_target(const AccessQuestion& question, const std::string& host) {
+    const std::string target =
+        fmt::format("/v1/hosts/{}/uploader?key={}", host, question.key->hex());
+    return question.upload->empty() ? target
+                                    : fmt::format("{}&asset={}&content={}", target,
+                                                  question.download.asset, *question.upload);
+}
+
+// A seller that has left may still see, fetch and delete its files.
+Code uploader_code(const boost::json::object& body, const AccessQuestion& question) {
+    if (member_text(body, "signer.organisation") != question.hosted_for ||
+        !(member_is_true(body, "may_sell") || member_is_true(body, "may_publish"))) {
+        return Code::kForbidden;
+    }
+    if (question.upload->empty()) {
+        return Code::kOk;
+    }
+    const Code code = verdict_of(body);
+    return code == Code::kOk && !member_is_true(body, "hosted") ? Code::kNotHosted : code;
+}
+
 // SECURITY: whoever is not the holder learns nothing about the order, not even that this seller has it.
 Code access_code(const boost::json::object& body, const AccessQuestion& question,
                  const std::string& seller) {
@@ -44,7 +74,7 @@ Code access_code(const boost::json::object& body, const AccessQuestion& question
         return Code::kMeterUnknown;
     }
     if (!question.download.order.empty() || !question.download.grant.empty() ||
-        member_text(body, "basis") == "OWNER") {
+        member_text(body, "basis") == "OWNER" || member_text(body, "basis") == "REVIEW") {
         const std::string signer = member_text(body, "signer.organisation");
         if (signer.empty()) {
             return Code::kAuthenticationFailed;
@@ -53,11 +83,7 @@ Code access_code(const boost::json::object& body, const AccessQuestion& question
             return Code::kAccessUnknown;
         }
     }
-    if (member_is_true(body, "allowed")) {
-        return Code::kOk;
-    }
-    const auto code = code_from_number(static_cast<std::uint32_t>(member_number(body, "number")));
-    return code && *code != Code::kOk ? *code : Code::kRefusedByLedger;
+    return verdict_of(body);
 }
 
 // SECURITY: buyers read this, so it leaves out the node's own words, which name its address.
@@ -140,14 +166,18 @@ Result<boost::json::object> LedgerLink::get_current(const std::string& target) {
 Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
     const auto asked = std::chrono::steady_clock::now();
     const std::uint64_t asked_ms = client::now_ms().value;
-    SANQUAN_TRY_ASSIGN(const auto body, get_current(access_target(question)));
-    AccessAnswer answer{access_code(body, question, settings_.seller),
-                        member_text(body, "signer.organisation"),
-                        member_text(body, "grant"),
-                        member_text(body, "fingerprint"),
-                        member_is_true(body, "deliver"),
-                        member_is_true(body, "metered"),
-                        asked + kAnswerLifetime};
+    SANQUAN_TRY_ASSIGN(const auto body,
+                       get_current(question.upload ? uploader_target(question, seller())
+                                                   : access_target(question)));
+    const std::string& selling = question.hosted_for.empty() ? seller() : question.hosted_for;
+    AccessAnswer answer{
+        question.upload ? uploader_code(body, question) : access_code(body, question, selling),
+        member_text(body, "signer.organisation"),
+        member_text(body, "grant"),
+        member_text(body, "fingerprint"),
+        member_is_true(body, "deliver"),
+        member_is_true(body, "metered"),
+        asked + kAnswerLifetime};
     if (answer.code != Code::kMeterUnknown) {
         answer.meter = member_object(body, "meter");
     }
@@ -159,10 +189,26 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
             answer.code = Code::kAccessEnded;
         }
     }
-    if (answer.code == Code::kOk && answer.fingerprint.empty()) {
+    if (answer.code == Code::kOk && answer.fingerprint.empty() && !question.upload) {
         answer.code = Code::kAccessNoContent;
     }
     return answer;
+}
+
+Result<std::uint64_t> LedgerLink::read_assets(
+    const std::string& asset, const std::function<void(const boost::json::object&)>& visit) {
+    const std::string target =
+        fmt::format("/v1/{}/{}/assets?limit=100{}{}", settings_.is_host ? "hosts" : "services",
+                    seller(), asset.empty() ? "" : "&asset=", asset);
+    for (std::string cursor;;) {
+        SANQUAN_TRY_ASSIGN(const auto page, get_current(target + cursor));
+        std::ranges::for_each(member_objects(page, "assets"), visit);
+        const std::string next = member_text(page, "next_cursor");
+        if (next.empty()) {
+            return member_number(page, "rules");
+        }
+        cursor = "&cursor=" + client::encode_segment(next);
+    }
 }
 
 Status LedgerLink::check_ready() {

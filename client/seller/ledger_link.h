@@ -24,7 +24,10 @@ struct AccessQuestion {
     client::Download download;
     std::optional<KeyId> key;  // that signed the request
     bool is_sample = false;
-    std::string meter = {};  // instead of a download
+    std::string meter = {};       // instead of a download
+    std::string hosted_for = {};  // the seller, if this service is its host
+    // Set if that seller itself asks: the fingerprint of what it uploads, or empty if it adds nothing.
+    std::optional<std::string> upload = {};
 };
 
 // The answer of /v1/access.
@@ -42,8 +45,9 @@ struct AccessAnswer {
 struct LedgerLinkSettings {
     Chain chain;
     std::vector<client::NodeAddress> nodes;
-    std::string seller;
+    std::string seller;  // or the host
     std::chrono::milliseconds heartbeat{};
+    bool is_host = false;
 };
 
 class LedgerLink {
@@ -52,6 +56,7 @@ class LedgerLink {
         : settings_(std::move(settings)), key_(delivery_key) {}
 
     [[nodiscard]] const std::string& seller() const { return settings_.seller; }
+    [[nodiscard]] const Chain& chain() const { return settings_.chain; }
 
     // A refusal is an answer too. kLedgerUnavailable.
     Result<AccessAnswer> ask(const AccessQuestion& question);
@@ -65,6 +70,10 @@ class LedgerLink {
 
     // What a current node answers. kLedgerUnavailable, kBadRequest.
     Result<boost::json::object> get_current(const std::string& target);
+
+    // Visits the rows of what the service has to deliver, of one asset or of all. It returns the rules version.
+    Result<std::uint64_t> read_assets(const std::string& asset,
+                                      const std::function<void(const boost::json::object&)>& visit);
 
     // A transaction of the delivery key. Its operations take effect together.
     Result<client::SignedTransaction> sign_all(std::vector<wire::Operation> operations,

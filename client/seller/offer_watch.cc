@@ -31,25 +31,29 @@ WatchClock::duration pause_after(SteadyTime began, WatchClock::duration least) {
                                             kRemoteLookPause);
 }
 
+OfferName reported_offer(const wire::Operation& operation) {
+    return {operation.report_delivery().asset(), operation.report_delivery().seller()};
+}
+
 }  // namespace
 
-OfferWatch::OfferWatch(LedgerLink& ledger, FileShelf& shelf, EditionKeeper* keeper, ServiceLog& log)
+OfferWatch::OfferWatch(LedgerLink& ledger, OfferStock stock, EditionKeeper* keeper, ServiceLog& log)
     : ledger_(ledger),
-      shelf_(shelf),
+      stock_(stock),
       keeper_(keeper),
       log_(log),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
 
 std::string OfferWatch::offered_content(const std::string& asset) {
     const std::scoped_lock lock(mutex_);
-    const auto offer = offers_.find(asset);
+    const auto offer = offers_.find({asset});
     return offer == offers_.end() ? std::string() : offer->second.content;
 }
 
-void OfferWatch::doubt(const std::string& asset) {
+void OfferWatch::doubt(const OfferName& name) {
     const std::scoped_lock lock(mutex_);
-    if (offers_.contains(asset)) {
-        doubted_.insert(asset);
+    if (offers_.contains(name)) {
+        doubted_.insert(name);
     }
 }
 
@@ -69,11 +73,11 @@ void OfferWatch::run(const std::stop_token& stop) {
         }
         const SteadyTime began = WatchClock::now();
         std::size_t count = 0;
-        for (const auto& [asset, offer] : offers_) {
+        for (const auto& [name, offer] : offers_) {
             if (!stop.stop_requested()) {
-                look_at(asset, offer);
+                look_at(name, offer);
             }
-            count += offer.is_listed && findings_[asset].health.is_failing() == true ? 1U : 0U;
+            count += offer.is_listed && findings_[name].health.is_failing() == true ? 1U : 0U;
         }
         {
             const std::scoped_lock lock(mutex_);
@@ -86,57 +90,50 @@ void OfferWatch::run(const std::stop_token& stop) {
 }
 
 Status OfferWatch::load_offers() {
-    const std::string target = "/v1/services/" + ledger_.seller() + "/assets";
-    std::map<std::string, Offer> offers;
-    std::string cursor;
-    do {
-        SANQUAN_TRY_ASSIGN(
-            const auto page,
-            ledger_.get_current(
-                target + (cursor.empty() ? "" : "?cursor=" + client::encode_segment(cursor))));
-        may_report_ = member_number(page, "rules") >= kFirstRulesWithReports;
-        for (const auto& row : member_objects(page, "assets")) {
-            Offer& offer = offers[member_text(row, "asset")];
-            if (const std::string content = member_text(row, "content"); !content.empty()) {
-                offer.content = content;
-                offer.edition = static_cast<std::uint32_t>(member_number(row, "edition"));
-            }
-            offer.is_listed = offer.is_listed || member_is_true(row, "listed");
-            offer.is_sold = offer.is_sold || member_is_true(row, "sold");
-            if (row.contains("undeliverable")) {
-                offer.marked =
-                    static_cast<std::uint32_t>(member_number(row, "undeliverable.edition"));
-            }
+    std::map<OfferName, Offer> offers;
+    const auto take_row = [&](const boost::json::object& row) {
+        Offer& offer = offers[{member_text(row, "asset"),
+                               stock_.hosted != nullptr ? member_text(row, "seller") : ""}];
+        if (const std::string content = member_text(row, "content"); !content.empty()) {
+            offer.content = content;
+            offer.edition = static_cast<std::uint32_t>(member_number(row, "edition"));
         }
-        cursor = member_text(page, "next_cursor");
-    } while (!cursor.empty());
+        offer.is_listed = offer.is_listed || member_is_true(row, "listed");
+        offer.is_sold = offer.is_sold || member_is_true(row, "sold");
+        if (row.contains("undeliverable")) {
+            offer.marked = static_cast<std::uint32_t>(member_number(row, "undeliverable.edition"));
+        }
+    };
+    SANQUAN_TRY_ASSIGN(const std::uint64_t rules, ledger_.read_assets("", take_row));
+    may_report_ = rules >= kFirstRulesWithReports;
     std::erase_if(offers, [](const auto& entry) { return entry.second.content.empty(); });
     std::erase_if(findings_, [&](const auto& entry) { return !offers.contains(entry.first); });
     const std::scoped_lock lock(mutex_);
-    for (const auto& [asset, offer] : offers) {
-        if (const auto old = offers_.find(asset);
+    for (const auto& [name, offer] : offers) {
+        if (const auto old = offers_.find(name);
             old != offers_.end() && old->second.content != offer.content) {
-            doubted_.insert(asset);
+            doubted_.insert(name);
         }
     }
     offers_ = std::move(offers);
     return {};
 }
 
-void OfferWatch::look_at(const std::string& asset, const Offer& offer) {
-    Findings& findings = findings_[asset];
-    const ListedPlaces places = shelf_.places_of(asset);
+void OfferWatch::look_at(const OfferName& name, const Offer& offer) {
+    const std::string& asset = name.asset;
+    Findings& findings = findings_[name];
+    const ListedPlaces places = stock_.shelf.places_of(asset);
     if (keeper_ != nullptr && offer.is_sold && places.is_local && !places.is_being_hashed) {
         std::ignore = keep_editions(asset, offer, findings);
     }
     const SteadyTime now = WatchClock::now();
     std::unique_lock lock(mutex_);
-    const bool is_doubted = doubted_.erase(asset) > 0;
+    const bool is_doubted = doubted_.erase(name) > 0;
     lock.unlock();
     if ((!offer.is_listed && !offer.marked) || (now < findings.next_look && !is_doubted)) {
         return;
     }
-    const auto file = shelf_.open(asset, offer.content);
+    const auto file = stock_.open(name, offer.content);
     const Code found = file ? Code::kOk : file.error().code;
     if (file && keeper_ != nullptr && offer.is_listed && offer.is_sold && !file->original.empty()) {
         keeper_->keep_later(asset, offer.content);
@@ -148,7 +145,9 @@ void OfferWatch::look_at(const std::string& asset, const Offer& offer) {
     // A store that is away is given minutes anyway.
     const bool may_turn = findings.health.is_in_doubt() && found != Code::kStoreUnavailable;
     const auto pause = file ? kRemoteLookPause : std::chrono::minutes(1);
-    findings.next_look = places.is_remote && !may_turn ? now + pause : now;
+    // Only uploads change a host's files, and each of those raises a doubt.
+    const bool is_steady = places.is_remote || stock_.hosted != nullptr;
+    findings.next_look = is_steady && !may_turn ? now + pause : now;
 }
 
 // A subscriber has paid for editions that it has not downloaded yet. Each is looked at once while the service runs.
@@ -174,8 +173,8 @@ Status OfferWatch::keep_editions(const std::string& asset, const Offer& offer, F
 
 std::vector<wire::Operation> OfferWatch::due_reports() {
     std::vector<wire::Operation> reports;
-    for (const auto& [asset, offer] : offers_) {
-        const Findings& findings = findings_[asset];
+    for (const auto& [name, offer] : offers_) {
+        const Findings& findings = findings_[name];
         const std::optional<bool> is_failing = findings.health.is_failing();
         const bool must_mark =
             is_failing == true && offer.is_listed && offer.marked != offer.edition;
@@ -183,7 +182,8 @@ std::vector<wire::Operation> OfferWatch::due_reports() {
         if ((must_mark || must_clear) && !findings.health.is_in_doubt() &&
             WatchClock::now() >= findings.next_report && reports.size() < kReportsAtOnce) {
             wire::ReportDelivery& report = *reports.emplace_back().mutable_report_delivery();
-            report.set_asset(asset);
+            report.set_asset(name.asset);
+            report.set_seller(name.seller);
             report.set_failing(must_mark);
             report.set_edition(must_mark ? offer.edition : 0);
         }
@@ -198,8 +198,8 @@ Status OfferWatch::report() {
     // The seller may just have corrected the file, and an earlier report whose answer was lost may have arrived.
     SANQUAN_TRY(load_offers());
     for (const wire::Operation& operation : due_reports()) {
-        const std::string& asset = operation.report_delivery().asset();
-        look_at(asset, offers_.at(asset));
+        const OfferName name = reported_offer(operation);
+        look_at(name, offers_.at(name));
     }
     const auto reports = due_reports();
     if (reports.empty()) {
@@ -209,10 +209,10 @@ Status OfferWatch::report() {
     SANQUAN_TRY_ASSIGN(const auto answer, ledger_.submit(transaction));
     const auto results = member_objects(answer.body, "receipt.results");
     for (std::size_t i = 0; i < reports.size(); ++i) {
-        const std::string& asset = reports[i].report_delivery().asset();
+        const OfferName name = reported_offer(reports[i]);
         if (i >= results.size() || member_text(results[i], "code") != "OK") {
-            findings_[asset].next_report = WatchClock::now() + kRefusedReportPause;
-            log_.warn(asset,
+            findings_[name].next_report = WatchClock::now() + kRefusedReportPause;
+            log_.warn(name.asset,
                       {Code::kRefusedByLedger,
                        "cannot mark the offer; see `sanquan explain " + answer.id.hex() + "`"});
         }

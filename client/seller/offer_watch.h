@@ -16,23 +16,43 @@
 
 #include "client/seller/edition_keeper.h"
 #include "client/seller/file_shelf.h"
+#include "client/seller/host/hosted_files.h"
 #include "client/seller/ledger_link.h"
 #include "client/seller/offer_health.h"
 #include "client/seller/service_log.h"
 
 namespace sanquan::seller {
 
+struct OfferName {
+    std::string asset;
+    std::string seller = {};  // empty unless the service is its host
+
+    auto operator<=>(const OfferName&) const = default;
+};
+
+// Where the offered files are: on the shelf, or with `hosted` if the service is a host.
+struct OfferStock {
+    FileShelf& shelf;
+    HostedFiles* hosted = nullptr;
+
+    [[nodiscard]] Result<OfferedFile> open(const OfferName& name,
+                                           const std::string& fingerprint) const {
+        return hosted != nullptr ? hosted->open(name.seller, name.asset, fingerprint)
+                                 : shelf.open(name.asset, fingerprint);
+    }
+};
+
 class OfferWatch {
   public:
     // All of them must outlive it. Without a `keeper`, no file is copied.
-    OfferWatch(LedgerLink& ledger, FileShelf& shelf, EditionKeeper* keeper, ServiceLog& log);
+    OfferWatch(LedgerLink& ledger, OfferStock stock, EditionKeeper* keeper, ServiceLog& log);
 
     // These three may be called on any thread.
 
     // The fingerprint that a new order would get, as of a few seconds ago; empty if that is not known.
     std::string offered_content(const std::string& asset);
     // A request has failed, so the next round looks at the asset even if it is in a remote store.
-    void doubt(const std::string& asset);
+    void doubt(const OfferName& name);
     // How many offers cannot be delivered.
     std::size_t failing();
 
@@ -55,20 +75,20 @@ class OfferWatch {
 
     void run(const std::stop_token& stop);
     Status load_offers();
-    void look_at(const std::string& asset, const Offer& offer);
+    void look_at(const OfferName& name, const Offer& offer);
     Status keep_editions(const std::string& asset, const Offer& offer, Findings& findings);
     std::vector<wire::Operation> due_reports();
     Status report();
 
     LedgerLink& ledger_;
-    FileShelf& shelf_;
+    OfferStock stock_;
     EditionKeeper* keeper_;
     ServiceLog& log_;
     bool may_report_ = false;
-    std::map<std::string, Findings> findings_;
+    std::map<OfferName, Findings> findings_;
     std::mutex mutex_;  // for the next three; only the watch's thread changes the offers
-    std::map<std::string, Offer> offers_;  // by asset
-    std::set<std::string> doubted_;
+    std::map<OfferName, Offer> offers_;
+    std::set<OfferName> doubted_;
     std::size_t failing_ = 0;
     std::jthread thread_;
 };

@@ -6,68 +6,19 @@
 
 #include <algorithm>
 #include <chrono>
-#include <thread>
 #include <utility>
 #include <vector>
 
-#include "client/lib/ledger_client.h"
-#include "client/lib/route_path.h"
-#include "client/seller/s3_credentials.h"
-#include "client/seller/s3_faults.h"
+#include "client/seller/s3_request.h"
 #include "client/seller/source.h"
-#include "client/support/http/curl.h"
 #include "ledger/base/number.h"
-#include "ledger/crypto/digest.h"
-#include "ledger/crypto/random.h"
 
 namespace sanquan::seller {
 namespace {
 
-constexpr auto kStoreTimeout = std::chrono::seconds(10);
-constexpr std::size_t kStoreDocumentBytesMax = 4U << 10U;
-constexpr std::chrono::milliseconds kFirstStorePause{100};
-constexpr std::chrono::milliseconds kLongestStorePause{2'000};
 // A waiting request holds one of the service's threads, and its buyer will ask again anyway.
 constexpr std::chrono::seconds kStoreOpeningPatience{1};
 constexpr std::chrono::seconds kStoreReadingPatience{5};
-constexpr std::chrono::seconds kStoreHashingPatience{30};
-
-template <typename T>
-using StoreResult = tl::expected<T, StoreFault>;
-
-tl::unexpected<StoreFault> store_fault(std::string sentence, bool may_pass) {
-    return tl::unexpected(StoreFault{{Code::kStoreUnavailable, std::move(sentence)}, may_pass});
-}
-
-tl::unexpected<StoreFault> store_failure(const Error& cause) {
-    return store_fault("the store: " + cause.context,
-                       cause.code == Code::kUnreachable || cause.code == Code::kTimeout);
-}
-
-// Repeats `attempt` until `patience` has passed since its first failure.
-template <typename T>
-Result<T> retry_store(const std::function<StoreResult<T>()>& attempt, std::chrono::seconds patience,
-                      const std::function<bool()>& go_on = {}) {
-    StoreResult<T> result = attempt();
-    const auto end = std::chrono::steady_clock::now() + (go_on ? kStoreHashingPatience : patience);
-    for (auto pause = kFirstStorePause;
-         !result && result.error().may_pass && std::chrono::steady_clock::now() < end &&
-         (!go_on || go_on());
-         pause = std::min(2 * pause, kLongestStorePause)) {
-        // Between half and all of the pause, so that the downloads which failed together do not return together.
-        std::this_thread::sleep_for(pause * (256 + static_cast<std::uint8_t>(random_bytes(1)[0])) /
-                                    512);
-        result = attempt();
-    }
-    return std::move(result).map_error([](const StoreFault& fault) { return fault.error; });
-}
-
-// The signature covers the encoded path. The store's url may be written with escapes or without.
-std::string object_url(std::string_view store, const std::string& object) {
-    const std::string origin(store.substr(0, store.find('/', store.find("//") + 2)));
-    return origin + client::percent_encode(client::decode_escapes(store.substr(origin.size())) +
-                                           "/" + object);
-}
 
 // Requests for one object, one after the other, over one connection.
 struct ObjectTransfer {
@@ -77,23 +28,9 @@ struct ObjectTransfer {
 
     // Sends the request, and returns its status once the first bytes or the end have arrived.
     StoreResult<unsigned> begin(CurlRequest::Method method, std::vector<std::string> headers) {
-        // Another program may renew the file at any time, and may be halfway through.
-        const auto credentials = load_store_credentials(store.credentials_file);
-        if (!credentials) {
-            return store_fault(credentials.error().context, /*may_pass=*/true);
-        }
-        headers.push_back("x-amz-content-sha256: " + hash(HashAlgorithm::kSha256, {}).hex());
-        if (!credentials->session_token.empty()) {
-            headers.push_back("x-amz-security-token: " + credentials->session_token);
-        }
-        // SECURITY: requests go to the configured host alone, never to a redirect.
-        const CurlRequest request{.url = url,
-                                  .method = method,
-                                  .headers = std::move(headers),
-                                  .may_tunnel = true,
-                                  .ca_file = store.ca_file,
-                                  .aws_scope = "aws:amz:" + store.region + ":s3",
-                                  .aws_credentials = credentials->keys.view()};
+        SANQUAN_TRY_ASSIGN(const auto credentials, load_present_credentials(store));
+        const CurlRequest request =
+            address_store(store, credentials, {url, method, std::move(headers)});
         const auto status = curl.begin(request, kStoreTimeout);
         return status ? StoreResult<unsigned>(*status) : store_failure(status.error());
     }

@@ -25,10 +25,14 @@ Status save_sample(const std::filesystem::path& folder, HashAlgorithm algorithm,
         return fail(Code::kTooLong, "a sample has at most 64 KiB");
     }
     // SECURITY: it is filed under its asset, or a stranger could unlock it by consenting to its digest for another asset.
-    const auto place = folder / "samples" / asset;
+    const auto place = folder / kSamplesFolder / asset;
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(make_private_folder(place));
-    return replace_file(place / hash(algorithm, {sample}).hex(), sample);
+    const auto file = place / hash(algorithm, {sample}).hex();
+    SANQUAN_TRY(replace_file(file, sample));
+    sync_folder_of(file);
+    sync_folder_of(place);
+    return {};
 }
 
 Result<Bytes> load_sample(const std::filesystem::path& folder, HashAlgorithm algorithm,
@@ -36,7 +40,7 @@ Result<Bytes> load_sample(const std::filesystem::path& folder, HashAlgorithm alg
     if (!is_plain_code(asset) || !is_plain_code(digest)) {
         return fail(Code::kFileNotServed);
     }
-    auto sample = read_whole_file(folder / "samples" / asset / digest, kSampleBytesMax);
+    auto sample = read_whole_file(folder / kSamplesFolder / asset / digest, kSampleBytesMax);
     if (!sample) {
         return fail(Code::kFileNotServed, "the service does not have this sample");
     }

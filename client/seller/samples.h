@@ -15,6 +15,7 @@
 namespace sanquan::seller {
 
 constexpr std::string_view kSamplesPath = "/v1/samples/";
+constexpr std::string_view kSamplesFolder = "samples";
 constexpr std::size_t kSampleBytesMax = 64U << 10U;
 
 // Whether the text has only letters, digits and hyphens, as a code or an id does, so that it is safe in a path.

@@ -159,7 +159,7 @@ class ServiceCopy {
             }
             service_ = std::make_unique<DeliveryService>(
                 DeliverySettings{folder_.path, settings_.ledger, settings_.downloads_per_buyer,
-                                 start, settings_.keeps_copies, name, places_},
+                                 start, settings_.keeps_copies, name, places_, settings_.host},
                 settings_.keys.delivery, log_);
             watcher =
                 std::jthread([this, name](const std::stop_token& stop) { watch(stop, name); });
@@ -172,7 +172,8 @@ class ServiceCopy {
              begin,
              {client::kCallsPath, client::kCallBodyBytesMax, client::kCallAnswerBytesMax,
               [this](NetworkThread& network) { return make_calls(network); }},
-             [this] { return stop_signal() || gives_way_; }});
+             [this] { return stop_signal() || gives_way_; },
+             settings_.host ? kUploadPieceBytesMax : 0});
         const std::scoped_lock lock(service_mutex_);
         service_.reset();
         return served;

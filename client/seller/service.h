@@ -1,4 +1,4 @@
-// One seller's delivery service, from its start to its end. It needs neither a terminal nor a key that can sell or pay.
+// A seller's or a host's delivery service, from its start to its end. It needs neither a terminal nor a key that can sell or pay.
 #pragma once
 
 #include <cstddef>
@@ -8,6 +8,7 @@
 
 #include "client/lib/host_port.h"
 #include "client/seller/calls/known_meters.h"
+#include "client/seller/host/host_settings.h"
 #include "client/seller/ledger_link.h"
 #include "client/seller/service_keys.h"
 #include "client/seller/service_listener.h"
@@ -34,6 +35,7 @@ struct ServiceSettings {
     bool keeps_copies = true;  // of the listed files that were sold
     // Called before a takeover, because the seller may have published another address or other keys. An error ends the service.
     std::function<Status(client::HostPort& published)> refresh;
+    std::optional<HostSettings> host = {};  // if it delivers for others
 };
 
 // Hold the folder before you make or publish its keys. kAddressInUse if a service runs from it; kBadFileList.

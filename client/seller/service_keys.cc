@@ -7,9 +7,11 @@
 
 #include "client/lib/download_request.h"
 #include "client/lib/key_source.h"
+#include "client/seller/served_files.h"
 #include "client/support/answer.h"
 #include "client/support/open_file.h"
 #include "client/support/reader.h"
+#include "client/support/write_file.h"
 #include "ledger/crypto/key_address.h"
 #include "ledger/crypto/tls_certificate.h"
 #include "ledger/model/key_possession.h"
@@ -54,6 +56,26 @@ std::vector<wire::Operation> delivery_key_revocations(const PublishedService& se
     return operations;
 }
 
+fs::path host_key_note(const fs::path& own, const std::string& key_id) {
+    return own / "host-keys" / key_id;
+}
+
+// The ledger does not say which of an organisation's two services holds a key, so the profile remembers the host's.
+// SECURITY: without that memory all keys stay in, because a revocation must never miss the key that was stolen.
+void leave_out_other_keys(const fs::path& own, PublishedService& service) {
+    const auto is_hosts = [&own](const std::string& id) {
+        std::error_code ignored;
+        return fs::exists(host_key_note(own, id), ignored);
+    };
+    if (service.address.empty()) {
+        service.delivery_keys.clear();
+    } else if (std::ranges::any_of(service.delivery_keys, is_hosts)) {
+        std::erase_if(service.delivery_keys, [&](const std::string& id) {
+            return is_hosts(id) != service.offer.has_value();
+        });
+    }
+}
+
 }  // namespace
 
 fs::path tls_key_file(const fs::path& folder, const std::string& pin) {
@@ -71,15 +93,21 @@ fs::path published_key_file(const fs::path& folder, const PublishedService& serv
                : fs::path();
 }
 
-Result<PublishedService> load_published_service(Session& session, const std::string& as) {
+Result<PublishedService> load_published_service(Session& session, const std::string& as,
+                                                bool is_host) {
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     const std::string seller = profile->organisation_id(as);
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(session, ""));
     SANQUAN_TRY_ASSIGN(const auto body,
                        ledger.get("/v1/services/" + client::encode_segment(seller)));
-    const auto& record = member_object(body, "service");
+    const auto& record = member_object(body, is_host ? "hosting.service" : "service");
     PublishedService service{
         seller, member_text(record, "address"), member_text(record, "tls_key"), {}};
+    if (is_host) {
+        service.offer = {member_text(body, "hosting.sector"), member_text(body, "hosting.portal")};
+    } else {
+        service.host = member_text(body, "host");
+    }
     for (const auto& key : member_objects(body, "delivery_keys")) {
         service.delivery_keys.push_back(member_text(key, "key_id"));
     }
@@ -87,6 +115,11 @@ Result<PublishedService> load_published_service(Session& session, const std::str
     const auto is_hex = [](const std::string& text) { return from_hex(text).has_value(); };
     if (!is_hex(service.tls_pin) || !std::ranges::all_of(service.delivery_keys, is_hex)) {
         return fail(Code::kBadAnswer, "a key of the service is not hexadecimal");
+    }
+    const bool has_own = !body.contains("host") && !member_object(body, "service").empty();
+    if (is_host ? has_own : !member_object(body, "hosting").empty()) {
+        SANQUAN_TRY_ASSIGN(const auto own, service_folder(session, seller));
+        leave_out_other_keys(own, service);
     }
     return service;
 }
@@ -130,6 +163,14 @@ Result<NewServiceKeys> save_service_keys(const Chain& chain, const fs::path& fol
     return made;
 }
 
+Status note_host_key(const Session& session, const std::string& host, const std::string& key_id) {
+    SANQUAN_TRY_ASSIGN(const auto own, service_folder(session, host));
+    const fs::path note = host_key_note(own, key_id);
+    SANQUAN_TRY(make_private_folder(own));
+    SANQUAN_TRY(make_private_folder(note.parent_path()));
+    return replace_file(note, "");
+}
+
 Status save_fixed_names(const fs::path& folder, const NewServiceKeys& made) {
     for (const fs::path& file :
          {delivery_key_file(folder, made.key_id), tls_key_file(folder, made.tls_pin)}) {
@@ -155,10 +196,21 @@ void remove_other_keys(const fs::path& folder, const NewServiceKeys& kept) {
     }
 }
 
-wire::Operation service_publication(const std::string& address, const std::string& tls_pin) {
+wire::Operation service_publication(const PublishedService& service) {
+    const Bytes tls_key = from_hex(service.tls_pin).value_or(Bytes());
     wire::Operation operation;
-    operation.mutable_publish_service()->set_address(address);
-    operation.mutable_publish_service()->set_tls_key(from_hex(tls_pin).value_or(Bytes()));
+    if (!service.offer) {
+        operation.mutable_publish_service()->set_address(service.address);
+        operation.mutable_publish_service()->set_tls_key(tls_key);
+        return operation;
+    }
+    wire::OfferHosting& offer = *operation.mutable_offer_hosting();
+    if (!service.address.empty()) {
+        offer.set_address(service.address);
+        offer.set_tls_key(tls_key);
+        offer.set_sector(service.offer->sector);
+        offer.set_portal(service.offer->portal);
+    }
     return operation;
 }
 
@@ -167,13 +219,14 @@ std::vector<wire::Operation> key_replacement(const PublishedService& service,
                                              const NewServiceKeys& made) {
     auto operations = delivery_key_revocations(service, "replaced");
     *operations.emplace_back().mutable_add_delivery_key()->mutable_key() = made.registration;
-    operations.push_back(service_publication(address, made.tls_pin));
+    operations.push_back(
+        service_publication({service.seller, address, made.tls_pin, {}, {}, service.offer}));
     return operations;
 }
 
 std::vector<wire::Operation> service_withdrawal(const PublishedService& service) {
     auto operations = delivery_key_revocations(service, "withdrawn");
-    operations.push_back(service_publication("", ""));
+    operations.push_back(service_publication({service.seller, {}, {}, {}, {}, service.offer}));
     return operations;
 }
 

@@ -91,13 +91,15 @@ class Stall:
         return str(self.order_record(order)["usage_grant"])
 
     def sign(self, ware: Ware, *, signer: str = "", seller: str = "", span: str = "", time: str = "", **query: str) -> Request:
-        signer = signer or self.buyer
+        target = f"/v1/files/{ware.asset}" + (f"?{urlencode(query)}" if query else "")
+        return self.sign_target(target, signer or self.buyer, seller or self.seller, span, time)
+
+    def sign_target(self, target: str, signer: str, seller: str, span: str = "", time: str = "") -> Request:
         if signer not in self._public_keys:
             shown = json.loads(self.network.cli("--json", "key", "show", signer).stdout)
             self._public_keys[signer] = "01" + shown["registration"]["key"]["key"]
-        target = f"/v1/files/{ware.asset}" + (f"?{urlencode(query)}" if query else "")
         time, nonce = time or later(0), os.urandom(16).hex()
-        text = "\n".join(["GET", seller or self.seller, target, span, time, nonce])
+        text = "\n".join(["GET", seller, target, span, time, nonce])
         signature = self.keys.sign(signer, b"sanquan/download/v1\0" + self.chain + text.encode()).hex()
         authorization = f"Sanquan-Download key={self._public_keys[signer]}, ts={time}, nonce={nonce}, signature={signature}"
         return Request(target, {"Authorization": authorization, **({"Range": span} if span else {})})

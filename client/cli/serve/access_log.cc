@@ -112,7 +112,11 @@ void AccessLog::on_listening(const seller::ServedCounts& counts) {
         context_.say("Serving the files of {0} at {1} (listed files: {2}). Press Ctrl-C to stop.\n",
                      "正在 {1} 交付 {0} 的文件（清单中共 {2} 个）。按 Ctrl-C 停止。\n",
                      visible(service_.seller), visible(service_.address), files);
-    if (apis > 0) {
+    if (service_.offer) {
+        text = context_.say("{0} delivers its sellers' files at {1}. Press Ctrl-C to stop.\n",
+                            "{0} 正在 {1} 代卖方交付文件。按 Ctrl-C 停止。\n",
+                            visible(service_.seller), visible(service_.address));
+    } else if (apis > 0) {
         text += context_.say("It also takes paid calls (APIs: {0}).\n",
                              "同时受理按次付费的调用（共 {0} 个接口）。\n", apis);
     } else if (files == 0) {
@@ -124,7 +128,8 @@ void AccessLog::on_listening(const seller::ServedCounts& counts) {
         text +=
             context_.say("Only buyers on this machine can connect. To publish a real address:\n",
                          "目前只有本机的买方可以连接。如需公布对外地址：\n");
-        text += "  sanquan serve --address HOST:PORT" + flag_with("as", as_) + '\n';
+        text += fmt::format("  sanquan serve{} --address HOST:PORT{}\n",
+                            service_.offer ? " --host" : "", flag_with("as", as_));
     }
     show(context_,
          {{"event", "serving"},
@@ -214,11 +219,16 @@ void AccessLog::on_offer(const seller::OfferEvent& event) {
     const bool fails = event.cause != Code::kOk;
     const char* word = fails ? "undeliverable" : "deliverable";
     const std::string command =
-        fails ? "sanquan publish " + shell_word(event.asset) + " FILE" + flag_with("as", as_) : "";
+        fails && !service_.offer
+            ? "sanquan publish " + shell_word(event.asset) + " FILE" + flag_with("as", as_)
+            : "";
     std::string sentence = context_.say("the offer can be delivered again", "该挂牌已恢复交付");
     if (event.cause == Code::kStoreUnavailable) {
         sentence = context_.say("the file on sale cannot be read; check its store and permissions",
                                 "在售文件无法读取；请检查其存储位置和访问权限");
+    } else if (fails && service_.offer) {
+        sentence = context_.say("the file on sale is missing or damaged; its seller must upload it",
+                                "在售文件缺失或已损坏，须由卖方上传");
     } else if (fails) {
         sentence = context_.say(
             "edition {0} is on sale, but its file is missing or has changed; put it back, or "
@@ -226,7 +236,7 @@ void AccessLog::on_offer(const seller::OfferEvent& event) {
             "在售的第 {0} 版文件丢失或已被改动；请用 `{1}` 放回原文件，或发布新文件",
             std::max(event.edition, 1U), command);
     }
-    if (event.cause == Code::kFileNotServed) {
+    if (event.cause == Code::kFileNotServed && !service_.offer) {
         sentence += context_.say(
             ". If files were moved or their list was lost, run `sanquan serve rebuild "
             "DATA_FOLDER{0}`",

@@ -1,4 +1,4 @@
-// `sanquan serve`, its commands for keys (prepare, rotate and revoke), `serve clean` and `serve rebuild`.
+// `sanquan serve`, its commands for keys (prepare, rotate and revoke), `serve clean`, `serve rebuild` and `serve upload`.
 #pragma once
 
 #include <string>
@@ -13,6 +13,7 @@ void add_serve_command(Subcommand& app, Context& context);
 void add_service_key_commands(Subcommand& serve, Context& context, bool& has_run);
 void add_clean_command(Subcommand& serve, Context& context, bool& has_run);
 void add_rebuild_command(Subcommand& serve, Context& context, bool& has_run);
+void add_upload_command(Subcommand& serve, Context& context, bool& has_run);
 
 // An option that takes HOST:PORT.
 Option* add_host_port_option(Subcommand& command, const Context& context, const std::string& name,

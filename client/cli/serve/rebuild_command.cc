@@ -172,8 +172,8 @@ Status rebuild_folder(Context& context, RebuildFlags flags) {
     const std::string as = flag_with("as", flags.as);
     std::string text =
         rebuilt_files_text(context, stock) + lost_business_text(context, stock, flags.as);
-    const bool lacks_keys =
-        !service.address.empty() && !seller::has_service_keys(seller.folder, service);
+    const bool lacks_keys = service.host.empty() && !service.address.empty() &&
+                            !seller::has_service_keys(seller.folder, service);
     // The keys may be on the seller's server, which new ones would shut out.
     const bool is_elsewhere = lacks_keys && !flags.makes_keys;
     if (lacks_keys && flags.makes_keys) {
@@ -182,15 +182,21 @@ Status rebuild_folder(Context& context, RebuildFlags flags) {
         text += context.say("Published {0} with new keys, and revoked the lost ones.\n",
                             "已公布 {0} 及新密钥，并吊销丢失的密钥。\n", visible(service.address));
     }
-    text += is_elsewhere
-                ? context.say(
-                      "The keys of the service at {0} are not here. Unless it runs on another "
-                      "machine, replace them:\n  sanquan serve rotate{1}\n",
-                      "本机没有 {0} 处服务的密钥。除非该服务在其他机器上运行，否则请更换密钥：\n  "
-                      "sanquan serve rotate{1}\n",
-                      visible(service.address), as)
-                : context.say("Start the service, unless it is running:\n  sanquan serve{0}\n",
-                              "如服务尚未运行，请启动：\n  sanquan serve{0}\n", as);
+    if (!service.host.empty()) {
+        text += context.say(
+            "Give your host the files that it lacks:\n  sanquan serve upload ASSET{0}\n",
+            "请向托管方上传其缺少的文件：\n  sanquan serve upload 资产{0}\n", as);
+    } else if (is_elsewhere) {
+        text += context.say(
+            "The keys of the service at {0} are not here. Unless it runs on another "
+            "machine, replace them:\n  sanquan serve rotate{1}\n",
+            "本机没有 {0} 处服务的密钥。除非该服务在其他机器上运行，否则请更换密钥：\n  "
+            "sanquan serve rotate{1}\n",
+            visible(service.address), as);
+    } else {
+        text += context.say("Start the service, unless it is running:\n  sanquan serve{0}\n",
+                            "如服务尚未运行，请启动：\n  sanquan serve{0}\n", as);
+    }
     boost::json::object shown = rebuilt_json(stock, flags.as);
     shown["needs_keys"] = is_elsewhere;
     show(context, shown, text);

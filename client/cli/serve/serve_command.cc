@@ -4,6 +4,7 @@
 
 #include "client/cli/serve/access_log.h"
 #include "client/cli/serve/commands.h"
+#include "client/cli/serve/host_options.h"
 #include "client/cli/serve/service_changes.h"
 #include "client/seller/served_files.h"
 #include "client/seller/service.h"
@@ -25,6 +26,7 @@ struct ServeFlags {
     std::string claim_every = "5s";
     std::uint32_t claim_calls = 10'000;
     bool keeps_no_copies = false;
+    HostFlags host;
     KeyChoice keys;  // for the first start
 };
 
@@ -43,7 +45,7 @@ Status check_as_chosen(const Context& context, const ServeFlags& flags,
                 context.say("the service has key files already; replace them with `sanquan serve "
                             "rotate --device ADDRESS{0}`",
                             "该服务已有密钥文件；可用 `sanquan serve rotate --device 地址{0}` 更换",
-                            flag_with("as", flags.as)));
+                            flags.host.word() + flag_with("as", flags.as)));
 }
 
 // Publishes whatever is missing, and returns the keys that the ledger then lists.
@@ -51,13 +53,22 @@ Result<seller::ServiceKeys> open_service_keys(Context& context, const ServeFlags
                                               const std::filesystem::path& folder,
                                               seller::PublishedService& service) {
     SANQUAN_TRY_ASSIGN(auto keys, seller::load_service_keys(folder, service));
+    const bool has_new_offer = apply_host_offer(flags.host, service);
     if (keys) {
         SANQUAN_TRY(check_as_chosen(context, flags, *keys));
-        if (!flags.address.empty() && flags.address != service.address) {
-            SANQUAN_TRY(publish_service_address(context, service, flags.address));
-            service.address = flags.address;
+        if (has_new_offer || (!flags.address.empty() && flags.address != service.address)) {
+            service.address = flags.address.empty() ? service.address : flags.address;
+            SANQUAN_TRY(publish_service_address(context, service));
         }
         return *std::move(keys);
+    }
+    if (!service.address.empty() && service.offer) {
+        return fail(Code::kServiceElsewhere,
+                    context.say("the keys of the host at {0} are not in {1}, or were revoked; "
+                                "`sanquan serve rotate --host{2}` replaces them",
+                                "{0} 处托管服务的密钥不在 {1} 中，或已被吊销；可用 `sanquan serve "
+                                "rotate --host{2}` 更换",
+                                service.address, folder.string(), flag_with("as", flags.as)));
     }
     // A trial on the seller's laptop must not take over from its real server.
     if (!service.address.empty()) {
@@ -69,7 +80,7 @@ Result<seller::ServiceKeys> open_service_keys(Context& context, const ServeFlags
                 "`sanquan serve rebuild DATA_FOLDER --new-keys{2}`",
                 "{0} 处服务的密钥不在 {1} 中，或已被吊销；可用 `sanquan serve rotate{2}` 更换。"
                 "如该目录已丢失，请运行 `sanquan serve rebuild 数据目录 --new-keys{2}`",
-                service.address, folder.string(), flag_with("as", flags.as)));
+                service.address, folder.string(), flags.host.word() + flag_with("as", flags.as)));
     }
     std::string address = flags.address.empty() ? flags.listen : flags.address;
     if (address.empty()) {
@@ -77,7 +88,8 @@ Result<seller::ServiceKeys> open_service_keys(Context& context, const ServeFlags
         address = client::host_port("127.0.0.1", std::to_string(ports.front()));
     }
     SANQUAN_TRY(replace_service_keys(context, folder, service, address, flags.keys));
-    SANQUAN_TRY_ASSIGN(service, seller::load_published_service(context, service.seller));
+    SANQUAN_TRY_ASSIGN(service, seller::load_published_service(context, service.seller,
+                                                               service.offer.has_value()));
     SANQUAN_TRY_ASSIGN(keys, seller::load_service_keys(folder, service));
     if (!keys) {
         return fail(Code::kBadAnswer, context.say("the node does not list the new keys yet; run "
@@ -108,7 +120,9 @@ Result<seller::ServicePlaces> chosen_places(const Context& context, const ServeF
 
 // A spare must take over while the ledger is away, too. It then sends nothing until the ledger is back.
 Status refresh_spare(Context& context, seller::PublishedService& service, client::HostPort& place) {
-    const auto present = seller::load_published_service(context, service.seller).value_or(service);
+    const auto present =
+        seller::load_published_service(context, service.seller, service.offer.has_value())
+            .value_or(service);
     if (present.tls_pin != service.tls_pin) {
         return fail(Code::kServiceElsewhere,
                     context.say("the keys were revoked while this copy stood by; copy the new keys "
@@ -125,8 +139,10 @@ Status run_serve(Context& context, const ServeFlags& flags) {
         return fail(Code::kBadRequest, context.say("name the seller: sanquan serve --as SELLER",
                                                    "请指定卖方：sanquan serve --as 卖方"));
     }
-    SANQUAN_TRY_ASSIGN(auto published, seller::load_published_service(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context, published.seller));
+    SANQUAN_TRY_ASSIGN(auto published, load_chosen_service(context, flags.as, flags.host));
+    SANQUAN_TRY_ASSIGN(const auto own, seller::service_folder(context, published.seller));
+    const auto folder = published.folder_in(own);
+    SANQUAN_TRY(make_private_folder(own));
     const auto held = seller::hold_folder(folder);
     if (!held && held.error().code == Code::kAddressInUse) {
         return fail(Code::kAddressInUse,
@@ -136,21 +152,23 @@ Status run_serve(Context& context, const ServeFlags& flags) {
     if (!held) {
         return tl::unexpected(held.error());
     }
+    SANQUAN_TRY_ASSIGN(const auto host, load_host_settings(context, flags.host, folder));
     SANQUAN_TRY_ASSIGN(auto keys, open_service_keys(context, flags, folder, published));
     SANQUAN_TRY_ASSIGN(const auto places, chosen_places(context, flags, published.address));
-    SANQUAN_TRY_ASSIGN(const auto ledger,
-                       seller::load_ledger_link_settings(context, published.seller));
+    SANQUAN_TRY_ASSIGN(auto ledger, seller::load_ledger_link_settings(context, published.seller));
+    ledger.is_host = host.has_value();
     const std::chrono::milliseconds claim_interval(
         parse_duration_ms(flags.claim_every).value_or(0));
-    const seller::ServiceSettings settings{.ledger = ledger,
-                                           .keys = std::move(keys),
-                                           .places = places,
-                                           .downloads_per_buyer = flags.downloads_per_buyer,
-                                           .claims = {claim_interval, flags.claim_calls},
-                                           .keeps_copies = !flags.keeps_no_copies,
-                                           .refresh = [&](client::HostPort& place) {
-                                               return refresh_spare(context, published, place);
-                                           }};
+    const seller::ServiceSettings settings{
+        .ledger = ledger,
+        .keys = std::move(keys),
+        .places = places,
+        .downloads_per_buyer = flags.downloads_per_buyer,
+        .claims = {claim_interval, flags.claim_calls},
+        .keeps_copies = !flags.keeps_no_copies,
+        .refresh =
+            [&](client::HostPort& place) { return refresh_spare(context, published, place); },
+        .host = host};
     AccessLog log(context, flags.as, published);
     Status served = seller::run_service(*held, settings, log);
     if (!served && served.error().code == Code::kAddressInUse &&
@@ -224,6 +242,8 @@ void add_serve_command(Subcommand& app, Context& context) {
                         {"--no-copies", &flags->keeps_no_copies,
                          "Keep no copies of sold files; you must then never change one",
                          "不保存已售文件的副本；此时不得改动这些文件"}});
+    add_host_offer_options(*serve, flags->host);
+    add_host_storage_options(*serve, flags->host);
     add_claim_options(*serve, context, *flags);
     add_device_options(*serve, context, flags->keys);
     add_server_key_options(*serve, context, flags->keys, "--delivery-key");
@@ -231,6 +251,7 @@ void add_serve_command(Subcommand& app, Context& context) {
     add_service_key_commands(*serve, context, *has_run);
     add_clean_command(*serve, context, *has_run);
     add_rebuild_command(*serve, context, *has_run);
+    add_upload_command(*serve, context, *has_run);
     // The parser calls this after a subcommand too.
     on_call(serve, context, [&context, flags, has_run] {
         return *has_run ? Status() : run_serve(context, *flags);

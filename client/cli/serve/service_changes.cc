@@ -60,6 +60,8 @@ Result<seller::NewServiceKeys> replace_service_keys(Context& context, const fs::
     SANQUAN_TRY_ASSIGN(auto made,
                        make_service_keys(context, folder, service.seller,
                                          ordinary.front()->public_key().algorithm, choice));
+    SANQUAN_TRY(service.offer ? seller::note_host_key(context, service.seller, made.key_id)
+                              : Status());
     SANQUAN_TRY(send_service_change(context, service.seller,
                                     seller::key_replacement(service, address, made), out));
     if (out.empty()) {
@@ -68,10 +70,8 @@ Result<seller::NewServiceKeys> replace_service_keys(Context& context, const fs::
     return made;
 }
 
-Status publish_service_address(Context& context, const seller::PublishedService& service,
-                               const std::string& address) {
-    return send_service_change(context, service.seller,
-                               {seller::service_publication(address, service.tls_pin)}, {});
+Status publish_service_address(Context& context, const seller::PublishedService& service) {
+    return send_service_change(context, service.seller, {seller::service_publication(service)}, {});
 }
 
 Status withdraw_service(Context& context, const seller::PublishedService& service,

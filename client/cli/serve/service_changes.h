@@ -23,8 +23,7 @@ Result<seller::NewServiceKeys> replace_service_keys(
     Context& context, const std::filesystem::path& folder, const seller::PublishedService& service,
     const std::string& address, const KeyChoice& choice, const std::filesystem::path& out = {});
 
-Status publish_service_address(Context& context, const seller::PublishedService& service,
-                               const std::string& address);
+Status publish_service_address(Context& context, const seller::PublishedService& service);
 
 // Revokes all delivery keys and withdraws the address.
 Status withdraw_service(Context& context, const seller::PublishedService& service,

@@ -2,9 +2,11 @@
 #include <algorithm>
 
 #include "client/cli/serve/commands.h"
+#include "client/cli/serve/host_options.h"
 #include "client/cli/serve/service_changes.h"
 #include "client/cli/shell/command.h"
 #include "client/seller/kept_editions.h"
+#include "client/seller/samples.h"
 #include "client/seller/served_apis.h"
 #include "client/seller/served_files.h"
 #include "client/seller/service_keys.h"
@@ -23,6 +25,7 @@ struct ServiceKeyFlags {
     std::string address;
     fs::path directory;
     fs::path out;
+    HostFlags host;
     KeyChoice keys;
 };
 
@@ -82,8 +85,9 @@ Result<std::string> chosen_address(const Context& context, const ServiceKeyFlags
 
 // Makes and publishes new keys in `folder`. `next` says what the user does then.
 Status renew_service(Context& context, const ServiceKeyFlags& flags,
-                     const seller::PublishedService& service, const fs::path& folder,
+                     seller::PublishedService service, const fs::path& folder,
                      const std::string& next) {
+    apply_host_offer(flags.host, service);
     SANQUAN_TRY_ASSIGN(const auto address, chosen_address(context, flags, service));
     SANQUAN_TRY_ASSIGN(const auto made, replace_service_keys(context, folder, service, address,
                                                              flags.keys, flags.out));
@@ -104,17 +108,17 @@ Status renew_service(Context& context, const ServiceKeyFlags& flags,
 
 Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto service, load_chosen_service(context, flags.as, flags.host));
     SANQUAN_TRY_ASSIGN(const auto own_folder, seller::service_folder(context, service.seller));
     SANQUAN_TRY(chosen_address(context, flags, service));
     SANQUAN_TRY(check_server_folder(context, flags.directory, service.seller));
-    const fs::path folder = flags.directory / "serve" / service.seller;
+    const fs::path folder = service.folder_in(flags.directory / "serve" / service.seller);
     SANQUAN_TRY(make_private_folder(flags.directory));
     SANQUAN_TRY(make_private_folder(folder));
     SANQUAN_TRY(write_server_profile(*profile, flags.directory, service.seller));
     for (const std::string_view part : {seller::kFileListName, seller::kApisFolder,
-                                        seller::kEditionsFolder, std::string_view("samples")}) {
-        SANQUAN_TRY(copy_if_absent(own_folder / part, folder / part));
+                                        seller::kEditionsFolder, seller::kSamplesFolder}) {
+        SANQUAN_TRY(copy_if_absent(service.folder_in(own_folder) / part, folder / part));
     }
     return renew_service(
         context, flags, service, folder,
@@ -124,15 +128,15 @@ Status prepare_server(Context& context, const ServiceKeyFlags& flags) {
                     "中的路径，然后运行：\n",
                     visible(flags.directory.string()),
                     visible((folder / seller::kFileListName).string())) +
-            "  sanquan serve" + flag_with("profile", flags.directory.string()) +
+            "  sanquan serve" + flag_with("profile", flags.directory.string()) + flags.host.word() +
             flag_with("as", flags.as) + '\n');
 }
 
 Status rotate_service(Context& context, const ServiceKeyFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto service, load_chosen_service(context, flags.as, flags.host));
     SANQUAN_TRY_ASSIGN(const auto folder, seller::service_folder(context, service.seller));
     std::error_code absent;
-    const bool seems_lost = !service.address.empty() &&
+    const bool seems_lost = !service.offer && !service.address.empty() &&
                             !fs::exists(folder / seller::kFileListName, absent) &&
                             seller::count_served_apis(folder) == 0;
     const std::string rebuild = context.say(
@@ -140,23 +144,25 @@ Status rotate_service(Context& context, const ServiceKeyFlags& flags) {
         "DATA_FOLDER{0}\n",
         "该目录未列出任何文件。如原目录已丢失，请重新找回文件：\n  sanquan serve rebuild "
         "数据目录{0}\n",
-        flag_with("as", flags.as));
+        flags.host.word() + flag_with("as", flags.as));
     return renew_service(
-        context, flags, service, folder,
+        context, flags, service, service.folder_in(folder),
         (seems_lost ? rebuild : "") +
             context.say("Start the service again on this machine:\n  sanquan serve{0}\n",
-                        "请在本机重新启动服务：\n  sanquan serve{0}\n", flag_with("as", flags.as)));
+                        "请在本机重新启动服务：\n  sanquan serve{0}\n",
+                        flags.host.word() + flag_with("as", flags.as)));
 }
 
 Status revoke_service(Context& context, const ServiceKeyFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto service, seller::load_published_service(context, flags.as));
+    SANQUAN_TRY_ASSIGN(const auto service, load_chosen_service(context, flags.as, flags.host));
     SANQUAN_TRY(withdraw_service(context, service, flags.out));
     if (flags.out.empty()) {
         show(context, {{"seller", service.seller}, {"revoked_keys", service.delivery_keys.size()}},
              context.say("The service is withdrawn. Delivery keys revoked: {0}. To serve again:\n"
                          "  sanquan serve{1}\n",
                          "已撤回交付服务，并吊销交付密钥 {0} 个。如需恢复：\n  sanquan serve{1}\n",
-                         service.delivery_keys.size(), flag_with("as", flags.as)));
+                         service.delivery_keys.size(),
+                         flags.host.word() + flag_with("as", flags.as)));
     }
     return {};
 }
@@ -174,6 +180,7 @@ void add_service_key_commands(Subcommand& serve, Context& context, bool& has_run
              "Write the transaction to this file, for signers on other machines (sanquan cosign)",
              "不发送，写入该文件，供其他机器上的签名方使用（sanquan cosign）"},
         });
+        add_host_offer_options(*command, flags->host);
         command->footer(example_footer(context, example));
         on_call(command, context, [&context, &has_run, flags, run] {
             has_run = true;

@@ -30,6 +30,7 @@ class EditionFile {
     Status load_fingerprint(const Bytes& salt);
     [[nodiscard]] const std::string& fingerprint() const { return fingerprint_; }
     [[nodiscard]] std::uint64_t size() const { return size_; }
+    [[nodiscard]] const seller::ServedFile& served() const { return file_; }
 
     // Makes the service able to deliver it, and returns whether it was not before. An S3 object is listed instead of copied.
     Result<bool> keep();

@@ -16,6 +16,7 @@
 #include "client/support/shell_word.h"
 #include "client/trade/dated_name.h"
 #include "client/trade/publish/edition_file.h"
+#include "client/trade/publish/uploading.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/digest.h"
@@ -33,6 +34,7 @@ class PublishRun {
     PublishRun(const Session& session, const SellerLedger& seller, const PublishRequest& request,
                EditionFile& file)
         : session_(session),
+          seller_(seller),
           ledger_(*seller.ledger),
           is_server_(seller.is_server),
           request_(request),
@@ -140,7 +142,19 @@ class PublishRun {
             result_.is_copy_new = false;
             return {};
         }
-        return request_.is_dry_run ? Status() : keep_copy();
+        return request_.is_dry_run ? Status() : keep_and_upload();
+    }
+
+    Status keep_and_upload() {
+        SANQUAN_TRY(keep_copy());
+        if (is_server_) {
+            return {};
+        }
+        SANQUAN_TRY_ASSIGN(auto host, HostLink::find(session_, seller_, request_.asset));
+        return host ? host->send_file(seller::find_kept_edition(seller_.folder, request_.asset,
+                                                                file_.fingerprint())
+                                          .value_or(file_.served()))
+                    : Status();
     }
 
     Status keep_copy() {
@@ -222,7 +236,7 @@ class PublishRun {
 
     Status record(const wire::Operation& operation) {
         // ORDER: followers ask for the file as soon as the block is final.
-        SANQUAN_TRY(keep_copy());
+        SANQUAN_TRY(keep_and_upload());
         const auto sent = ledger_.send({{operation}, wire::INDEPENDENT, request_.also});
         if (!sent && info(sent.error().code).group != CodeGroup::kOperating) {
             file_.discard_copy();
@@ -270,6 +284,7 @@ class PublishRun {
     }
 
     const Session& session_;
+    const SellerLedger& seller_;
     Ledger& ledger_;
     bool is_server_;
     const PublishRequest& request_;

@@ -14,21 +14,12 @@
 #include "client/support/read_file.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
+#include "tests/unit/publish/deaf_listener.h"
 
 namespace sanquan::seller {
 namespace {
 
 using std::chrono::seconds;
-
-struct DeafListener final : ServiceListener {
-    void on_listening(const ServedCounts& /*counts*/) override {}
-    void on_request(const LoggedRequest& /*request*/) override {}
-    void on_calls(const CallReport& /*report*/) override {}
-    void on_claim(const MeterTerms& /*meter*/, std::uint64_t /*calls*/) override {}
-    void on_order(OrderEvent /*event*/, const std::string& /*order*/) override {}
-    void on_offer(const OfferEvent& /*event*/) override {}
-    void on_warning(const std::string& /*subject*/, const Error& /*error*/) override {}
-};
 
 struct ShelfFixture {
     TemporaryFolder home;

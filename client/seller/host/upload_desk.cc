@@ -1,0 +1,150 @@
+#include "client/seller/host/upload_desk.h"
+
+#include <fmt/core.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <chrono>
+#include <system_error>
+
+#include "client/seller/kept_editions.h"
+
+namespace sanquan::seller {
+namespace {
+
+// BOUND: tiny files would otherwise use up the host's inodes.
+constexpr std::uint64_t kCountedBytesMin = 64U << 10U;
+constexpr std::chrono::seconds kCheckWait{2};
+
+bool is_check_running(const std::shared_future<Status>& check) {
+    return check.valid() && check.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
+}
+
+void remove_empty_folders(const std::filesystem::path& place) {
+    for (const std::string& name : sorted_names_in(place)) {
+        remove_empty_folders(place / name);
+    }
+    ::rmdir(place.c_str());
+}
+
+}  // namespace
+
+std::uint64_t counted_bytes(const std::vector<HostedFile>& files) {
+    std::uint64_t sum = 0;
+    for (const HostedFile& file : files) {
+        sum += std::max(file.size, kCountedBytesMin);
+    }
+    return sum;
+}
+
+UploadDesk::Seat& UploadDesk::seat_of(const std::string& seller) {
+    const std::scoped_lock lock(mutex_);
+    return seats_[seller];
+}
+
+Status UploadDesk::check_quota(const std::string& seller, const UploadPiece& piece,
+                               bool is_sample) {
+    auto others = files_.load_files(seller);
+    std::erase_if(others, [&](const HostedFile& file) {
+        return file.asset == piece.asset && file.content == piece.content &&
+               file.kind != HostedFile::Kind::kUnfinished &&
+               (file.kind == HostedFile::Kind::kSample) == is_sample;
+    });
+    const std::uint64_t quota = quota_of_(seller);
+    const std::uint64_t left = quota - std::min(quota, counted_bytes(others));
+    const std::uint64_t needed = std::max(piece.size, kCountedBytesMin);
+    return needed <= left
+               ? Status()
+               : fail(Code::kHostQuotaFull,
+                      fmt::format("it needs {} bytes, and {} of {} are free", needed, left, quota));
+}
+
+Status UploadDesk::check_and_store(const std::string& seller, const std::filesystem::path& part,
+                                   const UploadPiece& piece) {
+    std::unique_lock lock(mutex_);
+    check_ended_.wait(lock, [this] { return checks_ < kChecksAtOnce; });
+    ++checks_;
+    lock.unlock();
+    const auto go_on = [this](auto...) { return !is_stopping_; };
+    Status stored = verify_upload(files_.algorithm(), part, piece, go_on);
+    if (stored) {
+        stored = files_.add_file(seller, part, piece, go_on);
+    }
+    lock.lock();
+    --checks_;
+    check_ended_.notify_one();
+    return stored;
+}
+
+Result<UploadProgress> UploadDesk::advance(Seat& seat, const std::string& seller,
+                                           const UploadPiece& piece) {
+    SANQUAN_TRY_ASSIGN(const auto part, upload_part(files_.folder_of(seller), piece));
+    if (seat.check.valid() && seat.checked_part == part) {
+        if (is_check_running(seat.check)) {
+            return UploadProgress{piece.size};
+        }
+        SANQUAN_TRY(Status(std::exchange(seat.check, {}).get()));
+    }
+    if (std::error_code ignored; !std::filesystem::exists(part, ignored)) {
+        const auto stored = files_.open(seller, piece.asset, piece.content);
+        if (stored) {
+            return UploadProgress{stored->source->facts().size, /*is_stored=*/true};
+        }
+        // A file that is missing or damaged is uploaded anew.
+        if (info(stored.error().code).group == CodeGroup::kOperating) {
+            return tl::unexpected(stored.error());
+        }
+        SANQUAN_TRY(check_quota(seller, piece, /*is_sample=*/false));
+    }
+    SANQUAN_TRY_ASSIGN(const std::uint64_t received, append_upload(part, piece));
+    if (received >= piece.size && !is_check_running(seat.check)) {
+        UploadPiece whole = piece;
+        whole.bytes = {};
+        seat.checked_part = part;
+        seat.check =
+            std::async(std::launch::async, &UploadDesk::check_and_store, this, seller, part, whole);
+    }
+    return UploadProgress{received};
+}
+
+Result<UploadProgress> UploadDesk::take_piece(const std::string& seller, const UploadPiece& piece) {
+    Seat& seat = seat_of(seller);
+    std::unique_lock lock(seat.mutex);
+    auto progress = advance(seat, seller, piece);
+    if (!progress || progress->is_stored || progress->received < piece.size) {
+        return progress;
+    }
+    const auto check = seat.check;
+    lock.unlock();
+    check.wait_for(++waiting_ <= kChecksAtOnce ? kCheckWait : std::chrono::seconds(0));
+    --waiting_;
+    lock.lock();
+    return advance(seat, seller, piece);
+}
+
+Result<UploadProgress> UploadDesk::take_sample(const std::string& seller,
+                                               const UploadPiece& sample) {
+    if (hash(files_.algorithm(), {sample.bytes}).hex() != sample.content) {
+        return fail(Code::kWrongContent, "the sample has another digest");
+    }
+    const std::scoped_lock lock(seat_of(seller).mutex);
+    SANQUAN_TRY(check_quota(seller, sample, /*is_sample=*/true));
+    SANQUAN_TRY(files_.add_sample(seller, sample.asset, Bytes(sample.bytes)));
+    return UploadProgress{sample.size, /*is_stored=*/true};
+}
+
+Status UploadDesk::remove_if(const std::string& seller,
+                             const std::function<bool(const HostedFile&)>& is_chosen) {
+    Seat& seat = seat_of(seller);
+    const std::scoped_lock lock(seat.mutex);
+    if (is_check_running(seat.check)) {
+        return fail(Code::kFileNotReady);
+    }
+    for (const HostedFile& file : files_.load_files(seller)) {
+        SANQUAN_TRY(is_chosen(file) ? files_.remove(seller, file) : Status());
+    }
+    remove_empty_folders(files_.folder_of(seller));
+    return {};
+}
+
+}  // namespace sanquan::seller

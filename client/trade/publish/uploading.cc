@@ -1,0 +1,121 @@
+#include "client/trade/publish/uploading.h"
+
+#include <fmt/core.h>
+
+#include <algorithm>
+#include <chrono>
+#include <thread>
+#include <utility>
+
+#include "client/lib/download_request.h"
+#include "client/lib/ledger_client.h"
+#include "client/seller/fingerprints.h"
+#include "client/seller/uploads.h"
+#include "client/support/answer.h"
+#include "client/support/progress.h"
+#include "ledger/codec/strict_json.h"
+
+namespace sanquan::trade {
+namespace {
+
+constexpr int kHostAttempts = 8;
+constexpr std::chrono::milliseconds kHostPause{500};
+
+Result<Bytes> read_upload_piece(seller::Source& source, std::uint64_t offset) {
+    Bytes piece(std::min<std::uint64_t>(source.facts().size - offset, seller::kUploadPieceBytesMax),
+                '\0');
+    SANQUAN_TRY(source.start(offset, piece.size()));
+    for (std::size_t done = 0; done < piece.size();) {
+        SANQUAN_TRY_ASSIGN(const std::size_t count, source.read(std::span(piece).subspan(done)));
+        done += count;
+    }
+    return piece;
+}
+
+}  // namespace
+
+HostLink::HostLink(const Session& session, const SellerLedger& seller, Service host)
+    : session_(&session), seller_(&seller), host_(std::move(host)) {}
+
+Result<std::optional<HostLink>> HostLink::find(const Session& session, const SellerLedger& seller,
+                                               const std::string& asset) {
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       seller.ledger->get("/v1/services/" + seller.ledger->member().id));
+    if (std::ranges::count(member_texts(answer, "hosted_assets"), asset) == 0) {
+        return std::optional<HostLink>();
+    }
+    Service host = read_service(member_text(answer, "host"), member_object(answer, "service"));
+    if (host.address.empty()) {
+        return fail(Code::kNotAHost, host.seller);
+    }
+    return std::optional(HostLink(session, seller, std::move(host)));
+}
+
+Result<boost::json::object> HostLink::ask(client::HttpRequest request) {
+    const Member& member = seller_->ledger->member();
+    request.target = std::string(seller::kUploadsPath) + member.id + request.target;
+    request.headers.emplace_back("Authorization", "");
+    for (int attempt = 1;; ++attempt) {
+        SANQUAN_TRY_ASSIGN(
+            request.headers.back().second,
+            client::sign_download(member.chain.id, {host_.seller, request.target, {}}, *member.key,
+                                  TimeMs{client::now_ms().value + clock_shift_ms_}));
+        const auto reply = link_->call(host_, request).reply;
+        if (reply && reply->response.status == 200) {
+            const auto answer = parse_strict_json(reply->response.body, client::kAnswerBytesMax);
+            if (!answer || !answer->is_object()) {
+                return fail(Code::kSellerAnswerInvalid, host_.address);
+            }
+            return answer->get_object();
+        }
+        const Error error = reply ? client::problem_error(reply->response) : reply.error();
+        const auto time = reply ? client::time_of_stale_refusal(reply->response) : std::nullopt;
+        const bool may_pass = time || info(error.code).group == CodeGroup::kOperating ||
+                              error.code == Code::kRateLimited ||
+                              error.code == Code::kRequestReplayed;
+        if (!may_pass || attempt == kHostAttempts) {
+            return tl::unexpected(error);
+        }
+        if (time) {
+            clock_shift_ms_ = time->value - client::now_ms().value;
+        }
+        std::this_thread::sleep_for(kHostPause * (attempt - 1));
+    }
+}
+
+Status HostLink::send_file(const seller::ServedFile& file) {
+    SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(seller_->folder));
+    SANQUAN_TRY_ASSIGN(const auto source, seller::open_source(list, file));
+    SANQUAN_TRY_ASSIGN(const auto content, seller::load_source_fingerprint(
+                                               *session_, seller_->folder, *source, file.salt));
+    const std::uint64_t size = source->facts().size;
+    Progress progress(*session_, session_->say("Uploading to the host", "正在上传至托管方"));
+    client::HttpRequest request;
+    request.method = "POST";
+    request.headers.emplace_back(client::kSaltHeader, to_hex(file.salt));
+    for (std::uint64_t offset = 0;;) {
+        request.target = fmt::format("/files/{}/{}/{}/{}", file.asset, content, size, offset);
+        SANQUAN_TRY_ASSIGN(const auto answer, ask(request));
+        if (member_is_true(answer, "stored")) {
+            return {};
+        }
+        offset = std::min(member_number(answer, "received"), size);
+        progress.update(fmt::format("{} / {} MiB", offset >> 20U, size >> 20U));
+        SANQUAN_TRY_ASSIGN(request.body, read_upload_piece(*source, offset));
+        if (offset == size) {
+            std::this_thread::sleep_for(kHostPause);
+        }
+    }
+}
+
+Status HostLink::send_sample(const std::string& asset, const Bytes& sample) {
+    const HashAlgorithm algorithm = seller_->ledger->member().chain.content_hash();
+    client::HttpRequest request;
+    request.method = "POST";
+    request.target = fmt::format("/samples/{}/{}", asset, hash(algorithm, {sample}).hex());
+    request.body = sample;
+    SANQUAN_TRY(ask(std::move(request)));
+    return {};
+}
+
+}  // namespace sanquan::trade
