@@ -73,3 +73,22 @@ export function watchReads(page) {
     }
   };
 }
+
+/** All findings on an English page, which it also reads in Chinese and at a phone's width. */
+export async function proofread(stage, page, name) {
+  const speak = (language) => page.locator('header [lang]').filter({ hasText: language }).dispatchEvent('click');
+  // The message after a signature stays in its language until it goes.
+  const settled = () =>
+    page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button), .el-message'));
+  await settled();
+  const found = await wrongWords(page, 'en');
+  await stage.shot(page, `${name}.en`);
+  await speak('中文').then(settled);
+  found.push(...(await wrongWords(page, 'zh')));
+  await page.setViewportSize({ width: 390, height: 844 });
+  found.push(...(await barriers(page)), ...(await sidewaysScrolling(page)));
+  await stage.shot(page, `${name}.phone`);
+  await page.setViewportSize({ width: 1280, height: 860 });
+  await speak('English');
+  return found;
+}

@@ -48,7 +48,8 @@ test('one form and its signatures open a listing, also across a reload', async (
   await stage.shot(page, 'sell-form');
   await seller.submit();
   assert.match(await stage.sign(page), /sample/);
-  await seller.sees('The file is ready for buyers');
+  await seller.sees('Buyers on other computers cannot download');
+  assert.equal(await page.locator('[data-test=delivery] .good').count(), 0);
   await seller.sees('Waiting for');
   await stage.shot(page, 'sell-waiting');
   code = page.url().split('/').pop();
@@ -84,6 +85,7 @@ test('a visitor sees the sample until its owner withdraws it, and a buyer receiv
 
   await stage.signIn(page, await stage.play('member', ['buyer', 200_000]));
   await visit(page, `#/product/${listing}`);
+  await page.getByText('Buyers on other computers cannot download').waitFor();
   await page.locator('[data-test=buy]').click();
   const [file] = await Promise.all([page.waitForEvent('download'), stage.sign(page)]);
   assert(readFileSync(await file.path()).equals(DATA.buffer));

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { after, before, test } from 'node:test';
 import { fileOf, openDesk } from './clerk.mjs';
-import { barriers, sidewaysScrolling, wrongWords } from './proofreader.mjs';
+import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
 import { cast, Story } from './story.mjs';
 
@@ -56,23 +56,7 @@ async function order(button) {
   return { name, sentence };
 }
 
-async function proofread({ page }, name) {
-  const speak = (language) => page.locator('header [lang]').filter({ hasText: language }).dispatchEvent('click');
-  // The message after a signature stays in its language until it goes.
-  const settled = () =>
-    page.waitForFunction(() => !document.querySelector('[aria-busy=true]:not(button), .el-message'));
-  await settled();
-  const found = await wrongWords(page, 'en');
-  await stage.shot(page, `${name}.en`);
-  await speak('中文').then(settled);
-  found.push(...(await wrongWords(page, 'zh')));
-  await page.setViewportSize({ width: 390, height: 844 });
-  found.push(...(await barriers(page)), ...(await sidewaysScrolling(page)));
-  await stage.shot(page, `${name}.phone`);
-  await page.setViewportSize({ width: 1280, height: 860 });
-  await speak('English');
-  assert.deepEqual(found, []);
-}
+const readsWell = async ({ page }, name) => assert.deepEqual(await proofread(stage, page, name), []);
 
 before(async () => {
   stage = await startStage({ forward: true });
@@ -97,7 +81,7 @@ test('a seller sells a series with three plans, which the shop shows as one prod
     'Earlier editions': { option: { label: 'All' } },
   });
   await stage.sign(seller.page); // the delivery service
-  await seller.sees('The file is ready for buyers');
+  await seller.sees('Buyers on other computers cannot download');
   code = seller.page.url().split('/').pop();
   await approve('secrecy-authority', code);
   await approve('sector-authority', code);
@@ -138,7 +122,7 @@ test('a subscriber gets each edition and its correction, checked against the fin
   );
   await press(edition(buyer, 2), 'Download');
   await edition(buyer, 2).getByText('so it was not saved').waitFor();
-  await proofread(buyer, 'series-subscriber');
+  await readsWell(buyer, 'series-subscriber');
 });
 
 test('an old link leads to the new price, and a private offer renews the subscription', async () => {
@@ -147,7 +131,7 @@ test('an old link leads to the new price, and a private offer renews the subscri
   await stage.shot(seller.page, 'series-reprice');
   await seller.submit({ 'New price': '350' });
   await seller.sees('These stay on sale until then');
-  await proofread(seller, 'series-seller');
+  await readsWell(seller, 'series-seller');
   await approveListings();
   const visitor = await stage.open(`#/product/${month}`);
   await visitor.getByText('The seller has changed its terms').waitFor();
@@ -202,7 +186,7 @@ test('an office reviews each edition and stops one, and the seller appeals', asy
   await seller.submit({ Reason: 'Too old' });
   await seller.act('Allow a publisher', { Publisher: { party: cast.seller }, 'With which keys': { option: 'yes' } });
   await seller.sees('and its servers may publish');
-  await proofread(seller, 'series-asset');
+  await readsWell(seller, 'series-asset');
 
   await buyer.follow('Download editions');
   await edition(buyer, 4).getByText('A restricted gauge').waitFor();

@@ -56,7 +56,11 @@ before(async () => {
   buyer = await stage.play('member', ['buyer', 100_000]);
   rain = await register({ ...RAIN, temporal: '2024-01-01/2024-12-31' });
   wind = await register({ title: { en: HOSTILE } });
-  closed = await register({ title: { en: 'Closed rainfall' }, access: 'NON_PUBLIC' });
+  closed = await register({
+    title: { en: 'Closed rainfall' },
+    description: { en: 'Daily totals' },
+    access: 'NON_PUBLIC',
+  });
   unlisted = await register({ title: { en: 'Unlisted rainfall' } });
   const constraints = [{ left_operand: 'count', operator: 'lteq', right_operand: ['5'] }];
   rain.listing = await list(rain, { constraints, purposes: ['research'] });
@@ -111,6 +115,13 @@ test('a member pages through all offers, and only an operator can make one publi
   assert.deepEqual([...idsOf(first), ...idsOf(second)], [closed.listing, wind.listing, rain.listing]);
   assert.equal(second.next_cursor, undefined);
   await assert.rejects(sayPublic(buyer, wind), /STATEMENT_SIGNER/);
+});
+
+test('by relevance, a match in the title comes before a newer offer', async () => {
+  const ask = (query) => stage.play('get', [`/v1/shop?q=daily&limit=1${query}`, buyer]);
+  const first = await ask('&order=relevance');
+  const second = await ask(`&order=relevance&cursor=${first.next_cursor}`);
+  assert.deepEqual([first, second, await ask('')].flatMap(idsOf), [rain.listing, closed.listing, closed.listing]);
 });
 
 test('the seller reads the story and the money, shows a listing to visitors and takes that back', async () => {

@@ -7,6 +7,7 @@ import { delimiter, join, resolve } from 'node:path';
 import { createInterface } from 'node:readline';
 import { fileURLToPath } from 'node:url';
 import { chromium } from 'playwright-core';
+import { PORTAL_NAME, startPortal } from './portal.mjs';
 
 const { env } = process;
 const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
@@ -42,14 +43,17 @@ function launch() {
       '--disable-background-networking',
       '--disable-component-update',
       '--disable-sync',
+      '--no-proxy-server',
+      `--host-resolver-rules=MAP ${PORTAL_NAME} 127.0.0.1, MAP * ~NOTFOUND, EXCLUDE 127.0.0.1, EXCLUDE localhost`,
     ],
   });
 }
 
 class Stage {
   faults = [];
+  servers = [];
 
-  async start({ validators = 1, forward = false, flags = [] }) {
+  async start({ validators = 1, forward = false, portal = false, flags = [] }) {
     this.profile = env.SANQUAN_PROFILE;
     if (!this.profile)
       this.ledger = converse('python3', [beside('stage.py'), validators, files, ...flags], (child) =>
@@ -57,11 +61,17 @@ class Stage {
       );
     this.browser = await launch();
     Object.assign(this, (await this.ledger?.ask())?.value);
-    if (forward || !this.ledger) {
-      const words = ['--profile', this.profile, '--json', 'console', '--port', '0', '--files', files];
-      this.forwarder = converse(join(env.SANQUAN_BIN, 'sanquan'), words, (child) => child.kill());
-    }
-    this.url = (await this.forwarder?.ask())?.url ?? this.nodeUrl;
+    if (portal) this.portal = await startPortal(this, files, portal);
+    const isForwarded = !portal && (forward || !this.ledger);
+    const front = isForwarded ? await this.launch('console', '--port', '0', '--files', files) : this.portal;
+    this.url = front?.url ?? this.nodeUrl;
+  }
+
+  /** Runs a command of `sanquan` until the stage closes, and returns the first line that it prints. */
+  launch(...words) {
+    const all = ['--profile', this.profile, '--json', ...words];
+    this.servers.push(converse(join(env.SANQUAN_BIN, 'sanquan'), all, (child) => child.kill()));
+    return this.servers.at(-1).ask();
   }
 
   /** Calls a method of stage.py, which has those of tests/e2e/guarantees/play.py. */
@@ -89,12 +99,15 @@ class Stage {
     return page;
   }
 
-  async signIn(page, organisation) {
+  /** `who` is an organisation whose key the profile has, or any `{ file, passphrase }`. */
+  async signIn(page, who) {
     const keys = join(this.profile, 'keys');
     await page.locator('[data-test=sign-in]').click();
     const dialogue = page.getByRole('dialog');
-    await dialogue.locator('[type=file]').setInputFiles(join(keys, `${organisation}.pem`));
-    await dialogue.locator('[type=password]').fill(readFileSync(join(keys, 'passphrase'), 'utf8').split('\n')[0]);
+    await dialogue.locator('[type=file]').setInputFiles(who.file ?? join(keys, `${who}.pem`));
+    await dialogue
+      .locator('[type=password]')
+      .fill(who.passphrase ?? readFileSync(join(keys, 'passphrase'), 'utf8').split('\n')[0]);
     await dialogue.locator('[type=submit]').click();
     await page.locator('[data-test=sign-in]').waitFor({ state: 'detached' });
   }
@@ -134,12 +147,12 @@ class Stage {
 
   /** Fails if a page threw, broke its Content-Security-Policy or asked another host. */
   async close() {
-    await Promise.all([this.browser, this.forwarder, this.ledger].map((part) => part?.close()));
+    await Promise.all([this.browser, ...this.servers, this.ledger].map((part) => part?.close()));
     assert.deepEqual(this.faults, []);
   }
 }
 
-/** A node serves the console, or with `forward` the command `sanquan console` does. */
+/** A node serves the console, or with `forward` the command `sanquan console`, or a `portal` as in portal.mjs. */
 export async function startStage(options = {}) {
   const stage = new Stage();
   await stage.start(options).catch((error) => stage.close().then(() => Promise.reject(error)));

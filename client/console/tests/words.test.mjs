@@ -16,8 +16,21 @@ const [DESKTOP, PHONE] = [
 
 // {name} is an id of the story. After " > " stands a button, whose dialogue is read too.
 const VISITS = {
-  visitor: ['shop', 'product/{listing}', 'asset', 'join', 'market', 'policy', 'verify', 'network', 'search/lake'],
+  visitor: [
+    'shop',
+    'product/{listing}',
+    'asset',
+    'join',
+    'join?purpose=new_key',
+    'team/{buyer}',
+    'market',
+    'policy',
+    'verify',
+    'network',
+    'search/lake',
+  ],
   buyer: [
+    'team',
     'product/{listing}',
     'order/{settled}',
     'desk/orders',
@@ -34,6 +47,7 @@ const VISITS = {
     'desk/data',
     'sell',
     'sell/{fresh}',
+    'hosting',
     'register',
     'product/{listing}',
     'order/{funded}',

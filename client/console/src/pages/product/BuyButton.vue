@@ -10,9 +10,11 @@ import {
   go,
   link,
   LoadState,
+  may,
   me,
   money,
   NoticeBar,
+  PowerNotice,
   t,
   transact,
   useAttempt,
@@ -21,6 +23,7 @@ import {
 import CommandHint from '../../frame/components/CommandHint.vue';
 import HowToCall from '../../shared/calls/HowToCall.vue';
 import NoForwarder from '../../shared/downloads/NoForwarder.vue';
+import ReachState from '../../shared/downloads/ReachState.vue';
 import { reachesSellers } from '../../shared/downloads/seller';
 import { myId, type Money, type Order } from '../../shared/records/records';
 import { contentOnSale, loadPurchase, placeOrder } from './purchase';
@@ -187,6 +190,7 @@ function withoutService(): string {
       <p v-else-if="purchase.listing.effective_status !== 'LISTED'" class="muted">
         {{ t('此挂牌目前无法下单。', 'This listing takes no orders now.') }}
       </p>
+      <PowerNotice v-else-if="!may('spend')" power="spend" />
       <template v-else-if="!purchase.isMember">
         <a class="button primary large" :href="link('join')">{{ t('申请成为会员', 'Become a member') }}</a>
         <p class="muted">{{ t('只有交易中心的会员才能购买。', 'Only members of the exchange can buy.') }}</p>
@@ -220,6 +224,10 @@ function withoutService(): string {
         </NoticeBar>
         <NoticeBar v-if="!isServed">{{ withoutService() }}</NoticeBar>
         <NoForwarder v-else-if="!downloads" />
+        <ReachState
+          v-if="isServed && purchase.localAddress"
+          :reach="{ state: 'local', address: purchase.localAddress }"
+        />
         <label v-if="purposes.length > 1">
           {{ t('用途', 'Purpose') }}
           <select v-model="purpose" class="input" translate="no">

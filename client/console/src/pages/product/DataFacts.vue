@@ -1,13 +1,16 @@
 <!-- What the data is: its description, its fields and what the register says of it. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { date, formatName, link, t, text, visible, word } from '../../frame';
+import { date, formatName, link, may, me, t, text, visible, word } from '../../frame';
 import { fieldsOf, topicsOf } from '../../shared/assets/field-keywords';
 import OwnerList from '../../shared/assets/OwnerList.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import { editDescription } from '../../shared/registration/revision';
 import type { Product } from './product';
 
 const { product } = defineProps<{ product: Product }>();
 const dataset = computed(() => product.asset.dataset.dataset);
+const isOwner = computed(() => product.asset.asset.owners.some(({ organisation }) => organisation === me.value?.id));
 const fields = computed(() => fieldsOf(dataset.value.keywords));
 const topics = computed(() => topicsOf(dataset.value.keywords));
 const period = computed(() =>
@@ -52,6 +55,7 @@ const period = computed(() =>
         <dd>{{ date(product.asset.asset.certificate_until_ms) }}</dd>
       </template>
     </dl>
+    <ActionButtons v-if="isOwner && may('sell')" :actions="[editDescription(product.asset.code)]" />
   </section>
 </template>
 

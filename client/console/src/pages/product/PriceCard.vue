@@ -1,7 +1,7 @@
 <!-- The plans and the price, with the button for a buyer, or those of the seller and the exchange. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { dateTime, explain, hasRules4, includedText, me, NoticeBar, PartyName, t, word } from '../../frame';
+import { dateTime, explain, hasRules4, includedText, may, me, NoticeBar, PartyName, t, word } from '../../frame';
 import StopList from '../../shared/assets/StopList.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
@@ -53,7 +53,7 @@ const actions = computed(() => [
     }}</NoticeBar>
     <p v-if="listing.blocked_by">{{ explain(listing.blocked_by) }}</p>
     <StopList :stops="listing.stops" />
-    <ActionButtons v-if="manages" :actions="actions" />
+    <ActionButtons v-if="manages" :actions="may(listing.seller === me?.id ? 'sell' : 'decide') ? actions : []" />
     <div v-else class="no-print"><BuyButton :listing="listing.id" :plan="about.plan" /></div>
     <dl class="facts">
       <dt>{{ t('卖方', 'Seller') }}</dt>
@@ -62,7 +62,7 @@ const actions = computed(() => [
       <dd><PartyName :id="listing.terms.exchange" /></dd>
     </dl>
     <ActionButtons
-      v-if="me && !manages && isOpen && listing.terms.price && !listing.calls"
+      v-if="me && may('spend') && !manages && isOpen && listing.terms.price && !listing.calls"
       :actions="[proposePrice(listing)]"
     />
     <ActionDialog />

@@ -1,10 +1,12 @@
 <!-- A product with its plans and editions. Its seller and its exchange also see the chosen plan's story and money. -->
 <script setup lang="ts">
 import { computed, defineAsyncComponent } from 'vue';
-import { get, hasRules4, link, LoadState, me, route, sectorName, t, text, useLoad } from '../../frame';
+import { get, hasRules4, link, LoadState, may, me, route, sectorName, t, text, useLoad } from '../../frame';
 import UsageCard from '../../shared/calls/UsageCard.vue';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
 import type { Provenance } from '../../shared/records/assets';
+import ReachNotice from '../../shared/downloads/ReachNotice.vue';
+import SampleView from '../../shared/samples/SampleView.vue';
 import CallRoutes from './CallRoutes.vue';
 import CustomerList from './CustomerList.vue';
 import DataFacts from './DataFacts.vue';
@@ -14,7 +16,6 @@ import PriceCard from './PriceCard.vue';
 import { loadProduct } from './product';
 import PublicityChoice from './PublicityChoice.vue';
 import QualityReport from './QualityReport.vue';
-import SampleView from './SampleView.vue';
 import SealedOffer from './SealedOffer.vue';
 import SuccessorNotice from './SuccessorNotice.vue';
 import { termsOf } from './terms';
@@ -47,7 +48,13 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
     <div v-if="product" :key="product.listing.id" class="split">
       <div class="stack side">
         <PriceCard :listing="product.listing" :about="product.about" :plans="product.plans" :manages="manages" />
-        <PublicityChoice v-if="sells" :product="product" />
+        <section v-if="manages && !product.listing.calls" class="card stack">
+          <ReachNotice :seller="product.listing.seller" :asset="product.asset.code" />
+          <p v-if="sells">
+            <a :href="link('sell', product.asset.code)">{{ t('交付与样例', 'Delivery and sample') }}</a>
+          </p>
+        </section>
+        <PublicityChoice v-if="sells && may('sell')" :product="product" />
       </div>
       <div class="stack">
         <DataFacts v-if="!manages" :product="product" />

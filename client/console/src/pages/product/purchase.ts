@@ -1,6 +1,7 @@
 // What stands between a reader and a listing.
 import { orderOperation, orderPrice } from '@sanquan/client';
 import { get, ledgerTime } from '../../frame';
+import { isLoopback, loadPublished } from '../../shared/downloads/reach';
 import { DAY_MS } from '../../shared/forms/form';
 import { loadHolding, type Holding } from '../../shared/listings/holding';
 import type { About } from '../../shared/listings/offers';
@@ -17,6 +18,8 @@ export interface Purchase extends Holding {
   /** A new order would continue the reader's running licence. */
   renewal?: Renewal;
   isMember: boolean;
+  /** The seller's address, if only its own computer can reach it. */
+  localAddress?: string;
   /** What the balance lacks. */
   shortfall?: Money;
 }
@@ -29,6 +32,7 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
     get<{ balances: Record<string, string> }>(`/v1/balances/${party}`),
     get<{ roles: { role: string }[] }>(`/v1/organisations/${party}`),
   ]);
+  const { service, host } = await loadPublished(listing.seller);
   const price = orderPrice((holding.agreed ?? listing.terms).price, about.first_fee);
   const lacking = price ? BigInt(price.amount) - BigInt(balances[price.currency] ?? 0) : 0n;
   return {
@@ -37,6 +41,7 @@ export async function loadPurchase(id: string, buyer: string): Promise<Purchase>
     ...holding,
     renewal: await loadRenewal(listing, buyer, about.plan),
     isMember: roles.some(({ role }) => BUYING_ROLES.includes(role)),
+    localAddress: service && !host && isLoopback(service.address) ? service.address : undefined,
     shortfall: price && lacking > 0n ? { currency: price.currency, amount: String(lacking) } : undefined,
   };
 }

@@ -1,8 +1,7 @@
 // The parameters of an API's routes, as its seller's delivery service publishes them.
-import { downloadAuthorization } from '@sanquan/client';
-import { status, visible } from '../../frame';
-import { credentials } from '../../frame/session';
+import { visible } from '../../frame';
 import { askSeller, SellerProblem } from '../../shared/downloads/seller';
+import { askSigned } from '../../shared/downloads/signed';
 import type { Listing } from '../../shared/records/records';
 
 const GUIDES_BYTES_MAX = 256 << 10;
@@ -57,12 +56,9 @@ function guideOf(name: string, route: Record<string, unknown>): Guide {
 /** By the routes' names. A member says who it is only if a visitor is refused. */
 export async function loadGuides({ id, seller, terms, calls }: Listing): Promise<Map<string, Guide>> {
   const target = `/v1/routes/${encodeURIComponent(terms.asset)}?listing=${encodeURIComponent(id)}`;
-  const signer = credentials.value?.signer;
-  const answer = await askSeller(seller, target).catch(async (error: unknown) => {
-    if (!(error instanceof SellerProblem) || error.code !== 'FORBIDDEN' || !signer || !status.value) throw error;
-    const chain = { id: status.value.chain_id, hash: status.value.hash };
-    const Authorization = await downloadAuthorization(chain, signer, { seller, target, range: '', timeMs: Date.now() });
-    return askSeller(seller, target, { headers: { Authorization } });
+  const answer = await askSeller(seller, target).catch((error: unknown) => {
+    if (!(error instanceof SellerProblem) || error.code !== 'FORBIDDEN') throw error;
+    return askSigned(seller, target);
   });
   if (Number(answer.headers.get('Content-Length') ?? Infinity) > GUIDES_BYTES_MAX) {
     await answer.body?.cancel();

@@ -1,9 +1,12 @@
 <!-- The one form that sells a file. It signs the registration, and leaves the rest to the progress page. -->
 <script setup lang="ts">
 import { shallowRef } from 'vue';
-import { dateInName, duration, errorText, FileDrop, go, money, parseMoney, t, useLoad } from '../../frame';
+import { dateInName, duration, errorText, FileDrop, go, money, parseMoney, post, t, useLoad } from '../../frame';
+import type { Receipt } from '../../frame/signing/transact';
 import ActionForm from '../../shared/forms/ActionForm.vue';
 import { daysMs, type Answers, type Form } from '../../shared/forms/form';
+import TariffNotice from '../../shared/listings/TariffNotice.vue';
+import { myId } from '../../shared/records/records';
 import { makeSuggester } from '../../shared/registration/description';
 import { registration, type Registrant } from '../../shared/registration/registration';
 import { isSeries } from '../../shared/registration/updates';
@@ -11,17 +14,25 @@ import { mayHaveSample, openSample } from '../../shared/samples/consent';
 import { firstRows } from '../../shared/samples/sample';
 import SampleTable from '../../shared/samples/SampleTable.vue';
 import { leaveHandover } from '../../shared/selling/handover';
+import { checkRoom, quotaText } from '../../shared/selling/host';
 import { keepPlan } from '../../shared/selling/plan';
+import { hostIn, loadChosenShelf, type Outlets } from './outlets';
+import RegisteredNotice from './RegisteredNotice.vue';
 import { saleFields } from './sale-fields';
 
-const { registrant, hasService } = defineProps<{ registrant: Registrant; hasService: boolean }>();
+const { registrant, outlets } = defineProps<{ registrant: Registrant; outlets: Outlets }>();
 const suggest = makeSuggester();
 const file = shallowRef<File>();
 const head = shallowRef<string[][]>([]);
 const ownSample = shallowRef<File>();
 /** The form's own answers, which change as the user types. */
 const live = shallowRef<Answers>();
+/** The asset that has the identifier already. */
+const registered = shallowRef<string>();
 let signed: Answers = {};
+
+const shelf = useLoad(() => loadChosenShelf(live.value));
+const checkHost = (_: string, answers: Answers = {}) => checkRoom(shelf.data, answers.content, file.value?.size);
 
 const sample = useLoad(async () => {
   const { sample: choice, content } = live.value ?? {};
@@ -47,8 +58,25 @@ async function takeFile(chosen: File, answers: Answers) {
   if (file.value === chosen) head.value = rows;
 }
 
+/** Whoever brings next month's file needs a way on, and the ledger would only refuse. */
+async function requireNewIdentifier(answers: Answers) {
+  const trial = { sender: myId(), operations: [registration(registrant, answers)] };
+  // The signing dialogue explains every other failure.
+  const tried = await post<{ receipt: Receipt }>('/v1/transactions:dry-run', trial).catch(() => undefined);
+  const refusal = tried?.receipt.results.find(({ code }) => code === 'DUPLICATE_DATASET');
+  registered.value = refusal?.facts?.find(({ name }) => name === 'asset')?.value;
+  if (registered.value)
+    throw new Error(
+      t(
+        '该目录内编号已登记。请更新下方的数据；如果是另一份数据，请换一个编号。',
+        'This identifier is already registered. Update the data below, or give other data another identifier.',
+      ),
+    );
+}
+
 const form = (): Form => ({
-  fields: saleFields(registrant, { hasService, checkSample }),
+  fields: saleFields(registrant, outlets, { checkSample, checkHost }),
+  prepare: requireNewIdentifier,
   preview({ price, term }) {
     const amount = parseMoney(price);
     if (!amount || !(daysMs(term) > 0)) return [];
@@ -74,20 +102,34 @@ function finish(code: string) {
       isSealed: signed.sealing === 'sealed',
       series: isSeries(signed.updates) ? { historyMs: signed.history, first } : undefined,
     });
-  if (file.value) leaveHandover(code, { file: file.value, sample: sample.data, address: signed.address });
+  if (file.value)
+    leaveHandover(code, {
+      file: file.value,
+      sample: signed.sample ? sample.data : undefined,
+      address: signed.address,
+      host: hostIn(signed),
+    });
   go('sell', code);
 }
 </script>
 
 <template>
-  <ActionForm :form="form()" @file="takeFile" @sent="finish($event.subject)">
-    <template #sample="{ answers }">
-      <FileDrop
-        v-if="answers.sample === 'own'"
-        :label="ownSample?.name ?? t('选择样例文件', 'Choose the sample')"
-        @file="ownSample = $event"
-      />
-      <SampleTable v-if="sample.data" :rows="sample.data.rows" />
-    </template>
-  </ActionForm>
+  <section class="card">
+    <ActionForm :form="form()" @file="takeFile" @sent="finish($event.subject)">
+      <template #sample="{ answers }">
+        <FileDrop
+          v-if="answers.sample === 'own'"
+          :label="ownSample?.name ?? t('选择样例文件', 'Choose the sample')"
+          @file="ownSample = $event"
+        />
+        <SampleTable v-if="sample.data" :rows="sample.data.rows" />
+      </template>
+      <template #price="{ answers }"><TariffNotice :price="parseMoney(answers.price)" /></template>
+      <template #host>
+        <p v-if="shelf.data" class="desk-hint">{{ quotaText(shelf.data) }}</p>
+        <p v-else-if="shelf.error" class="desk-hint">{{ errorText(shelf.error) }}</p>
+      </template>
+    </ActionForm>
+  </section>
+  <RegisteredNotice v-if="registered" :key="registered" :code="registered" />
 </template>

@@ -1,18 +1,19 @@
 <!-- Sell data: the form for one file or, given an asset's code, its way to the market. -->
 <script setup lang="ts">
-import { link, LoadState, me, route, SignInPrompt, t, useLoad } from '../../frame';
+import { hasRules4, link, LoadState, me, route, SignInPrompt, t, useLoad } from '../../frame';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
 import { loadRegistrant } from '../../shared/registration/registration';
-import { canDeliver, hasServices, loadService } from '../../shared/selling/delivery';
+import { canDeliver, hasServices } from '../../shared/selling/delivery';
 import NodeNotice from '../../shared/selling/NodeNotice.vue';
 import SaleProgress from '../../shared/selling/SaleProgress.vue';
+import { loadOutlets } from './outlets';
 import SaleForm from './SaleForm.vue';
 
 const seller = useLoad(async () => {
   if (!me.value || route.id) return undefined;
-  const [registrant, service] = await Promise.all([loadRegistrant(), loadService()]);
-  return { registrant, hasService: Boolean(service) };
+  const [registrant, outlets] = await Promise.all([loadRegistrant(), loadOutlets()]);
+  return { registrant, outlets };
 });
 
 const stages = () => [
@@ -31,10 +32,7 @@ const stages = () => [
       'When your turn comes, the page asks you, with the terms given here.',
     ),
   ],
-  [
-    t('交易中心核准', 'The exchange approves it'),
-    t('此后买方即可下单，并从贵方的交付服务下载。', 'Buyers can then order, and download from your delivery service.'),
-  ],
+  [t('交易中心核准', 'The exchange approves it'), t('此后买方即可下单并下载。', 'Buyers can then order and download.')],
 ];
 </script>
 
@@ -42,7 +40,10 @@ const stages = () => [
   <div>
     <div class="page-head">
       <h1>{{ route.id ? t('挂牌进度', 'Steps to a listing') : t('出售数据', 'Sell data') }}</h1>
-      <a v-if="me" :href="link('desk', 'data')">{{ t('我的数据', 'My data') }}</a>
+      <div v-if="me" class="row">
+        <a v-if="canDeliver && hasRules4()" :href="link('hosting')">{{ t('托管文件', 'Hosted files') }}</a>
+        <a :href="link('desk', 'data')">{{ t('我的数据', 'My data') }}</a>
+      </div>
     </div>
     <SignInPrompt v-if="!me" />
     <SaleProgress v-else-if="route.id" :key="me.id + route.id" :code="route.id" />
@@ -50,7 +51,7 @@ const stages = () => [
       <div v-if="seller.data" class="split">
         <div class="stack">
           <NodeNotice v-if="hasServices && !canDeliver" />
-          <section class="card"><SaleForm v-bind="seller.data" /></section>
+          <SaleForm v-bind="seller.data" />
         </div>
         <div class="stack">
           <section class="card">

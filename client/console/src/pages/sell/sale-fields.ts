@@ -5,8 +5,9 @@ import { historyField } from '../../shared/listings/plan-fields';
 import { registrationFields, type Registrant } from '../../shared/registration/registration';
 import { isSeries } from '../../shared/registration/updates';
 import { audienceField } from '../../shared/selling/audience';
-import { addressField, canDeliver } from '../../shared/selling/delivery';
+import { rawDataText } from '../../shared/selling/hosting';
 import { sealingFields } from '../../shared/selling/sealing';
+import { hostIn, outletFields, type Outlets } from './outlets';
 
 /** The form answers these itself. */
 const IMPLIED = ['translation', 'access', 'catalogue', 'publisher', 'media_type'];
@@ -47,18 +48,34 @@ const sampleField = (check: Field['check']): Field => ({
   check,
 });
 
-export function saleFields(
-  registrant: Registrant,
-  { hasService, checkSample }: { hasService: boolean; checkSample: Field['check'] },
-): Field[] {
-  const [file, ...rest] = registrationFields(registrant).filter(({ name }) => !IMPLIED.includes(name));
-  if (!canDeliver.value) return [file, ...rest, ...termFields()];
-  const hint = t(
+function fileHint({ isLocal, hosts }: Outlets): string | undefined {
+  if (hosts.length)
+    return t(
+      '贵方签署同意托管后才会上传文件；账本只记录其指纹。',
+      'The file is uploaded only after you sign for a host. The ledger records only its fingerprint.',
+    );
+  if (!isLocal) return undefined;
+  return t(
     '文件保存在本机，由本机交付给买方；账本只记录其指纹。',
     'The file stays on this computer, which delivers it to buyers. The ledger records only its fingerprint.',
   );
-  const delivery = hasService ? [] : [{ ...addressField(), heading: t('交付', 'Delivery'), wide: true }];
-  // Only the first edition could be sealed.
-  const sealing = sealingFields().map((field) => ({ ...field, asked: (answers: Answers) => !isSubscription(answers) }));
-  return [{ ...file, hint }, ...rest, ...termFields(), ...sealing, sampleField(checkSample), ...delivery];
+}
+
+export function saleFields(
+  registrant: Registrant,
+  outlets: Outlets,
+  { checkSample, checkHost }: Record<'checkSample' | 'checkHost', Field['check']>,
+): Field[] {
+  const [file, ...rest] = registrationFields(registrant).filter(({ name }) => !IMPLIED.includes(name));
+  const warn = (kind: string) => kind === 'PUBLIC_DATA' && outlets.hosts.length > 0 && rawDataText();
+  // Only the first edition could be sealed, and a host seals nothing.
+  const maySeal = (answers: Answers) => outlets.isLocal && !hostIn(answers) && !isSubscription(answers);
+  return [
+    { ...file, hint: fileHint(outlets) },
+    ...rest.map((field) => (field.name === 'source_class' ? { ...field, warn } : field)),
+    ...termFields(),
+    ...sealingFields().map((field) => ({ ...field, asked: maySeal })),
+    { ...sampleField(checkSample), asked: (answers) => outlets.isLocal || Boolean(hostIn(answers)) },
+    ...outletFields(outlets, checkHost),
+  ];
 }

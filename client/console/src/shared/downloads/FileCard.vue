@@ -2,14 +2,14 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { download, NoticeBar, sizeText, t } from '../../frame';
-import { arrivals, fetchFile, stopFile } from './arrival';
+import { arrivals, fetchFile, stopFile, type NamedSource } from './arrival';
 import NoForwarder from './NoForwarder.vue';
 import { reachesSellers } from './seller';
 import { sweep } from './spool';
 import { recall } from '../orders/notes';
 
-/** `id` is an order, or the code of an asset that the reader has bought outright. */
-const { id } = defineProps<{ id: string; hasService: boolean; mayComplain?: boolean }>();
+/** `id` is an order, or the code of an asset that the reader has bought outright. With a `source`, it is any name. */
+const { id } = defineProps<{ id: string; hasService: boolean; mayComplain?: boolean; source?: NamedSource }>();
 const arrival = computed(() => arrivals.get(id));
 const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id)));
 
@@ -94,12 +94,12 @@ void sweep();
                 'This browser has downloaded the file and checked its fingerprint.',
               )
             : t(
-                '文件直接来自卖方，与登记的指纹核对无误后才会保存。',
-                'The file comes straight from the seller, and is saved only if it matches the registered fingerprint.',
+                '文件来自卖方或其托管方，与登记的指纹核对无误后才会保存。',
+                'The file comes from the seller or its host, and is saved only if it matches the registered fingerprint.',
               )
         }}
       </p>
-      <button class="button" :class="{ primary: !wasSaved }" data-test="download" @click="fetchFile(id)">
+      <button class="button" :class="{ primary: !wasSaved }" data-test="download" @click="fetchFile(id, source)">
         {{ buttonText() }}
       </button>
     </template>

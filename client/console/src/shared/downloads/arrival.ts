@@ -10,7 +10,10 @@ import { loadContact, loadOrderView } from '../orders/view';
 import { loadEdition } from '../records/editions';
 import { cleanedContent, ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';
-import { probe, Transfer } from './transfer';
+import { probe, Transfer, type FileSource } from './transfer';
+
+/** A file that no order leads to. It is saved under the name of the edition `named`, or else of its dataset. */
+export type NamedSource = FileSource & { named?: RawEdition };
 
 export interface Arrival {
   state: 'running' | 'stopped' | 'saved' | 'wrong';
@@ -67,8 +70,13 @@ async function findSource(id: string): Promise<{ source?: Source; edition?: RawE
   return { source, edition: edition?.content === content ? edition : undefined };
 }
 
-async function receive(id: string, signal: AbortSignal, show: (news: Partial<Arrival>) => void): Promise<void> {
-  const { source, edition } = await findSource(id);
+async function receive(
+  id: string,
+  signal: AbortSignal,
+  show: (news: Partial<Arrival>) => void,
+  given?: NamedSource,
+): Promise<void> {
+  const { source, edition } = given ? { source: given, edition: given.named } : await findSource(id);
   if (!source) return void arrivals.delete(id);
   const [{ content }, { dataset }] = [source, await loadContact(source)];
   const name = edition ? editionName(dataset, edition) : fileName(dataset, source.asset);
@@ -98,8 +106,8 @@ function failureText(error: unknown): string {
     : errorText(error);
 }
 
-/** Downloads the order's file, checks it and saves it. After a stop, it continues where it was. */
-export async function fetchFile(order: string): Promise<void> {
+/** Downloads the order's file, or the `source`, checks it and saves it. After a stop, it continues where it was. */
+export async function fetchFile(order: string, source?: NamedSource): Promise<void> {
   if (running.has(order)) return;
   const stop = new AbortController();
   running.set(order, stop);
@@ -108,7 +116,7 @@ export async function fetchFile(order: string): Promise<void> {
   const show = (news: Partial<Arrival>) => void Object.assign(arrival, news);
   arrivals.set(order, arrival);
   try {
-    await receive(order, stop.signal, show);
+    await receive(order, stop.signal, show, source);
   } catch (error) {
     const code = error instanceof Problem || error instanceof SanquanError ? error.code : '';
     if (code === 'USE_SPENT') remember('use', order);

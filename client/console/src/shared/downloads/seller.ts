@@ -1,4 +1,4 @@
-// A seller's delivery service. A browser cannot pin its TLS key, so `sanquan console` does that and forwards the request.
+// A seller's delivery service. A browser cannot pin its TLS key, so the portal or `sanquan console` does that and forwards the request.
 import { computed } from 'vue';
 import { explain, language, Problem } from '../../frame';
 import { forwarded } from '../../frame/pulse';
@@ -14,14 +14,23 @@ export class SellerProblem extends Problem {
 
 export const sellerProblem = (code: string, status = 0) => new SellerProblem(status, code, explain(code));
 
+export interface SellerOptions {
+  headers?: Record<string, string>;
+  signal?: AbortSignal;
+  /** Makes the request a POST. */
+  body?: Blob;
+}
+
 /** `target` is the path and query on the seller's service. The answer's body is a stream. */
 export async function askSeller(
   seller: string,
   target: string,
-  { headers = {}, signal }: { headers?: Record<string, string>; signal?: AbortSignal } = {},
+  { headers = {}, signal, body }: SellerOptions = {},
 ): Promise<Response> {
   const answer = await fetch(`/sellers/${encodeURIComponent(seller)}${target}`, {
     headers: { 'Accept-Language': language.value, ...headers },
+    // Under the page's own policy, a browser may hide the Origin that the server checks.
+    ...(body && { method: 'POST', body, referrerPolicy: 'same-origin' }),
     cache: 'no-store',
     signal,
   }).catch(() => Promise.reject(signal?.aborted ? signal.reason : sellerProblem('SELLER_UNREACHABLE')));

@@ -2,9 +2,10 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { dateTime, editionText, explain, PartyName, sizeText, t, visible } from '../../frame';
+import DownloadButton from '../downloads/DownloadButton.vue';
+import { editionId } from '../downloads/entitlement';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { editionActions } from './actions';
-import EditionDownload from './EditionDownload.vue';
 import type { Edition, Series } from './series';
 
 const { edition, of } = defineProps<{ edition: Edition; of: Series }>();
@@ -63,7 +64,7 @@ const obstacle = computed(() => {
       </p>
       <p v-if="obstacle" class="muted">{{ obstacle }}</p>
     </div>
-    <EditionDownload v-if="edition.order && edition.state === 'OK'" :order="edition.order" :number="edition.number" />
+    <DownloadButton v-if="edition.order && edition.state === 'OK'" :id="editionId(edition.order, edition.number)" />
     <ActionButtons :actions="editionActions(of, edition)" />
   </li>
 </template>

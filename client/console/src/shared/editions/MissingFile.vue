@@ -1,21 +1,23 @@
 <!-- Tells a seller that its service lacks a file, and takes that file. -->
 <script setup lang="ts">
 import { ref } from 'vue';
-import { editionText, FileDrop, get, NoticeBar, t, useAttempt } from '../../frame';
+import { editionText, FileDrop, get, link, NoticeBar, t, useAttempt, useLoad } from '../../frame';
 import { loadEdition } from '../records/editions';
 import type { Asset } from '../records/records';
-import { canDeliver } from '../selling/delivery';
-import { storeFile } from '../selling/local';
+import { findKeeper } from '../selling/delivery';
+import { storeFile } from '../selling/upload';
 
 /** `edition` is 0 for an asset without editions. */
 const { asset, edition } = defineProps<{ asset: string; edition: number }>();
 const { busy, failure, attempt } = useAttempt();
+const keeper = useLoad(() => findKeeper(asset));
 const storedPart = ref(0);
 const isStored = ref(false);
 
 async function store(file: File) {
+  if (!keeper.data) return;
   const { content } = edition ? await loadEdition(asset, edition) : (await get<Asset>(`/v1/assets/${asset}`)).asset;
-  await storeFile(asset, content, file, (part) => (storedPart.value = part), 'editions');
+  await storeFile(keeper.data, { asset, content, file, isEdition: true }, (part) => (storedPart.value = part));
   isStored.value = true;
 }
 
@@ -29,10 +31,11 @@ const what = () => (edition ? editionText(edition) : t('该文件', 'the file'))
   <NoticeBar v-else kind="warn" :title="t(`贵方的交付服务缺少${what()}`, `Your delivery service lacks ${what()}`)">
     <progress v-if="busy" :value="storedPart" :aria-label="t('正在存入', 'Storing the file')" />
     <FileDrop
-      v-else-if="canDeliver"
+      v-else-if="keeper.data"
       :label="t('重新选择该文件', 'Choose that file again')"
       @file="attempt(() => store($event))"
     />
+    <a v-else :href="link('sell', asset)">{{ t('交付与样例', 'Delivery and sample') }}</a>
     <p v-if="failure" class="desk-mistake" role="alert">{{ failure }}</p>
   </NoticeBar>
 </template>

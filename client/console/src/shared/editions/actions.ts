@@ -1,6 +1,6 @@
 // The reader's buttons for a series and for each edition. They only choose what to show; the ledger's rules decide.
 import type { decoded, RawEdition, wire } from '@sanquan/client';
-import { post, t } from '../../frame';
+import { may, post, t } from '../../frame';
 import { isOffice, officesWith } from '../../frame/offices';
 import { action, just, type Action, type Field } from '../forms/form';
 import * as decisions from '../governance/editions';
@@ -79,10 +79,10 @@ function reviewDemand(found: Series, offices: string[]): Action {
 
 export function seriesActions(found: Series): Action[] {
   const [{ live, approved }, offices] = [found.series, officesOver(found)];
-  if (!live) return isOwner(found) ? [becomeSeries(found)] : [];
+  if (!live) return isOwner(found) && may('sell') ? [becomeSeries(found)] : [];
   return [
     approved && mayPublish(found) && publishEdition(found.asset),
-    isOwner(found) && allowPublisher(found),
+    isOwner(found) && may('sell') && allowPublisher(found),
     offices.length > 0 && reviewDemand(found, offices),
   ].filter((one) => !!one);
 }

@@ -1,22 +1,37 @@
-// Publishing an edition from this computer. The file reaches the delivery service first, so no buyer finds it missing.
+// Publishing an edition. The file reaches the delivery service first, so no buyer finds it missing.
 import { editionOperation, type RawEdition } from '@sanquan/client';
 import { dateInName, editionText, get, t } from '../../frame';
 import { action, primary, type Field, type Form } from '../forms/form';
 import { editionsPath, type EditionPage } from '../records/editions';
 import { myId, type Asset } from '../records/records';
-import { canDeliver, loadService } from '../selling/delivery';
-import { startService, storeFile } from '../selling/local';
+import { findKeeper, loadArrangement } from '../selling/delivery';
+import { checkRoom, loadShelf, quotaText, type Shelf } from '../selling/host';
+import { hostReadsText } from '../selling/hosting';
+import { storeFile, type Keeper } from '../selling/upload';
 
-/** Whether this computer must get the file. It throws if the reader's service runs on another. */
-async function deliversHere(): Promise<boolean> {
-  if (!(await loadService())) return false;
-  if (canDeliver.value && (await startService())) return true;
+/** Who must get the file. It throws if somebody delivers for the reader whom this page cannot reach. */
+async function requireKeeper(code: string): Promise<Keeper | undefined> {
+  const arrangement = await loadArrangement();
+  const keeper = await findKeeper(code, arrangement);
+  if (keeper || !(arrangement.service || arrangement.hosted.includes(code))) return keeper;
   throw new Error(
-    t(
-      '贵方的交付服务不在此处运行，收不到文件。请在运行该服务的电脑上发布。',
-      'Your delivery service does not run here, so it would lack the file. Publish on the computer that runs it.',
-    ),
+    arrangement.host
+      ? t('此网址无法上传文件，请在门户网站发布。', 'Files cannot be uploaded at this address. Publish at a portal.')
+      : t(
+          '贵方的交付服务不在此处运行，收不到文件。请在运行该服务的电脑上发布。',
+          'Your delivery service does not run here, so it would lack the file. Publish on the computer that runs it.',
+        ),
   );
+}
+
+function keeperHint(keeper?: Keeper, shelf?: Shelf): string {
+  if (shelf) return hostReadsText() + t('', ' ') + quotaText(shelf);
+  return keeper
+    ? t('本机的交付服务将保存一份副本。', 'This computer’s delivery service keeps a copy.')
+    : t(
+        '贵方没有交付该数据的服务，请另行将文件交给卖方或买方。',
+        'No service delivers this data for you, so you must pass the file on yourself.',
+      );
 }
 
 function publishingNote(isLive: boolean, isCorrection: boolean, isReviewed: boolean): string {
@@ -35,29 +50,26 @@ function publishingNote(isLive: boolean, isCorrection: boolean, isReviewed: bool
 }
 
 async function publishingForm(code: string, corrected?: RawEdition): Promise<Form> {
-  const [{ asset }, { series }, isHere] = await Promise.all([
+  const [{ asset }, { series }, keeper] = await Promise.all([
     get<Asset>(`/v1/assets/${code}`),
     get<EditionPage>(editionsPath(code), { limit: 1 }),
-    deliversHere(),
+    requireKeeper(code),
   ]);
+  const shelf = keeper?.host ? await loadShelf(keeper.host) : undefined;
   let file: File | undefined;
   const content: Field = {
     name: 'content',
     kind: 'file',
     label: t('数据文件', 'Data file'),
-    hint: isHere
-      ? t('本机的交付服务将保存一份副本。', 'This computer’s delivery service keeps a copy.')
-      : t(
-          '贵方没有交付服务，请另行将文件交给卖方或买方。',
-          'You have no delivery service, so you must pass the file on yourself.',
-        ),
+    hint: keeperHint(keeper, shelf),
     chosen(chosen, answers) {
       file = chosen;
       if (!corrected) answers.date = dateInName(chosen.name) ?? answers.date;
     },
     check(digest) {
       if (!file?.size) return t('文件为空。', 'This file is empty.');
-      return digest === corrected?.content && t('此文件与原版相同。', 'This is the file that you want to correct.');
+      if (digest === corrected?.content) return t('此文件与原版相同。', 'This is the file that you want to correct.');
+      return checkRoom(shelf, digest, file.size);
     },
   };
   const hint = t('留空则为今天。', 'Without one, it is today.');
@@ -70,7 +82,7 @@ async function publishingForm(code: string, corrected?: RawEdition): Promise<For
     fields: corrected ? [content, note] : [content, day, note],
     signers: () => (isNamed ? [] : asset.owners.map(({ organisation }) => organisation)),
     prepare: async (answers, onProgress) =>
-      isHere && file ? storeFile(code, answers.content, file, onProgress, 'editions') : undefined,
+      keeper && file && storeFile(keeper, { asset: code, content: answers.content, file, isEdition: true }, onProgress),
     operations: ({ content, date, note }) => [
       editionOperation(
         code,

@@ -1,6 +1,6 @@
 // One page of an asset's editions, with what the reader is to them.
 import type { RawEdition } from '@sanquan/client';
-import { get, hasPassed, me } from '../../frame';
+import { get, hasPassed, may, me } from '../../frame';
 import { editionsPath, loadLicences, type EditionPage } from '../records/editions';
 
 /** BOUND: a chain of renewals needs only its newest licence, and few buyers hold others beside it. */
@@ -38,7 +38,7 @@ export async function loadSeries(asset: string, owners: string[], before?: numbe
 export const isOwner = ({ owners }: Series) => owners.includes(me.value?.id ?? '');
 export const isNamedPublisher = ({ series }: Series) =>
   series.publishers.some(({ organisation }) => organisation === me.value?.id);
-export const mayPublish = (found: Series) => isOwner(found) || isNamedPublisher(found);
+export const mayPublish = (found: Series) => may('publish') && (isOwner(found) || isNamedPublisher(found));
 
 /** The reader's offices that can stop the asset's editions, spelled as the ledger's roles. */
 export function officesOver({ asset }: Series): string[] {

@@ -6,6 +6,7 @@ import type { Action, Field, Form } from '../forms/form';
 import { loadListing, loadRecord, myId, type Asset, type Listing } from '../records/records';
 import type { About } from './offers';
 import { historyField, usualPlanName } from './plan-fields';
+import { withTariff } from './plan-tariff';
 
 export type Model = Listing & { about: About };
 
@@ -63,7 +64,7 @@ const furtherPlan = (model: Model, taken: string[], trial: boolean) =>
     const name = trial ? 'trial' : usualPlanName(days * DAY_MS);
     const free = { optional: true, hint: t('留空则免费。', 'Without a price, it is free.') };
     const once = t('每个买方只能试用一次。', 'Each buyer gets one trial. ');
-    return {
+    return withTariff(model, {
       note:
         (trial ? once : '') +
         t(
@@ -82,7 +83,7 @@ const furtherPlan = (model: Model, taken: string[], trial: boolean) =>
         const terms = { price: parseMoney(price, currency), termMs, untilMs: offerEndMs(rightEndsMs, termMs) };
         return [withPlan(planOperation(model, { ...plan, ...terms }), { history_ms: history })];
       },
-    };
+    });
   });
 
 /** What a change of terms means for those who have paid, and for those who were promised a price. */
@@ -110,7 +111,7 @@ const changePrice = (model: Model) =>
     const field = sumField(currency, t('新价格', 'New price'));
     const isSame = (answer: string) => parseMoney(answer, currency)?.amount === model.terms.price?.amount;
     const check = (answer: string) => (isSame(answer) ? t('价格未变。', 'That is the present price.') : false);
-    return {
+    return withTariff(model, {
       note: changeNote(model.about.customers),
       fields: [
         {
@@ -122,7 +123,7 @@ const changePrice = (model: Model) =>
       operations: ({ price }) => [
         planOperation(model, { ...sameTerms(model), price: parseMoney(price, currency), reference }),
       ],
-    };
+    });
   });
 
 /** A sole owner signs a longer right for itself. Anybody else must ask the owners. */
@@ -152,7 +153,7 @@ export const extendOffer = (listing: string) =>
       Number(right.valid_until_ms) >= neededMs ? model.terms.grant : await longerRight(model, right, neededMs + roomMs);
     if (!grant) return;
     const { create_listing } = planOperation(model, { ...same, untilMs, reference: makeReference() });
-    return { operations: () => [{ create_listing: { ...create_listing, grant } }] };
+    return withTariff(model, { operations: () => [{ create_listing: { ...create_listing, grant } }] });
   });
 
 const privateOffer = (model: Model, listed: decoded.Money) =>

@@ -1,5 +1,6 @@
 // A sample is a small table that a seller's delivery service shows while all owners consent to its very bytes.
 import { askSeller } from '../downloads/seller';
+import { askSigned } from '../downloads/signed';
 import { readSheets } from '../sheets/file';
 
 export const SAMPLE_BYTES_MAX = 64 << 10;
@@ -10,8 +11,8 @@ export async function readTable(bytes: Blob): Promise<string[][]> {
   return sheets[0].rows.map(({ cells }) => cells);
 }
 
-export async function loadSample(seller: string, asset: string): Promise<string[][] | undefined> {
-  const answer = await askSeller(seller, `/v1/samples/${encodeURIComponent(asset)}`);
+export async function loadSample(seller: string, asset: string, isSigned = false): Promise<string[][] | undefined> {
+  const answer = await (isSigned ? askSigned : askSeller)(seller, `/v1/samples/${encodeURIComponent(asset)}`);
   // SECURITY: the seller chooses the length, and the forwarder sends no more than it announced.
   if (Number(answer.headers.get('Content-Length') ?? Infinity) > SAMPLE_BYTES_MAX) return void answer.body?.cancel();
   return readTable(await answer.blob());

@@ -22,6 +22,7 @@ import StopList from '../assets/StopList.vue';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { action } from '../forms/form';
 import { myId } from '../records/records';
+import { shownSteps } from './moves';
 import { keepPlan } from './plan';
 import { isMyTurn, listActions, stepActions, type Progress } from './steps';
 import type { Step } from './way';
@@ -29,7 +30,7 @@ import type { Step } from './way';
 const STATES = { done: 'done', ready: 'now', waiting: 'later', later: 'later', blocked: 'failed' } as const;
 
 const { progress } = defineProps<{ progress: Progress }>();
-const way = computed(() => progress.way);
+const way = computed(() => ({ ...progress.way, steps: shownSteps(progress.way, progress.plan) }));
 
 const signerOf = (step: Step) => (isMyTurn(step) ? myId() : step.by.length === 1 ? step.by[0] : undefined);
 

@@ -1,64 +1,70 @@
 <!-- Whether buyers can get the file, and what the seller must do if they cannot. -->
 <script setup lang="ts">
-import { computed, onUnmounted, watch } from 'vue';
-import { FileDrop, LoadState, NoticeBar, t, useLoad } from '../../frame';
+import { computed, onUnmounted } from 'vue';
+import { FileDrop, link, LoadState, may, NoticeBar, sizeText, t, useAttempt, useLoad } from '../../frame';
+import ReachState from '../downloads/ReachState.vue';
 import ActionButtons from '../forms/ActionButtons.vue';
-import { action, primary } from '../forms/form';
-import { addressField, canDeliver, isLoopback, loadDelivery, loadPublication, type Service } from './delivery';
+import { canDeliver, deliveryActions, loadDelivery } from './delivery';
+import { quotaText } from './host';
+import { hostReadsText, rawDataText } from './hosting';
 import NodeNotice from './NodeNotice.vue';
+import { isUnderWay, startUpload, uploads, wrongFileText, type Keeper } from './upload';
+import UploadProgress from './UploadProgress.vue';
 
 const RECHECK_MS = 5000;
 
-const { code, content, storedPart } = defineProps<{ code: string; content: string; storedPart?: number }>();
-const emit = defineEmits<{ file: [File] }>();
+const { code, content } = defineProps<{ code: string; content: string }>();
 const delivery = useLoad(() => loadDelivery(code, content));
-const isStoring = computed(() => storedPart !== undefined);
-watch(isStoring, () => isStoring.value || delivery.reload());
-const timer = setInterval(() => delivery.data?.state === 'down' && !delivery.loading && delivery.reload(), RECHECK_MS);
+const found = computed(() => delivery.data);
+const held = computed(() => found.value?.shelf?.files.find((one) => one.asset === code && one.content === content));
+const begun = computed(() => (held.value?.kind === 'unfinished' ? held.value : undefined));
+const { failure, attempt } = useAttempt();
+
+// A service needs a moment to start, and to notice a new file.
+const mayMend = () => found.value?.keeper && ['down', 'no-file'].includes(found.value.reach.state);
+const timer = setInterval(() => mayMend() && !document.hidden && !delivery.loading && delivery.reload(), RECHECK_MS);
 onUnmounted(() => clearInterval(timer));
 
-const setUp = () =>
-  primary(t('由本机交付', 'Deliver from this computer'), async () => {
-    const publication = await loadPublication();
-    return { fields: [{ ...addressField(), wide: true }], operations: ({ address }) => publication(address) };
-  });
+async function store(keeper: Keeper, file: File) {
+  // Another file would cost the part that has arrived.
+  if (begun.value && Number(begun.value.size) !== file.size) throw new Error(wrongFileText());
+  void startUpload(keeper, { asset: code, content, file });
+}
 
-const move = ({ tls_key }: Service) =>
-  action(t('更改地址', 'Change the address'), () => ({
-    fields: [{ ...addressField(), optional: false, wide: true }],
-    operations: ({ address }) => [{ publish_service: { address, tls_key } }],
-  }));
-
-const headline = () =>
-  ({
-    none: t('买方目前无法下载', 'Buyers cannot download yet'),
-    unknown: t('交付服务已公布', 'A delivery service is published'),
-    down: t('交付服务暂无应答', 'Your delivery service does not answer'),
-    'no-file': t('交付服务没有该文件', 'Your delivery service lacks this file'),
-    ready: t('文件已可交付', 'The file is ready for buyers'),
-  })[delivery.data?.state ?? 'none'];
-const tone = () => ({ ready: 'good', unknown: 'info', none: 'warn', down: 'warn', 'no-file': 'warn' }) as const;
+function begunText(): string {
+  const [part, whole] = [sizeText(Number(begun.value?.received)), sizeText(Number(begun.value?.size))];
+  return t(
+    `已上传 ${part}，共 ${whole}。重新选择同一文件即可续传。`,
+    `${part} of ${whole} have arrived. Choose the same file to continue.`,
+  );
+}
 </script>
 
 <template>
   <section class="card stack" data-test="delivery">
     <h2>{{ t('交付', 'Delivery') }}</h2>
-    <label v-if="isStoring">
-      {{ t('正在将文件存入本机的交付服务…', 'Handing the file to this computer’s delivery service…') }}
-      <progress :value="storedPart" />
-    </label>
-    <LoadState v-else :of="delivery">
-      <template v-if="delivery.data">
-        <NoticeBar :kind="tone()[delivery.data.state]" :title="headline()" />
+    <UploadProgress :asset="code" />
+    <LoadState v-if="!isUnderWay(uploads.get(code))" :of="delivery">
+      <template v-if="found">
+        <ReachState :reach="found.reach" />
         <NodeNotice v-if="!canDeliver" />
-        <ActionButtons v-else-if="!delivery.data.service" :actions="[setUp()]" />
-        <template v-else-if="delivery.data.isHere">
-          <FileDrop
-            v-if="delivery.data.state === 'no-file'"
-            :label="t('选择登记的文件', 'Choose the registered file')"
-            @file="emit('file', $event)"
-          />
-          <p>
+        <template v-else-if="found.keeper">
+          <template v-if="found.reach.state === 'no-file'">
+            <p v-if="begun">{{ begunText() }}</p>
+            <FileDrop
+              :label="t('选择登记的文件', 'Choose the registered file')"
+              @file="(file) => attempt(async () => found?.keeper && store(found.keeper, file))"
+            />
+            <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+          </template>
+          <template v-if="found.keeper.host">
+            <p>{{ hostReadsText() }}</p>
+            <p>
+              {{ found.shelf && quotaText(found.shelf) }}
+              <a :href="link('hosting')">{{ t('托管文件', 'Hosted files') }}</a>
+            </p>
+          </template>
+          <p v-else>
             {{
               t(
                 '本机交付文件期间，请保持开机并运行控制台程序；浏览器可以关闭。',
@@ -66,28 +72,26 @@ const tone = () => ({ ready: 'good', unknown: 'info', none: 'warn', down: 'warn'
               )
             }}
           </p>
-          <p v-if="isLoopback(delivery.data.service.address)">
-            <strong>{{ t('目前只有本机上的买方能够连接。', 'Only buyers on this computer can connect.') }}</strong>
-          </p>
-          <p v-else class="code">{{ delivery.data.service.address }}</p>
-          <ActionButtons :actions="[move(delivery.data.service)]" />
         </template>
-        <p v-else>
+        <p v-else-if="found.service">
           {{
             t(
               '贵方的交付服务由另一台电脑或另一位用户运行，文件和样例须由其管理员放入。',
               'Another computer or user runs your delivery service. Its administrator adds files and samples to it.',
             )
           }}
-          <span class="code">{{ delivery.data.service.address }}</span>
         </p>
+        <p v-else-if="found.isRaw">{{ rawDataText() }}</p>
+        <p v-else-if="!deliveryActions(code, found).length">
+          {{
+            t(
+              '目前没有机构提供托管。请联系交易中心，或运行贵方自己的交付服务。',
+              'Nobody offers hosting now. Ask the exchange, or run a delivery service of your own.',
+            )
+          }}
+        </p>
+        <ActionButtons v-if="canDeliver && may('sell')" :actions="deliveryActions(code, found)" />
       </template>
     </LoadState>
   </section>
 </template>
-
-<style scoped>
-progress {
-  width: 100%;
-}
-</style>

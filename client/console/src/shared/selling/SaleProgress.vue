@@ -1,16 +1,16 @@
 <!-- An asset's way to the market, beside its delivery and its sample. It finishes what the form began. -->
 <script setup lang="ts">
-import { computed, ref, watch, watchEffect } from 'vue';
-import { LoadState, NoticeBar, transact, useAttempt, useLoad } from '../../frame';
+import { computed, watch, watchEffect } from 'vue';
+import { LoadState, NoticeBar, useAttempt, useLoad } from '../../frame';
 import { pending } from '../../frame/signing/transact';
 import { opened, startAction } from '../forms/form';
 import { myId } from '../records/records';
-import { consentTo, mayHaveSample } from '../samples/consent';
+import FileRequests from '../reviews/FileRequests.vue';
+import { mayHaveSample } from '../samples/consent';
 import AssetSteps from './AssetSteps.vue';
-import { canDeliver, hasServices, loadPublication, loadService } from './delivery';
+import { canDeliver, hasServices } from './delivery';
 import DeliveryCard from './DeliveryCard.vue';
-import { takeHandover, type Handover } from './handover';
-import { startService, storeFile, storeSample } from './local';
+import { handOver, takeHandover } from './handover';
 import { keepPlan } from './plan';
 import SampleCard from './SampleCard.vue';
 import { loadProgress } from './steps';
@@ -25,26 +25,13 @@ const content = computed(() => {
 });
 const isSeller = computed(() => way.value?.seller === myId());
 const handover = takeHandover(code);
-const storedPart = ref<number>();
 const { busy, failure, attempt } = useAttempt();
 
-async function store(file: File) {
-  await storeFile(code, content.value, file, (part) => (storedPart.value = part)).finally(
-    () => (storedPart.value = undefined),
-  );
-}
-
-async function handOver({ file, sample, address }: Handover) {
-  const service = await loadService();
-  if (service && !(await startService())) return;
-  await store(file);
-  if (sample) await storeSample(code, sample.bytes);
-  const publication = service ? [] : (await loadPublication())(address);
-  const operations = [...publication, ...(sample ? [consentTo(code, sample)] : [])];
-  if (operations.length) await transact(operations);
-}
-
-watch(way, () => handover && content.value && canDeliver.value && attempt(() => handOver(handover)), { once: true });
+watch(
+  way,
+  () => handover && content.value && canDeliver.value && attempt(() => handOver(code, content.value, handover)),
+  { once: true },
+);
 
 // Each signature is proposed once. After a "no", its button stays in the line.
 const proposed = new Set<string>();
@@ -66,16 +53,10 @@ watch(
 <template>
   <LoadState :of="progress">
     <div v-if="progress.data && way" class="split">
-      <div class="stack"><AssetSteps :progress="progress.data" /></div>
+      <div class="stack"><FileRequests :asset="code" /><AssetSteps :progress="progress.data" /></div>
       <div v-if="hasServices && content" class="stack">
         <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
-        <DeliveryCard
-          v-if="isSeller"
-          :code="code"
-          :content="content"
-          :stored-part="storedPart"
-          @file="attempt(() => store($event))"
-        />
+        <DeliveryCard v-if="isSeller" :code="code" :content="content" />
         <SampleCard
           v-if="mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
           :way="way"

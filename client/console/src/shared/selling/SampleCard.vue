@@ -7,8 +7,8 @@ import { action, primary, withReason } from '../forms/form';
 import { myId } from '../records/records';
 import { consentTo, loadConsents, openSample, type Sample } from '../samples/consent';
 import SampleTable from '../samples/SampleTable.vue';
-import { canDeliver } from './delivery';
-import { storeSample } from './local';
+import { findKeeper, isOwnConsole } from './delivery';
+import { localKeeper } from './local';
 import type { Way } from './way';
 
 const { way, suggested } = defineProps<{ way: Way; suggested?: Sample }>();
@@ -26,17 +26,28 @@ const differs = computed(() =>
   given.value.some(({ signer, terms }) => signer !== myId() && terms.evidence !== chosen.value?.digest),
 );
 
+/** This computer takes a sample even before its service is published. */
+async function store(sample: Sample) {
+  if (way.seller !== myId()) return;
+  await ((await findKeeper(code)) ?? (isOwnConsole.value ? localKeeper : undefined))?.takeSample(code, sample);
+}
+
 async function choose(file: File) {
   chosen.value = undefined;
   const sample = await openSample(file, way.asset.content);
-  if (way.seller === myId() && canDeliver.value) await storeSample(code, sample.bytes);
+  await store(sample);
   chosen.value = sample;
+}
+
+/** The seller may have chosen its host after its sample. */
+async function agree(sample: Sample) {
+  await store(sample);
+  await transact([consentTo(code, sample)]);
 }
 
 const actions = computed(() => {
   const [sample, statement] = [chosen.value, mine.value?.id];
   const mayAgree = sample && way.owners.includes(myId()) && mine.value?.terms.evidence !== sample.digest;
-  const agree = async (shown: Sample) => void (await transact([consentTo(code, shown)]));
   const withdraw = () => withReason((reason) => ({ end_statement: { statement, reason } }));
   return [
     ...(mayAgree ? [primary(t('同意展示', 'Agree to show it'), () => agree(sample))] : []),

@@ -1,11 +1,16 @@
-// Whether buyers can get a file from the signed-in seller, and the operations that set its service up.
-import type { wire } from '@sanquan/client';
+// Who delivers the signed-in seller's files, whether buyers can get one, and what the seller can change.
 import { computed } from 'vue';
-import { get, Problem, status, t } from '../../frame';
-import { askSeller, reachesSellers } from '../downloads/seller';
-import type { Field } from '../forms/form';
+import { portal, status } from '../../frame';
+import { isLoopback, loadHosts, loadPublished, loadReach, probeFile } from '../downloads/reach';
+import type { Host, Reach, Service } from '../downloads/reach';
+import { reachesSellers } from '../downloads/seller';
+import type { Action } from '../forms/form';
 import { myId } from '../records/records';
-import { makeServiceKeys, startService } from './local';
+import { hostKeeper, loadShelf, type Shelf } from './host';
+import { chooseHost, isRawPublicData, leaveHost } from './hosting';
+import { localKeeper, startService } from './local';
+import { moveService, setUpService } from './own-service';
+import type { Keeper } from './upload';
 
 const FIRST_SERVICE_RULES = 3;
 const STARTING_TRIES = 20;
@@ -13,64 +18,77 @@ const STARTING_PAUSE_MS = 250;
 
 export const hasServices = computed(() => (status.value?.rules ?? 1) >= FIRST_SERVICE_RULES);
 export const canDeliver = computed(() => hasServices.value && reachesSellers.value);
+/** The reader runs `sanquan console` itself, so its computer can keep files. */
+export const isOwnConsole = computed(() => canDeliver.value && !portal.value);
 
-export interface Service {
-  address: string;
-  tls_key: string;
-}
-
-export interface Delivery {
+/** A seller has its own `service`, or a `host` for some assets, or neither. */
+export interface Arrangement {
   service?: Service;
-  /** The service belongs to this computer. */
-  isHere?: boolean;
-  state: 'none' | 'unknown' | 'down' | 'no-file' | 'ready';
+  host?: string;
+  hosted: string[];
 }
 
-export const loadService = async () =>
-  (await get<{ service: Service | null }>(`/v1/services/${myId()}`)).service ?? undefined;
+export interface Delivery extends Arrangement {
+  reach: Reach;
+  keeper?: Keeper;
+  shelf?: Shelf;
+  /** Those that could take the asset. */
+  hosts: Host[];
+  isRaw?: boolean;
+}
 
-export const isLoopback = (address: string) => /^(127\.|localhost:|\[::1\])/.test(address);
+export async function loadArrangement(): Promise<Arrangement> {
+  const { service, host, hosted_assets: hosted = [], hosting } = await loadPublished(myId());
+  // A host without a server for its own data is shown with the one that it runs for others.
+  const isOwn = service && !host && service.tls_key !== hosting?.service.tls_key;
+  return { service: isOwn ? service : undefined, host, hosted };
+}
 
-/** Asks the service by its published address, as a buyer would. */
-async function probe(asset: string, content: string, tries: number): Promise<Delivery['state']> {
-  try {
-    await (await askSeller(myId(), `/readyz?asset=${asset}&content=${content}`)).text();
-    return 'ready';
-  } catch (error) {
-    if (error instanceof Problem && ['FILE_NOT_SERVED', 'FILE_CHANGED', 'EDITION_NOT_SERVED'].includes(error.code))
-      return 'no-file';
-    if (tries <= 1) return 'down';
-    await new Promise((resolve) => setTimeout(resolve, STARTING_PAUSE_MS));
-    return probe(asset, content, tries - 1);
+/** A seller that has a host can choose no second one. */
+export const loadHostsFor = async ({ host }: Arrangement) =>
+  (await loadHosts()).filter(({ organisation }) => !host || organisation === host);
+
+/** Who takes the asset's files from this page, if anybody does. */
+export async function findKeeper(asset: string, known?: Arrangement): Promise<Keeper | undefined> {
+  if (!canDeliver.value) return undefined;
+  const { service, host, hosted } = known ?? (await loadArrangement());
+  if (host) return hosted.includes(asset) ? hostKeeper(host) : undefined;
+  return service && isOwnConsole.value && (await startService().catch(() => false)) ? localKeeper : undefined;
+}
+
+/** Gives this computer's service time to start. False if it is known not to answer. */
+async function awaitStart({ address }: Service, asset: string): Promise<boolean> {
+  const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
+  // Only a loopback address fails at once. Another one could take a long time for each try.
+  if (!isLoopback(address)) return pause(4 * STARTING_PAUSE_MS).then(() => true);
+  for (let tries = 0; tries < STARTING_TRIES; tries++) {
+    if ((await probeFile(myId(), asset)) !== 'down') return true;
+    await pause(STARTING_PAUSE_MS);
   }
+  return false;
 }
 
 export async function loadDelivery(asset: string, content: string): Promise<Delivery> {
-  const isReachable = reachesSellers.value;
-  const service = await loadService();
-  if (!service || !isReachable) return { service, state: service ? 'unknown' : 'none' };
-  const isHere = await startService().catch(() => false);
-  // Only a loopback address fails at once. Another one could take a long time for each try.
-  const tries = isHere && isLoopback(service.address) ? STARTING_TRIES : 1;
-  if (isHere && tries === 1) await new Promise((resolve) => setTimeout(resolve, 4 * STARTING_PAUSE_MS));
-  return { service, isHere, state: await probe(asset, content, tries) };
+  const isOffered = canDeliver.value;
+  const arrangement = await loadArrangement();
+  const { service, host, hosted } = arrangement;
+  const keeper = await findKeeper(asset, arrangement);
+  if (host && hosted.includes(asset)) {
+    const shelf = keeper && (await loadShelf(host).catch(() => undefined));
+    return { ...arrangement, keeper, shelf, hosts: [], reach: await loadReach(myId(), asset, content) };
+  }
+  const hosts = isOffered ? await loadHostsFor(arrangement) : [];
+  const isRaw = hosts.length > 0 && (await isRawPublicData(asset, hosts[0].organisation, Boolean(service)));
+  const mayAnswer = service && (!keeper || (await awaitStart(service, asset)));
+  const reach: Reach = mayAnswer ? await loadReach(myId(), asset, content) : { state: service ? 'down' : 'none' };
+  return { ...arrangement, keeper, hosts: isRaw ? [] : hosts, isRaw, reach };
 }
 
-export const addressField = (): Field => ({
-  name: 'address',
-  label: t('本机的对外地址', 'This computer’s address for buyers'),
-  optional: true,
-  hint: t(
-    '主机名和端口，请向网络管理员索取。留空则只有本机上的买方能够下载。',
-    'A host and a port, such as data.example.org:8443. Without it, only buyers on this computer can download.',
-  ),
-  check: (answer) =>
-    !/^([\w.-]+|\[[\da-f:]+\]):[1-9]\d{0,4}$/i.test(answer) &&
-    t('请写作“主机名:端口”。', 'Write the host, a colon and the port.'),
-});
-
-/** The key can sign nothing but deliveries. Its secret stays with the console. */
-export async function loadPublication(): Promise<(address?: string) => wire.Operation[]> {
-  const { key, tls_key, address: local } = await makeServiceKeys();
-  return (address) => [{ add_delivery_key: { key } }, { publish_service: { address: address || local, tls_key } }];
+export function deliveryActions(asset: string, { service, host, keeper, shelf, hosts }: Delivery): Action[] {
+  return [
+    keeper?.host ? leaveHost(shelf, asset) : undefined,
+    keeper && service && moveService(service),
+    hosts.length > 0 && chooseHost(asset, hosts, Boolean(service)),
+    isOwnConsole.value && !service && !host && setUpService(),
+  ].filter((one) => !!one);
 }

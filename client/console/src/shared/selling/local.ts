@@ -3,6 +3,7 @@ import { keyAlgorithm, type wire } from '@sanquan/client';
 import { explain, Problem, status, t } from '../../frame';
 import { credentials } from '../../frame/session';
 import { myId } from '../records/records';
+import { wrongFileText, type Keeper } from './upload';
 
 const PIECE_BYTES = 1 << 20;
 
@@ -13,7 +14,7 @@ function sentenceOf(code: string): string {
       '只有启动控制台程序的用户才能通过它交付文件。',
       'Only the user who started the console program can deliver files through it.',
     ),
-    WRONG_CONTENT: t('这不是登记的那份文件：指纹不符。', 'This is not the registered file: its fingerprint differs.'),
+    WRONG_CONTENT: wrongFileText(),
     IO: t('文件无法写入本机，请检查磁盘空间。', 'This computer cannot store the file. Check its free space.'),
   };
   return own[code] ?? explain(code);
@@ -37,19 +38,14 @@ export const makeServiceKeys = () =>
     `keys/${credentials.value?.signer.publicKey.algorithm ?? keyAlgorithm(status.value)}`,
   );
 
-export const storeSample = (asset: string, sample: Blob) => askConsole(`samples/${asset}`, sample);
-
-/** The console refuses a file that does not have the fingerprint `content`. */
-export async function storeFile(
-  asset: string,
-  content: string,
-  file: File,
-  onProgress: (part: number) => void,
-  shelf: 'files' | 'editions' = 'files',
-) {
-  if (file.size === 0) throw new Error(sentenceOf('WRONG_CONTENT'));
-  for (let offset = 0; offset < file.size; offset += PIECE_BYTES) {
-    onProgress(offset / file.size);
-    await askConsole(`${shelf}/${asset}/${content}/${file.size}/${offset}`, file.slice(offset, offset + PIECE_BYTES));
-  }
-}
+/** It cannot say what it has, so each upload begins anew. A copy within one computer is quick. */
+export const localKeeper: Keeper = {
+  pieceBytesMax: PIECE_BYTES,
+  async takePiece({ asset, content, file, isEdition }, offset, piece) {
+    if (piece.size)
+      await askConsole(`${isEdition ? 'editions' : 'files'}/${asset}/${content}/${file.size}/${offset}`, piece);
+    return { received: offset + piece.size, isStored: offset + piece.size === file.size };
+  },
+  takeSample: (asset, { bytes }) => askConsole(`samples/${asset}`, bytes),
+  mayRecover: () => false,
+};

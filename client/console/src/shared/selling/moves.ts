@@ -14,7 +14,7 @@ import { hasPublicListings, publicListing } from '../listings/publicity';
 import { myId } from '../records/records';
 import type { Plan } from './plan';
 import { sealedConsent } from './sealing';
-import type { Way } from './way';
+import type { Step, Way } from './way';
 
 const STAGES = ['license', 'aggregate', 'process'];
 /** A series' seller will want to add a yearly plan, and to have it renewed. */
@@ -58,11 +58,30 @@ function preparation(way: Way, plan: Plan, needsGrant: boolean): Action {
   return primary(t('按原样自行出售', 'Sell it yourself, as it is'), () => ({ operations: () => operations }));
 }
 
+const isPlain = (way: Way) => way.owners.join() === myId() && way.asset.source_class === 'ENTERPRISE_DATA';
+
+/** One signature takes the grant and all stages of a file that is sold as it is, so they are shown as one step. */
+export function shownSteps(way: Way, plan?: Plan): Step[] {
+  const folded = way.steps.filter(({ step }) => step === 'grant' || STAGES.includes(step));
+  const open = folded.find(({ state }) => state !== 'done');
+  if (!isPlain(way) || (open && !plan) || folded.some(({ state }) => state === 'blocked')) return way.steps;
+  const kept = open ?? folded.at(-1);
+  const title = plan
+    ? { zh: '确认按原样出售', en: 'Confirm the sale as it is' }
+    : { zh: '出售准备', en: 'Prepare the sale' };
+  const sentence = {
+    zh: '贵方确认自行出售登记的文件。',
+    en: 'You confirm that you sell the registered file yourself.',
+  };
+  return way.steps
+    .filter((step) => step === kept || !folded.includes(step))
+    .map((step) => (step === kept ? { ...step, title, sentence } : step));
+}
+
 /** Nothing while others must act, and for data that needs more than a plan can say. */
 export function nextMove(way: Way, plan?: Plan, hasEditions = false): Move | undefined {
-  const isPlain = way.owners.join() === myId() && way.asset.source_class === 'ENTERPRISE_DATA';
   const { step, blocked } = nextSaleStep(way);
   // Grants and stages cannot be taken back, so none is proposed on a way that leads nowhere.
-  if (!plan || !isPlain || !step || blocked) return undefined;
+  if (!plan || !isPlain(way) || !step || blocked) return undefined;
   return { step, action: step === 'offer' ? offer(way, plan, hasEditions) : preparation(way, plan, step === 'grant') };
 }

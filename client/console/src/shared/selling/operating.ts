@@ -1,5 +1,6 @@
 // What an operator does between receiving its grant and the first listing.
 import type { wire } from '@sanquan/client';
+import { h } from 'vue';
 import { parseMoney, t } from '../../frame';
 import {
   action,
@@ -19,9 +20,12 @@ import type { Action, Share } from '../forms/form';
 import { loadExchangeField } from '../forms/exchange';
 import { historyField, subscriptionPlan } from '../listings/plan-fields';
 import { hasPublicListings, publicListing } from '../listings/publicity';
+import { loadTariffs, sharesWithFee } from '../listings/tariff';
+import TariffNotice from '../listings/TariffNotice.vue';
 import { myId, type Asset, type Grant } from '../records/records';
 import { loadChoices } from '../statements/fields';
 import { audienceField, furtherAudienceField } from './audience';
+import { loadArrangement } from './delivery';
 import type { Plan } from './plan';
 import { sealedConsent, sealingFields } from './sealing';
 
@@ -114,18 +118,25 @@ export const list = (
     const reference = makeReference();
     const isOwner = asset.asset.owners.some(({ organisation }) => organisation === myId());
     const audience = isFurther ? furtherAudienceField() : audienceField();
+    const [usual, tariffs, { host }] = await Promise.all([loadExchangeField(), loadTariffs(), loadArrangement()]);
+    const sealing = host ? [] : sealingFields(plan?.isSealed);
     return {
+      view: () => h(TariffNotice),
       fields: [
         { ...priceField('CNY'), initial: sumAnswer(plan?.price) },
-        await loadExchangeField(),
+        usual,
         daysField('term', t('买方使用期', 'Licence term'), plan ? plan.termMs / DAY_MS : 90),
         daysField('days', t('挂牌期限', 'On offer for'), 90),
         ...(asset.asset.access === 'PUBLIC' && hasPublicListings.value ? [audience] : []),
-        ...(isSeries ? [historyField(plan?.series?.historyMs)] : sealingFields(plan?.isSealed)),
+        ...(isSeries ? [historyField(plan?.series?.historyMs)] : sealing),
       ],
       shares: {
         label: t('收益分配', 'Who receives the price'),
-        initial: suggestedSplit(asset, grant, leastShare),
+        initial: sharesWithFee(
+          suggestedSplit(asset, grant, leastShare),
+          usual.initial,
+          tariffs[usual.initial ?? '']?.files,
+        ),
         parts: PARTS,
       },
       operations({ price, exchange, term, days, access, sealing, history }, shares) {

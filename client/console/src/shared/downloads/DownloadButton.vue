@@ -1,16 +1,14 @@
-<!-- The download of one edition, with its progress and the check against its fingerprint. -->
+<!-- The download of one file in a list, with its progress and the check against its fingerprint. -->
 <script setup lang="ts">
 import { computed } from 'vue';
 import { download, t } from '../../frame';
-import { arrivals, fetchFile, stopFile } from '../downloads/arrival';
-import { editionId } from '../downloads/entitlement';
-import { reachesSellers } from '../downloads/seller';
 import { recall } from '../orders/notes';
+import { arrivals, fetchFile, stopFile, type NamedSource } from './arrival';
+import { reachesSellers } from './seller';
 
-const { order, number } = defineProps<{ order: string; number: number }>();
-const id = computed(() => editionId(order, number));
-const arrival = computed(() => arrivals.get(id.value));
-const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id.value)));
+const { id } = defineProps<{ id: string; source?: NamedSource }>();
+const arrival = computed(() => arrivals.get(id));
+const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id)));
 
 function keepEvidence() {
   const { name, wrong } = arrival.value ?? {};
@@ -42,7 +40,7 @@ function keepEvidence() {
       <span v-else-if="wasSaved" class="badge good" role="status">{{
         t('已保存，指纹一致', 'Saved and checked')
       }}</span>
-      <button class="button" @click="fetchFile(id)">{{ t('下载', 'Download') }}</button>
+      <button class="button" @click="fetchFile(id, source)">{{ t('下载', 'Download') }}</button>
     </template>
   </div>
 </template>

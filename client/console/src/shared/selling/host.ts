@@ -1,0 +1,100 @@
+// The signed-in seller's shelf at a host, which delivers for sellers without a server. See docs/DELIVERY.md.
+import { Problem, sizeText, t } from '../../frame';
+import { sellerProblem } from '../downloads/seller';
+import { askSigned } from '../downloads/signed';
+import { myId, RECORDS_MAX } from '../records/records';
+import { wrongFileText, type Keeper } from './upload';
+
+const PIECE_BYTES_MAX = 4 << 20;
+const PIECE_TIMEOUT_MS = 50_000;
+// BOUND: a page lists 500 files.
+const ANSWER_BYTES_MAX = 256 << 10;
+
+export interface HostedFile {
+  asset: string;
+  content: string;
+  kind: 'file' | 'sample' | 'unfinished';
+  size: string;
+  received: string;
+}
+
+export interface Shelf {
+  quota: string;
+  used: string;
+  /** How long the host keeps files after the seller has left. */
+  keep_ms: string;
+  files: HostedFile[];
+  next_cursor?: string;
+}
+
+export const shelfPath = (...parts: (string | number)[]) =>
+  `/v1/uploads/${[myId(), ...parts].map(encodeURIComponent).join('/')}`;
+
+/** The codes' own sentences speak to a buyer. */
+function inSellersWords(error: unknown): Problem {
+  const { status, code, message } = error instanceof Problem ? error : sellerProblem('SELLER_UNREACHABLE');
+  const own: Record<string, string> = {
+    SELLER_UNREACHABLE: t('托管方暂无应答，请稍后重试。', 'The host does not answer. Try again later.'),
+    WRONG_CONTENT: wrongFileText(),
+  };
+  return new Problem(status, code, own[code] ?? message);
+}
+
+async function askHost<T>(host: string, path: string, body?: Blob): Promise<T> {
+  try {
+    const answer = await askSigned(host, path, { body, signal: AbortSignal.timeout(PIECE_TIMEOUT_MS) });
+    if (Number(answer.headers.get('Content-Length')) <= ANSWER_BYTES_MAX) return await answer.json();
+    await answer.body?.cancel();
+    throw sellerProblem('SELLER_ANSWER_INVALID');
+  } catch (error) {
+    throw inSellersWords(error);
+  }
+}
+
+export const hostKeeper = (host: string): Keeper => ({
+  host,
+  pieceBytesMax: PIECE_BYTES_MAX,
+  async takePiece({ asset, content, file }, offset, piece) {
+    const path = shelfPath('files', asset, content, file.size, offset);
+    const answer = await askHost<{ received: string; stored: boolean }>(host, path, piece);
+    const received = Number(answer.received);
+    if (!answer.stored && !(received >= 0 && received <= file.size)) throw sellerProblem('SELLER_ANSWER_INVALID');
+    return { received, isStored: answer.stored };
+  },
+  takeSample: (asset, { digest, bytes }) => askHost(host, shelfPath('samples', asset, digest), bytes),
+  // The host's node may not have seen the seller's signature yet.
+  mayRecover: ({ code, status }) =>
+    ['SELLER_UNREACHABLE', 'NOT_HOSTED'].includes(code) || status === 429 || status > 500,
+});
+
+export async function loadShelf(host: string): Promise<Shelf> {
+  const shelf = await askHost<Shelf>(host, shelfPath());
+  for (let page = shelf; page.next_cursor && page.files.length && shelf.files.length < RECORDS_MAX; ) {
+    page = await askHost<Shelf>(host, shelfPath('after', page.next_cursor));
+    shelf.files.push(...page.files);
+  }
+  return shelf;
+}
+
+/** Without a file it removes all, which a host does only for a seller that has left. */
+export const removeHosted = (host: string, file?: HostedFile) =>
+  askHost(host, shelfPath('remove', ...(file ? [file.asset, file.content] : [])), new Blob());
+
+export function quotaText(shelf: Shelf): string {
+  const [used, quota] = [sizeText(Number(shelf.used)), sizeText(Number(shelf.quota))];
+  return t(`托管空间已用 ${used}，共 ${quota}。`, `You use ${used} of your ${quota}.`);
+}
+
+/** Says so if the file does not fit. An upload that has begun has its room already. */
+export function checkRoom(shelf: Shelf | undefined, content: string, size = 0): string | false {
+  if (!shelf || shelf.files.some((file) => file.content === content)) return false;
+  const freeBytes = Math.max(Number(shelf.quota) - Number(shelf.used), 0);
+  const [needed, free] = [sizeText(size), sizeText(freeBytes)];
+  return (
+    size > freeBytes &&
+    t(
+      `文件有 ${needed}，托管空间只剩 ${free}。请在“托管文件”中删除不用的文件，或请托管方扩容。`,
+      `The file has ${needed}, and only ${free} are free. Delete some on Hosted files, or ask the host for more room.`,
+    )
+  );
+}

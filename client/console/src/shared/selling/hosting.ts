@@ -1,0 +1,84 @@
+// A seller's signatures that let a host deliver its files, and that end this.
+import type { wire } from '@sanquan/client';
+import { duration, partyName, post, t } from '../../frame';
+import type { Host } from '../downloads/reach';
+import { action, primary, type Field } from '../forms/form';
+import { myId } from '../records/records';
+import type { Shelf } from './host';
+
+export const hostReadsText = () =>
+  t(
+    '托管方保存文件并代贵方交付，因此能够读取文件内容。贵方可随时取回文件、退出托管。',
+    'The host keeps the file and delivers it for you, so it can read the file. You can fetch it back and leave at any time.',
+  );
+
+export const rawDataText = () =>
+  t(
+    '未经加工的公共数据不得托管，须留在贵方自己的系统内。',
+    'Raw public data is never hosted. It stays on your own systems.',
+  );
+
+export const hostField = (hosts: Host[]): Field => ({
+  name: 'host',
+  wide: true,
+  label: t('托管方', 'Host'),
+  choices: hosts.map(({ organisation }) => ({
+    value: organisation,
+    // The name may arrive after the form has opened.
+    get label() {
+      return partyName(organisation);
+    },
+  })),
+  initial: hosts[0].organisation,
+  hint: hostReadsText(),
+});
+
+/** A seller has one address, so its own service must go first. */
+export const hostOperations = (asset: string, host: string, hasOwnService = false): wire.Operation[] => [
+  ...(hasOwnService ? [{ publish_service: {} }] : []),
+  { host_asset: { asset, host } },
+];
+
+/** Only the ledger's rules know whether public data has been processed enough. */
+export async function isRawPublicData(asset: string, host: string, hasOwnService: boolean): Promise<boolean> {
+  const trial = { sender: myId(), operations: hostOperations(asset, host, hasOwnService) };
+  const { receipt } = await post<{ receipt: { results: { code: string }[] } }>('/v1/transactions:dry-run', trial);
+  return receipt.results.some(({ code }) => code === 'RAW_DATA_NOT_HOSTED');
+}
+
+export const chooseHost = (asset: string, hosts: Host[], hasOwnService: boolean) =>
+  (hasOwnService ? action : primary)(t('委托托管方交付', 'Let a host deliver it'), () => ({
+    note: hasOwnService
+      ? t(
+          '贵方自己的交付服务将被撤下：其他文件须逐一托管后才能下载，接口调用和密封交付将停止。',
+          'This withdraws your own delivery service. Your other files must then be hosted too, and calls and sealed deliveries stop.',
+        )
+      : undefined,
+    fields: [hostField(hosts)],
+    operations: ({ host }) => hostOperations(asset, host, hasOwnService),
+  }));
+
+function leavingNote(shelf?: Shelf): string {
+  const licences = t(
+    '托管方将立即停止交付。已售出的许可继续有效，贵方仍须提供文件：在贵方另行交付之前，客户无法下载，未交付的订单到期可退款，订阅方可以投诉。挂牌不会自动下架。',
+    'The host stops delivering at once. Running licences go on, and you still owe their files. Until you deliver in another way, customers cannot download, undelivered orders can be refunded, and subscribers can complain. Your listings stay open. ',
+  );
+  const kept = Number(shelf?.keep_ms) > 0 && duration(Number(shelf?.keep_ms));
+  return (
+    licences +
+    (kept
+      ? t(
+          `贵方可在 ${kept}内取回文件，逾期将被删除。`,
+          `You have ${kept} to fetch your files back before the host deletes them.`,
+        )
+      : t('请先取回文件，托管方会将其删除。', 'Fetch your files back first, because the host deletes them.'))
+  );
+}
+
+/** For one asset, or without one for all. */
+export const leaveHost = (shelf?: Shelf, asset?: string) =>
+  action(asset ? t('停止托管', 'End the hosting') : t('退出托管', 'Leave this host'), () => ({
+    note: leavingNote(shelf),
+    fields: [],
+    operations: () => [{ end_hosting: { asset } }],
+  }));

@@ -1,0 +1,163 @@
+// Goal: a company without a server sells a file and updates it, closes its browser, and its customer still gets both.
+// Method: everybody has only a browser and the portal's address. One employee may only sell, and one only publish.
+// The offices act by command.
+import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, before, test } from 'node:test';
+import { fileOf, openDesk } from './clerk.mjs';
+import { fillSale, openListing } from './portal.mjs';
+import { proofread } from './proofreader.mjs';
+import { startStage } from './stage.mjs';
+
+const rows = (count, month) => Array.from({ length: count }, (_, plot) => `茶园 ${plot},${month},${plot % 90}\n`);
+const harvest = (month, count) => fileOf('茶园.csv', `plot,month,kg\n${rows(count, month).join('')}`);
+const [MAY, JUNE, TOO_LARGE] = [harvest('May', 30_000), harvest('June', 9), harvest('July', 120_000)];
+const PIECE = /\/v1\/uploads\/.*\/files\/.*\/(\d+)$/;
+let stage, sellerId, salesKey, seller, buyer, code, listing;
+
+const visit = ({ page }, hash) => page.evaluate((to) => (location.hash = to), hash);
+const press = (place, name) => place.getByRole('button', { name, exact: true }).click();
+const edition = (number) => buyer.page.locator(`[data-test=edition-${number}]`);
+const tariff = (fee) =>
+  stage.play('cli', ['market', 'tariff', '--files', fee, '--calls', fee, '--as', 'data-exchange']);
+
+async function receives({ page }, expected, start) {
+  const [file] = await Promise.all([page.waitForEvent('download'), start()]);
+  assert(readFileSync(await file.path()).equals(expected.buffer));
+}
+
+/** The key file of a new employee with this one power. */
+async function hire(power) {
+  const [profile, reply, network] = [power, `${power}.json`, 'client.toml'].map((name) => join(stage.profile, name));
+  const words = ['--profile', profile, 'team', 'join', sellerId, '--network', network, '-o', reply];
+  execFileSync(join(process.env.SANQUAN_BIN, 'sanquan'), words, { input: '' });
+  await stage.play('cli', ['team', 'add', reply, '--label', power, '--may', power, '--as', sellerId]);
+  const keys = join(profile, 'keys');
+  const file = readdirSync(keys).find((name) => name.endsWith('.pem'));
+  return { file: join(keys, file), passphrase: readFileSync(join(keys, 'passphrase'), 'utf8').split('\n')[0] };
+}
+
+before(async () => {
+  stage = await startStage({ portal: { host: ['--quota', '2MB'] } });
+  await tariff('3%');
+  sellerId = await stage.play('member', ['tea']);
+  salesKey = await hire('sell');
+  seller = await openDesk(stage, salesKey);
+});
+after(() => stage.close());
+
+test('the form shows the fee and the quota, and offers no host for raw public data', async () => {
+  await fillSale(seller, TOO_LARGE, { Title: 'Tea harvest', Updates: { option: 'R/P1M' }, Keywords: 'tea' });
+  for (const words of ['¥291.00', 'so it can read the file', 'You use 0 bytes of your 2.']) await seller.sees(words);
+  await seller.click('Continue');
+  await seller.sees('ask the host for more room');
+  await seller.fill({ 'Kind of data': { option: 'PUBLIC_DATA' } });
+  await seller.sees('Raw public data is never hosted');
+  assert.equal(await seller.form.getByLabel('Host', { exact: true }).count(), 0);
+});
+
+test('an upload that was cut continues after a reload, and a loopback host earns no green tick', async () => {
+  const { page } = seller;
+  await fillSale(seller, MAY, { Sample: { option: '5' }, 'Earlier editions': { option: { label: 'All' } } });
+  await seller.sees('茶园 4');
+  await stage.shot(page, 'hosted-form');
+  await page.route(PIECE, (route) => (route.request().url().endsWith('/0') ? route.continue() : route.abort()));
+  await seller.submit();
+  assert.match(await stage.sign(page), /deliver/);
+  await seller.sees('The connection broke');
+  await seller.click('Pause');
+  await seller.sees('Continue the upload');
+  code = page.url().split('/').pop();
+  await page.unroute(PIECE);
+  await page.reload();
+  await stage.signIn(page, salesKey);
+
+  await seller.sees(/131.1 kB of .* have arrived/);
+  await stage.shot(page, 'hosted-resume');
+  const offsets = [];
+  page.on('request', (request) => offsets.push(...(PIECE.exec(request.url())?.slice(1) ?? [])));
+  const drop = page.getByLabel('Choose the registered file');
+  await drop.setInputFiles(JUNE);
+  await seller.sees('This is not the registered file');
+  await drop.setInputFiles(MAY);
+  await seller.sees('Buyers can download only through this site');
+  assert.deepEqual(offsets.slice(0, 2), ['0', '131072']);
+  assert.equal(await page.locator('[data-test=delivery] .good').count(), 0);
+  listing = await openListing(stage, seller, code);
+});
+
+test('next month’s file leads to the registered series, and a colleague publishes it', async () => {
+  await fillSale(seller, JUNE);
+  await seller.click('Continue');
+  await seller.sees('This identifier is already registered');
+  await seller.sees('Edition 1');
+  await stage.shot(seller.page, 'hosted-registered');
+  const publisher = await openDesk(stage, await hire('publish'));
+  await visit(publisher, `#/product/${listing}`);
+  await publisher.act('Publish an edition', { 'Data file': JUNE });
+  await publisher.sees('Edition 2');
+  await publisher.page.context().close();
+});
+
+test('the seller edits the description, and a new price takes the present tariff', async () => {
+  await tariff('5%');
+  await visit(seller, `#/product/${listing}`);
+  await seller.act('Edit the description', { Title: 'Tea by plot', Keywords: '', Reason: 'clearer' });
+  const { dataset } = (await stage.play('get', [`/v1/assets/${code}`])).dataset;
+  assert.deepEqual(
+    [dataset.title.en, dataset.keywords, dataset.accrual_periodicity],
+    ['Tea by plot', ['field:plot', 'field:month', 'field:kg'], 'R/P1M'],
+  );
+  await seller.click('Change the price');
+  await seller.fill({ 'New price': '400' });
+  await seller.sees('¥20.00');
+  await stage.shot(seller.page, 'hosted-price');
+  await seller.submit();
+  const [{ terms }] = (await stage.play('get', ['/v1/market/listings?status=COMPLIANCE_CHECK'])).listings;
+  assert.deepEqual(
+    terms.split.map((share) => share.basis_points),
+    [500, 9500],
+  );
+});
+
+test('with the seller’s browser closed, a customer sees the sample and gets both editions', async () => {
+  await seller.page.context().close();
+  buyer = await openDesk(stage, await stage.play('member', ['buyer', 100_000]));
+  await visit(buyer, `#/product/${listing}`);
+  await buyer.sees('茶园 4');
+  await buyer.click('Subscribe');
+  await receives(buyer, JUNE, () => stage.sign(buyer.page));
+  await Promise.all([buyer.page.waitForEvent('download'), buyer.act('Accept and pay')]);
+  await receives(buyer, MAY, () => press(edition(1), 'Download'));
+  const { terms } = (await stage.play('get', [`/v1/market/listings/${listing}`])).listing;
+  assert.deepEqual([terms.split[0].part, terms.split[0].basis_points], ['EXCHANGE_FEE', 300]);
+});
+
+test('a node’s own address says that there is a sample, and links to the portal', async () => {
+  const page = await stage.open(`${stage.nodeUrl}#/product/${listing}`);
+  const address = await page.locator('[data-test=sample] a.code').getAttribute('href');
+  assert.equal(new URL(address).href, `${stage.url}#/product/${listing}`);
+  await stage.shot(page, 'hosted-node');
+  await page.context().close();
+});
+
+test('the seller leaves, fetches its file back, and has it deleted', async () => {
+  seller = await openDesk(stage, salesKey);
+  await visit(seller, '#/hosting');
+  await seller.sees('Edition 2');
+  assert.deepEqual(await proofread(stage, seller.page, 'hosted-files'), []);
+  await seller.click('Leave this host');
+  await seller.sees('you still owe their files');
+  await seller.submit();
+  await seller.sees('No longer delivered');
+  await press(edition(2), 'Download');
+  await edition(2).getByRole('alert').waitFor();
+  await receives(seller, MAY, () =>
+    press(seller.page.locator('[data-test=hosted]', { hasText: 'Edition 1' }), 'Download'),
+  );
+  await seller.click('Delete all files');
+  await seller.click('Delete for good');
+  await seller.sees('The host keeps no file of yours');
+});
