@@ -7,6 +7,7 @@ namespace sanquan::cli {
 
 void add_approve_command(Subcommand& app, Context& context);
 void add_join_command(Subcommand& app, Context& context);
+void add_team_join_command(Subcommand& app, Context& context);
 void add_tariff_command(Subcommand& market, Context& context);
 
 }  // namespace sanquan::cli

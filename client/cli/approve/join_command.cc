@@ -186,10 +186,12 @@ Result<const SigningKey*> applicant_key(Context& context, const std::string& id,
     return fail(
         Code::kOrganisationExists,
         context.say("{0} is registered with keys that are not here. Join under another name "
-                    "or with --credit-code. If it is you, ask the informatisation authority "
+                    "or with --credit-code. An employee runs `sanquan team join`. If its keys are "
+                    "lost, ask the informatisation authority "
                     "for `sanquan org claim`",
                     "{0} 已登记，但其密钥不在此处。请换用其他名称或指定 --credit-code。"
-                    "如确为本机构，请联系信息化主管部门办理 `sanquan org claim`",
+                    "员工请执行 `sanquan team join`。"
+                    "密钥丢失的，请联系信息化主管部门办理 `sanquan org claim`",
                     id));
 }
 
@@ -319,6 +321,7 @@ void add_join_command(Subcommand& app, Context& context) {
     add_device_options(*command, context, flags->keys);
     add_organisation_key_option(*command, context, flags->keys);
     on_call(command, context, [&context, flags] { return run_join(context, *flags); });
+    add_team_join_command(app, context);
 }
 
 }  // namespace sanquan::cli
