@@ -10,7 +10,6 @@
 #include "client/lib/call_protocol.h"
 #include "client/lib/host_port.h"
 #include "client/support/answer.h"
-#include "client/support/http/curl.h"
 #include "ledger/base/ids.h"
 
 namespace sanquan::trade {
@@ -22,6 +21,8 @@ constexpr std::size_t kProblemBytesMax = 16U << 10U;
 constexpr std::size_t kReceiveBufferBytes = 256U << 10U;
 // The seller's service has kCallTimeout, and the first byte must still travel.
 constexpr std::chrono::milliseconds kAnswerWait = client::kCallTimeout + std::chrono::seconds(10);
+
+}  // namespace
 
 // SECURITY: the pin replaces certificate authorities. It holds inside a web proxy's tunnel too.
 Result<CurlRequest> aim_at(const Service& service, const client::HttpRequest& request) {
@@ -52,6 +53,8 @@ Error seller_failure(const Service& service, const Error& failure) {
     }
     return {Code::kSellerUnreachable, service.address + ": " + failure.context};
 }
+
+namespace {
 
 Status append_within(std::string& body, ByteView piece, std::size_t bytes_max) {
     if (body.size() + piece.size() > bytes_max) {

@@ -10,6 +10,7 @@
 
 #include "client/lib/call_headers.h"
 #include "client/lib/http_client.h"
+#include "client/support/http/curl.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 
@@ -24,6 +25,12 @@ struct Service {
 
 // `published` is the member `service` of /v1/services/SELLER.
 Service read_service(const std::string& seller, const boost::json::object& published);
+
+// A GET with the request's target and headers, which only the holder of the service's TLS key receives. kBadAnswer.
+Result<CurlRequest> aim_at(const Service& service, const client::HttpRequest& request);
+
+// A failure of Curl as kSellerUnreachable, kSellerKeyWrong or kSellerAnswerInvalid.
+Error seller_failure(const Service& service, const Error& failure);
 
 // The value of an answer's header, if it occurs exactly once.
 using HeaderOf = std::function<std::optional<std::string>(std::string_view name)>;

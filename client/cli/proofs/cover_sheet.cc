@@ -1,7 +1,5 @@
 #include "client/cli/proofs/cover_sheet.h"
 
-#include <openssl/evp.h>
-
 #include <algorithm>
 #include <iostream>
 #include <set>
@@ -10,6 +8,7 @@
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
+#include "client/support/base64.h"
 #include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
@@ -33,27 +32,6 @@ dt { color: #525c6b }
 pre { font-size: 14px; white-space: pre-wrap; background: #f4f6f8; border-radius: 8px; padding: 1rem }
 </style>
 )";
-
-std::string to_base64(ByteView bytes) {
-    std::string text((bytes.size() + 2) / 3 * 4, '\0');
-    EVP_EncodeBlock(reinterpret_cast<unsigned char*>(text.data()),
-                    reinterpret_cast<const unsigned char*>(bytes.data()),
-                    static_cast<int>(bytes.size()));
-    return text;
-}
-
-Result<Bytes> from_base64(std::string_view text) {
-    Bytes bytes(text.size(), '\0');
-    const int padding = text.ends_with("==") ? 2 : (text.ends_with('=') ? 1 : 0);
-    const int size = EVP_DecodeBlock(reinterpret_cast<unsigned char*>(bytes.data()),
-                                     reinterpret_cast<const unsigned char*>(text.data()),
-                                     static_cast<int>(text.size()));
-    bytes.resize(static_cast<std::size_t>(std::max(size - padding, 0)));
-    if (to_base64(bytes) != text) {
-        return fail(Code::kBadEncoding);
-    }
-    return bytes;
-}
 
 // SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute.
 std::string html_element(std::string_view tag, std::string_view text) {

@@ -1,5 +1,9 @@
 #include "client/support/http/connection.h"
 
+#include <sys/resource.h>
+
+#include <algorithm>
+#include <boost/asio/read.hpp>
 #include <boost/asio/write.hpp>
 #include <boost/beast/core/string.hpp>
 #include <boost/beast/http/status.hpp>
@@ -17,6 +21,7 @@ using SocketError = boost::system::error_code;
 constexpr std::size_t kUsualHeadBytes = 384;
 constexpr std::size_t kUsualHeaders = 12;
 constexpr std::size_t kBytesPerWrite = 64U << 10U;
+constexpr std::string_view kContinue = "HTTP/1.1 100 Continue\r\n\r\n";
 
 }  // namespace
 
@@ -28,6 +33,14 @@ Result<TcpAcceptor> open_acceptor(boost::asio::io_context& context, const client
     } catch (const boost::system::system_error& error) {
         return fail(Code::kAddressInUse,
                     client::host_port(place.host, port) + ": " + error.code().message());
+    }
+}
+
+void raise_descriptor_limit() {
+    rlimit limit{};
+    if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
+        limit.rlim_cur = limit.rlim_max;
+        ::setrlimit(RLIMIT_NOFILE, &limit);
     }
 }
 
@@ -95,7 +108,7 @@ void HttpConnection::send(std::string_view bytes, std::chrono::seconds timeout, 
 void HttpConnection::read_request(Next next) {
     set_timeout(limits_.timeout);
     parser_.emplace().header_limit(limits_.head_bytes);
-    parser_->body_limit(limits_.body_bytes);
+    parser_->body_limit(std::max(limits_.body_bytes, limits_.streamed_bytes));
     input_.resize(limits_.head_bytes);
     has_begun_body_ = false;
     on_request_ = std::move(next);
@@ -106,13 +119,61 @@ bool HttpConnection::takes_body() const {
     return std::string_view(parser_->get().target()).starts_with(limits_.body_prefix);
 }
 
+bool HttpConnection::streams_body() const {
+    return limits_.streamed_prefix &&
+           std::string_view(parser_->get().target()).starts_with(*limits_.streamed_prefix);
+}
+
+// Which limit holds is known only once the head is.
+SocketError HttpConnection::judge_length() {
+    const std::uint64_t length = parser_->content_length().value_or(0);
+    if (streams_body()) {
+        unread_body_bytes_ = length;
+        // SECURITY: a web server in front must not see the body end elsewhere than we do.
+        return parser_->get().count(http::field::transfer_encoding) > 0
+                   ? SocketError(http::error::bad_transfer_encoding)
+                   : SocketError();
+    }
+    parser_->body_limit(limits_.body_bytes);
+    return length > limits_.body_bytes ? SocketError(http::error::body_limit) : SocketError();
+}
+
+// RFC 9110 section 10.1.1.
+bool HttpConnection::must_invite_body() {
+    return !std::exchange(has_begun_body_, true) && parser_->get().version() >= 11 &&
+           boost::beast::iequals(parser_->get()[http::field::expect], "100-continue");
+}
+
+void HttpConnection::receive_body(std::span<char> buffer, Next next) {
+    if (must_invite_body()) {
+        send(kContinue, limits_.timeout,
+             [this, buffer, next = std::move(next)] { receive_body(buffer, next); });
+        return;
+    }
+    set_timeout(limits_.timeout);
+    unread_body_bytes_ -= buffer.size();
+    const std::size_t early = input_.copy(buffer.data(), std::min(input_bytes_, buffer.size()));
+    input_bytes_ -= early;
+    std::memmove(input_.data(), &input_[early], input_bytes_);
+    const auto rest = boost::asio::buffer(buffer.data(), buffer.size()) + early;
+    if (tls_) {
+        boost::asio::async_read(*tls_, rest, then(std::move(next)));
+    } else {
+        boost::asio::async_read(socket_, rest, then(std::move(next)));
+    }
+}
+
 void HttpConnection::parse_request() {
     SocketError error = http::error::need_more;
     while (input_bytes_ > 0) {
+        const bool had_head = parser_->is_header_done();
         const std::size_t used = parser_->put(boost::asio::buffer(input_, input_bytes_), error);
         input_bytes_ -= used;
         std::memmove(input_.data(), &input_[used], input_bytes_);
-        if (error || parser_->is_done() || !takes_body()) {
+        if (!error && !had_head && parser_->is_header_done()) {
+            error = judge_length();
+        }
+        if (error || parser_->is_done() || !takes_body() || streams_body()) {
             break;
         }
         error = http::error::need_more;
@@ -124,10 +185,8 @@ void HttpConnection::parse_request() {
     }
     if (parser_->is_header_done()) {
         set_timeout(limits_.timeout);
-        // RFC 9110 section 10.1.1.
-        if (!std::exchange(has_begun_body_, true) && parser_->get().version() >= 11 &&
-            boost::beast::iequals(parser_->get()[http::field::expect], "100-continue")) {
-            send("HTTP/1.1 100 Continue\r\n\r\n", limits_.timeout, [this] { parse_request(); });
+        if (must_invite_body()) {
+            send(kContinue, limits_.timeout, [this] { parse_request(); });
             return;
         }
     }
@@ -147,7 +206,7 @@ void HttpConnection::parse_request() {
 void HttpConnection::judge_request(const SocketError& error) {
     const auto& message = parser_->get();
     // SECURITY: an unread body must not be taken for the start of the next request.
-    keep_alive_ = !error && message.keep_alive() && parser_->is_done() &&
+    keep_alive_ = !error && message.keep_alive() && (parser_->is_done() || streams_body()) &&
                   (message.method() == http::verb::get || message.method() == http::verb::head ||
                    takes_body());
     if (error == http::error::body_limit) {
@@ -175,7 +234,8 @@ std::string HttpConnection::make_answer(unsigned status, const HeaderList& heade
     const bool has_content = status != 204 && status != 304;
     const bool has_body = has_content && parser_->get().method() != http::verb::head;
     const std::string_view reason = http::obsolete_reason(http::int_to_status(status));
-    keep_alive_ = keep_alive_ && length.has_value();
+    keep_alive_ = keep_alive_ && length.has_value() && unread_body_bytes_ == 0;
+    has_begun_body_ = true;  // no invitation may follow the answer
     std::string answer;
     answer.reserve(kUsualHeadBytes + text.size());
     answer.append("HTTP/1.1 ").append(std::to_string(status)).append(" ");

@@ -16,6 +16,7 @@
 #include <functional>
 #include <memory>
 #include <optional>
+#include <span>
 #include <string>
 #include <string_view>
 
@@ -33,6 +34,9 @@ using TcpAcceptor = boost::asio::basic_socket_acceptor<boost::asio::ip::tcp,
 // kAddressInUse.
 Result<TcpAcceptor> open_acceptor(boost::asio::io_context& context, const client::HostPort& place);
 
+// A download needs several descriptors, and the usual soft limit is 1,024.
+void raise_descriptor_limit();
+
 // Fields of the same name, which Beast lists next to each other, are joined with commas.
 void append_field(HeaderList& headers, std::string_view name, std::string_view value);
 
@@ -42,6 +46,9 @@ struct RequestLimits {
     std::string_view body_prefix = {};  // a body is read only if the target begins with this
     std::chrono::seconds timeout =
         {};  // for the handshake, a request's head, silence in its body, and the shutdown
+    // If the target begins with this, the body is left for receive_body(), and has a limit of its own.
+    std::optional<std::string_view> streamed_prefix = {};
+    std::size_t streamed_bytes = 0;
 };
 
 class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
@@ -55,6 +62,10 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
 
     [[nodiscard]] bool is_closed() const { return !socket_.is_open(); }
     [[nodiscard]] const std::string& peer() const { return peer_; }
+    // The bytes that have come of a body which is not complete yet.
+    [[nodiscard]] std::size_t pending_body_bytes() const {
+        return parser_ ? parser_->get().body().size() : 0;
+    }
 
   protected:
     using Next = std::function<void()>;
@@ -67,6 +78,9 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     void start_tls(boost::asio::ssl::context& tls, Next next);
     void end_tls(Next next);
     void read_request(Next next);
+    // Fills all of `buffer`, which is at most unread_body_bytes() long, within one timeout.
+    void receive_body(std::span<char> buffer, Next next);
+    [[nodiscard]] std::size_t unread_body_bytes() const { return unread_body_bytes_; }
     // `bytes` must stay valid until `next` is called. The timeout begins anew with each progress.
     void send(std::string_view bytes, std::chrono::seconds timeout, Next next);
 
@@ -88,6 +102,9 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     void parse_request();
     void judge_request(const boost::system::error_code& error);
     [[nodiscard]] bool takes_body() const;
+    [[nodiscard]] bool streams_body() const;
+    boost::system::error_code judge_length();
+    bool must_invite_body();
 
     TcpSocket socket_;
     std::optional<boost::asio::ssl::stream<TcpSocket&>> tls_;
@@ -98,6 +115,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     std::optional<Refusal> refusal_;
     std::string input_;
     std::size_t input_bytes_ = 0;
+    std::size_t unread_body_bytes_ = 0;
     std::chrono::steady_clock::time_point deadline_;
     bool has_begun_body_ = false;
     bool keep_alive_ = true;

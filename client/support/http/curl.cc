@@ -1,13 +1,16 @@
 #include "client/support/http/curl.h"
 
 #include <curl/curl.h>
-#include <openssl/evp.h>
+#include <netdb.h>
+#include <sys/socket.h>
 
 #include <array>
 #include <utility>
 
 #include "client/lib/web_proxy.h"
+#include "client/support/base64.h"
 #include "ledger/base/host_name.h"
+#include "ledger/base/number.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::inline support {
@@ -62,10 +65,7 @@ struct CurlOptions {
 void choose_trust(CurlOptions& options, const CurlRequest& request) {
     const char* const none = nullptr;
     if (request.pinned_key) {
-        std::array<std::uint8_t, 2 * kDigestBytes> text{};
-        const int size = EVP_EncodeBlock(text.data(), as_octets(*request.pinned_key), kDigestBytes);
-        const std::string pin =
-            std::string("sha256//").append(as_view(text.data(), static_cast<std::size_t>(size)));
+        const std::string pin = "sha256//" + to_base64(*request.pinned_key);
         // libcurl checks the pin before it sends the request.
         options.set(CURLOPT_PINNEDPUBLICKEY, pin.c_str());
         options.set(CURLOPT_SSL_VERIFYPEER, 0L);
@@ -89,7 +89,14 @@ void describe_request(CurlOptions& options, const CurlRequest& request) {
     // Only a wish: libcurl refuses it while the handle still has a buffer.
     curl_easy_setopt(options.easy, CURLOPT_BUFFERSIZE,
                      static_cast<long>(request.receive_buffer_bytes));
-    if (request.method == CurlRequest::Method::kPost) {
+    const bool is_put = request.method == CurlRequest::Method::kPut;
+    if (is_put || request.method == CurlRequest::Method::kDelete) {
+        options.set(CURLOPT_CUSTOMREQUEST, is_put ? "PUT" : "DELETE");
+    }
+    if (request.streamed_body_bytes > 0) {
+        options.set(CURLOPT_POST, 1L);
+        options.set(CURLOPT_POSTFIELDSIZE, static_cast<long>(request.streamed_body_bytes));
+    } else if (is_put || request.method == CurlRequest::Method::kPost) {
         options.set(CURLOPT_POSTFIELDSIZE, static_cast<long>(request.body.size()));
         // Given a null pointer, libcurl would send standard input.
         options.set(CURLOPT_POSTFIELDS, request.body.empty() ? "" : request.body.data());
@@ -130,6 +137,8 @@ struct Curl::State {
         std::size_t head_bytes_max = 0;
         std::size_t head_bytes = 0;
         unsigned sendings = 0;
+        bool has_barred_address = false;
+        bool has_passed_address = false;
         bool has_told_head = false;
         Status verdict = {};  // of the preparation and the hooks
         std::chrono::milliseconds silence_max = {};
@@ -209,15 +218,49 @@ struct Curl::State {
         options.set(CURLOPT_PREREQFUNCTION, &on_sending);
         options.set(CURLOPT_HEADERFUNCTION, &on_header);
         options.set(CURLOPT_WRITEFUNCTION, hooks != nullptr ? &pass_piece : &keep_piece);
+        options.set(CURLOPT_READFUNCTION, &fill_piece);
+        if (hooks != nullptr && hooks->may_connect) {
+            options.set(CURLOPT_OPENSOCKETFUNCTION, &open_judged_socket);
+        }
         options.set(CURLOPT_XFERINFOFUNCTION, &on_tick);
         options.set(CURLOPT_NOPROGRESS, hooks != nullptr ? 0L : 1L);
         for (const CURLoption data :
-             {CURLOPT_PREREQDATA, CURLOPT_HEADERDATA, CURLOPT_WRITEDATA, CURLOPT_XFERINFODATA}) {
+             {CURLOPT_PREREQDATA, CURLOPT_HEADERDATA, CURLOPT_WRITEDATA, CURLOPT_XFERINFODATA,
+              CURLOPT_READDATA, CURLOPT_OPENSOCKETDATA}) {
             options.set(data, this);
         }
         return options.are_accepted
                    ? Status()
                    : fail(Code::kInternal, "this libcurl refuses an option that the request needs");
+    }
+
+    static curl_socket_t open_judged_socket(void* self, curlsocktype /*purpose*/,
+                                            curl_sockaddr* place) {
+        Exchange& running = static_cast<State*>(self)->exchange;
+        std::array<char, NI_MAXHOST> host{};
+        std::array<char, NI_MAXSERV> port{};
+        ::getnameinfo(&place->addr, place->addrlen, host.data(), NI_MAXHOST, port.data(),
+                      NI_MAXSERV, NI_NUMERICHOST | NI_NUMERICSERV);
+        const auto address = parse_ip_address(host.data());
+        if (!address || !running.hooks->may_connect(
+                            *address, parse_whole<std::uint16_t>(port.data()).value_or(0))) {
+            running.has_barred_address = true;
+            return CURL_SOCKET_BAD;
+        }
+        running.has_passed_address = true;
+        return ::socket(place->family, place->socktype | SOCK_CLOEXEC, place->protocol);
+    }
+
+    static std::size_t fill_piece(char* data, std::size_t /*one*/, std::size_t size, void* self) {
+        Exchange& running = static_cast<State*>(self)->exchange;
+        if (running.hooks == nullptr || !running.hooks->fill_body) {
+            return 0;
+        }
+        const auto count = running.hooks->fill_body({data, size});
+        if (!count) {
+            running.verdict = tl::unexpected(count.error());
+        }
+        return count ? *count : CURL_READFUNC_ABORT;
     }
 
     static int on_sending(void* self, char* /*peer*/, char* /*own*/, int /*peer_port*/,
@@ -286,6 +329,9 @@ struct Curl::State {
         const CURLcode code = exchange.ended.value_or(CURLE_OK);
         if (code == CURLE_OK) {
             return {};
+        }
+        if (exchange.has_barred_address && !exchange.has_passed_address) {
+            return fail(Code::kForbidden, "its address is not allowed");
         }
         if (exchange.is_silent) {
             return fail(Code::kTimeout,

@@ -16,19 +16,22 @@
 #include <utility>
 #include <vector>
 
+#include "client/support/http/ip_address.h"
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 
 namespace sanquan::inline support {
 
 struct CurlRequest {
-    enum class Method : std::uint8_t { kGet, kHead, kPost };
+    enum class Method : std::uint8_t { kGet, kHead, kPost, kPut, kDelete };
 
     std::string url;
     Method method = Method::kGet;
     // "Name: value". "Name:" leaves out a header that is sent by default, such as Accept, Expect or User-Agent.
     std::vector<std::string> headers = {};
     ByteView body = {};
+    // Above 0, the hook `fill_body` supplies so many bytes in the place of `body`.
+    std::size_t streamed_body_bytes = 0;
 
     // HTTP/1.1 to the URL's own host, with the path as written. Otherwise a proxy from the environment and HTTP/2 may be used.
     bool is_direct = true;
@@ -58,6 +61,11 @@ struct CurlHooks {
     std::function<Status()> on_tick = {};
     // Puts a failure of the exchange into the caller's terms. It never sees the errors of the other hooks.
     std::function<Error(const Error& failure)> reword = {};
+    // Puts the next bytes of a streamed body into the buffer, and returns their count.
+    std::function<Result<std::size_t>(std::span<char> buffer)> fill_body = {};
+    // SECURITY: it judges each address just before connecting, so a name cannot change its meaning in between.
+    // A kept connection is not judged again. The exchange fails with kForbidden if no address passes.
+    std::function<bool(const IpAddress& address, std::uint16_t port)> may_connect = {};
 };
 
 // It keeps its connection from one request to the next. An exchange fails with kWrongServer (the pin), kBadAnswer (not HTTP),

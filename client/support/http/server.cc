@@ -1,7 +1,5 @@
 #include "client/support/http/server.h"
 
-#include <sys/resource.h>
-
 #include <algorithm>
 #include <boost/asio/ip/v6_only.hpp>
 #include <boost/asio/steady_timer.hpp>
@@ -20,6 +18,8 @@ using boost::asio::ip::tcp;
 constexpr std::size_t kConnectionsMax = 1'024;
 // Connections of one address that have no request running. Anybody can open them, without a key.
 constexpr std::size_t kIdlePerAddressMax = 256;
+// BOUND: the uploads in memory. Anybody can begin one, because its signature is checked only at its end.
+constexpr std::size_t kHeldBodyBytesMax = 128U << 20U;
 constexpr std::chrono::milliseconds kTickInterval{100};
 constexpr std::chrono::seconds kLastDownloads{2};
 
@@ -38,15 +38,6 @@ Status configure_tls(boost::asio::ssl::context& tls, const ServerSettings& setti
     return SSL_CTX_use_PrivateKey(native, settings.key.get()) == 1
                ? Status()
                : fail(Code::kKeyInvalid, "the service's TLS key does not fit its certificate");
-}
-
-// A download needs up to four descriptors, and the usual soft limit is 1,024.
-void raise_descriptor_limit() {
-    rlimit limit{};
-    if (::getrlimit(RLIMIT_NOFILE, &limit) == 0) {
-        limit.rlim_cur = limit.rlim_max;
-        ::setrlimit(RLIMIT_NOFILE, &limit);
-    }
 }
 
 Result<TcpAcceptor> open_for_both_families(boost::asio::io_context& context, std::uint16_t port) {
@@ -126,6 +117,31 @@ class Listener {
         return true;
     }
 
+    // Beyond the limit, the address that holds most loses its unfinished bodies, the newest first.
+    void shed_bodies() {
+        std::map<std::string_view, std::size_t> pending;
+        std::size_t held = 0;
+        for (const auto& connection : connections_) {
+            pending[connection->peer()] += connection->pending_body_bytes();
+            held += connection->pending_body_bytes() + connection->handled_bytes();
+        }
+        while (held > kHeldBodyBytesMax) {
+            const auto most =
+                std::ranges::max_element(pending, {}, &decltype(pending)::value_type::second);
+            const auto newest =
+                std::find_if(connections_.rbegin(), connections_.rend(), [&](const auto& one) {
+                    return one->peer() == most->first && !one->is_closed() &&
+                           one->pending_body_bytes() > 0;
+                });
+            if (newest == connections_.rend()) {
+                return;
+            }
+            most->second -= (*newest)->pending_body_bytes();
+            held -= (*newest)->pending_body_bytes();
+            (*newest)->close({});
+        }
+    }
+
     void forget_closed() {
         std::erase_if(connections_, [](const auto& connection) { return connection->is_closed(); });
     }
@@ -143,6 +159,9 @@ class Listener {
             connection->tick(now);
         }
         forget_closed();
+        if (parts_.settings.body_bytes_max != 0) {
+            shed_bodies();
+        }
         parts_.origins.tick(now);
         if (parts_.async_handler) {
             parts_.async_handler->tick(now);

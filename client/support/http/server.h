@@ -53,7 +53,7 @@ struct ServerResponse {
 class AsyncHandler;
 class NetworkThread;
 
-// The requests that are answered on the network thread. Only their bodies are read.
+// The requests that are answered on the network thread.
 struct AsyncRoute {
     std::string_view prefix;  // of the target
     std::size_t body_bytes_max = 0;
@@ -71,6 +71,8 @@ struct ServerSettings {
     AsyncRoute async;
     // The network thread asks it several times a second.
     std::function<bool()> must_stop;
+    // Unless it is 0, `handler` gets bodies of up to this size.
+    std::size_t body_bytes_max = 0;
 };
 
 // Serves until it must stop. Running requests then get two more seconds. kAddressInUse, kKeyInvalid.

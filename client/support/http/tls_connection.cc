@@ -23,6 +23,11 @@ constexpr seconds kRenewalInterval{1};
 // A download whose permission has run out sends nothing. It waits this long for a renewal, which another node may give.
 constexpr seconds kRenewalGrace{3};
 
+RequestLimits request_limits_of(const ServerSettings& settings) {
+    return {kRequestBytesMax, std::max(settings.async.body_bytes_max, settings.body_bytes_max),
+            settings.body_bytes_max == 0 ? settings.async.prefix : "", kRequestTimeout};
+}
+
 }  // namespace
 
 void ServerParts::offload(Workers workers, std::function<void()> work, std::function<void()> done) {
@@ -38,9 +43,7 @@ void ServerParts::offload(Workers workers, std::function<void()> work, std::func
 }
 
 TlsConnection::TlsConnection(ServerParts& parts, TcpSocket accepted, std::string address)
-    : HttpConnection(std::move(accepted), std::move(address),
-                     {kRequestBytesMax, parts.settings.async.body_bytes_max,
-                      parts.settings.async.prefix, kRequestTimeout}),
+    : HttpConnection(std::move(accepted), std::move(address), request_limits_of(parts.settings)),
       parts_(parts) {}
 
 void TlsConnection::offload(NetworkThread::Workers workers, std::function<void()> work,
@@ -78,6 +81,10 @@ void TlsConnection::handle_request() {
     handling_ = true;
     set_timeout(kStalledTimeout);
     if (request.target.starts_with(parts_.settings.async.prefix)) {
+        if (request.body.size() > parts_.settings.async.body_bytes_max) {
+            respond({.status = 413});
+            return;
+        }
         parts_.async_handler->answer(std::move(request),
                                      [this, self = shared_from_this()](ServerResponse response) {
                                          if (!is_closed()) {
@@ -86,6 +93,7 @@ void TlsConnection::handle_request() {
                                      });
         return;
     }
+    handled_bytes_ = request.body.size();
     const auto response = std::make_shared<ServerResponse>();
     offload(
         NetworkThread::Workers::kHandlers,
@@ -97,6 +105,7 @@ void TlsConnection::handle_request() {
 
 void TlsConnection::respond(ServerResponse response) {
     handling_ = false;
+    handled_bytes_ = 0;
     output_ = make_answer(response.status, response.headers,
                           response.text.empty() ? response.body_bytes : response.text.size(),
                           response.text);

@@ -53,6 +53,8 @@ class TlsConnection final : public HttpConnection {
 
     // Whether it is neither waiting for the handler nor sending a file.
     [[nodiscard]] bool is_idle() const { return !handling_ && !body_; }
+    // The size of the body that waits for the handler.
+    [[nodiscard]] std::size_t handled_bytes() const { return handled_bytes_; }
 
   private:
     // Runs `work` on a worker, and then `done` on the network thread unless the connection has closed.
@@ -76,6 +78,7 @@ class TlsConnection final : public HttpConnection {
     std::uint64_t number_ = ++parts_.connections_made;
     std::string output_;
     std::size_t output_bytes_ = 0;
+    std::size_t handled_bytes_ = 0;
     bool handling_ = false;
 
     std::shared_ptr<StreamedBody> body_;
