@@ -102,6 +102,27 @@ class Section {
                                "'; 0.0.0.0:" + std::to_string(value.port) + " is all of them");
     }
 
+    // A list of IP addresses, each in its usual spelling.
+    Status addresses(std::string_view key, std::vector<std::string>& values) {
+        return read(key, /*required=*/false, [&](const toml::node& node) -> Status {
+            const char* const rule = R"(must be a list of IP addresses, such as ["10.0.0.5"])";
+            if (!node.is_array()) {
+                return refuse(node, key, rule);
+            }
+            for (const toml::node& element : *node.as_array()) {
+                const std::string written = element.value_or(std::string());
+                const int family = written.find(':') == std::string::npos ? AF_INET : AF_INET6;
+                unsigned char octets[16];
+                char usual[INET6_ADDRSTRLEN];
+                if (::inet_pton(family, written.c_str(), octets) != 1) {
+                    return refuse(element, key, rule);
+                }
+                values.emplace_back(::inet_ntop(family, octets, usual, sizeof usual));
+            }
+            return {};
+        });
+    }
+
     Status number(std::string_view key, std::uint32_t& value, std::uint32_t low,
                   std::uint32_t high) {
         return read(key, /*required=*/false, [&](const toml::node& node) -> Status {
@@ -291,6 +312,7 @@ Status read_client(Section section, ClientConfig& client) {
     SANQUAN_TRY(section.key_address("tls_key", client.tls_key, /*required=*/true));
     SANQUAN_TRY(section.input("client_ca", client.client_ca, /*required=*/false));
     SANQUAN_TRY(section.input("console_dir", client.console_dir, /*required=*/false));
+    SANQUAN_TRY(section.addresses("portals", client.portals));
     return section.finish();
 }
 

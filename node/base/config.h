@@ -48,6 +48,7 @@ struct ClientConfig {
         tls_key;  // encrypted PKCS#8 under the same passphrase, or plain PEM of mode 0600
     std::filesystem::path client_ca;    // optional: issuers of client certificates
     std::filesystem::path console_dir;  // optional: files of the web console
+    std::vector<std::string> portals;   // IP addresses that may name their visitors
 };
 
 struct ConsensusConfig {

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <filesystem>
 #include <string>
+#include <vector>
 
 #include "ledger/base/bytes.h"
 #include "ledger/crypto/tls_key.h"
@@ -27,6 +28,8 @@ struct GatewayLimits {
     std::chrono::milliseconds body{30'000};      // from the end of the head to the end of the body
     std::chrono::milliseconds answer{30'000};    // to take an answer
     std::chrono::milliseconds wait_max{60'000};  // the longest ?timeout_ms
+    // Requests from these IP addresses count against the visitor that X-Forwarded-For names.
+    std::vector<std::string> portals = {};
 };
 
 struct GatewayConfig {

@@ -298,7 +298,7 @@ class Session {
         call.accept = head.header("accept");
         call.language = language_;
         call.body = std::move(body);
-        call.remote = remote_;
+        call.remote = payer_;
         call.received = wall_clock();
         if (certificate_) {
             call.certificate_key = certificate_->key;
@@ -306,18 +306,34 @@ class Session {
         return call;
     }
 
+    // SECURITY: a portal's visitors have budgets apart, so that it cannot use up that of somebody who comes directly.
+    std::string payer_of(const RequestHead& head) {
+        const std::string named(head.header("x-forwarded-for"));
+        if (named.empty()) {
+            return remote_;
+        }
+        boost::system::error_code error;
+        const auto peer = socket().socket().remote_endpoint(error).address();
+        const bool is_portal = std::ranges::any_of(
+            shared_->limits.portals,
+            [&](const auto& portal) { return portal == remote_ || portal == peer.to_string(); });
+        const auto visitor = boost::asio::ip::make_address(named, error);
+        return is_portal && !error ? counted_address(visitor) + " through " + remote_ : remote_;
+    }
+
     // False when the connection is to be closed.
     awaitable<bool> serve_request(RequestHead head) {
         language_ = preferred_language(head.header("accept-language"));
         head_only_ = head.method == "HEAD";
+        payer_ = payer_of(head);
         const bool keep_alive = head.keep_alive;
         const std::size_t announced =
             head.chunked ? limits::kHttpBodyBytesMax
                          : static_cast<std::size_t>(std::min<std::uint64_t>(
                                head.content_length.value_or(0), limits::kHttpBodyBytesMax));
         // Before anything is read for it: who has no token left gets no work done.
-        if (announced > 0 && !shared_->gate.can_spend(remote_, AdmissionGate::Clock::now())) {
-            const Error empty{Code::kRateLimited, "too many requests from " + remote_};
+        if (announced > 0 && !shared_->gate.can_spend(payer_, AdmissionGate::Clock::now())) {
+            const Error empty{Code::kRateLimited, "too many requests from " + payer_};
             co_await refuse(empty);
             co_return false;
         }
@@ -394,9 +410,9 @@ class Session {
     awaitable<bool> send(Answer answer, bool keep_alive, bool submits = false) {
         if (answer.charge && answer.status < 400) {
             // What is final is told whatever the budget: who does not hear of it may pay twice.
-            shared_->gate.charge(remote_, 1, AdmissionGate::Clock::now());
-        } else if (answer.charge && !shared_->gate.spend(remote_, AdmissionGate::Clock::now())) {
-            answer = problem(Error{Code::kRateLimited, "too many refused requests from " + remote_},
+            shared_->gate.charge(payer_, 1, AdmissionGate::Clock::now());
+        } else if (answer.charge && !shared_->gate.spend(payer_, AdmissionGate::Clock::now())) {
+            answer = problem(Error{Code::kRateLimited, "too many refused requests from " + payer_},
                              language_);
             keep_alive = false;
         }
@@ -464,6 +480,7 @@ class Session {
 
     std::shared_ptr<SessionShared> shared_;
     std::string remote_;
+    std::string payer_ = remote_;  // whose budget the present request uses
     AdmissionGate::Seat seat_;
     std::shared_ptr<Leash> leash_;
     beast::ssl_stream<beast::tcp_stream> stream_;
