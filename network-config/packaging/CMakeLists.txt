@@ -14,7 +14,7 @@ install(CODE "execute_process(COMMAND python3 \"${CMAKE_CURRENT_SOURCE_DIR}/mend
 install(FILES completion.bash DESTINATION share/bash-completion/completions RENAME sanquan COMPONENT programs)
 install(FILES ../node.example.toml DESTINATION share/doc/sanquan-node/examples COMPONENT node)
 # Only the packages get the units, which need /usr/bin, and for a node the package's user.
-install(FILES sanquan-serve@.service DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
+install(FILES sanquan-serve@.service sanquan-portal.service DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
 install(PROGRAMS serve/sanquan-serve-generator DESTINATION lib/systemd/system-generators COMPONENT programs EXCLUDE_FROM_ALL)
 install(PROGRAMS serve/own-folder DESTINATION lib/sanquan COMPONENT programs EXCLUDE_FROM_ALL)
 install(FILES sanquan-node@.service DESTINATION lib/systemd/system COMPONENT node EXCLUDE_FROM_ALL)

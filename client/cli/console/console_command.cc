@@ -3,19 +3,16 @@
 #include <fmt/core.h>
 
 #include <algorithm>
-#include <boost/json/array.hpp>
-#include <boost/json/serialize.hpp>
 #include <csignal>
-#include <iostream>
 #include <tuple>
+#include <utility>
 
 #include "client/cli/console/local_delivery.h"
-#include "client/cli/console/node_forwarder.h"
+#include "client/cli/console/portal_command.h"
 #include "client/cli/console/seller_forwarder.h"
+#include "client/cli/console/site.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/host_port.h"
-#include "client/support/http/loopback.h"
-#include "ledger/display/console_files.h"
 
 namespace sanquan::cli {
 namespace {
@@ -26,87 +23,57 @@ constexpr std::size_t kBrowserConnectionsMax = 64;
 struct ConsoleFlags {
     std::uint16_t port = 7380;
     std::filesystem::path files;
+    std::filesystem::path portal;
 };
 
-// SECURITY: other web sites must not reach the nodes through this port. They may link to a page.
-bool is_from_console(const ServerRequest& request, bool is_page) {
-    const std::string& origin = request.header("origin");
-    const std::string& site = request.header("sec-fetch-site");
-    return names_this_machine(request) &&
-           (origin.empty() || origin == "http://" + request.header("host")) &&
-           (is_page || site.empty() || site == "same-origin" || site == "none");
-}
-
-void answer_browser(const ServerRequest& request, const ConsoleFiles& files, NodeForwarder& nodes,
-                    LocalDelivery& delivery, LocalConnection& browser) {
+bool is_for_nodes(const ServerRequest& request) {
     const std::string path = request.path();
-    const auto file = files.find(path);
-    const bool is_api =
-        path.starts_with("/v1/") || path == "/healthz" || path == "/readyz" || path == "/metrics";
-    if (!is_from_console(request, file != files.end())) {
-        browser.refuse(403, {Code::kForbidden, "open the address that `sanquan console` printed"});
-    } else if (path.starts_with(kDeliveryPath)) {
-        delivery.answer(request, browser);
-    } else if (request.method != "GET" && request.method != "HEAD" &&
-               !(is_api && request.method == "POST")) {
-        browser.refuse(400, {Code::kBadRequest, "this path does not take " + request.method});
-    } else if (is_api) {
-        nodes.forward(request, browser);
-    } else if (path.starts_with(kSellersPath)) {
-        forward_to_seller(request, nodes, browser);
-    } else if (file != files.end()) {
-        browser.answer(200,
-                       {{"Content-Type", std::string(file->second.content_type)},
-                        {"Content-Security-Policy", std::string(file->second.security_policy)}},
-                       file->second.content);
-    } else {
-        browser.refuse(404, {Code::kNotFound, "the console is at /console/"});
-    }
+    return (path.starts_with("/v1/") || path == "/healthz" || path == "/readyz" ||
+            path == "/metrics") &&
+           (request.method == "GET" || request.method == "HEAD" || request.method == "POST");
 }
 
-// The console's files, and nodes.json, which tells the pages whose answers they can compare.
-Result<ConsoleFiles> load_site(const Context& context, const std::filesystem::path& folder,
-                               const std::vector<client::NodeAddress>& nodes) {
-    SANQUAN_TRY_ASSIGN(auto files, folder.empty() ? ConsoleFiles() : load_console_files(folder));
-    if (!files.contains("/")) {
-        return fail(Code::kIo, context.say("the console's index.html is missing; run `cmake "
-                                           "--build BUILD --target console`, or give --files DIR",
-                                           "找不到控制台的 index.html；请运行 `cmake --build BUILD "
-                                           "--target console`，或用 --files 指定目录"));
+void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDelivery& delivery,
+                    LocalConnection& browser) {
+    SellerForwarder sellers;
+    while (const auto request = browser.read()) {
+        const std::string path = request->path();
+        if (!names_this_machine(*request) ||
+            !is_from_site(*request, "http://" + request->header("host"), files.contains(path))) {
+            browser.refuse(403,
+                           {Code::kForbidden, "open the address that `sanquan console` printed"});
+        } else if (path.starts_with(kDeliveryPath)) {
+            delivery.answer(*request, browser);
+        } else if (is_for_nodes(*request)) {
+            nodes.forward(*request, browser);
+        } else if (path.starts_with(kSellersPath)) {
+            sellers.forward(*request, nodes, browser);
+        } else {
+            answer_from_site(*request, files, browser);
+        }
     }
-    boost::json::array names;
-    for (const auto& node : nodes) {
-        names.emplace_back(node.name);
-    }
-    files["/console/nodes.json"] = {"application/json", "default-src 'none'",
-                                    boost::json::serialize(boost::json::object{{"nodes", names}})};
-    return files;
 }
 
 Status run_console(Context& context, const ConsoleFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
-    SANQUAN_TRY_ASSIGN(
-        const auto files,
-        load_site(context, flags.files.empty() ? installed_console() : flags.files, nodes));
-    LocalDelivery delivery(context);
-    const auto announce = [&](std::uint16_t port) {
-        const std::string url = fmt::format("http://127.0.0.1:{}/", port);
-        show(context, {{"url", url}},
-             context.say("Open the console at {0}\nPress Ctrl-C to stop it.",
-                         "请在浏览器中打开控制台：{0}\n按 Ctrl-C 停止。", url));
-        std::cout.flush();
-        delivery.resume();
-    };
+    SANQUAN_TRY_ASSIGN(auto files, load_site(context, flags.files));
     // A peer or a reader of the output that goes away must not end the console.
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
+    if (!flags.portal.empty()) {
+        return run_portal(context, flags.portal, std::move(files));
+    }
+    describe_site(files, nodes);
+    LocalDelivery delivery(context);
+    const auto announce = [&](std::uint16_t port) {
+        announce_site(context, fmt::format("http://127.0.0.1:{}/", port));
+        delivery.resume();
+    };
     std::atomic<std::size_t> preferred = 0;
     const auto serve_browser = [&](LocalConnection& browser) {
-        NodeForwarder forwarder(nodes, preferred);
-        while (const auto request = browser.read()) {
-            answer_browser(*request, files, forwarder, delivery, browser);
-        }
+        answer_browser(files, {nodes, preferred}, delivery, browser);
     };
-    Status served = serve_loopback(flags.port, announce, serve_browser, kBrowserConnectionsMax);
+    Status served =
+        serve_loopback(flags.port, announce, serve_browser, kBrowserConnectionsMax, kSellersPath);
     if (!served) {
         std::string& why = served.error().context;
         why = context.say("{0}; `sanquan console --port 0` picks a free port",
@@ -120,15 +87,23 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
 void add_console_command(Subcommand& app, Context& context) {
     const auto flags = std::make_shared<ConsoleFlags>();
     auto* command = app.add_subcommand(
-        "console",
-        context.say("Serve the web console to a browser on this machine", "在本机启动网页控制台"));
+        "console", context.say("Serve the web console on this machine, or as a portal",
+                               "在本机启动网页控制台，或作为门户运行"));
     command->add_option(
         "--port", flags->port,
         context.say("Port on 127.0.0.1; 0 picks a free one", "127.0.0.1 上的端口；0 表示自动选择"));
     command->add_option("--files", flags->files,
                         context.say("Folder with a built console (default: the installed one)",
                                     "控制台构建产物所在目录（默认使用已安装的）"));
-    command->footer(example_footer(context, "sanquan console --profile net"));
+    command->add_options(
+        {{"--portal", &flags->portal,
+          "Serve all members at a public address, with the settings in this file "
+          "(docs/operating/portal.md)",
+          "按此设置文件在公开网址为全体会员提供服务（见 docs/operating/portal.md）",
+          not_with("--port")}});
+    command->footer(example_footer(
+        context,
+        "sanquan console --profile net\nsanquan console --profile net --portal portal.toml"));
     on_call(command, context, [&context, flags] { return run_console(context, *flags); });
 }
 

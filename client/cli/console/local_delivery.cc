@@ -7,12 +7,12 @@
 #include <sstream>
 #include <vector>
 
-#include "client/cli/console/uploads.h"
 #include "client/cli/serve/service_changes.h"
 #include "client/lib/host_port.h"
 #include "client/seller/samples.h"
 #include "client/seller/served_files.h"
 #include "client/seller/service_keys.h"
+#include "client/seller/uploads.h"
 #include "client/support/free_ports.h"
 #include "client/support/open_file.h"
 #include "client/support/visible.h"
@@ -103,7 +103,8 @@ Result<boost::json::object> LocalDelivery::perform(const ServerRequest& request)
     if (!size || !offset) {
         return fail(Code::kBadRequest, "size and offset are numbers of bytes");
     }
-    SANQUAN_TRY(save_upload_piece(folder, chain.content_hash(),
+    SANQUAN_TRY(
+        seller::save_upload_piece(folder, chain.content_hash(),
                                   {words[2], words[3], *size, *offset, request.body, is_edition}));
     return boost::json::object();
 }

@@ -4,16 +4,18 @@
 #include <utility>
 
 #include "client/lib/lagging_nodes.h"
+#include "client/lib/ledger_client.h"
 #include "client/lib/submit_doubt.h"
+#include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {
 namespace {
 
 constexpr std::chrono::seconds kQuickTimeout{4};
 
-client::HttpRequest make_forwarded(const ServerRequest& request) {
-    client::HttpRequest forwarded{
-        request.method, request.target, request.header("content-type"), request.body, {}};
+client::HttpRequest make_forwarded(const ServerRequest& request, const HeaderList& extra) {
+    client::HttpRequest forwarded{request.method, request.target, request.header("content-type"),
+                                  request.body, extra};
     for (const char* name : {"accept", "accept-language", "authorization", "last-event-id"}) {
         if (request.has_header(name)) {
             forwarded.headers.emplace_back(name, request.header(name));
@@ -30,6 +32,8 @@ std::chrono::seconds forwarding_timeout(const ServerRequest& request) {
     // A node holds a request for up to a minute while it waits for a block.
     return std::chrono::seconds(request.path().starts_with("/v1/transactions") ? 65 : 30);
 }
+
+}  // namespace
 
 void relay_answer(const client::HttpResponse& response, LocalConnection& browser) {
     // SECURITY: the console's policy trusts scripts from its own origin, so a node's answer must never count as one.
@@ -50,8 +54,6 @@ void relay_answer(const client::HttpResponse& response, LocalConnection& browser
                    response.body);
 }
 
-}  // namespace
-
 std::vector<std::size_t> NodeForwarder::candidates(const std::string& name) const {
     const std::size_t first = preferred_;
     std::vector<std::size_t> order;
@@ -67,9 +69,10 @@ std::vector<std::size_t> NodeForwarder::candidates(const std::string& name) cons
     return order;
 }
 
-Result<client::HttpResponse> NodeForwarder::get(const std::string& target) {
+Result<boost::json::object> NodeForwarder::get(const std::string& target) {
     client::HttpRequest request;
     request.target = target;
+    request.headers = extra_headers_;
     Result<client::HttpResponse> response = fail(Code::kUnreachable, "the profile names no node");
     for (const std::size_t index : candidates("")) {
         auto& node = clients_.try_emplace(index, nodes_[index]).first->second;
@@ -78,21 +81,46 @@ Result<client::HttpResponse> NodeForwarder::get(const std::string& target) {
             break;
         }
     }
-    return response;
+    if (!response || response->status != 200) {
+        return tl::unexpected(response ? client::problem_error(*response) : response.error());
+    }
+    auto answer = parse_strict_json(response->body, client::kAnswerBytesMax);
+    if (!answer || !answer->is_object()) {
+        return fail(Code::kBadAnswer, "the node's answer is not a JSON object");
+    }
+    return std::move(answer->get_object());
 }
 
 void NodeForwarder::forward(const ServerRequest& request, LocalConnection& browser) {
-    const std::string& name = request.header("x-sanquan-node");
-    const client::HttpRequest forwarded = make_forwarded(request);
-    const auto timeout = forwarding_timeout(request);
-    const bool wants_events = request.method == "GET" && request.path() == "/v1/events";
     bool streaming = false;
     const auto relay_events = [&](std::string_view events) {
-        if (!streaming) {
+        if (!std::exchange(streaming, true)) {
             browser.answer(200, {{"Content-Type", "text/event-stream"}}, std::nullopt);
         }
-        streaming = true;
         return browser.write(events);
+    };
+    const bool wants_events = request.method == "GET" && request.path() == "/v1/events";
+    const auto response = wants_events ? ask(request, relay_events) : ask(request);
+    if (streaming) {
+        return;
+    }
+    if (response) {
+        relay_answer(*response, browser);
+    } else {
+        browser.refuse(response.error().code == Code::kNotFound ? 404 : 503, response.error());
+    }
+}
+
+Result<client::HttpResponse> NodeForwarder::ask(
+    const ServerRequest& request, const std::function<bool(std::string_view)>& on_events) {
+    const std::string& name = request.header("x-sanquan-node");
+    const client::HttpRequest forwarded = make_forwarded(request, extra_headers_);
+    const auto timeout = forwarding_timeout(request);
+    const bool wants_events = on_events != nullptr;
+    bool streaming = false;
+    const auto relay_events = [&](std::string_view events) {
+        streaming = true;
+        return on_events(events);
     };
     Result<client::HttpResponse> best =
         fail(Code::kNotFound, "X-Sanquan-Node names no node of the profile");
@@ -103,7 +131,7 @@ void NodeForwarder::forward(const ServerRequest& request, LocalConnection& brows
         auto response = wants_events ? node.stream(forwarded, timeout, relay_events)
                                      : client::ask_unless_behind(node, forwarded, timeout);
         if (streaming) {
-            return;  // the browser resumes from its last event
+            return response;  // the browser resumes from its last event
         }
         if (client::is_submission(forwarded)) {
             doubt.note(response);
@@ -127,12 +155,7 @@ void NodeForwarder::forward(const ServerRequest& request, LocalConnection& brows
             break;
         }
     }
-    best = doubt.settle(std::move(best));
-    if (best) {
-        relay_answer(*best, browser);
-    } else {
-        browser.refuse(best.error().code == Code::kNotFound ? 404 : 503, best.error());
-    }
+    return doubt.settle(std::move(best));
 }
 
 }  // namespace sanquan::cli

@@ -1,0 +1,43 @@
+// The portal's log, as JSON lines on standard error, and its counters. Any thread.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <chrono>
+#include <cstdint>
+#include <map>
+#include <mutex>
+#include <string>
+#include <string_view>
+#include <utility>
+
+#include "client/cli/console/portal_limits.h"
+#include "client/support/http/loopback.h"
+
+namespace sanquan::cli {
+
+struct PortalGauges {
+    std::size_t connections = 0;
+    std::size_t transfers = 0;
+    std::size_t applications = 0;
+};
+
+class PortalLog {
+  public:
+    void write(boost::json::object line);
+    void record_failure(const Error& error);
+    void record(const ServerRequest& request, const PortalCaller& caller, const RequestTally& tally,
+                std::chrono::steady_clock::duration taken);
+
+    // In the text format of Prometheus. It names no visitor, member or asset.
+    [[nodiscard]] std::string metrics(const PortalGauges& gauges) const;
+
+  private:
+    mutable std::mutex mutex_;
+    std::map<std::pair<std::string_view, unsigned>, std::uint64_t> requests_;
+    std::uint64_t received_bytes_ = 0;
+    std::uint64_t sent_bytes_ = 0;
+    // BOUND: a flood of refused requests must not fill the disk.
+    RateShares refusal_lines_{1, 100};
+};
+
+}  // namespace sanquan::cli
