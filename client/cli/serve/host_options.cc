@@ -10,7 +10,7 @@ void add_host_offer_options(Subcommand& command, HostFlags& flags) {
     command.add_options(
         {{"--host", &flags.is_host,
           "The service in which an exchange or a platform company delivers for other sellers",
-          "交易所或平台公司代其他卖方交付的托管服务"},
+          "交易中心或平台公司代其他卖方交付的托管服务"},
          {"--sector", &flags.sector, "With --host: the sector of a platform company's franchise",
           "配合 --host：平台公司特许经营的行业"},
          {"--portal", &flags.portal, "With --host: the https address of the members' console",

@@ -21,6 +21,7 @@ Status send_service_change(Context& context, const std::string& seller,
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     client::TransactionBuilder builder(profile->chain, seller);
     builder.ledger_time(context.ledger_time()).mode(wire::ATOMIC);
+    const bool offers_hosting = operations.back().has_offer_hosting();
     for (auto& operation : operations) {
         builder.add(std::move(operation));
     }
@@ -28,6 +29,15 @@ Status send_service_change(Context& context, const std::string& seller,
     SANQUAN_TRY_ASSIGN(const auto transaction, sign_whole(context, built, {seller}));
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
     SANQUAN_TRY_ASSIGN(const auto answer, ledger.submit(transaction, client::Stage::kSealed));
+    if (!answer.accepted && offers_hosting) {
+        return fail(Code::kRefusedByLedger,
+                    receipt_line(context, answer.body) +
+                        context.say("A host is an exchange, or a platform company that gives "
+                                    "--sector. See `sanquan explain {0}`.",
+                                    "托管方须为交易中心，或用 --sector 指明行业的平台公司。详见 "
+                                    "`sanquan explain {0}`。",
+                                    answer.id.hex()));
+    }
     return answer.accepted ? Status()
                            : fail(Code::kRefusedByLedger, receipt_line(context, answer.body));
 }
