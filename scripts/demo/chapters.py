@@ -32,6 +32,8 @@ class Stage:
         self.files = {}
         self.screens = []
         self.genesis = ""
+        self.has_market = False  # whether all sellers have their offers and honest services
+        self.portal = ""
 
 
 def play(stage, figures):
@@ -41,6 +43,7 @@ def play(stage, figures):
             for network in stage.networks:
                 network.report = step.doing
             chapter(stage, step, figures)
+        stage.has_market |= chapter is catch_cheat
 
 
 def start_network(stage, step, figures):

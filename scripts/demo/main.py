@@ -13,7 +13,7 @@ import subprocess
 import sys
 import time
 
-from . import chapters, progress, real_data, services, stages, summary, yunnan
+from . import chapters, keep, progress, real_data, services, summary, yunnan
 from .network import CommandFailed, Network
 
 ROOT = os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
@@ -114,34 +114,42 @@ def told_of_interrupt(interrupt):
     return 128 + (interrupt.args[0] if interrupt.args else signal.SIGINT)
 
 
-def play(options, stage):
-    """Plays the story; answers (exit code, figures)."""
+def told_of_failure(problem, stage):
+    progress.SCREEN.print(f"\n{progress.paint('31', 'The demo stopped')}: {type(problem).__name__}: {problem}")
+    progress.SCREEN.print(f"The nodes' logs are in {shown(stage.out)}/*/nodes/*/node.log.")
+    return 1
+
+
+def tell_story(stage, figures):
+    """Answers the exit code."""
     started = time.monotonic()
-    market = stage.market
-    figures = {"market": market.kind}
-    running = finished = False
-    network = stage.network
     try:
-        summary.show_origin(market)
+        summary.show_origin(stage.market)
         chapters.play(stage, figures)
         figures["wall_seconds"] = round(time.monotonic() - started, 1)
-        summary.check(figures, market)
-        if options.keep:
-            network.start()
-            sellers = [seller.alias for seller in stage.licences.sellers]
-            stage.calls.start_service()
-            services.serve(network.sanquan, network.directory, [*sellers, stages.PLATFORM_ALIAS])
+        summary.check(figures, stage.market)
+        return 0
+    except FAILURES as problem:
+        return told_of_failure(problem, stage)
+
+
+def play(options, stage):
+    """Plays the story; answers (exit code, figures)."""
+    figures = {"market": stage.market.kind}
+    running = finished = False
+    try:
+        code = tell_story(stage, figures)
+        if options.keep and stage.has_market:
+            progress.SCREEN.print("\nStarting the market and its portal. They run until ./demo stop.")
+            stage.portal = keep.reopen_market(stage)
             running = True
-        finished = True
-        return 0, figures
+        finished = code == 0
+        return code, figures
     except KeyboardInterrupt as interrupt:
         return told_of_interrupt(interrupt), figures
     except FAILURES as problem:
-        progress.SCREEN.print(f"\n{progress.paint('31', 'The demo stopped')}: {type(problem).__name__}: {problem}")
-        progress.SCREEN.print(f"The nodes' logs are in {shown(stage.out)}/*/nodes/*/node.log.")
-        return 1, figures
+        return told_of_failure(problem, stage), figures
     finally:
-        figures.setdefault("wall_seconds", round(time.monotonic() - started, 1))
         if not running:
             clean_up(stage.networks, told=not finished)
 
@@ -181,8 +189,8 @@ def main():
     if code == 0:
         summary.write(os.path.join(out, "summary.json"), figures)
         summary.show(figures, stage, shown(out), shown(os.path.join(binaries, "sanquan")), bool(options.keep))
-        if options.keep and (address := services.start_console(network.sanquan, network.directory)):
-            progress.SCREEN.print(f"\nOpen the console 打开控制台: {address}")
+    if stage.portal:
+        progress.SCREEN.print(f"\nOpen the console 打开控制台: {stage.portal}")
     return code
 
 

@@ -1,4 +1,4 @@
-"""The programs that run beside the nodes: the sellers' `sanquan serve`, one HTTP service, and the console of `./demo --keep`."""
+"""The programs that run beside the nodes: the sellers' `sanquan serve`, one HTTP service, and the portal of `./demo --keep`."""
 
 import contextlib
 import json
@@ -27,14 +27,6 @@ def spawn(sanquan: str, directory: str, words: list[str], output: IO[bytes] | in
     """Starts a program that may outlive the demo, with the arguments by which `running` finds it."""
     command = [sanquan, words[0], "--json", *words[1:], profile_option(directory)]
     return subprocess.Popen(command, stdin=subprocess.DEVNULL, stdout=output, stderr=errors, start_new_session=True)
-
-
-def start_console(sanquan: str, directory: str) -> str:
-    """Returns the console's address, or an empty text if this build has no console."""
-    child = spawn(sanquan, directory, ["console", "--port=0"], subprocess.PIPE, subprocess.DEVNULL)
-    assert child.stdout
-    with child.stdout:
-        return str(json.loads(child.stdout.readline() or "{}").get("url", ""))
 
 
 def forecast_log(directory: str) -> Path:
@@ -66,7 +58,7 @@ def events(directory: str, seller: str, kind: str) -> list[dict[str, Any]]:
     return [event for line in lines if line.startswith("{") and (event := json.loads(line)).get("event") == kind]
 
 
-def serve(sanquan: str, directory: str, sellers: Iterable[str], moves: int = 0) -> dict[str, dict[str, Any]]:
+def serve(sanquan: str, directory: str, sellers: Iterable[str], *options: str, moves: int = 0) -> dict[str, dict[str, Any]]:
     """Starts each seller's service. Returns what each of them printed once it was ready.
 
     A service whose port is taken starts again and publishes another; `moves` counts those tries.
@@ -77,14 +69,14 @@ def serve(sanquan: str, directory: str, sellers: Iterable[str], moves: int = 0) 
             earlier[seller] = len(events(directory, seller, "serving"))
             logged[seller] = log.tell()
             address = ["--address", ports.free_address()] if moves else []
-            children[seller] = spawn(sanquan, directory, ["serve", "--as", seller, *address], log, log)
+            children[seller] = spawn(sanquan, directory, ["serve", "--as", seller, *options, *address], log, log)
     ready = {}
     deadline = time.monotonic() + DEADLINE_SECONDS
     for seller, child in children.items():
         while not (started := events(directory, seller, "serving")[earlier[seller] :]):
             has_ended = child.poll() is not None
             if has_ended and moves < ports.TRIES and ports.TAKEN.encode() in log_of(directory, seller).read_bytes()[logged[seller] :]:
-                serve(sanquan, directory, [seller], moves + 1)
+                serve(sanquan, directory, [seller], *options, moves=moves + 1)
             elif has_ended or time.monotonic() > deadline:
                 raise AssertionError(f"the service of {seller} did not start; see {log_of(directory, seller)}")
             time.sleep(POLL_SECONDS)

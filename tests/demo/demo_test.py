@@ -130,6 +130,7 @@ def market_is_clean(build, out):
     def get(path):
         return ask_regulator(build, out, "get", path)
 
+    assert [host["organisation"] for host in get("/v1/hosts")["hosts"]] == ["X-DATA-EXCHANGE"]
     assert list(get("/v1/supply")["supply"]) == ["CNY"]
     assert len(get("/v1/reports/alerts")["tables"][0]["rows"]) < 20
     listings = get("/v1/market/listings?open=true&details=true&limit=100")["listings"]
@@ -152,14 +153,14 @@ def try_next(told):
 
 
 def console_answers(told):
-    """Whether the address that the demo printed serves a page."""
+    """Whether the address that the demo printed is a portal."""
     address = re.search(r"Open the console .*http://(127\.0\.0\.1:\d+)/", told)
     if not address:
         return False
     connection = http.client.HTTPConnection(address[1], timeout=DEADLINE_SECONDS)
     try:
-        connection.request("GET", "/")
-        return connection.getresponse().status == 200
+        connection.request("GET", "/console/nodes.json")
+        return "portal" in json.load(connection.getresponse())
     except ConnectionError:
         return False
     finally:
