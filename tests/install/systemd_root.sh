@@ -32,7 +32,7 @@ boot() {
     echo '127.0.0.1 localhost seller.test' >"$root/etc/hosts"
     install -t "$root/usr/bin" "$bin/sanquan" "$bin/sanquan-node"
     cp -r "$packaging" "$root/packaging"
-    cp "$here/units.sh" "$root/"
+    cp "$here/units.sh" "$packaging/../portal.example.toml" "$root/"
     for target in sysinit basic multi-user; do echo '[Unit]' >"$units/$target.target"; done
     mkdir "$units/service.d"
     printf '[Service]\nStandardOutput=append:/out/log\n' >"$units/service.d/log.conf"

@@ -76,4 +76,14 @@ systemctl start sanquan-serve@3rd.port
 kill -9 "$(process_of weather)"
 all_are_ready
 test "$(count_users)" = 3
+
+# The portal starts from its example settings, on port 443.
+install -d -m 700 /var/lib/sanquan-portal
+install -D -m 644 <(echo '<!doctype html>') /usr/share/sanquan/console/index.html
+openssl req -config /dev/null -x509 -newkey ed25519 -nodes -subj /CN=seller.test -keyout tls.key -out tls.crt
+cp mine/client.toml mine/genesis.bin tls.crt tls.key /var/lib/sanquan-portal/
+sed s/data.example.org/seller.test/ /portal.example.toml >/var/lib/sanquan-portal/portal.toml
+cp /packaging/sanquan-portal.service "$units/"
+systemctl enable --now sanquan-portal
+is_ready https://seller.test/v1/status
 touch /out/passed
