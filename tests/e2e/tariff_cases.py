@@ -11,7 +11,7 @@ def publishes(trade: Trade) -> None:
     expect("there is none at first", trade.answer(SELLER, "market", "tariff")["tariffs"] == {})
     for typed in ("51%", "2.5", "three"):
         trade.refused("BAD_REQUEST", EXCHANGE, "market", "tariff", "--files", typed)
-    expect("only an exchange has one", "STATEMENT_SIGNER" in trade.run(SELLER, "--json", "market", "tariff", "--files", "1", code=1).stdout)
+    expect("only an exchange has one", "STATEMENT_SIGNER" in trade.run(SELLER, "--json", "market", "tariff", "--files", "1", code=3).stdout)
     trade.run(EXCHANGE, "market", "tariff", "--files", "1%", "--calls", "500")
     trade.run(EXCHANGE, "market", "tariff", "--files", "3%")
     expect("an untyped fee stays", "3% for files and 5% for calls" in trade.run(SELLER, "market", "tariff").stdout)
