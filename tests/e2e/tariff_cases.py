@@ -1,6 +1,7 @@
 """An exchange's tariff, and what offices see before they approve."""
 
 from network import expect
+from ports import free_ports
 from trade_fixture import BUYER, PRICE, SELLER, TERMS, Json, Trade
 
 EXCHANGE = "data-exchange"
@@ -20,6 +21,17 @@ def publishes(trade: Trade) -> None:
 def checks(trade: Trade) -> Json:
     found: Json = trade.answer(EXCHANGE, "approve")["cases"][0]["checks"]
     return found
+
+
+def calls_pay_their_own(trade: Trade, address: str) -> None:
+    selling = ("sell", "--api", "weather", "--url", f"http://{address}", "--route", "GET /rain", "--no-probe", "--sector", "Tourism",
+               "--term", "90d", "--call-price", "0.20:CNY")
+    asset = trade.answer(SELLER, *selling)["asset"]
+    for office in (SECRECY, "sector-authority"):
+        trade.run(office, "approve", asset, "--wait")
+    trade.run(SELLER, *selling)
+    found = checks(trade)
+    expect(f"calls pay 5%, and are offered: {found}", (found["fee"], found["tariff"], found["reach"]) == (500, 500, "OK"))
 
 
 def tariff(bin_dir: str) -> None:
@@ -44,6 +56,7 @@ def tariff(bin_dir: str) -> None:
         before = trade.balance(EXCHANGE)
         trade.run(BUYER, "buy", listing, "--out", "rain.csv")
         expect("the exchange earns 3%", trade.balance(EXCHANGE) - before == PRICE * 3 // 100)
+        calls_pay_their_own(trade, f"127.0.0.1:{free_ports(1)[0]}")
         service.stop()
         cheaper = trade.answer(SELLER, "sell", "rain.csv", "--fee", "1%")["listing"]
         shown = trade.run(EXCHANGE, "approve", cheaper).stdout
