@@ -560,6 +560,15 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     return check_licensed_file(view, now, *terms, question.use);
 }
 
+// The key needs one of them. An office signs for a sample even when that is already public.
+Powers powers_to_download(const AccessQuestion& question) {
+    if (question.is_sample) {
+        return power::kAll;
+    }
+    return question.names_licence() ? power::kSpend
+                                    : power::kSpend | power::kSell | power::kPublish;
+}
+
 // A host is answered only while its hosting is in force for these very bytes. Anybody may ask about a sample or the open
 // channel, so there the host has to say for whom it asks.
 Verdict check_asking_host(const ReadView& view, const Context& now, const AccessQuestion& question,
@@ -621,16 +630,22 @@ Access decide_access(const ReadView& view, const BlockContext& block,
     const Context now = question_context(block);
     Access access;
     if (question.key) {
-        const Powers downloads = question.names_licence()
-                                     ? power::kSpend
-                                     : power::kSpend | power::kSell | power::kPublish;
-        if (const auto key = find_key_with(view, *question.key, downloads, block.time)) {
+        if (const auto key =
+                find_key_with(view, *question.key, powers_to_download(question), block.time)) {
             access.signer = *key;
         }
     }
     if (const Verdict verdict = judge_access(view, now, question, access); verdict.refused()) {
         access.code = verdict.refusal().code;
         access = access_for_review(view, now, question).value_or(access);
+    }
+    // The holder's own employee is told why. Without a signer, a server would say that the key is unknown.
+    if (access.code == Code::kAccessWrongKey && access.terms && question.key && !access.signer) {
+        const auto key = find_key_with(view, *question.key, power::kRead, block.time);
+        if (key && key->organisation() == access.terms->holder) {
+            access.signer = *key;
+            access.code = Code::kKeyLacksPower;
+        }
     }
     if (access.terms) {
         if (const Verdict host = check_asking_host(view, now, question, *access.terms);

@@ -1637,7 +1637,7 @@ paths:
                   number: {type: integer}
                   signer:
                     title: AccessSigner
-                    description: Present if `key` is live and has the power for this download
+                    description: Present if `key` is live and has the power for this download, and with KEY_LACKS_POWER
                     type: object
                     required: [organisation, key]
                     properties:
@@ -3456,6 +3456,7 @@ components:
         download: {type: string, description: "OK, or the code with which /v1/access would refuse every buyer"}
         public: {type: boolean, description: "Visitors find the listing in /v1/shop"}
         sealed: {type: string, description: "OK, or the code with which an order for a sealed delivery would be refused"}
+        has_sample: {type: boolean, description: "Only of a single listing, and only if anybody may have a sample"}
         has_service: {type: boolean, description: "The seller has published a service to download from, or a host delivers this asset"}
         host: {type: string}
         first_fee: {$ref: "#/components/schemas/Money", description: "The fee per use. Add it once to the order's price, for the first download"}

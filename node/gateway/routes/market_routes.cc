@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <boost/json/object.hpp>
 
+#include "contracts/access.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/disputes.h"
 #include "contracts/market/market_rules.h"
@@ -264,6 +265,16 @@ Result<Record> load_readable_trade(const RouteContext& context, const StateSnaps
     return record;
 }
 
+// A visitor cannot ask /v1/access.
+bool has_public_sample(const ReadView& view, const contracts::Context& now,
+                       const wire::ListingRecord& listing) {
+    contracts::AccessQuestion question;
+    question.asker = listing.seller();
+    question.asset = listing.terms().asset();
+    question.is_sample = true;
+    return contracts::decide_access(view, now.block(), question).code == Code::kOk;
+}
+
 Result<Answer> show_listing(const RouteContext& context, const Call& call,
                             const MaybeViewer& viewer) {
     const StateSnapshot state = context.ledger.state();
@@ -276,6 +287,9 @@ Result<Answer> show_listing(const RouteContext& context, const Call& call,
     body["listing"] = show(state, state, listing, viewer, effective);
     body["about"] = listing_about(state, context.ledger.chain(), listing, viewer, call.received);
     const contracts::Context now = next_block(state, context, call);
+    if (has_public_sample(*state.view, now, listing)) {
+        body["about"].as_object()["has_sample"] = true;
+    }
     if (viewer && viewer->organisation == listing.seller()) {
         body["about"].as_object()["customers"] = count_customers(context.ledger, now, listing);
     }
