@@ -225,6 +225,10 @@ def read_everything(api, market):
             "/readyz", "/v1/evidence"):
         api.good("GET", target, **auditor)
     api.good("GET", f"/v1/access?order={market.order}&asset={asset}", who=cast.PLATFORM)
+    team = api.good("GET", f"/v1/organisations/{cast.PLATFORM}/team", who=cast.PLATFORM).json()
+    key = team["people"][0]["key_id"]
+    for target in (f"/v1/keys/{key}", "/v1/hosts", f"/v1/hosts/{cast.PLATFORM}/assets", f"/v1/hosts/{cast.PLATFORM}/uploader?key={key}"):
+        api.good("GET", target, who=cast.PLATFORM)
     api.good("GET", f"/v1/services/{cast.PLATFORM}")
     api.good("GET", f"/v1/services/{cast.PLATFORM}/assets", who=cast.PLATFORM)
     api.refused(404, "NOT_FOUND", "GET", "/v1/alert-cases/1.0.0.0-10", **auditor)

@@ -20,8 +20,26 @@ void constrain(Move& listing, const char* operand, const char* relation, std::ui
     constraint.set_unit(unit);
 }
 
+// The seller moves to the exchange for one delivery, and back, so that it can still sell calls and sealed copies.
+bool deliver_through_host(Plot& plot, const wire::OrderRecord& order) {
+    plot.play("EX: offer_hosting { address: 'host.example.org:443' tls_key: #t }", {});
+    plot.play("%: publish_service { }", {order.seller()});
+    plot.play("%: host_asset { asset: '%' host: 'EX' }", {order.seller(), order.asset()});
+    const Trial::Answer delivered =
+        plot.play("EX: deliver { order: '%' delivered: % }",
+                  {order.id(), literal(content_to_deliver(plot.board, order))});
+    plot.play("%: end_hosting { }", {order.seller()});
+    plot.play("%: publish_service { address: 'files.example.org:443' tls_key: #t }",
+              {order.seller()});
+    return static_cast<bool>(delivered);
+}
+
 bool deliver_order(Plot& plot, const std::string& id) {
     const auto order = plot.board.order(id);
+    if (!id.empty() && plot.board.setup().rules >= 4 && plot.dice.one_in(4) &&
+        deliver_through_host(plot, order)) {
+        return true;
+    }
     return !id.empty() &&
            plot.play("%: deliver { order: '%' delivered: % }",
                      {order.seller(), id, literal(content_to_deliver(plot.board, order))});

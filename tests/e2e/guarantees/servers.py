@@ -13,7 +13,7 @@ from .play import EX, IA, KA, Play, cny, digest, later
 
 ROUTES_OF_SERVERS = {"/v1/access", "/v1/market/orders", "/v1/market/orders/{id}", "/v1/meters", "/v1/meters/{id}", "/v1/deposits",
                      "/v1/assets/{code}/editions", "/v1/assets/{code}/editions/{number}", "/v1/assets/{code}/customers",
-                     "/v1/services/{organisation}/assets"}
+                     "/v1/services/{organisation}/assets", "/v1/hosts/{organisation}/assets", "/v1/hosts/{organisation}/uploader"}
 
 
 class Server:
@@ -85,4 +85,28 @@ def a_server_only_delivers(play: Play) -> None:
     expect(f"the answers are as documented: {server.api.problems}", not server.api.problems)
 
 
-GUARANTEES = [a_server_only_delivers]
+def a_host_delivers_and_never_judges(play: Play) -> None:
+    """A host's key delivers what a seller has named, until the seller leaves. Another office decides the complaint."""
+    shop = Shop(play)
+    order = play.order(shop.buyer, shop.listing)
+    host = Server(play, EX)
+    play.do(EX, "offer_hosting", address="host.example.org:443", tls_key=digest("tls"))
+    expect("it reads no order yet", host.get(f"/v1/market/orders/{order}")["code"] == "FORBIDDEN")
+
+    play.command("trade", "host-asset", "--asset", shop.asset, "--host", EX, "--as", shop.seller)
+    expect("buyers find the host", host.get(f"/v1/services/{shop.seller}")["service"] == host.get("/v1/hosts")["hosts"][0]["service"])
+    (hosted,) = host.get(f"/v1/hosts/{EX}/assets?seller={shop.seller}")["assets"]
+    expect("it delivers", host.send("deliver", order=order, delivered=hosted["content"]) == "OK")
+    expect("and reads the order", host.get(f"/v1/market/orders/{order}")["host"] == EX)
+    expect("its key drops nobody", host.send("end_hosting", seller=shop.seller) == "DELIVERY_KEY_ONLY")
+    expect("and uploads nothing", host.get(f"/v1/hosts/{EX}/uploader?key={host.key_id}")["code"] == "ACCESS_WRONG_KEY")
+
+    play.command("trade", "end-hosting", "--as", shop.seller)
+    expect("it learns no more", host.get(f"/v1/access?order={order}")["code"] == "ACCESS_UNKNOWN")
+    play.do(shop.buyer, "complain", order=order, reason="half of the file", evidence=digest("report"))
+    play.refused("HOST_IS_NO_ARBITER", EX, "resolve_complaint", order=order, refund=False, reason="all was sent")
+    play.do(IA, "resolve_complaint", order=order, refund=True, reason="rows are missing")
+    expect(f"the answers are as documented: {host.api.problems}", not host.api.problems)
+
+
+GUARANTEES = [a_server_only_delivers, a_host_delivers_and_never_judges]

@@ -1,8 +1,9 @@
 // The words of guarantees/servers.table.
 #include "contracts/access.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "ledger/codec/delivery.pb.h"
-#include "ledger/model/delivery_keys.h"
+#include "ledger/model/hosting_keys.h"
 #include "tests/support/sample_genesis.h"
 #include "tests/unit/contracts/words.h"
 
@@ -21,6 +22,7 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
     question.is_sample = named.contains("sample");
     question.is_sealed = named.contains("sealed");
     question.is_for_calls = named.contains("calls");
+    question.hosted_for = named["hosted_for"];
     question.meter = named["meter"];
     if (named.contains("edition")) {
         question.edition = static_cast<std::uint32_t>(std::stoul(named["edition"]));
@@ -33,9 +35,10 @@ Access ask_access(const World& world, const std::vector<std::string>& arguments)
 
 std::string access_terms_text(const AccessTerms& terms) {
     const std::map<AccessBasis, std::string> bases = {
-        {AccessBasis::kOrder, "ORDER"}, {AccessBasis::kGrant, "GRANT"},
-        {AccessBasis::kOpen, "OPEN"},   {AccessBasis::kOwner, "OWNER"},
-        {AccessBasis::kMeter, "METER"}, {AccessBasis::kSample, "SAMPLE"}};
+        {AccessBasis::kOrder, "ORDER"},  {AccessBasis::kGrant, "GRANT"},
+        {AccessBasis::kOpen, "OPEN"},    {AccessBasis::kOwner, "OWNER"},
+        {AccessBasis::kMeter, "METER"},  {AccessBasis::kSample, "SAMPLE"},
+        {AccessBasis::kReview, "REVIEW"}};
     return bases.at(terms.basis) + ":" + terms.fingerprint.substr(0, 1) +
            (terms.must_deliver ? ":deliver" : "") + (terms.is_metered ? ":metered" : "") +
            (terms.is_paid_by_use ? ":paid" : "") +
@@ -54,9 +57,17 @@ Vocabulary server_words() {
         return access.terms ? access_terms_text(*access.terms) : "none";
     };
     words.questions["service"] = [](const World& world, const std::vector<std::string>& arguments) {
-        const auto service =
-            load<wire::ServiceRecord>(world.state(), keys::service(arguments.at(0)));
+        const auto service = service_of(world.state(), world.context(), arguments.at(0));
         return service ? service->address() : "none";
+    };
+    // hosted_assets SELLER HOST COUNT
+    words.commands["hosted_assets"] = [](World& world, const std::vector<std::string>& arguments) {
+        wire::HostRecord chosen;
+        chosen.set_host(arguments.at(1));
+        for (int i = std::stoi(arguments.at(2)); i > 0; --i) {
+            chosen.add_assets(std::to_string(i));
+        }
+        store(world.state(), keys::host_of(arguments.at(0)), chosen);
     };
     return words;
 }

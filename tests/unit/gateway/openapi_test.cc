@@ -140,7 +140,7 @@ struct Asked {
 };
 
 // A target that is answered for each documented GET path.
-Asked target_of(const std::string& path, const std::string& id) {
+Asked target_of(const std::string& path, const std::string& id, const KeyId& key) {
     const std::string asset = kAsset;
     const std::map<std::string, Asked> known = {
         {"/v1/transactions/{id}",
@@ -175,11 +175,18 @@ Asked target_of(const std::string& path, const std::string& id) {
          {std::string("/v1/statements/") + kStatement, "/v1/statements/ST-1"}},
         {"/v1/access", {"/v1/access?asset=" + asset, "/v1/access"}},
         {"/v1/services/{organisation}", {"/v1/services/X-AUDITOR", "/v1/services/X-NOBODY"}},
+        {"/v1/hosts/{organisation}/assets",
+         {"/v1/hosts/X-AUDITOR/assets", "/v1/hosts/X-OWNER/assets"}},
+        {"/v1/hosts/{organisation}/uploader",
+         {"/v1/hosts/X-AUDITOR/uploader?key=" + key.hex(), "/v1/hosts/X-AUDITOR/uploader"}},
         {"/v1/meters/{id}", {"/v1/meters/meter-1", "/v1/meters/meter-2"}},
         {"/v1/records", {"/v1/records?key=network", "/v1/records"}},
         {"/v1/stops", {"/v1/stops?subject=asset/" + asset, "/v1/stops"}},
         {"/v1/market/orders/{id}", {"/v1/market/orders/order-1", "/v1/market/orders/order-2"}},
         {"/v1/organisations/{id}", {"/v1/organisations/X-AUDITOR", "/v1/organisations/X-NOBODY"}},
+        {"/v1/organisations/{id}/team",
+         {"/v1/organisations/X-AUDITOR/team", "/v1/organisations/X-NOBODY/team"}},
+        {"/v1/keys/{key_id}", {"/v1/keys/" + key.hex(), "/v1/keys/" + std::string(32, 'a')}},
         {"/v1/balances/{organisation}", {"/v1/balances/X-AUDITOR", "/v1/balances/nobody"}},
         {"/v1/alert-cases/{id}", {"/v1/alert-cases/1.0.0.0-10", "/v1/alert-cases/none"}},
         {"/v1/time/{when}", {"/v1/time/2026-12-01", "/v1/time/soon"}},
@@ -273,7 +280,7 @@ TEST_CASE("every documented GET answers with the members that the document requi
             continue;
         }
         INFO(key);
-        const auto asked = target_of(key.substr(4), server.id);
+        const auto asked = target_of(key.substr(4), server.id, server.auditor.id());
         const auto response =
             server.ask(signed_request(server.ledger, server.auditor, asked.target));
         INFO(response.body);
@@ -295,7 +302,7 @@ TEST_CASE("every refusal of a path is a problem with a status that the document 
     Documented server;
     for (const auto& [key, operation] : read_document()) {
         const std::string path = key.substr(key.find(' ') + 1);
-        const auto asked = target_of(path, server.id);
+        const auto asked = target_of(path, server.id, server.auditor.id());
         std::vector<client::HttpRequest> wrong(3);
         wrong[0].target =
             asked.target + (asked.target.find('?') == std::string::npos ? "?" : "&") + "bogus=1";

@@ -1,5 +1,5 @@
-// Goal: the API shows editions, plans, holdings and refunds as the rules made them, and only to those who may see them.
-// Method: subscriptions.table plays operations in a world, and asks the routes about a copy of its state.
+// Goal: the API shows editions, plans, holdings, refunds and hosts as the rules made them, and only to those who may see them.
+// Method: each table plays operations in a world, and asks the routes about a copy of its state.
 #include <boost/json/parse.hpp>
 #include <boost/json/serialize.hpp>
 #include <boost/json/value.hpp>
@@ -13,6 +13,7 @@
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/holding_keys.h"
 #include "tests/unit/contracts/script.h"
+#include "tests/unit/contracts/words.h"
 #include "tests/unit/gateway/kept_ledger.h"
 
 namespace sanquan::node {
@@ -89,14 +90,25 @@ std::string ask_route(const World& world, const std::vector<std::string>& argume
     return arguments.size() == 2 ? "OK" : texts_at(boost::json::parse(answer.body), arguments[2]);
 }
 
-TEST_CASE("the routes of subscriptions answer as their table says", "[gateway][editions]") {
-    contracts::testing::Vocabulary words;
+void run_route_table(const std::string& name) {
+    contracts::testing::Vocabulary words = contracts::testing::party_words();
     words.questions["get"] = ask_route;
     words.functions["get"] = ask_route;
-    const std::ifstream table(SANQUAN_SOURCE_DIR "/tests/unit/gateway/subscriptions.table");
+    words.functions["hexkey"] = [](const World&, const std::vector<std::string>& arguments) {
+        return testing::key_of(arguments.at(0)).id().hex();
+    };
+    const std::ifstream table(SANQUAN_SOURCE_DIR "/tests/unit/gateway/" + name);
     std::ostringstream lines;
     lines << table.rdbuf();
-    CHECK_FALSE(run_text("subscriptions.table", lines.str(), words).empty());
+    CHECK_FALSE(run_text(name, lines.str(), words).empty());
+}
+
+TEST_CASE("the routes of subscriptions answer as their table says", "[gateway][editions]") {
+    run_route_table("subscriptions.table");
+}
+
+TEST_CASE("the routes answer hosts and reviewers as their table says", "[gateway][hosting]") {
+    run_route_table("hosting.table");
 }
 
 TEST_CASE("a member follows the changes to its own refunds, and to no others",
