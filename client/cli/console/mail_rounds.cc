@@ -131,8 +131,10 @@ class MailRounds {
         // BOUND: nothing is added while a mail cannot be sent.
         if (state.outbox.empty()) {
             const WatchState before = state;
-            const WatchFeeds feeds{
-                .as = subscriber.organisation, .waiting = true, .reminders = true};
+            const WatchFeeds feeds{.as = subscriber.organisation,
+                                   .waiting = true,
+                                   .reminders = true,
+                                   .whole_desk = true};
             SANQUAN_TRY(
                 poll_ledger(context, ledger_, feeds, early_warnings_[file.filename()], state));
             // A new height alone is not worth a write for every subscriber.

@@ -1,6 +1,8 @@
 #include "client/cli/watch/ledger_poll.h"
 
 #include <algorithm>
+#include <iterator>
+#include <utility>
 
 #include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
@@ -20,7 +22,7 @@ class LedgerPoll {
     Result<bool> poll_feeds(EarlyWarnings& early_warnings) {
         const std::string language = context_.say("?lang=en", "?lang=zh");
         if (feeds_.waiting) {
-            SANQUAN_TRY_ASSIGN(auto answer, load_table("/v1/waiting" + language));
+            SANQUAN_TRY_ASSIGN(auto answer, load_tasks("/v1/waiting" + language));
             const TimeMs now =
                 std::max(machine_time().wall(), TimeMs{member_number(answer, "time_ms")});
             SANQUAN_TRY(early_warnings.remove(ledger_, now, answer));
@@ -66,6 +68,30 @@ class LedgerPoll {
             state_.position = end;
         }
         return answer;
+    }
+
+    Result<boost::json::object> load_tasks(const std::string& target) {
+        if (!feeds_.whole_desk) {
+            return load_table(target);
+        }
+        const std::string paged = target + "&limit=200";
+        if (auto page = load_table(paged); !page || member_text(*page, "next_cursor").empty()) {
+            return page;
+        }
+        // Every page costs the node a scan, so a long list is read unpaged, and then completed.
+        SANQUAN_TRY_ASSIGN(boost::json::value all, load_table(target));
+        boost::json::error_code error;
+        auto* rows = all.find_pointer("/tables/0/rows", error);
+        for (const char* kind : {"&kind=complained", "&kind=step"}) {
+            SANQUAN_TRY_ASSIGN(const auto page, load_table(paged + kind));
+            const auto tables = member_objects(page, "tables");
+            if (tables.empty() || rows == nullptr || !rows->is_array()) {
+                return fail(Code::kBadAnswer, "the answer holds no table");
+            }
+            std::ranges::copy(member_list(tables.front(), "rows"),
+                              std::back_inserter(rows->get_array()));
+        }
+        return std::move(all.get_object());
     }
 
     Result<bool> poll_journal(JournalFeed feed) {

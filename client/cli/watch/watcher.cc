@@ -189,6 +189,7 @@ Status run_watcher(Context& context, const WatchFlags& flags) {
                                (flags.combinations ? "/combination" : "");
     WatchFlags chosen = flags;
     chosen.reminders = flags.reminders || flags.is_for_people();
+    chosen.whole_desk = flags.is_for_people();
     if (chosen.state.empty()) {
         chosen.state = context.profile_dir / watch_state_name(reader, flags);
     }
