@@ -1,7 +1,7 @@
 <!-- The header's count of what waits for the reader. A click lists the most urgent tasks. -->
 <script setup lang="ts">
 import { computed, onUnmounted, ref, shallowRef, watch } from 'vue';
-import { count, errorText, language, link, me, portal, revision, route, status, t } from '../../frame';
+import { count, errorText, link, portal, revision, route, status, t } from '../../frame';
 import { loadWaiting, type Waiting } from './waiting';
 import WaitingList from './WaitingList.vue';
 
@@ -33,11 +33,7 @@ function refreshIn(delayMs: number, onlyAfterBlocks = false) {
   }
 }
 
-watch(
-  () => me.value?.id,
-  () => (waiting.value = undefined),
-);
-watch([() => me.value?.id, revision, language], () => refreshIn(AFTER_PAGE_MS), { immediate: true });
+watch(revision, () => refreshIn(AFTER_PAGE_MS), { immediate: true });
 watch(open, (isOpen) => isOpen && refreshIn(0));
 watch(route, () => (open.value = false));
 

@@ -1,5 +1,5 @@
 // What waits for the reader, with the tasks first that its silence would decide.
-import { get, language, link } from '../../frame';
+import { get, link } from '../../frame';
 
 const LISTED_MAX = 6;
 /** client/cli/watch/reminders.cc reminds of the same kinds. */
@@ -41,7 +41,8 @@ export const isUrgent = ({ kind }: { kind: string }) => DECIDED_BY_SILENCE.inclu
 const sum = (piles: Pile[]) => piles.reduce((total, { items }) => total + Number(items), 0);
 
 async function loadPage(kind?: string) {
-  const query = { kind, limit: LISTED_MAX, lang: language.value };
+  // A Chinese answer has the English texts too, so it outlasts a change of language.
+  const query = { kind, limit: LISTED_MAX, lang: 'zh' };
   const { tables } = await get<{ tables: [{ rows: WaitingTask[] }, { rows: Pile[] }] }>('/v1/waiting', query);
   return { tasks: tables[0].rows, piles: tables[1].rows };
 }
