@@ -98,6 +98,7 @@ Result<ServerResponse> DeliveryService::answer_seller(Attempt& attempt) {
     AccessQuestion& question = attempt.parts.question;
     question.hosted_for = asked->seller;
     question.upload = asked->adds() ? asked->piece.content : "";
+    question.removes = request.method == "POST" && !asked->adds();
     SANQUAN_TRY_ASSIGN(auto access, ask_about(attempt));
     if (asked->verb == HostRequest::Verb::kFetch) {
         access.fingerprint = asked->piece.content;

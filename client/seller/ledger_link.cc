@@ -57,7 +57,8 @@ std::string uploader_target(const AccessQuestion& question, const std::string& h
 // A seller that has left may still see, fetch and delete its files.
 Code uploader_code(const boost::json::object& body, const AccessQuestion& question) {
     if (member_text(body, "signer.organisation") != question.hosted_for ||
-        !(member_is_true(body, "may_sell") || member_is_true(body, "may_publish"))) {
+        !(member_is_true(body, "may_sell") ||
+          (!question.removes && member_is_true(body, "may_publish")))) {
         return Code::kForbidden;
     }
     if (question.upload->empty()) {

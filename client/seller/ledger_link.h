@@ -28,6 +28,7 @@ struct AccessQuestion {
     std::string hosted_for = {};  // the seller, if this service is its host
     // Set if that seller itself asks: the fingerprint of what it uploads, or empty if it adds nothing.
     std::optional<std::string> upload = {};
+    bool removes = false;  // the host may have the only copy, so the power to publish is not enough
 };
 
 // The answer of /v1/access.

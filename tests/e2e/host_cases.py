@@ -121,7 +121,9 @@ def employ(stall: Stall, company: str, power: str) -> str:
 
 def knows_employees(hosted: Hosted) -> None:
     stall, path = hosted.stall, f"/files/{hosted.name}/{len(hosted.ware.data)}/0"
-    expect("a publisher uploads", hosted.ask(path, b"", employ(stall, hosted.seller, "POWER_PUBLISH")).get("stored"))
+    publisher = employ(stall, hosted.seller, "POWER_PUBLISH")
+    expect("a publisher uploads", hosted.ask(path, b"", publisher).get("stored"))
+    hosted.refused("FORBIDDEN", f"/remove/{hosted.name}", b"", publisher)
     hosted.refused("FORBIDDEN", path, b"", employ(stall, hosted.seller, "POWER_READ"))
     purchaser, order = employ(stall, stall.buyer, "POWER_SPEND"), stall.order(hosted.ware)
     expect("a buyer downloads", stall.begin(hosted.ware, signer=purchaser, seller=hosted.seller, order=order).read() == hosted.ware.data)
