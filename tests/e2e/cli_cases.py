@@ -292,6 +292,7 @@ def sealed_order(cli):
 
 def market(cli):
     """Answers the transaction that settled a sale."""
+    cli.shown("market", "tariff")
     cli.ids["LISTING"] = cli.run("market", "offer")["subject"]
     cli.run("market", "change")
     cli.run("market", "negotiate")
@@ -311,6 +312,8 @@ def market(cli):
     cli.run("trade", "deliver")
     cli.run("trade", "complain")
     cli.run("trade", "resolve-complaint")
+    for step in ("offer-hosting", "host-asset", "end-hosting"):
+        cli.run("trade", step)
     cli.run("right", "revoke")
     cli.run("asset", "channel")
     cli.run("asset", "channel", CHANNEL_OPEN="CHANNEL_TRADE")

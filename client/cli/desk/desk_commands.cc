@@ -146,6 +146,18 @@ void add_row_flags(Subcommand& app, const Context& context, const DeskCommand& c
             "--wide", [&query] { query.layout.columns.clear(); },
             context.say("Show all columns on the screen", "在屏幕上显示全部列"));
     }
+    if (query.path == "/v1/journal") {
+        app.add_flag_callback(
+            "--keys",
+            [&query] {
+                query.typed["keys"] = "true";
+                if (!query.layout.columns.empty()) {
+                    query.layout.columns.insert(query.layout.columns.end(), {"key_label", "keys"});
+                    query.layout.spare.emplace_back("keys");
+                }
+            },
+            context.say("Show which of your keys signed", "显示由本方哪把密钥签署"));
+    }
     app.add_options(
         {{"--csv", &query.csv, "Write CSV for Excel or WPS", "输出可用 Excel 或 WPS 打开的 CSV"}});
 }

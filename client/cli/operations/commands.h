@@ -12,9 +12,10 @@ void add_sign_commands(Subcommand& app, Context& context);
 void add_operation_commands(Subcommand& app, Context& context);
 void add_upgrade_command(Subcommand& app, Context& context);
 
-// add_operation_commands calls these three, which are not built from its table.
+// add_operation_commands calls these, which are not built from its table.
 void add_edition_commands(Subcommand& app, Context& context);
 void add_offer_command(Subcommand& app, Context& context);
 void add_refund_command(Subcommand& app, Context& context);
+void add_team_commands(Subcommand& app, Context& context);
 
 }  // namespace sanquan::cli

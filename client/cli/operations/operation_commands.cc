@@ -265,6 +265,7 @@ void add_operation_commands(Subcommand& app, Context& context) {
     add_edition_commands(app, context);
     add_offer_command(app, context);
     add_refund_command(app, context);
+    add_team_commands(app, context);
 }
 
 }  // namespace sanquan::cli

@@ -46,14 +46,18 @@ void add_key(const wire::PublicKey& listed, std::vector<PublicKey>& keys) {
     }
 }
 
-std::vector<PublicKey> live_keys(const json::object& register_entry, TimeMs now) {
+// The keys that count toward the threshold, or with `alone` the employees' keys that stand for all of it.
+std::vector<PublicKey> live_keys(const json::object& register_entry, TimeMs now, bool alone) {
     std::vector<PublicKey> keys;
     const auto live = live_key_ids(register_entry, now);
-    for (const auto& record : member_objects(register_entry, "keys")) {
-        wire::PublicKey key;
-        if (live.contains(member_text(record, "key_id")) &&
-            read_record(member_object(record, "key"), key)) {
-            add_key(key, keys);
+    for (const char* list : {"keys", "team_keys"}) {
+        for (const auto& record : member_objects(register_entry, list)) {
+            wire::PublicKey key;
+            if (live.contains(member_text(record, "key_id")) &&
+                member_is_true(record, "signs_alone") == alone &&
+                read_record(member_object(record, "key"), key)) {
+                add_key(key, keys);
+            }
         }
     }
     return keys;
@@ -127,6 +131,10 @@ bool is_transaction_text(std::string_view text) {
 Result<std::vector<SignerState>> signer_states(Context& context, const Transaction& transaction) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const Bytes message = transaction_message(profile->chain, transaction.body_bytes);
+    const auto count_by = [&](const std::vector<PublicKey>& keys) {
+        return static_cast<std::uint64_t>(std::ranges::count_if(
+            transaction.signatures, [&](const auto& one) { return is_by(one, keys, message); }));
+    };
     std::vector<SignerState> states;
     bool asking = true;
     for (const auto& organisation : signers_in_order(transaction.body)) {
@@ -135,15 +143,16 @@ Result<std::vector<SignerState>> signer_states(Context& context, const Transacti
         const auto entry = asking ? register_entry_of(context, organisation)
                                   : fail(Code::kUnreachable, "asked before");
         if (entry) {
-            keys = live_keys(*entry, context.ledger_time());
-            state.needed = threshold_of(*entry);
+            keys = live_keys(*entry, context.ledger_time(), /*alone=*/true);
+            if (count_by(keys) == 0) {
+                keys = live_keys(*entry, context.ledger_time(), /*alone=*/false);
+                state.needed = threshold_of(*entry);
+            }
         } else {
             asking = asking && entry.error().code == Code::kNotFound;
             SANQUAN_TRY_ASSIGN(keys, known_keys(context, organisation));
         }
-        state.signatures = static_cast<std::uint64_t>(
-            std::count_if(transaction.signatures.begin(), transaction.signatures.end(),
-                          [&](const auto& one) { return is_by(one, keys, message); }));
+        state.signatures = count_by(keys);
         states.push_back(std::move(state));
     }
     return states;

@@ -12,7 +12,7 @@ std::vector<CommandGroup> command_groups() {
           "asset",  "right",   "market",  "trade", "trades",   "statement", "explain"}},
         {"For members",
          "成员机构",
-         {"join", "org", "key", "agreement", "tender", "bid-commitment", "draft", "sign",
+         {"join", "org", "team", "key", "agreement", "tender", "bid-commitment", "draft", "sign",
           "cosign"}},
         {"For data stewards", "数据管理员", {"import", "catalogue", "export"}},
         {"For authorities and assessors",

@@ -40,6 +40,18 @@ constexpr FieldFlag kReference = {"reference",
                                   kMust,
                                   "Your own reference, unique per sender",
                                   "业务编号，同一发送方不得重复"};
+constexpr FieldFlag kServerAddress = {"address",
+                                      "address",
+                                      K::kText,
+                                      kMay,
+                                      "HOST:PORT of the https server",
+                                      "https 服务器的 主机:端口"};
+constexpr FieldFlag kServerKey = {"tls-key",
+                                  "tls_key",
+                                  K::kText,
+                                  kMay,
+                                  "SHA-256 of the server's public TLS key, hexadecimal",
+                                  "服务器 TLS 公钥的 SHA-256，十六进制"};
 
 // The organisations that sign the examples.
 constexpr std::string_view kSector = "X-SECTOR-AUTHORITY";

@@ -115,6 +115,21 @@ OperationEntry add_delivery_key() {
     return entry;
 }
 
+OperationEntry add_team_key() {
+    constexpr auto kExample = R"({
+        "key": {"key": {"algorithm": "ED25519", "key": "PUBLIC-KEY"}, "possession": "POSSESSION"},
+        "label": "Purchasing 1", "powers": ["POWER_SPEND"],
+        "daily": [{"currency": "CNY", "amount": "50000"}]})";
+    return {.sample = {"add_team_key", kPlatform, "", kExample}};
+}
+
+OperationEntry change_team_key() {
+    constexpr auto kExample = R"({
+        "key_id": "KEY-ID", "label": "Purchasing 1", "powers": ["POWER_SPEND"],
+        "daily": [{"currency": "CNY", "amount": "80000"}]})";
+    return {.sample = {"change_team_key", kPlatform, "", kExample}};
+}
+
 OperationEntry publish_service() {
     constexpr auto kExample = R"({
         "address": "files.example.org:8443",
@@ -125,11 +140,7 @@ OperationEntry publish_service() {
                 "Tell buyers where to download the sender's files; without options, withdraw the "
                 "address",
             .about_zh = "公布买方下载发送方文件的地址；不带选项则撤回该地址",
-            .fields = {{"address", "address", K::kText, kMay, "HOST:PORT of the https server",
-                        "https 服务器的 主机:端口"},
-                       {"tls-key", "tls_key", K::kText, kMay,
-                        "SHA-256 of the server's public TLS key, hexadecimal",
-                        "服务器 TLS 公钥的 SHA-256，十六进制"}}};
+            .fields = {kServerAddress, kServerKey}};
 }
 
 OperationEntry revoke_key() {
@@ -268,8 +279,9 @@ OperationGroup org() {
             "Organisations, roles, money and mandates",
             "机构、角色、资金与委托",
             {register_organisation(), claim_organisation(), confirm_organisation(), add_key(),
-             add_delivery_key(), publish_service(), revoke_key(), set_threshold(), grant_role(),
-             revoke_role(), issue_money(), redeem_money(), grant_mandate(), revoke_mandate()}};
+             add_delivery_key(), add_team_key(), change_team_key(), publish_service(), revoke_key(),
+             set_threshold(), grant_role(), revoke_role(), issue_money(), redeem_money(),
+             grant_mandate(), revoke_mandate()}};
 }
 
 }  // namespace sanquan::cli::groups

@@ -364,6 +364,47 @@ OperationEntry refund_order() {
     return {.sample = {"refund_order", kPlatform, "", kExample}};
 }
 
+OperationEntry offer_hosting() {
+    constexpr auto kExample = R"({
+        "address": "hosting.example.org:8443",
+        "tls_key": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {.sample = {"offer_hosting", kExchange, "", kExample},
+            .command = "offer-hosting",
+            .about =
+                "Offer to deliver files for sellers that have no server; without options, withdraw "
+                "the offer",
+            .about_zh = "为没有服务器的卖方开通托管交付；不带选项则停止提供",
+            .fields = {
+                kServerAddress,
+                kServerKey,
+                {"sector", "sector", K::kSector, kMay,
+                 "For a platform company: the sector of its franchise", "平台公司的特许经营行业"},
+                {"portal", "portal", K::kText, kMay, "The https address of your portal",
+                 "门户的 https 地址"}}};
+}
+
+OperationEntry host_asset() {
+    constexpr auto kExample = R"({"asset": "530000S0100000001S", "host": "X-DATA-EXCHANGE"})";
+    return {
+        .sample = {"host_asset", kPlatform, "", kExample},
+        .command = "host-asset",
+        .about = "Let an exchange or platform company deliver an asset; it can read the files",
+        .about_zh = "委托交易中心或平台公司交付资产（托管方可读取文件）",
+        .fields = {kAsset, {"host", "host", K::kOrganisation, kMust, "Who delivers it", "托管方"}}};
+}
+
+OperationEntry end_hosting() {
+    constexpr auto kExample = R"({"asset": "530000S0100000001S"})";
+    return {.sample = {"end_hosting", kPlatform, "", kExample},
+            .command = "end-hosting",
+            .about = "End the hosting of one asset or of all",
+            .about_zh = "结束一项或全部资产的托管",
+            .fields = {{"asset", "asset", K::kText, kMay, "Asset code (default: all)",
+                        "资产编码（默认全部）"},
+                       {"seller", "seller", K::kOrganisation, kMay,
+                        "For a host: whose hosting ends", "由托管方填写：结束哪个卖方的托管"}}};
+}
+
 }  // namespace
 
 OperationGroup trade() {
@@ -374,7 +415,8 @@ OperationGroup trade() {
              release_key(),        prove_bad_chunk(),   accept_delivery(),   complain(),
              withdraw_complaint(), refer_complaint(),   resolve_complaint(), settle_order(),
              settle_deposit(),     cancel_order(),      refund_order(),      record_application(),
-             issue_voucher(),      trade_ownership(),   order_ownership(),   transfer_shares()}};
+             issue_voucher(),      trade_ownership(),   order_ownership(),   transfer_shares(),
+             offer_hosting(),      host_asset(),        end_hosting()}};
 }
 
 }  // namespace sanquan::cli::groups

@@ -1,0 +1,246 @@
+// `sanquan team list | add | change | remove`: the keys of an organisation's employees.
+#include <algorithm>
+#include <array>
+#include <boost/json/array.hpp>
+
+#include "client/cli/operations/commands.h"
+#include "client/cli/operations/key_file.h"
+#include "client/cli/operations/send_transaction.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/reader.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+namespace json = boost::json;
+
+struct TeamFlags {
+    std::string subject;  // a key file, or a label or key id
+    std::string label;
+    std::vector<std::string> powers;
+    std::vector<std::string> daily;
+    std::string reason = "left the team";
+    SendOptions sending;
+};
+
+struct PowerWord {
+    const char* on_ledger;
+    const char* english;
+    const char* chinese;
+};
+
+constexpr auto kPowerWords = std::to_array<PowerWord>({
+    {"POWER_READ", "read", "查看"},
+    {"POWER_SPEND", "spend", "采购"},
+    {"POWER_SELL", "sell", "销售"},
+    {"POWER_PUBLISH", "publish", "发布更新"},
+    {"POWER_PAYOUT", "payout", "申请出金"},
+    {"POWER_DECIDE", "decide", "审批"},
+    {"POWER_ADMINISTER", "administer", "管理"},
+});
+
+bool lists_power(const json::object& person, const char* power) {
+    return std::ranges::count(member_texts(person, "powers"), power) > 0;
+}
+
+std::string team_powers_text(const Context& context, const json::object& person) {
+    if (lists_power(person, "POWER_ADMINISTER")) {
+        return context.say("all", "全部");
+    }
+    std::string text;
+    for (const PowerWord& word : kPowerWords) {
+        if (lists_power(person, word.on_ledger)) {
+            text.append(text.empty() ? "" : context.say(", ", "、"))
+                .append(context.say(word.english, word.chinese));
+        }
+    }
+    return text.empty() ? context.say("deliver", "交付") : text;
+}
+
+std::string team_sums_text(const Context& context, const json::object& person, const char* member) {
+    std::string text;
+    for (const auto& sum : member_objects(person, member)) {
+        text += text.empty() ? "" : ", ";
+        text += context.directory().money(member_text(sum, "amount"), member_text(sum, "currency"));
+    }
+    return text;
+}
+
+Result<json::object> load_team(Context& context, const std::string& as) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
+    return ledger.get("/v1/organisations/" + client::percent_encode(profile->organisation_id(as)) +
+                      "/team");
+}
+
+Status list_team(Context& context, const TeamFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto team, load_team(context, flags.sending.as));
+    std::vector<std::vector<std::string>> rows = {
+        {context.say("label", "岗位"), context.say("powers", "权限"),
+         context.say("daily sum", "每日限额"), context.say("spent today", "今日已用"),
+         context.say("key id", "密钥编号")}};
+    for (const auto& person : member_objects(team, "people")) {
+        rows.push_back({visible(member_text(person, "label")),
+                        member_is_true(person, "live") ? team_powers_text(context, person)
+                                                       : context.say("not in force", "不在有效期"),
+                        team_sums_text(context, person, "daily"),
+                        team_sums_text(context, person, "spent_today"),
+                        visible(member_text(person, "key_id"))});
+    }
+    show(context, team, table(context, rows));
+    return {};
+}
+
+Result<json::object> load_employee(Context& context, const TeamFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto team, load_team(context, flags.sending.as));
+    auto people = member_objects(team, "people");
+    std::erase_if(people, [&](const json::object& person) {
+        return member_text(person, "kind") != "TEAM" ||
+               (member_text(person, "key_id") != flags.subject &&
+                member_text(person, "label") != flags.subject);
+    });
+    if (people.size() == 1) {
+        return people.front();
+    }
+    return fail(
+        Code::kBadRequest,
+        context.say("{0} employees' keys match '{1}'; take a key id from `sanquan team "
+                    "list{2}`",
+                    "有 {0} 把员工密钥与“{1}”相符；请从 `sanquan team list{2}` 中选用密钥编号",
+                    people.size(), flags.subject, flag_with("as", flags.sending.as)));
+}
+
+// The label, powers and sums that were typed. Those of `present` stand for what was not.
+Result<json::object> team_terms(const Context& context, const TeamFlags& flags,
+                                const json::object& present) {
+    json::array powers;
+    for (const PowerWord& word : kPowerWords) {
+        if (flags.powers.empty() ? lists_power(present, word.on_ledger)
+                                 : std::ranges::count(flags.powers, word.english) > 0) {
+            powers.emplace_back(word.on_ledger);
+        }
+    }
+    json::object terms{{"label", flags.label.empty() ? member_text(present, "label") : flags.label},
+                       {"powers", std::move(powers)}};
+    const bool administers = lists_power(terms, "POWER_ADMINISTER");
+    json::array daily =
+        flags.daily.empty() && !administers ? member_list(present, "daily") : json::array();
+    for (const std::string& text : flags.daily) {
+        SANQUAN_TRY_ASSIGN(const auto sum, context.directory().parse_money(text));
+        daily.push_back(
+            json::object{{"amount", sum.amount.to_string()}, {"currency", sum.currency}});
+    }
+    if (daily.empty() && !administers &&
+        (lists_power(terms, "POWER_SPEND") || lists_power(terms, "POWER_PAYOUT"))) {
+        context.warn(context.say("without --daily, this key cannot pay anything",
+                                 "未指定 --daily，此密钥不能支付任何款项"));
+    }
+    terms["daily"] = std::move(daily);
+    return terms;
+}
+
+Status send_team_operation(Context& context, const TeamFlags& flags, const char* kind,
+                           const json::object& fields) {
+    wire::Operation operation;
+    SANQUAN_TRY(from_json(json::object{{kind, fields}}, operation));
+    return send_operation(context, operation, flags.sending);
+}
+
+Status add_employee(Context& context, const TeamFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
+    const std::string id = profile->organisation_id(flags.sending.as);
+    SANQUAN_TRY_ASSIGN(const auto found, load_key_files({flags.subject}, profile->chain, id));
+    if (found.size() != 1) {
+        return fail(Code::kBadRequest,
+                    context.say("{0} holds several keys; ask for the output of `sanquan key new "
+                                "{1} --json`",
+                                "{0} 含有多把密钥；请对方提供 `sanquan key new {1} --json` 的输出",
+                                flags.subject, id));
+    }
+    SANQUAN_TRY_ASSIGN(auto terms, team_terms(context, flags, {}));
+    terms["key"] = found.front();
+    return send_team_operation(context, flags, "add_team_key", terms);
+}
+
+Status change_employee(Context& context, const TeamFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto person, load_employee(context, flags));
+    SANQUAN_TRY_ASSIGN(auto terms, team_terms(context, flags, person));
+    // SECURITY: what stays unchanged is one node's word, and a lie must not make an administrator.
+    if (flags.powers.empty() && lists_power(terms, "POWER_ADMINISTER")) {
+        return fail(Code::kBadRequest,
+                    context.say("this key administers; add --may administer, or its new powers",
+                                "此密钥有管理权限；请加上 --may administer，或指定新的权限"));
+    }
+    terms["key_id"] = member_text(person, "key_id");
+    return send_team_operation(context, flags, "change_team_key", terms);
+}
+
+Status remove_employee(Context& context, const TeamFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto person, load_employee(context, flags));
+    return send_team_operation(
+        context, flags, "revoke_key",
+        {{"key_id", member_text(person, "key_id")}, {"reason", flags.reason}});
+}
+
+void add_team_terms(Subcommand& command, TeamFlags& flags, const OptionRule& rule) {
+    std::vector<std::string> words(kPowerWords.size());
+    std::ranges::transform(kPowerWords, words.begin(), &PowerWord::english);
+    command.add_options({
+        {"--label", &flags.label, "A role such as 'Purchasing 1'; never a person's name",
+         "岗位，如“采购 1”；不得填写姓名", rule},
+        {"--may", &flags.powers, "Its powers, separated by commas; every key reads",
+         "权限，以逗号分隔；所有密钥均可查看", one_value_each(), rule},
+        {"--daily", &flags.daily, "The most that it may pay in a day, such as 500.00:CNY",
+         "每日付款限额，如 500.00:CNY", one_value_each()},
+    });
+    command.get_option("--may")->delimiter(',')->one_of(words);
+    add_send_flags(&command, flags.sending);
+}
+
+}  // namespace
+
+void add_team_commands(Subcommand& app, Context& context) {
+    const auto flags = std::make_shared<TeamFlags>();
+    const OptionRow employee{"employee", &flags->subject, "Label or key id", "岗位或密钥编号",
+                             mandatory()};
+    auto* team =
+        app.add_group("team", "Employees' keys, with their powers and daily sums",
+                      "员工密钥及其权限和每日限额", "sanquan team list --as platform-company");
+    auto* lister = team->add_command("list", "List your keys and what each has spent today",
+                                     "列出本机构的密钥及其今日支出",
+                                     "sanquan team list --as platform-company");
+    lister->add_options({{"--as", &flags->sending.as, "Your organisation (alias or id)",
+                          "本方机构（别名或编号）", mandatory()}});
+    on_call(lister, context, [&context, flags] { return list_team(context, *flags); });
+
+    auto* adder = team->add_command("add", "Register an employee's key", "登记员工密钥",
+                                    "sanquan team add buyer.json --label 'Purchasing 1' --may "
+                                    "spend --daily 500.00:CNY \\\n    --as platform-company");
+    adder->add_options({{"file", &flags->subject, "The employee's file from `sanquan team join`",
+                         "员工用 `sanquan team join` 生成的文件", mandatory()}});
+    add_team_terms(*adder, *flags, mandatory());
+    on_call(adder, context, [&context, flags] { return add_employee(context, *flags); });
+
+    auto* changer = team->add_command(
+        "change", "Change a label, powers or daily sums; the rest stays",
+        "修改岗位、权限或每日限额，其余不变",
+        "sanquan team change 'Purchasing 1' --daily 800.00:CNY --as platform-company");
+    changer->add_options({employee});
+    add_team_terms(*changer, *flags, nullptr);
+    on_call(changer, context, [&context, flags] { return change_employee(context, *flags); });
+
+    auto* remover =
+        team->add_command("remove", "Revoke an employee's key for good", "永久吊销员工密钥",
+                          "sanquan team remove 'Purchasing 1' --as platform-company");
+    remover->add_options({employee,
+                          {"--reason", &flags->reason, "Why; the ledger keeps it, so name nobody",
+                           "理由；将记入账本，请勿填写姓名"}});
+    add_send_flags(remover, flags->sending);
+    on_call(remover, context, [&context, flags] { return remove_employee(context, *flags); });
+}
+
+}  // namespace sanquan::cli
