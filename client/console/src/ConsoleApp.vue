@@ -2,13 +2,14 @@
 <script setup lang="ts">
 import en from 'element-plus/es/locale/lang/en';
 import zh from 'element-plus/es/locale/lang/zh-cn';
-import { defineAsyncComponent, ref, watch, watchEffect, type Component } from 'vue';
-import { language, LoadState, me, route, t, useLoad } from './frame';
+import { computed, defineAsyncComponent, ref, watch, watchEffect, type Component } from 'vue';
+import { language, LoadState, me, myKey, PowerNotice, route, t, useLoad } from './frame';
 import { keepFocusInDialogue } from './frame/focus';
 import LedgerPulse from './frame/header/LedgerPulse.vue';
-import { titles } from './frame/header/menu';
+import { lackedPower, titles } from './frame/header/menu';
 import NodeAgreement from './frame/header/NodeAgreement.vue';
 import PageHeader from './frame/header/PageHeader.vue';
+import RemovalNotice from './frame/header/RemovalNotice.vue';
 import { signingIn } from './frame/session';
 import { pending } from './frame/signing/transact';
 import { ElConfigProvider } from './frame/widgets';
@@ -16,6 +17,7 @@ import { ElConfigProvider } from './frame/widgets';
 // The first page need not wait for the cryptography.
 const SignIn = defineAsyncComponent(() => import('./frame/signing/SignIn.vue'));
 const SignDialogue = defineAsyncComponent(() => import('./frame/signing/SignDialogue.vue'));
+const WaitingBell = defineAsyncComponent(() => import('./shared/notices/WaitingBell.vue'));
 const pages = Object.entries(import.meta.glob<Component>('./pages/*/*Page.vue', { import: 'default' }));
 const page = useLoad(async () => {
   const name = route.page;
@@ -24,6 +26,8 @@ const page = useLoad(async () => {
     throw new Error(t('没有这个页面，请从上方菜单选择。', 'This page does not exist. Choose one from the menu.'));
   return { name, component: await load() };
 });
+const lacked = computed(() => (route.id ? undefined : lackedPower(route.page)));
+const reader = computed(() => `${me.value?.id} ${myKey.value?.key_id}`);
 const main = ref<HTMLElement>();
 
 addEventListener('keydown', keepFocusInDialogue, { capture: true });
@@ -37,11 +41,13 @@ watch([() => route.page, () => route.id], () => {
 <template>
   <ElConfigProvider :locale="language === 'zh' ? zh : en">
     <button class="button skip no-print" @click="main?.focus()">{{ t('跳到正文', 'Skip to content') }}</button>
-    <PageHeader />
+    <PageHeader><WaitingBell v-if="me" :key="reader" /></PageHeader>
     <NodeAgreement when="troubled" />
     <main ref="main" class="column" tabindex="-1">
-      <LoadState :of="page">
-        <component :is="page.data.component" v-if="page.data?.name === route.page" :key="`${route.id} ${me?.id}`" />
+      <RemovalNotice />
+      <PowerNotice v-if="lacked" :power="lacked" />
+      <LoadState v-else :of="page">
+        <component :is="page.data.component" v-if="page.data?.name === route.page" :key="`${route.id} ${reader}`" />
       </LoadState>
     </main>
     <LedgerPulse class="no-print" />

@@ -4,7 +4,7 @@ import { ENUMS, MESSAGES } from '../../typescript/dist/generated/tables.js';
 const DAY_MS = 86_400_000;
 const CHOICES = ['change', 'message', 'channel'];
 const PARTIES =
-  /^(id|organisation|owner|objector|holder|lead|winner|to|from|broker|seller|buyer|exchange|accused|signers|bodies|addressees|responsible_officer)$/;
+  /^(id|organisation|owner|objector|holder|host|lead|winner|to|from|broker|seller|buyer|exchange|accused|signers|bodies|addressees|responsible_officer)$/;
 
 function valueOf({ name, type }, known) {
   if (type in ENUMS) return ENUMS[type][1][0];

@@ -41,6 +41,17 @@ async function joins() {
   await clerk.page.getByRole('button', { name: 'Sign out' }).waitFor();
 }
 
+/** WebCrypto has no SM2, and the page must not promise what it cannot keep. */
+async function makesEverydayKey() {
+  await visit('#/team');
+  await clerk.click('Make an everyday key');
+  await clerk.sees('cannot protect this kind from export');
+  await clerk.submit({ 'Daily sum': '500' });
+  await clerk.sees('Leave the team');
+  await clerk.page.reload();
+  await clerk.sees('Leave the team');
+}
+
 async function buys() {
   const { page } = clerk;
   await visit(`#/product/${SANQUAN_LISTING}`);
@@ -68,5 +79,5 @@ test('a company joins and buys with SM2 and SM3', async (context) => {
   stage = await startStage();
   context.after(() => stage.close());
   clerk = await openDesk(stage);
-  for (const step of [otherKeyIsRefused, joins, buys, takesFingerprint]) await step();
+  for (const step of [otherKeyIsRefused, joins, makesEverydayKey, buys, takesFingerprint]) await step();
 });

@@ -3,7 +3,7 @@ import { toHex, utf8 } from "./bytes.js";
 import { ledgerTime } from "./clock.js";
 import type { Chain } from "./crypto/digest.js";
 import { authorization, type Signer } from "./crypto/signer.js";
-import { check } from "./error.js";
+import { check, SanquanError } from "./error.js";
 import type { KeyRecord } from "./generated/decoded.js";
 import type { DryRun, LedgerEvent, Outcome, Prepared, Row, Status, Tables } from "./http/answers.js";
 import { follow } from "./http/events.js";
@@ -164,10 +164,17 @@ export class Client implements LedgerClient {
 
   /** The organisation that registered this key. */
   async organisationOf(signer: Signer): Promise<string> {
-    const { records } = await this.as("", signer).get<{ records: { record: KeyRecord }[] }>("/v1/records", {
-      key: `key/${signer.id}`,
-    });
-    return records[0].record.organisation;
+    const asker = this.as("", signer);
+    try {
+      const { records } = await asker.get<{ records: { record: KeyRecord }[] }>("/v1/records", {
+        key: `key/${signer.id}`,
+      });
+      return records[0].record.organisation;
+    } catch (error) {
+      // An employee's key has no such record, and older nodes lack the route that knows all keys.
+      if (!(error instanceof SanquanError && ["NOT_FOUND", "FORBIDDEN"].includes(error.code))) throw error;
+      return (await asker.get<{ organisation: string }>(`/v1/keys/${signer.id}`)).organisation;
+    }
   }
 
   /** Each page of a list, fetched when you ask for it. A feed ends when it has nothing new. */

@@ -4,11 +4,12 @@ import { noteBlock } from './clock';
 import { download } from './download';
 import { explain, language, t } from './language';
 import { queryText, type Query } from './route';
-import { credentials } from './session';
+import { credentials, rebuffs } from './session';
 import { status } from './state';
 
 const TIMEOUT_MS = 30_000;
 const RETRY_MS = 500;
+const SLOW_BYTES_PER_MS = 30;
 
 /** A refusal by the node, or with status 0 its silence. */
 export class Problem extends Error {
@@ -24,21 +25,24 @@ export class Problem extends Error {
   }
 }
 
-async function request(
+/** `as` signs in place of the reader. */
+export async function request(
   method: string,
   target: string,
   body?: string,
+  as = credentials.value,
   deadline = Date.now() + TIMEOUT_MS,
 ): Promise<Response> {
   const headers = new Headers({ 'Accept-Language': language.value });
   if (body) headers.set('Content-Type', 'application/json');
-  if (credentials.value) headers.set('Authorization', await credentials.value.authorise(method, target, body ?? ''));
+  if (as) headers.set('Authorization', await as.authorise(method, target, body ?? ''));
   const answer = await fetch(target, {
     method,
     headers,
     body,
     cache: 'no-store',
-    signal: AbortSignal.timeout(TIMEOUT_MS),
+    referrerPolicy: 'same-origin', // Otherwise a browser may hide the Origin that a portal insists on.
+    signal: AbortSignal.timeout(TIMEOUT_MS + Math.ceil((body?.length ?? 0) / SLOW_BYTES_PER_MS)),
   }).catch(() => {
     throw new Problem(
       0,
@@ -48,10 +52,11 @@ async function request(
   });
   if (answer.ok) return answer;
   const { code = `HTTP ${answer.status}`, detail } = await answer.json().catch(() => ({}));
+  if (code === 'AUTHENTICATION_FAILED') rebuffs.value++;
   // A node answers so while it builds an index, and until the next block makes a result provable.
   if (['TIMEOUT', 'NOT_SEALED'].includes(code) && method === 'GET' && Date.now() < deadline) {
     await new Promise((resolve) => setTimeout(resolve, RETRY_MS));
-    return request(method, target, body, deadline);
+    return request(method, target, body, as, deadline);
   }
   // The record may stand in a block that this node lacks.
   if (answer.status === 404 && isCatchingUp(status.value))

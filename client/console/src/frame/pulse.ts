@@ -1,6 +1,7 @@
 // Asks how the ledger and its nodes are, while somebody looks at the page. A hidden tab sends nothing.
 import { computed, ref, shallowRef, watch } from 'vue';
 import { isCatchingUp, judge, type Report } from './agreement';
+import { portal, type Portal } from './portal';
 import { genesis, revision, status, type Genesis, type NodeStatus } from './state';
 
 const PERIOD_MS = 4000;
@@ -25,14 +26,25 @@ async function read<T>(path: string, node?: string): Promise<T | undefined> {
   return answer?.ok ? answer.json().catch(() => undefined) : undefined;
 }
 
+let isDescribed = false;
+
+/** Learns whether a node, `sanquan console` or a portal serves this page. A busy server is asked again at the next poll. */
+export async function describeServer(): Promise<void> {
+  if (isDescribed) return;
+  const answer = await ask('/console/nodes.json');
+  const about: { nodes?: string[]; portal?: Portal } | undefined = await answer?.json().catch(() => undefined);
+  isDescribed = answer?.status === 404 || about?.nodes !== undefined;
+  forwarded.value = about?.nodes;
+  portal.value = about?.portal;
+}
+
 async function poll() {
-  const [own, first, list] = await Promise.all([
+  const [own, first] = await Promise.all([
     read<NodeStatus>('/v1/status'),
     genesis.value ? undefined : read<{ genesis: Genesis }>('/v1/genesis'),
-    status.value ? undefined : read<{ nodes: string[] }>('/console/nodes.json'),
+    describeServer(),
   ]);
   genesis.value ??= first?.genesis;
-  forwarded.value ??= list?.nodes;
   status.value = own ?? status.value;
   lost.value = !own;
   const names = forwarded.value ?? (status.value ? [status.value.name] : []);

@@ -3,6 +3,7 @@ import { words } from 'virtual:vocabulary';
 import { ASSET_CODE, isParty } from './fields';
 import { count, dateTime, duration, money, percent } from './format';
 import { language, t, visible, word } from './language';
+import { powerName, POWERS } from './powers';
 import type { Fact } from './signing/transact';
 
 /** `field` asks FieldValue for the name of a party or an asset. */
@@ -15,7 +16,7 @@ export interface FactLine {
 // The requirement's title and the links to its forms stand for these.
 const FOR_EXPERTS =
   /^(command|when|needs|version|requirement|currency|rule|field|why|example|weight.*|owners_consent|authority_decides)$/;
-const WRITTEN = /^(reason|purpose|name)$/;
+const WRITTEN = /^(reason|purpose|name|label)$/;
 const UTC_TIME = /^\d{4}-\d\d-\d\dT[\d:.]+Z$/;
 const BOUND = /^(.*?)[_ ]?(at[_ ]most|at[_ ]least|at_earliest|above|below|before|after)(?:_ms)?$/;
 
@@ -39,12 +40,19 @@ function labelOf(name: string, isTime: boolean): string | undefined {
 function numberText(name: string, value: string, currency?: string): string | undefined {
   if (name.includes('basis_points') || /^(split\.sum|shares_sum)$/.test(name)) return percent(value);
   if (/_ms(_|$)/.test(name)) return /until|time/.test(name) ? dateTime(value) : duration(value);
-  if (!/^(amount|balance|escrow|issued|paid|price|refund|total)/.test(name) && !(currency && name === 'at_least'))
+  if (
+    !/^(amount|balance|daily_sum|escrow|issued|left_today|paid|price|refund|total)/.test(name) &&
+    !(currency && name === 'at_least')
+  )
     return count(value);
   return currency && money(value, currency);
 }
 
 function valueText(name: string, value: string, currency?: string): string | undefined {
+  if (/^powers?$/.test(name))
+    return POWERS.filter((power) => value.includes(power))
+      .map(powerName)
+      .join(name === 'power' ? t('或', ' or ') : t('、', ', '));
   const [amount, code] = value.split(' ').sort();
   if (/^([A-Z]{3} \d+|\d+ [A-Z]{3})$/.test(value)) return money(amount, code);
   if (UTC_TIME.test(value)) return dateTime(Date.parse(value));

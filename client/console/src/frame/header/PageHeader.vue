@@ -1,7 +1,7 @@
 <!-- The brand, the search, the reader's account and the menu. A phone shows one line, and the rest behind a button. -->
 <script setup lang="ts">
 import { ref, watch } from 'vue';
-import { askSignIn, link, me, PartyName, route, status, t } from '..';
+import { askSignIn, hasRules4, link, me, myKey, PartyName, portal, route, status, t, visible } from '..';
 import { signOut } from '../session';
 import { openDialogue } from '../signing/transact';
 import LanguageButton from './LanguageButton.vue';
@@ -21,8 +21,15 @@ watch([route, me], () => (open.value = false));
       <span v-if="status?.profile === 'demo'" class="badge warn">{{ t('演示', 'Demo') }}</span>
       <SearchBox :key="me?.id" class="folds search" />
       <LanguageButton class="language" />
+      <slot />
       <div v-if="me" class="row folds account">
         <PartyName :id="me.id" />
+        <a v-if="myKey" :href="link('team')"
+          ><span class="badge" translate="no">{{ visible(myKey.label) }}</span></a
+        >
+        <a v-else-if="portal && hasRules4()" :href="link('team')"
+          ><span class="badge warn">{{ t('管理员', 'Administrator') }}</span></a
+        >
         <button class="quiet" @click="openDialogue()">{{ t('签署文件', 'Sign a file') }}</button>
         <button class="button" @click="signOut">{{ t('退出', 'Sign out') }}</button>
       </div>

@@ -1,8 +1,10 @@
 // The pages' names, and which of them each reader is offered. A page that is not offered still opens by its address.
 import { computed } from 'vue';
 import { t } from '../language';
+import { portal } from '../portal';
+import { may, type Power } from '../powers';
 import { handlesAlerts, isSupervisor } from '../roles';
-import { me } from '../state';
+import { hasRules4, me } from '../state';
 
 const OVERSEERS = [
   'auditor',
@@ -15,6 +17,7 @@ const OVERSEERS = [
 ];
 const TRADERS = ['asset-owner', 'data-user', 'exchange-member', 'platform-company'];
 const holds = (...roles: string[]) => me.value?.roles.some((role) => roles.includes(role.split('/')[0])) ?? false;
+export const holdsOffice = () => holds(...OVERSEERS, 'exchange', 'settlement-bank');
 const admits = () => holds('informatisation-authority', 'exchange');
 
 export const titles = computed<Record<string, string | undefined>>(() => ({
@@ -24,6 +27,9 @@ export const titles = computed<Record<string, string | undefined>>(() => ({
   register: t('登记数据', 'Register data'),
   money: t('资金', 'Money'),
   join: admits() ? t('入会申请', 'Applications') : t('申请加入', 'Join'),
+  hosting: t('托管文件', 'Hosted files'),
+  team: t('团队', 'Team'),
+  notices: t('邮件提醒', 'E-mail notices'),
   alert: t('预警', 'Alerts'),
   report: t('月报', 'Monthly report'),
   proposal: t('提案', 'Proposals'),
@@ -41,19 +47,25 @@ export const titles = computed<Record<string, string | undefined>>(() => ({
 
 export const PUBLIC_PAGES = ['asset', 'market', 'policy', 'verify', 'network'];
 
+/** The power without which a page is of no use to the reader, if the reader's key lacks it. */
+export const lackedPower = (page: string): Power | undefined =>
+  (page === 'sell' || (page === 'register' && !may('decide'))) && !may('sell') ? 'sell' : undefined;
+
 export const ownPages = computed(() => {
   if (!me.value) return ['shop', 'sell', 'join'];
-  const trades = holds(...TRADERS) || !holds(...OVERSEERS, 'exchange', 'settlement-bank');
+  const trades = holds(...TRADERS) || !holdsOffice();
   const offered = {
     shop: true,
     desk: true,
     sell: trades,
     register: trades || holds('sector-authority', 'informatisation-authority', 'office'),
+    hosting: trades && Boolean(portal.value?.host) && (may('sell') || may('publish')),
     money: trades || holds('exchange', 'settlement-bank'),
-    join: admits() || (trades && !holds('exchange-member')),
+    join: admits() ? may('decide') : trades && !holds('exchange-member'),
     alert: handlesAlerts.value,
     report: isSupervisor.value,
     proposal: holds('leading-group', 'office', 'auditor'),
+    team: hasRules4(),
   };
-  return Object.entries(offered).flatMap(([page, isOffered]) => (isOffered ? [page] : []));
+  return Object.entries(offered).flatMap(([page, isOffered]) => (isOffered && !lackedPower(page) ? [page] : []));
 });

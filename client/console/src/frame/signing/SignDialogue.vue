@@ -92,7 +92,7 @@ attempt(() => signing.build());
             </p>
           </ResultList>
         </template>
-        <DeedList v-if="!refusal" :deeds="meaning.deeds" />
+        <DeedList v-if="!refusal" :deeds="meaning.below" />
         <details class="fields" @toggle="showsFields = true">
           <summary>{{ t('全部签名字段', 'All signed fields') }}</summary>
           <div v-if="showsFields" class="stack">

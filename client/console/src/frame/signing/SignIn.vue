@@ -1,9 +1,10 @@
-<!-- Opens a key file inside the page. -->
+<!-- Opens a key file inside the page, or takes a key that the browser keeps. -->
 <script setup lang="ts">
 import { reactive } from 'vue';
 import { FileDrop, link, NoticeBar, t, useAttempt } from '..';
 import { signingIn } from '../session';
 import { ElDialog } from '../widgets';
+import KeptKeyList from './KeptKeyList.vue';
 import { readKeyFile, signIn } from './keys';
 
 const form = reactive({ name: '', pem: '', passphrase: '', organisation: '' });
@@ -17,11 +18,12 @@ const submit = () => attempt(() => signIn(form.pem, form.passphrase, form.organi
 <template>
   <ElDialog model-value :title="t('登录', 'Sign in')" width="480px" :before-close="() => busy || close()">
     <form class="stack" @submit.prevent="submit">
+      <KeptKeyList @chosen="close" />
       <p>
         {{
           t(
-            '密钥只在本页面中打开，不上传，也不保存。关闭或刷新页面即退出登录。',
-            'Your key opens inside this page. It is neither uploaded nor stored, so closing or reloading the page signs you out.',
+            '密钥文件只在本页面中打开，不上传，也不保存。关闭或刷新页面即退出登录。',
+            'A key file opens inside this page. It is neither uploaded nor stored, so closing or reloading the page signs you out.',
           )
         }}
       </p>
@@ -55,7 +57,10 @@ const submit = () => attempt(() => signIn(form.pem, form.passphrase, form.organi
       </button>
       <p>
         {{ t('还没有密钥？', 'No key yet?') }}
-        <a :href="link('join')" @click="close">{{ t('申请加入', 'Apply to join') }}</a>
+        <a :href="link('join')" @click="close">{{ t('申请加入', 'Apply to join') }}</a> ·
+        <a :href="link('join', '', { purpose: 'new_key' })" @click="close">{{
+          t('密钥或口令丢失', 'Lost your key or passphrase?')
+        }}</a>
       </p>
     </form>
   </ElDialog>

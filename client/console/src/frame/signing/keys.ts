@@ -1,4 +1,4 @@
-// Turns a key file into a session.
+// Turns a key into a session, and ends the session when the ledger ends the key.
 import {
   authorization,
   type Chain,
@@ -9,11 +9,15 @@ import {
   type Signer,
 } from '@sanquan/client';
 import { watch } from 'vue';
-import { language, t } from '../language';
-import { get } from '../ledger';
+import { language, t, visible } from '../language';
+import { get, request } from '../ledger';
 import { officeNames } from '../offices';
-import { credentials, type Credentials } from '../session';
-import { me, revision } from '../state';
+import { portal } from '../portal';
+import { myKey, type Person } from '../powers';
+import { ask } from '../pulse';
+import { credentials, rebuffs, removedFrom, signOut, type Credentials } from '../session';
+import { me, revision, status } from '../state';
+import { forgetKey } from './key-store';
 
 const KEY_FILE_BYTES_MAX = 65_536;
 
@@ -21,10 +25,51 @@ export interface Registration {
   organisation: { threshold?: number };
   roles: { role: string }[];
   keys: { key_id: string }[];
+  team_keys?: { key_id: string; signs_alone: boolean }[];
 }
 
 export const connect = () => Client.connect({ nodes: [location.origin], language: language.value });
 export const registration = (id: string) => get<Registration>(`/v1/organisations/${encodeURIComponent(id)}`);
+
+export const credentialsOf = (chain: Chain, signer: Signer): Credentials => ({
+  signer,
+  authorise: (method, target, body) =>
+    authorization(chain, signer, method, target, typeof body === 'string' ? new TextEncoder().encode(body) : body),
+});
+
+export const loadTeam = async (id: string, as?: Credentials): Promise<Person[]> =>
+  (await (await request('GET', `/v1/organisations/${encodeURIComponent(id)}/team`, undefined, as)).json()).people;
+
+const loadPerson = async (id: string, key: Credentials) =>
+  (await loadTeam(id, key)).find(({ key_id }) => key_id === key.signer.id);
+
+/** Asks without a signature, because a node turns down every request of a key that is not in force. */
+export async function keyState(keyId: string): Promise<'unknown' | 'live' | 'ended'> {
+  const answer = await ask(`/v1/keys/${keyId}`);
+  const found = answer?.ok && (await answer.json().catch(() => undefined));
+  if (!found) return 'unknown';
+  return found.live ? 'live' : 'ended';
+}
+
+export async function shutOut(organisation: string, keyId: string): Promise<void> {
+  signOut();
+  removedFrom.value = organisation;
+  await forgetKey(keyId);
+}
+
+watch(rebuffs, async () => {
+  const [reader, key] = [me.value, credentials.value];
+  if (reader && key && (await keyState(key.signer.id)) === 'ended' && key === credentials.value)
+    await shutOut(reader.id, key.signer.id);
+});
+
+// Any block may change an employee's powers. If it removed the key, this read is rebuffed.
+watch([revision, () => status.value?.height], async () => {
+  const [reader, key] = [me.value, credentials.value];
+  const person = reader && key && myKey.value && (await loadPerson(reader.id, key).catch(() => undefined));
+  if (person && key === credentials.value && JSON.stringify(person) !== JSON.stringify(myKey.value))
+    myKey.value = person;
+});
 
 export async function readKeyFile(file: File): Promise<string> {
   const pem = file.size > KEY_FILE_BYTES_MAX ? '' : await file.text();
@@ -44,8 +89,10 @@ export async function readKeyFile(file: File): Promise<string> {
   );
 }
 
-function enter(id: string, { roles }: Registration, key?: Credentials) {
+function enter(id: string, { roles }: Registration, key?: Credentials, person?: Person) {
   credentials.value = key;
+  myKey.value = person;
+  removedFrom.value = '';
   me.value = { id, roles: roles.map(({ role }) => role) };
 }
 
@@ -54,15 +101,47 @@ export async function refreshRoles(): Promise<void> {
   const reader = me.value;
   const entry = reader && (await registration(reader.id).catch(() => undefined));
   if (!entry || reader !== me.value || String(entry.roles.map(({ role }) => role)) === String(reader.roles)) return;
-  enter(reader.id, entry, credentials.value);
+  enter(reader.id, entry, credentials.value, myKey.value);
 }
 watch(revision, refreshRoles);
 
+/** Says why a key is not in the register. A portal tells an applicant's key how its application stands. */
+async function unlisted(key: Credentials): Promise<Error> {
+  const authority = officeNames('INFORMATISATION_AUTHORITY');
+  if ((await keyState(key.signer.id)) === 'ended')
+    return new Error(
+      t(
+        '该密钥已被吊销，或不在有效期内。请联系本机构管理员。',
+        'This key was revoked, or is not in force. Ask an administrator of your organisation.',
+      ),
+    );
+  const filed =
+    portal.value &&
+    (await request('GET', `/portal/applications/${key.signer.id}`, undefined, key).then(
+      (answer) => answer.json(),
+      () => undefined,
+    ));
+  if (filed?.reason)
+    return new Error(
+      t(`贵方的申请已被驳回：${visible(filed.reason)}`, `Your application was declined: ${visible(filed.reason)}`),
+    );
+  return new Error(
+    filed?.status === 'waiting'
+      ? t(`贵方的申请正在等待${authority}办理。`, `Your application is still waiting for ${authority}.`)
+      : t(
+          `该密钥尚未登记，或已被吊销。请联系本机构管理员或${authority}。`,
+          `This key is not registered yet, or was revoked. Ask your administrator, or ${authority}.`,
+        ),
+  );
+}
+
 /** A node gives one code for an unknown key and for a wrong clock. Its detail tells them apart. */
-function lookUpFailure(error: SanquanError, unknown: Error): Error {
+async function lookUpFailure(error: SanquanError, key: Credentials): Promise<Error> {
   const nodeMs = /clock, which says (\d+)/.exec(error.problem?.detail ?? '')?.[1];
   if (!nodeMs)
-    return ['AUTHENTICATION_FAILED', 'AUTHENTICATION_REQUIRED', 'NOT_FOUND'].includes(error.code) ? unknown : error;
+    return ['AUTHENTICATION_FAILED', 'AUTHENTICATION_REQUIRED', 'NOT_FOUND'].includes(error.code)
+      ? unlisted(key)
+      : error;
   const seconds = Math.round(Math.abs(Number(nodeMs) - Date.now()) / 1000);
   return new Error(
     t(
@@ -99,24 +178,20 @@ export async function signIn(pem: string, passphrase: string, named: string): Pr
 }
 
 export async function signInWith(opened: Signer, named: string): Promise<void> {
-  const authority = officeNames('INFORMATISATION_AUTHORITY');
-  const unknown = new Error(
-    t(
-      `该密钥尚未登记，或已被吊销。请联系${authority}。`,
-      `This key is not registered yet, or was revoked. Ask ${authority}.`,
-    ),
-  );
   const client = await connect();
   checkSuite(client.chain, opened);
-  const id =
-    named || (await client.organisationOf(opened).catch((error) => Promise.reject(lookUpFailure(error, unknown))));
+  const given = credentialsOf(client.chain, opened);
+  const lookUp = () =>
+    client.organisationOf(opened).catch(async (error) => Promise.reject(await lookUpFailure(error, given)));
+  const id = named || (await lookUp());
   const entry = await registration(id);
+  if (entry.team_keys?.some(({ key_id }) => key_id === opened.id)) {
+    // The look-up can tell a wrong clock from an ended key.
+    const person = await loadPerson(id, given).catch((error) => lookUp().then(() => Promise.reject(error)));
+    return enter(id, entry, given, person);
+  }
   const isListed = (key: Signer) => entry.keys.some(({ key_id }) => key_id === key.id);
   const signer = isListed(opened) || opened.publicKey.algorithm !== 'ED25519' ? opened : await walletKey(opened, id);
-  if (!isListed(signer)) throw unknown;
-  enter(id, entry, {
-    signer,
-    authorise: (method, target, body) =>
-      authorization(client.chain, signer, method, target, new TextEncoder().encode(body)),
-  });
+  if (!isListed(signer)) throw await unlisted(given);
+  enter(id, entry, credentialsOf(client.chain, signer));
 }

@@ -40,10 +40,11 @@ export class Signing {
   /** Who has yet to sign once the reader has. The node checks the signatures themselves. */
   readonly missing = computed(() => {
     const present = [this.signer.value?.id, ...(this.transaction.value?.signatures ?? []).map(({ key_id }) => key_id)];
-    const signatures = ({ keys }: Registration) => keys.filter(({ key_id }) => present.includes(key_id)).length;
-    return this.parties.value
-      .filter((party) => signatures(party) < (party.organisation.threshold || 1))
-      .map(({ id }) => id);
+    const isPresent = ({ key_id }: { key_id: string }) => present.includes(key_id);
+    const hasSigned = ({ organisation, keys, team_keys = [] }: Registration) =>
+      team_keys.some((key) => key.signs_alone && isPresent(key)) ||
+      [...keys, ...team_keys].filter(isPresent).length >= (organisation.threshold || 1);
+    return this.parties.value.filter((party) => !hasSigned(party)).map(({ id }) => id);
   });
 
   async build(): Promise<void> {

@@ -2,9 +2,11 @@
 <script setup lang="ts">
 import { computed, watchEffect } from 'vue';
 import {
+  hasRules4,
   link,
   LoadState,
   me,
+  myKey,
   NoticeBar,
   regionName,
   SignInPrompt,
@@ -18,6 +20,8 @@ import { isOffice, officeNames } from '../../frame/offices';
 import { refreshRoles, signInWith } from '../../frame/signing/keys';
 import { newKey, openLink, saveApplication } from '../../shared/accounts/application';
 import { creditForm, loadBalances } from '../../shared/accounts/banking';
+import { readsPapers } from '../../shared/accounts/papers';
+import PortalContact from '../../shared/accounts/PortalContact.vue';
 import RequestItem from '../../shared/accounts/RequestItem.vue';
 import { askToBeAdmitted, isOpen, loadRequests } from '../../shared/accounts/requests';
 import { admitting, differsFromRegister, loadStanding, registering } from '../../shared/accounts/standing';
@@ -25,6 +29,7 @@ import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { just, primary, type Action } from '../../shared/forms/form';
 import { confirm } from '../../shared/governance/decisions';
 import { hasRequests } from '../../shared/records/statements';
+import PapersCard from './PapersCard.vue';
 import SendApplication from './SendApplication.vue';
 import { joiningSteps, type Step } from './steps';
 
@@ -81,17 +86,23 @@ function actionsAt({ name, state }: Step): Action[] {
   </div>
   <LoadState :of="applied">
     <LoadState :of="progress">
-      <NoticeBar
-        v-if="differs"
-        kind="bad"
-        :title="t('申请与登记信息不符', 'This application differs from the register')"
-        >{{
-          t(
-            `该编号已由其他密钥或信息登记，因此不能办理此申请。确为该机构的，请联系${officeNames('INFORMATISATION_AUTHORITY')}。`,
-            `An organisation with this id has other keys or details, so nobody can act on this application. Its rightful owner should ask ${officeNames('INFORMATISATION_AUTHORITY')}.`,
-          )
-        }}</NoticeBar
-      >
+      <template v-if="differs">
+        <NoticeBar kind="bad" :title="t('申请与登记信息不符', 'This application differs from the register')">
+          {{
+            t(
+              '该编号已由其他密钥或信息登记，不能再次登记。',
+              'An organisation with this id has other keys or details, so it cannot be registered again.',
+            )
+          }}
+          <a
+            :href="
+              link('join', id, { purpose: 'new_key', application: isOffice('INFORMATISATION_AUTHORITY') ? packed : '' })
+            "
+            >{{ t('补办密钥', 'Replace lost keys') }}</a
+          >
+        </NoticeBar>
+        <PapersCard v-if="applied.data && readsPapers()" :key-id="applied.data.keyId" :is-granted="false" />
+      </template>
       <p v-else-if="!about" class="card empty">
         {{ t('该机构尚未登记。', 'This organisation is not registered yet.') }}
         <a :href="link('join')">{{ t('申请加入', 'Apply to join') }}</a>
@@ -105,6 +116,22 @@ function actionsAt({ name, state }: Step): Action[] {
             v-if="applied.data && !standing?.entry && !decides"
             :application="applied.data.application"
           />
+          <PapersCard
+            v-if="applied.data && readsPapers()"
+            :key-id="applied.data.keyId"
+            :is-granted="Boolean(standing?.entry) && !standing?.isUnconfirmed"
+          />
+          <NoticeBar v-if="isMine && !myKey && hasRules4()" :title="t('请收好密钥文件', 'Put your key file away')">
+            <div class="page-head">
+              <span>{{
+                t(
+                  '日常业务请使用有限额的密钥，它还能保持登录。',
+                  'For daily work, use a key with a limit. It also keeps you signed in.',
+                )
+              }}</span>
+              <a class="button" :href="link('team')">{{ t('生成日常密钥', 'Make an everyday key') }}</a>
+            </div>
+          </NoticeBar>
           <section class="card">
             <h2>{{ t('办理进度', 'Progress') }}</h2>
             <StoryLine v-slot="{ beat }" :beats="joiningSteps(standing, progress.data?.hasMoney)">
@@ -123,6 +150,7 @@ function actionsAt({ name, state }: Step): Action[] {
               </ActionButtons>
             </StoryLine>
           </section>
+          <PortalContact v-if="!decides" />
         </div>
         <section class="card stack" :class="{ first: decides }">
           <h2>{{ t('机构信息', 'Organisation') }}</h2>

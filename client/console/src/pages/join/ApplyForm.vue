@@ -1,28 +1,49 @@
-<!-- A new company says who it is and makes its key. -->
+<!-- A new company, or one that has lost its keys, says who it is and makes its key. -->
 <script setup lang="ts">
 import { computed, nextTick, reactive, ref, watchEffect } from 'vue';
-import { askSignIn, FileDrop, genesis, NoticeBar, regionName, StoryLine, t, useAttempt, word } from '../../frame';
+import {
+  askSignIn,
+  FileDrop,
+  genesis,
+  link,
+  NoticeBar,
+  portal,
+  regionName,
+  StoryLine,
+  t,
+  useAttempt,
+  word,
+} from '../../frame';
 import { officesWith } from '../../frame/offices';
 import { readKeyFile } from '../../frame/signing/keys';
-import { apply, mistakesIn, PASSPHRASE_LENGTH_MIN, type Answers } from './apply';
-import LabelledInput from './LabelledInput.vue';
-import { joiningSteps } from './steps';
+import type { Purpose } from '../../shared/accounts/application';
+import LabelledInput from '../../shared/accounts/LabelledInput.vue';
+import { passphraseHint } from '../../shared/accounts/new-keys';
+import { mistakesInPapers, type Papers } from '../../shared/accounts/papers';
+import PortalContact from '../../shared/accounts/PortalContact.vue';
+import PartyInput from '../../shared/forms/PartyInput.vue';
+import { apply, mistakesIn, type Answers } from './apply';
+import PapersFields from './PapersFields.vue';
+import { claimSteps, joiningSteps } from './steps';
 
+const { purpose } = defineProps<{ purpose: Purpose }>();
 const KINDS = ['ENTERPRISE', 'INSTITUTION', 'ASSOCIATION', 'GOVERNMENT_BODY'];
 const answers = reactive<Answers>({
   zh: '',
   en: '',
   code: '',
+  registered: '',
   kind: 'ENTERPRISE',
   region: '',
   passphrase: '',
   again: '',
   pem: '',
 });
+const papers = ref<Papers>({ name: '', phone: '', email: '', note: '' });
 const form = ref<HTMLFormElement>();
 const keyName = ref('');
 const wasTried = ref(false);
-const mistakes = computed(() => (wasTried.value ? mistakesIn(answers) : {}));
+const mistakes = computed(() => (wasTried.value ? mistakesIn(answers, purpose) : {}));
 const { busy, failure, attempt } = useAttempt();
 
 const kinds = computed(() => KINDS.map((value) => ({ value, label: word(value) })));
@@ -43,14 +64,27 @@ const useKey = (file: File) =>
 
 async function submit() {
   wasTried.value = true;
-  if (!Object.values(mistakes.value).some(Boolean)) return attempt(async () => (location.hash = await apply(answers)));
+  const all = { ...mistakes.value, ...(portal.value && mistakesInPapers(papers.value)) };
+  if (!Object.values(all).some(Boolean))
+    return attempt(async () => (location.hash = await apply(answers, papers.value, purpose)));
   await nextTick();
   form.value?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus();
 }
 </script>
 
 <template>
-  <div>
+  <div v-if="purpose === 'new_key'">
+    <h1>{{ t('补办密钥', 'Replace lost keys') }}</h1>
+    <p class="lead">
+      {{
+        t(
+          '管理员密钥全部丢失或被盗时，请在此申请。员工丢失密钥的，请管理员重新邀请即可。',
+          'Apply here if no administrator’s key is left, or one was stolen. An employee who has lost a key only needs a new invitation.',
+        )
+      }}
+    </p>
+  </div>
+  <div v-else>
     <h1>{{ t('申请加入', 'Join the market') }}</h1>
     <p class="lead">
       {{ t('登记一次，即可买卖数据。', 'Register once to buy and sell data.') }}
@@ -59,7 +93,14 @@ async function submit() {
   <div class="split">
     <form ref="form" class="card stack" novalidate @submit.prevent="submit">
       <h2>{{ t('机构信息', 'Your organisation') }}</h2>
-      <div class="desk-form">
+      <div v-if="purpose === 'new_key'" class="desk-form">
+        <div class="wide">
+          <label class="desk-label" for="registered">{{ t('机构名称或信用代码', 'Name or credit code') }}</label>
+          <PartyInput id="registered" v-model="answers.registered" />
+          <p v-if="mistakes.registered" class="desk-mistake" role="alert">{{ mistakes.registered }}</p>
+        </div>
+      </div>
+      <div v-else class="desk-form">
         <LabelledInput
           v-model="answers.zh"
           :label="t('中文名称', 'Chinese name')"
@@ -86,6 +127,7 @@ async function submit() {
           :mistake="mistakes.code"
         />
       </div>
+      <PapersFields v-if="portal" v-model="papers" :was-tried="wasTried" />
       <h2>{{ t('签名密钥', 'Your key') }}</h2>
       <p class="muted">
         {{
@@ -101,11 +143,7 @@ async function submit() {
           type="password"
           :autocomplete="answers.pem ? 'current-password' : 'new-password'"
           :label="t('口令', 'Passphrase')"
-          :hint="
-            answers.pem
-              ? ''
-              : t(`至少 ${PASSPHRASE_LENGTH_MIN} 个字符。`, `At least ${PASSPHRASE_LENGTH_MIN} characters.`)
-          "
+          :hint="answers.pem ? '' : passphraseHint()"
           :mistake="mistakes.passphrase"
         />
         <LabelledInput
@@ -131,12 +169,14 @@ async function submit() {
     <aside class="stack" :aria-label="t('办理流程', 'How it works')">
       <section class="card">
         <h2>{{ t('办理流程', 'How it works') }}</h2>
-        <StoryLine :beats="joiningSteps()" />
+        <StoryLine :beats="purpose === 'join' ? joiningSteps() : claimSteps(0)" />
       </section>
-      <section class="card page-head">
+      <section v-if="purpose === 'join'" class="card page-head">
         <span>{{ t('已经登记？', 'Registered already?') }}</span>
         <button class="button" type="button" @click="askSignIn">{{ t('用密钥文件登录', 'Open your key file') }}</button>
+        <a :href="link('join', '', { purpose: 'new_key' })">{{ t('补办密钥', 'Replace lost keys') }}</a>
       </section>
+      <PortalContact />
     </aside>
   </div>
 </template>

@@ -1,33 +1,18 @@
 <!-- How the applicant gets its application to the authority. -->
 <script setup lang="ts">
 import type { Application } from '@sanquan/client';
-import { computed, ref } from 'vue';
-import { NoticeBar, t, text } from '../../frame';
+import { computed } from 'vue';
+import { NoticeBar, portal, t, text } from '../../frame';
 import { officeNames } from '../../frame/offices';
-import { applicationLink, newKey, saveApplication } from '../../shared/accounts/application';
+import { applicationLink, newKey, saveApplication, type Purpose } from '../../shared/accounts/application';
+import LinkShare from '../../shared/accounts/LinkShare.vue';
 import { saveNewKey } from './apply';
 
-const { application } = defineProps<{ application: Application }>();
-const address = computed(() => new URL(applicationLink(application), location.href).href);
+const { application } = defineProps<{ application: Application; purpose?: Purpose }>();
+const name = computed(() => text(application.organisation.name));
 const authority = computed(() => officeNames('INFORMATISATION_AUTHORITY'));
 // Such a link opens only where the reader runs a console at the same port.
 const isLocal = ['127.0.0.1', 'localhost'].includes(location.hostname);
-const isCopied = ref(false);
-const mail = computed(() => {
-  const name = text(application.organisation.name);
-  const subject = t(`${name}的加入申请`, `Application of ${name}`);
-  return `mailto:?subject=${encodeURIComponent(subject)}&body=${encodeURIComponent(address.value)}`;
-});
-
-async function copy() {
-  // A browser may deny the clipboard. The link then stands below, to be copied by hand.
-  isCopied.value = await Promise.resolve()
-    .then(() => navigator.clipboard.writeText(address.value))
-    .then(
-      () => true,
-      () => false,
-    );
-}
 </script>
 
 <template>
@@ -39,14 +24,25 @@ async function copy() {
     <div class="page-head">
       <span>{{
         t(
-          '请确认密钥文件已下载，并另行备份。每次登录都要用到它，切勿发给任何人。',
-          'Check that the key file was downloaded, and back it up. You sign in with it. Never send it to anybody.',
+          '请确认密钥文件已下载，并另行备份。它是贵方的管理员密钥，切勿发给任何人。',
+          'Check that the key file was downloaded, and back it up. It is your administrator’s key. Never send it to anybody.',
         )
       }}</span>
       <button class="button" type="button" @click="saveNewKey">{{ t('再次保存密钥', 'Save the key again') }}</button>
     </div>
   </NoticeBar>
-  <section class="card stack">
+  <section v-if="portal" class="card">
+    <h2>{{ t(`申请已送达${authority}`, `Your application has reached ${authority}`) }}</h2>
+    <p>
+      {{
+        t(
+          '对方会与贵方联系人核实。现在可以关闭本页，之后用密钥文件登录即可查看结果。',
+          'They will get in touch with you. You can close this page, and sign in with your key file later to see their answer.',
+        )
+      }}
+    </p>
+  </section>
+  <section v-else class="card stack">
     <h2>{{ t(`将申请发给${authority}`, `Send your application to ${authority}`) }}</h2>
     <p>
       {{
@@ -56,14 +52,11 @@ async function copy() {
         )
       }}
     </p>
-    <div class="row">
-      <button class="button primary" type="button" @click="copy">{{ t('复制链接', 'Copy the link') }}</button>
-      <a class="button" :href="mail">{{ t('用邮件发送', 'Send it by email') }}</a>
+    <LinkShare :to="applicationLink(application, purpose)" :subject="t(`${name}的申请`, `Application of ${name}`)">
       <button class="button" type="button" @click="saveApplication(application)">
         {{ t('保存申请文件', 'Save the application file') }}
       </button>
-      <span role="status">{{ isCopied ? t('已复制', 'Copied') : '' }}</span>
-    </div>
+    </LinkShare>
     <p v-if="isLocal" class="muted">
       {{
         t(
@@ -72,9 +65,5 @@ async function copy() {
         )
       }}
     </p>
-    <details>
-      <summary>{{ t('显示链接', 'Show the link') }}</summary>
-      <p class="code">{{ address }}</p>
-    </details>
   </section>
 </template>

@@ -41,3 +41,24 @@ export function joiningSteps(standing?: Standing, hasMoney = false): Step[] {
     },
   ];
 }
+
+/** The steps to a new key, of which the first `done` are over. */
+export const claimSteps = (done: number): Beat[] =>
+  [
+    { title: t('生成新密钥并申请', 'Make a new key and apply') },
+    {
+      title: t('核实身份', 'Proof of identity'),
+      detail: t(
+        '主管部门联系该机构，并核验证明材料。',
+        'The authority contacts the organisation, and checks its evidence.',
+      ),
+      party: officesWith('INFORMATISATION_AUTHORITY')[0],
+    },
+    {
+      title: t('会签', 'Second signature'),
+      detail: t(
+        '一名领导小组成员签署后，新密钥取代原有的全部密钥。',
+        'When a member of the leading group signs, the new key replaces all earlier ones.',
+      ),
+    },
+  ].map((beat, place) => ({ ...beat, state: place < done ? 'done' : place === done ? 'now' : 'later' }));

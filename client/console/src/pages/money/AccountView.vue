@@ -1,10 +1,11 @@
 <!-- An organisation's balance, and its ways to put money in and take it out. -->
 <script setup lang="ts">
 import { computed, watch } from 'vue';
-import { link, LoadState, money, NoticeBar, revision, route, t, useLoad } from '../../frame';
+import { link, LoadState, may, money, NoticeBar, PowerNotice, revision, route, t, useLoad } from '../../frame';
 import { officeNames } from '../../frame/offices';
 import { loadBalances } from '../../shared/accounts/banking';
 import { loadDeals } from '../../shared/accounts/deals';
+import PortalContact from '../../shared/accounts/PortalContact.vue';
 import RequestItem from '../../shared/accounts/RequestItem.vue';
 import { isOpen, loadRequests } from '../../shared/accounts/requests';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
@@ -28,6 +29,10 @@ const account = useLoad(
   { live: true },
 );
 const requests = computed(() => account.data && [...account.data.open, ...account.data.closed.slice(0, CLOSED_MAX)]);
+const actions = computed(() => [
+  ...(may('spend') || may('payout') ? [deposit(route.query.amount)] : []),
+  ...(may('payout') ? [withdraw()] : []),
+]);
 // An answer of the bank may bring a payout to confirm. Drafts cost much, so only a waiting withdrawal reads them at each block.
 watch(
   () => account.data?.news,
@@ -47,10 +52,11 @@ watch(
             </div>
           </div>
         </LoadState>
-        <ActionButtons :actions="hasRequests ? [deposit(route.query.amount), withdraw()] : []">
+        <ActionButtons :actions="hasRequests ? actions : []">
           <a :href="link('desk', 'statement')">{{ t('对账单', 'Statement') }}</a>
           <a :href="link('shop')">{{ t('选购数据', 'Find data') }}</a>
         </ActionButtons>
+        <PowerNotice power="payout" />
         <NoticeBar v-if="!hasRequests">{{
           t(
             `入金或出金请联系${officeNames('SETTLEMENT_BANK')}。出金须由贵方在本页确认。`,
@@ -64,6 +70,9 @@ watch(
         <RequestItem v-for="request in requests" :key="request.id" :request="request" />
       </section>
     </div>
-    <MandateList />
+    <div class="stack">
+      <MandateList />
+      <PortalContact />
+    </div>
   </div>
 </template>

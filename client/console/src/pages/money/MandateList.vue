@@ -1,6 +1,6 @@
 <!-- The mandates that the reader has given to exchanges. -->
 <script setup lang="ts">
-import { AssetName, date, link, LoadState, money, PartyName, t, useLoad } from '../../frame';
+import { AssetName, date, link, LoadState, may, money, PartyName, t, useLoad } from '../../frame';
 import { loadParameter } from '../../frame/parameters';
 import { loadMandates, mandateToBuy, mandateToSell, revokeMandate, type Mandate } from '../../shared/accounts/mandates';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
@@ -53,11 +53,15 @@ function limits({ terms, budget }: Mandate): string {
           </p>
           <p class="muted">{{ limits(mandate) }}</p>
         </div>
-        <ActionButtons :actions="[revokeMandate(mandate.id)]" />
+        <ActionButtons v-if="may('administer')" :actions="[revokeMandate(mandate.id)]" />
       </div>
     </LoadState>
-    <ActionButtons :actions="mustNameAssets.data ? [mandateToSell()] : [mandateToBuy(), mandateToSell()]">
+    <ActionButtons
+      v-if="may('administer')"
+      :actions="mustNameAssets.data ? [mandateToSell()] : [mandateToBuy(), mandateToSell()]"
+    >
       <a :href="link('asset')">{{ t('查找资产', 'Find an asset') }}</a>
     </ActionButtons>
+    <p v-else class="muted">{{ t('委托须由管理员办理。', 'Only an administrator gives mandates.') }}</p>
   </section>
 </template>

@@ -1,9 +1,11 @@
 // What an account holder asks of its bank.
+import { h } from 'vue';
 import { money, parseMoney, t } from '../../frame';
 import { amountField, loadBalances } from '../../shared/accounts/banking';
 import { asking, officeField } from '../../shared/accounts/requests';
 import { action, primary, type Field } from '../../shared/forms/form';
 import { myId } from '../../shared/records/records';
+import DepositFacts from './DepositFacts.vue';
 
 function requestForm(form: string, note: string, amount: Field) {
   const ask = asking(form);
@@ -15,16 +17,17 @@ function requestForm(form: string, note: string, amount: Field) {
 }
 
 export const deposit = (yuan = '') =>
-  primary(t('入金', 'Deposit'), () =>
-    requestForm(
+  primary(t('入金', 'Deposit'), () => ({
+    view: () => h(DepositFacts),
+    ...requestForm(
       'deposit-notice',
       t(
-        '请先按与银行的约定汇款，再在此告知银行。银行核实到账后记入贵方余额。',
-        'Transfer the money as you agreed with the bank, and tell the bank here. It credits your balance when the money has arrived.',
+        '请先汇款并注明附言，再在此告知银行。银行核实到账后记入贵方余额。',
+        'Transfer the money with this reference, and tell the bank here. It credits your balance when the money has arrived.',
       ),
       { ...amountField(), initial: yuan },
     ),
-  );
+  }));
 
 export const withdraw = () =>
   action(t('出金', 'Withdraw'), async () => {

@@ -6,8 +6,10 @@ import {
   downloadProof,
   link,
   LoadState,
+  me,
   NoticeBar,
   partyName,
+  portal,
   recordLink,
   route,
   sectorName,
@@ -16,6 +18,7 @@ import {
   useLoad,
   word,
 } from '../../frame';
+import PortalContact from '../../shared/accounts/PortalContact.vue';
 import RecordStops from '../../shared/assets/RecordStops.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import StatementList from '../../shared/statements/StatementList.vue';
@@ -55,6 +58,7 @@ function prove() {
     </div>
     <div v-if="record.data" class="row no-print">
       <template v-if="table === 'organisation'">
+        <a v-if="id === me?.id" :href="link('team')">{{ t('人员与密钥', 'People and keys') }}</a>
         <a :href="link('asset', '', { owner: id })">{{ t('名下资产', 'Its assets') }}</a>
         <a :href="link('market', '', { party: id, day: 'all' })">{{ t('相关交易', 'Its trades') }}</a>
       </template>
@@ -77,6 +81,7 @@ function prove() {
         </div>
       </details>
     </section>
+    <PortalContact v-if="key === `organisation/${portal?.operator}`" />
     <StatementList v-if="subjects.has(table)" :subject="key" />
   </LoadState>
 </template>

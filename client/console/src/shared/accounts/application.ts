@@ -1,4 +1,4 @@
-// An application travels as a link or a file, because nobody can write on the ledger before being registered.
+// An application travels through a portal, or as a link or a file, because nobody can write on the ledger before being registered.
 import { aliasFor, digest, readApplication, toHex, type Application, type Signer } from '@sanquan/client';
 import { shallowRef, watch } from 'vue';
 import { download, link, me, t } from '../../frame';
@@ -7,6 +7,8 @@ import { connect } from '../../frame/signing/keys';
 
 const CREDIT_ALPHABET = '0123456789ABCDEFGHJKLMNPQRTUWXY';
 const encoder = new TextEncoder();
+
+export type Purpose = 'join' | 'new_key';
 
 /** An application whose signatures were checked. */
 export type Checked = ReturnType<typeof readApplication>;
@@ -35,10 +37,10 @@ export const saveApplication = (application: Application) =>
   download(`${application.organisation.id}.application.json`, fileText(application), 'application/json');
 
 /** The part of an address after "#" reaches no server. */
-export function applicationLink(application: Application): string {
+export function applicationLink(application: Application, purpose: Purpose = 'join'): string {
   const packed = btoa(String.fromCharCode(...encoder.encode(JSON.stringify(application))));
   const safe = packed.replaceAll('+', '-').replaceAll('/', '_').replaceAll('=', '');
-  return link('join', application.organisation.id, { application: safe });
+  return link('join', application.organisation.id, { purpose: purpose === 'join' ? '' : purpose, application: safe });
 }
 
 async function check(read: () => string): Promise<Checked> {

@@ -65,8 +65,8 @@ export function creditForm(known: Booking = {}): Form {
   return {
     note: known.amount
       ? t(
-          `${name}称已汇入 ${sum}。请核实到账后再入账。`,
-          `${name} says that it has paid in ${sum}. Credit it only if the money has arrived.`,
+          `${name}称已汇入 ${sum}，汇款附言应为 ${known.holder}。请核实到账后再入账。`,
+          `${name} says that it has paid in ${sum}, with the reference ${known.holder}. Credit it only if the money has arrived.`,
         )
       : t('请核实到账后再入账。', 'Credit only money that has arrived.'),
     fields: bookingFields(known),

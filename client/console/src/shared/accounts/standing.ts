@@ -17,7 +17,7 @@ export interface Standing {
   membership?: decoded.RoleRecord;
 }
 
-const unlessMissing = (error: unknown) =>
+export const unlessMissing = (error: unknown) =>
   error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error);
 const lasts = (until?: string) => !hasPassed(until);
 
@@ -28,13 +28,15 @@ export async function loadStanding(id: string): Promise<Standing> {
   return { id, entry, isUnconfirmed: Boolean(unconfirmed), membership };
 }
 
+export const holdsKey = ({ entry }: Pick<Standing, 'entry'>, keyId: string) =>
+  entry?.keys.some((key) => key.key_id === keyId && !Number(key.revoked_ms) && lasts(key.valid_until_ms)) ?? false;
+
 /** SECURITY: anybody can apply under any id, so an application speaks for a registered organisation only with its key. */
 export function differsFromRegister({ entry }: Standing, { application, keyId }: Checked): boolean {
   if (!entry) return false;
   const gist = ({ name, kind, region }: Omit<wire.RegisterOrganisation, 'keys'>) =>
     JSON.stringify([name?.zh ?? '', name?.en ?? '', kind, region]);
-  const hasKey = entry.keys.some((key) => key.key_id === keyId && !Number(key.revoked_ms) && lasts(key.valid_until_ms));
-  return !hasKey || gist(entry.organisation) !== gist(application.organisation);
+  return !holdsKey({ entry }, keyId) || gist(entry.organisation) !== gist(application.organisation);
 }
 
 /** What the informatisation authority signs. An entry that an exchange made needs only its confirmation. */

@@ -1,9 +1,12 @@
 // Organisations, their keys and their roles.
 import type { decoded } from '@sanquan/client';
+import { money } from '../../format';
 import { t, text, word } from '../../language';
+import { powerName, powersIn } from '../../powers';
 import { regionName } from '../../regions';
+import { loadTeam } from '../keys';
 import type { Wordings } from './deed';
-import { named, until } from './marks';
+import { listed, named, quoted, until } from './marks';
 import { isSet, term } from './phrases';
 import type { Reading } from './reading';
 
@@ -15,6 +18,20 @@ async function roleText({ role, sector, provider_kind }: decoded.GrantRole | dec
   const scope = sector ? await read.sector(sector) : isSet(provider_kind) && term(provider_kind);
   return t(`“${word(role)}”角色`, `the role of ${term(role)}`) + (scope ? t(`（${scope}）`, ` for ${scope}`) : '');
 }
+
+function powersText({ powers, daily }: decoded.AddTeamKey | decoded.ChangeTeamKey): string {
+  const held = powersIn(['POWER_READ', ...powers]);
+  if (held.includes('administer'))
+    return t('可作为管理员签署任何操作，不设限额', 'may sign anything as an administrator, without a limit');
+  const [names, sums] = [listed(held.map(powerName)), listed(daily.map((sum) => money(sum)))];
+  return sums
+    ? t(`可${names}，每日最多支付 ${sums}`, `may ${names}, and pay up to ${sums} a day`)
+    : t(`可${names}，不能付款`, `may ${names}, and can pay nothing`);
+}
+
+/** Only an organisation's own people and its supervisors learn what a key is for. */
+const findPerson = async (organisation: string, keyId: string) =>
+  (await loadTeam(organisation).catch(() => [])).find(({ key_id }) => key_id === keyId);
 
 export const partyWordings = {
   register_organisation({ id, name, kind, region, keys, threshold }) {
@@ -29,7 +46,10 @@ export const partyWordings = {
     const [who, fresh] = [await read.party(id), keysText(keys)];
     return {
       does: t(`为${who}登记 ${fresh}，取代其原有的全部密钥`, `give ${who} ${fresh} in place of all earlier keys`),
-      notes: [thresholdNote(threshold)],
+      notes: [
+        t('新密钥的持有人将掌握该机构的全部资金和资产', 'Whoever holds the new keys controls all its money and assets'),
+        thresholdNote(threshold),
+      ],
     };
   },
   async confirm_organisation({ id }, read) {
@@ -44,9 +64,31 @@ export const partyWordings = {
     );
   },
   add_delivery_key: () => t('新增一把只能用于交付的密钥', 'add a key that can only sign deliveries'),
-  async revoke_key({ organisation }, read) {
-    const who = await read.name(organisation || read.actor);
-    return t(`永久吊销${who}的一把密钥`, `revoke a key of ${who} for good`);
+  add_team_key(terms) {
+    const [label, powers, end] = [quoted(terms.label), powersText(terms), until(terms.key?.valid_until_ms ?? '')];
+    return t(`新增员工密钥${label}，${powers}${end}`, `add the key ${label}, which ${powers}${end}`);
+  },
+  async change_team_key(terms, read) {
+    const before = (await findPerson(read.actor, terms.key_id))?.label || terms.label;
+    const [old, label, powers] = [quoted(before), quoted(terms.label), powersText(terms)];
+    return {
+      does: t(`规定员工密钥${old}今后${powers}`, `decide that the key ${old} ${powers}`),
+      notes: [old !== label && t(`其岗位改为${label}`, `Its label becomes ${label}`)],
+    };
+  },
+  async revoke_key({ organisation, key_id }, read) {
+    const owner = organisation || read.actor;
+    const [who, person] = [await read.name(owner), await findPerson(owner, key_id)];
+    const key = person?.label
+      ? t(`密钥${quoted(person.label)}`, `the key ${quoted(person.label)}`)
+      : t('一把密钥', 'a key');
+    return {
+      does: t(`永久吊销${who}的${key}`, `revoke ${key} of ${who} for good`),
+      notes: [
+        person?.kind === 'DELIVERY' &&
+          t('使用该密钥的服务将无法再交付', 'The service that uses it can no longer deliver'),
+      ],
+    };
   },
   async set_threshold({ threshold }, read) {
     const who = await read.name(read.actor);

@@ -1,0 +1,36 @@
+// Makes the keys that a browser keeps, and signs in with them.
+import { createBrowserKey, openBrowserKey } from '@sanquan/client';
+import { myKey } from '../powers';
+import { keyToResume, resumeWith } from '../session';
+import { me } from '../state';
+import { keepKey, keptKeys, type KeptKey } from './key-store';
+import { connect, keyState, shutOut, signInWith } from './keys';
+
+/** A key that still waits for its registration is used again, because a reply that names it may be on its way. */
+export async function waitingKey(organisation: string): Promise<KeptKey | undefined> {
+  const { chain } = await connect();
+  return (await keptKeys(chain.id)).find((kept) => kept.organisation === organisation && !kept.label);
+}
+
+export async function makeKeptKey(organisation: string): Promise<KeptKey> {
+  const { chain } = await connect();
+  const key = await createBrowserKey(chain);
+  const kept = { id: openBrowserKey(key).id, chain: chain.id, organisation, key };
+  await keepKey(kept);
+  // Otherwise a browser that runs short of space may drop the key.
+  void navigator.storage?.persist?.();
+  return kept;
+}
+
+export async function signInKept(kept: KeptKey): Promise<void> {
+  if ((await keyState(kept.id)) === 'ended') return shutOut(kept.organisation, kept.id);
+  await signInWith(openBrowserKey(kept.key), kept.organisation);
+  resumeWith(kept.id);
+  await keepKey({ ...kept, label: myKey.value?.label });
+}
+
+export async function resumeSession(): Promise<void> {
+  const { chain } = await connect();
+  const kept = (await keptKeys(chain.id)).find(({ id }) => id === keyToResume());
+  if (kept && !me.value) await signInKept(kept);
+}
