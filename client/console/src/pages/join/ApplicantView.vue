@@ -16,7 +16,7 @@ import {
   useLoad,
   word,
 } from '../../frame';
-import { isOffice, officeNames } from '../../frame/offices';
+import { isOffice } from '../../frame/offices';
 import { refreshRoles, signInWith } from '../../frame/signing/keys';
 import { newKey, openLink, saveApplication } from '../../shared/accounts/application';
 import { creditForm, loadBalances } from '../../shared/accounts/banking';
