@@ -34,17 +34,23 @@ export function findRow(table: string, key: string): decoded.RuleRow | undefined
 
 export const rowTitle = (table: string, key: string) => text(findRow(table, key)?.title) || visible(key);
 
-function actorName(actor: string): string {
+function actorName(actor: string, fields: decoded.Form['fields']): string {
   const [name, argument] = actor.split(/(?<=:)/);
+  const field = text(fields.find((one) => one.name === argument)?.title);
   const shown = () =>
     name === 'provider:'
       ? word(argument).toLowerCase()
-      : `“${/^(holder|named):/.test(name) ? rowTitle('form', argument) : word(argument)}”`;
+      : `“${/^(holder|named):/.test(name) ? rowTitle('form', argument) : field || word(argument)}”`;
   return text(actors.get(name)).replace(/ \{\} (?=\p{Script=Han})|\{\}/u, shown) || visible(actor);
 }
 
 /** Says who a form means by words such as "office+holder:monitoring-delegation". */
-export const actorsText = (any: string[] = []) =>
+export const actorsText = (any: string[] = [], fields: decoded.Form['fields'] = []) =>
   new Intl.ListFormat(locale(), { type: 'disjunction' }).format(
-    any.map((all) => all.split('+').map(actorName).join(t('，且为', ' that is also '))),
+    any.map((all) =>
+      all
+        .split('+')
+        .map((actor) => actorName(actor, fields))
+        .join(t('，且为', ' that is also ')),
+    ),
   );

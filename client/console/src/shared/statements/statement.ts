@@ -36,13 +36,13 @@ export const descriptionOf = ({ description }: decoded.Form) => forPeople(text(d
 const AUTHORITIES = ['sector-authority', 'informatisation-authority', 'secrecy-authority', 'cyber-security-authority'];
 
 /** Leaves out qualifications that would bury the answer, since the ledger checks them before anybody signs. */
-export function signersText({ signers, answers }: decoded.Form): string {
+export function signersText({ signers, answers, fields }: decoded.Form): string {
   const earlier = answers.map((name) => `“${rowTitle('form', name)}”`).join(t('或', ' or '));
   if (signers.length === 0) return t(`应答复${earlier}的一方`, `whoever must answer ${earlier}`);
   if (signers.every((actor) => actor.split('+').includes('asker')))
     return t(`${earlier}的签署方`, `whoever signed ${earlier}`);
   const isAnyAuthority = signers.length === AUTHORITIES.length && AUTHORITIES.every((one) => signers.includes(one));
-  return isAnyAuthority ? t('各有关主管部门', 'any competent authority') : actorsText(signers);
+  return isAnyAuthority ? t('各有关主管部门', 'any competent authority') : actorsText(signers, fields);
 }
 
 export async function loadForm(name: string): Promise<FormRow> {
