@@ -10,12 +10,14 @@ import { fileOf, openDesk } from './clerk.mjs';
 import { fillSale, openListing } from './portal.mjs';
 import { proofread } from './proofreader.mjs';
 import { startStage } from './stage.mjs';
+import { Story } from './story.mjs';
 
 const rows = (count, month) => Array.from({ length: count }, (_, plot) => `茶园 ${plot},${month},${plot % 90}\n`);
 const harvest = (month, count) => fileOf('茶园.csv', `plot,month,kg\n${rows(count, month).join('')}`);
 const [MAY, JUNE, TOO_LARGE] = [harvest('May', 30_000), harvest('June', 9), harvest('July', 120_000)];
 const PIECE = /\/v1\/uploads\/.*\/files\/.*\/(\d+)$/;
-let stage, sellerId, salesKey, seller, buyer, code, listing;
+const SELLER = 'X-HILL-TEA';
+let stage, salesKey, seller, buyer, code, listing;
 
 const visit = ({ page }, hash) => page.evaluate((to) => (location.hash = to), hash);
 const press = (place, name) => place.getByRole('button', { name, exact: true }).click();
@@ -31,9 +33,9 @@ async function receives({ page }, expected, start) {
 /** The key file of a new employee with this one power. */
 async function hire(power) {
   const [profile, reply, network] = [power, `${power}.json`, 'client.toml'].map((name) => join(stage.profile, name));
-  const words = ['--profile', profile, 'team', 'join', sellerId, '--network', network, '-o', reply];
+  const words = ['--profile', profile, 'team', 'join', SELLER, '--network', network, '-o', reply];
   execFileSync(join(process.env.SANQUAN_BIN, 'sanquan'), words, { input: '' });
-  await stage.play('cli', ['team', 'add', reply, '--label', power, '--may', power, '--as', sellerId]);
+  await stage.play('cli', ['team', 'add', reply, '--label', power, '--may', power, '--as', SELLER]);
   const keys = join(profile, 'keys');
   const file = readdirSync(keys).find((name) => name.endsWith('.pem'));
   return { file: join(keys, file), passphrase: readFileSync(join(keys, 'passphrase'), 'utf8').split('\n')[0] };
@@ -42,7 +44,7 @@ async function hire(power) {
 before(async () => {
   stage = await startStage({ portal: { host: ['--quota', '2MB'] } });
   await tariff('3%');
-  sellerId = await stage.play('member', ['tea']);
+  await new Story(stage).join(SELLER, '丽江茶业有限公司', 'Hill Tea');
   salesKey = await hire('sell');
   seller = await openDesk(stage, salesKey);
 });
@@ -160,4 +162,12 @@ test('the seller leaves, fetches its file back, and has it deleted', async () =>
   await seller.click('Delete all files');
   await seller.click('Delete for good');
   await seller.sees('The host keeps no file of yours');
+});
+
+test('a registered asset can go to a host later, and its licence downloads again', async () => {
+  await visit(seller, `#/sell/${code}`);
+  await seller.act('Let a host deliver it', {});
+  await seller.page.getByLabel('Choose the registered file').setInputFiles(MAY);
+  await seller.sees('Buyers can download');
+  await receives(buyer, MAY, () => press(edition(1), 'Download'));
 });

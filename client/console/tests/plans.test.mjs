@@ -35,7 +35,7 @@ Object.assign(globalThis, {
   location: { hash: '' },
   addEventListener() {},
   fetch: async (target) => {
-    if (target.includes('exchange-tariff')) return Response.json({ statements: [] });
+    if (target.startsWith('/v1/statements?')) return Response.json({ statements: [] });
     const found = answers[decodeURIComponent(target)] ?? answers[target.split('?')[0]];
     return Response.json(found ?? { code: 'NOT_FOUND' }, { status: found ? 200 : 404 });
   },

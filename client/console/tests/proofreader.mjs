@@ -12,7 +12,7 @@ const MACHINE_TEXT = {
   'a command': /\bsanquan [a-z]|\s--[a-z]|`|\/v1\//,
 };
 // Chinese writes these formats, standards and units in Latin letters too.
-const BORROWED = /\b(CSV|PDF|JSON|Excel|GB\/T|DCAT|SHA|USD|[KMG]i?B)\b|\.(pem|csv|xlsx|json|sanquan|voucher|html)\b/g;
+const BORROWED = /\b(CSV|PDF|JSON|Excel|GB\/T|DCAT|SHA|USD|[kKMG]i?B)\b|\.(pem|csv|xlsx|json|sanquan|voucher|html)\b/g;
 const CONSTANT = /\b[A-Z]{5,}\b/;
 
 /** Runs in the page. An identifier that a person must copy has the class `code`, and users' text has translate="no". */

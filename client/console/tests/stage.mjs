@@ -15,7 +15,12 @@ export const files = resolve(env.SANQUAN_CONSOLE_DIR ?? beside('../dist'));
 
 /** A child process that answers in lines of JSON. */
 function converse(program, words, end) {
-  const child = spawn(program, words, { stdio: ['pipe', 'pipe', 'inherit'] });
+  const child = spawn(program, words);
+  // A portal logs every request, which would bury the test's own output.
+  createInterface(child.stderr).on(
+    'line',
+    (line) => /"event":"request".*"status":20\d/.test(line) || console.error(line),
+  );
   const ended = once(child, 'exit');
   const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
   process.on('exit', () => end(child));

@@ -48,6 +48,7 @@ const VISITS = {
     'sell',
     'sell/{fresh}',
     'hosting',
+    'notices',
     'register',
     'product/{listing}',
     'order/{funded}',

@@ -34,20 +34,17 @@ const assets = computed(() => [...new Set([...hosted, ...files.value.map(({ asse
         :remove="() => removeHosted(host)"
       />
     </section>
-    <ItemList
-      v-if="shelf.data"
-      v-slot="{ item }"
-      :items="assets"
-      :empty="t('没有托管的文件。', 'The host keeps no file of yours.')"
-    >
-      <HostedAsset
-        :key="item"
-        :host="host"
-        :asset="item"
-        :files="files.filter(({ asset }) => asset === item)"
-        :is-delivered="hosted.includes(item)"
-      />
-    </ItemList>
+    <div v-if="shelf.data">
+      <ItemList v-slot="{ item }" :items="assets" :empty="t('没有托管的文件。', 'The host keeps no file of yours.')">
+        <HostedAsset
+          :key="item"
+          :host="host"
+          :asset="item"
+          :files="files.filter(({ asset }) => asset === item)"
+          :is-delivered="hosted.includes(item)"
+        />
+      </ItemList>
+    </div>
   </template>
 </template>
 

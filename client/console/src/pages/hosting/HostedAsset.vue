@@ -96,7 +96,7 @@ const warning = () =>
   border-top: 1px solid var(--line);
 }
 .about {
-  flex: 1 1 14em;
+  flex: 1 1 8em;
   overflow-wrap: anywhere;
 }
 </style>

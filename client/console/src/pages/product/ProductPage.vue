@@ -74,7 +74,11 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
           :listing="product.listing"
           :required="product.about.sealed_required"
         />
-        <SampleView :asset="product.asset.code" :seller="product.listing.seller" />
+        <SampleView
+          :announced="product.about.has_sample"
+          :asset="product.asset.code"
+          :seller="product.listing.seller"
+        />
         <section class="card">
           <h2>{{ t('许可条款', 'Terms') }}</h2>
           <dl class="facts">

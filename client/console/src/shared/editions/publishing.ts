@@ -37,8 +37,8 @@ function keeperHint(keeper?: Keeper, shelf?: Shelf): string {
 function publishingNote(isLive: boolean, isCorrection: boolean, isReviewed: boolean): string {
   if (!isLive)
     return t(
-      '已购买的客户可免费取得更正后的文件。该文件须重新经保密审查，通过前暂停出售。',
-      'Your customers get the corrected file at no charge. It needs a new secrecy review, and is not sold until then.',
+      '已购买的客户可免费取得更正后的文件。该文件须重新经保密审查，通过前暂停出售；样例须重新同意后才会展示。',
+      'Your customers get the corrected file at no charge. It needs a new secrecy review, and is not sold until then. A sample needs your consent again.',
     );
   const who = isCorrection
     ? t(

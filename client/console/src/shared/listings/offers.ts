@@ -8,6 +8,7 @@ export interface About {
   seller_name: Text;
   media_type: string;
   public: boolean;
+  has_sample?: boolean;
   /** OK if a buyer may ask for sealed delivery. */
   sealed?: string;
   /** A fee per use, which an order pays for its first download. */

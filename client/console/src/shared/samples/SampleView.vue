@@ -1,23 +1,24 @@
 <!-- The sample that the owners agreed to show, or why it cannot be shown here. Without one, it shows nothing. -->
 <script setup lang="ts">
-import { get, t, useLoad } from '../../frame';
+import { t, useLoad } from '../../frame';
 import PortalLinks from '../downloads/PortalLinks.vue';
 import { reachesSellers } from '../downloads/seller';
 import { loadSample } from './sample';
 import SampleTable from './SampleTable.vue';
 
-/** With `signed`, a reviewing office asks in its own name for a sample that is not public yet. */
-const { asset, seller, signed } = defineProps<{ asset: string; seller: string; signed?: boolean }>();
-const exists = useLoad(
-  async () => signed || (await get<{ code: string }>('/v1/access', { asset, sample: true })).code === 'OK',
-);
-const sample = useLoad(async () =>
-  exists.data && reachesSellers.value ? loadSample(seller, asset, signed) : undefined,
-);
+const { asset, seller, signed } = defineProps<{
+  asset: string;
+  seller: string;
+  /** The ledger says that there is one. An older node never does, so the service is asked anyway. */
+  announced?: boolean;
+  /** A reviewing office asks in its own name for a sample that is not public yet. */
+  signed?: boolean;
+}>();
+const sample = useLoad(async () => (reachesSellers.value ? loadSample(seller, asset, signed) : undefined));
 </script>
 
 <template>
-  <section v-if="exists.data" class="card" data-test="sample">
+  <section v-if="announced || signed || (sample.data && !sample.error)" class="card" data-test="sample">
     <h2>{{ t('样例数据', 'Sample') }}</h2>
     <template v-if="!reachesSellers">
       <p>{{ t('该数据有样例，但账本节点无法显示。', 'This data has a sample, which a ledger node cannot show.') }}</p>

@@ -45,7 +45,9 @@ function beatOf(step: Step): Beat {
 // Some steps can be taken out of turn, and the line still reads from the past to the future.
 const rankOf = ({ state }: Step) => ({ done: 0, ready: 1, waiting: 1, later: 2, blocked: 2 })[state];
 const beats = computed(() =>
-  [...way.value.steps]
+  way.value.steps
+    // The node ticks off any published address. Only the card Delivery knows whether buyers can reach it.
+    .filter(({ step, state }) => step !== 'serve' || state !== 'done')
     .sort((a, b) => rankOf(a) - rankOf(b))
     .map((step) => ({ ...beatOf(step), step, actions: stepActions(progress, step) })),
 );
