@@ -1,4 +1,4 @@
-sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base sanquan_crypto HEADERS commands)
+sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base sanquan_crypto PRIVATE_DEPENDS sanquan_codec HEADERS commands)
 sanquan_library(node_log SOURCES base/log.cc DEPENDS sanquan_base PRIVATE_DEPENDS spdlog::spdlog)
 # Peers' and clients' listeners alike.
 sanquan_library(address_count SOURCES net/address_count.cc DEPENDS sanquan_base PRIVATE_DEPENDS Threads::Threads)
