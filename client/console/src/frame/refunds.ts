@@ -10,6 +10,8 @@ export type Stage = 'OPENED' | 'PANEL' | 'DECIDED' | 'APPEALED' | 'FINAL' | 'CLO
 export interface Case {
   order: decoded.OrderRecord;
   ordered_content?: string;
+  /** Who delivers, or delivered, for the seller. */
+  host?: string;
   sealed?: decoded.SealedOrderRecord;
   dispute?: decoded.DisputeRecord;
   dispute_status?: Stage;

@@ -4,6 +4,7 @@ import { computed, watch } from 'vue';
 import {
   assetTitle,
   hasPassed,
+  hasRules4,
   link,
   LoadState,
   me,
@@ -67,6 +68,9 @@ const present = computed(() => beats.value.findLast(({ state }) => state === 'no
 const needsCopy = computed(
   () => view.value?.sealed && ['FUNDED', 'DELIVERED', 'COMPLAINED'].includes(orderStatus.value ?? ''),
 );
+const mayBeCorrected = computed(
+  () => hasRules4() && orderStatus.value === 'SETTLED' && view.value && !sellsOwnership(view.value),
+);
 
 const { failure, attempt } = useAttempt();
 let wantsVoucher = false;
@@ -120,12 +124,15 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
             :asset="view.order.asset"
             :owners="[]"
           />
-          <FileCard
-            v-else-if="extras.data"
-            :id="id"
-            :has-service="Boolean(extras.data.contact.service)"
-            :may-complain="orderStatus === 'DELIVERED'"
-          />
+          <div v-else-if="extras.data" class="stack">
+            <!-- The card below gives the ordered file, so a correction must be seen first. -->
+            <EditionList v-if="mayBeCorrected" :asset="view.order.asset" :owners="[]" />
+            <FileCard
+              :id="id"
+              :has-service="Boolean(extras.data.contact.service)"
+              :may-complain="orderStatus === 'DELIVERED'"
+            />
+          </div>
         </LoadState>
         <section class="card stack">
           <h2>

@@ -201,6 +201,13 @@ function awaitedDecision(found: Case): Beat[] {
     return [{ ...now, title: t('另组评审组', 'A new panel is convened'), detail, ms: dispute.appeal_lapses_ms }];
   }
   const [ms, detail] = [hearing?.decision_deadline_ms, silenceText(found)];
+  if (found.host === order.exchange) {
+    const title = t(
+      '文件由交易中心托管，等待信息化主管部门处理',
+      'The informatisation authority hears it, because the exchange hosted the file',
+    );
+    return [{ ...now, title, detail, ms }];
+  }
   if (hearing?.referred)
     return [{ ...now, title: t('等待监管方或交易中心处理', 'A supervisor or the exchange hears it'), detail, ms }];
   const title = hearing?.needs_panel

@@ -188,6 +188,10 @@ export const assetWordings = {
             '更正后的文件须重新审查，通过前不能出售',
             'The corrected file is reviewed again, and is not sold until then',
           ),
+          t(
+            '原文件如有样例，将不再展示，须重新提供',
+            'A sample of the old file is no longer shown, until you offer a new one',
+          ),
           correctionNote(),
         ],
       };

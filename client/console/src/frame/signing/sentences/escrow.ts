@@ -104,7 +104,10 @@ export const escrowWordings = {
     const paid =
       isPaid(held) &&
       !found.deposit &&
-      t(`卖方将全额获得 ${money(held)}`, `The seller will get the whole ${money(held)}`);
+      t(
+        `${money(held)} 将全部付给卖方及其他收款方`,
+        `The whole ${money(held)} goes to the seller and any other payees`,
+      );
     return { does: t('驳回', 'dismiss ') + complaint, notes: [paid, appeal] };
   },
   async cancel_order({ order }, read) {
