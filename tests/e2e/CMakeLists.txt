@@ -16,7 +16,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              approve approve_faults approve_many approve_every_proposal
              edition_desk batch_quotas market_year
              sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder
-             portal_serves_members host_for_sellers notices tariff employee_powers employees_trade
+             portal_serves_members host_for_sellers notices tariff employee_powers employees_trade team_guide
              sell sell_series sell_variations sell_many busy_node sm_trade sm_features
              wrong_tables late_address
              vote_key_in_token tls_key_in_token vote_key_behind_program
@@ -38,7 +38,7 @@ foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_em
              approve approve_faults approve_many approve_every_proposal
              edition_desk batch_quotas market_year
              sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder
-             portal_serves_members host_for_sellers notices tariff employee_powers employees_trade
+             portal_serves_members host_for_sellers notices tariff employee_powers employees_trade team_guide
              open_trades_upgrade sell sell_series sell_variations sell_many sm_trade sm_features whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              wrong_tables late_address slow_clock early_transaction http_standards second_address renewal node_down service_down)
