@@ -16,6 +16,7 @@
 #include "contracts/quotas/open_items.h"
 #include "contracts/rights/channels.h"
 #include "contracts/rights/stops.h"
+#include "contracts/team_guard.h"
 #include "contracts/trade_log.h"
 
 namespace sanquan::contracts {
@@ -33,7 +34,6 @@ constexpr auto kContracts = std::to_array<Registration>({
      [](const wire::Operation& operation, const Context& context, Overlay& overlay) { \
          return Gate::run<Message##Contract>(operation.field(), context, overlay);    \
      }},
-#include "contracts/team_guard.h"
 #include "ledger/model/operations.def"
 #undef SANQUAN_OPERATION
 });
