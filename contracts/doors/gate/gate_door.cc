@@ -89,8 +89,9 @@ void note_product_content(Passage& passage, const std::string& code, ByteView di
 // The new owner finds the file at that seller's service.
 void note_former_owner(Overlay& overlay, const Written<wire::AssetRecord>& asset) {
     const std::string& seller = largest_owner(*asset.before);
+    const bool has_file = !asset.after->content().empty();
     if (seller != largest_owner(*asset.after) &&
-        (exists(overlay, keys::service(seller)) || chosen_host(overlay, seller))) {
+        (exists(overlay, keys::service(seller)) || (has_file && chosen_host(overlay, seller)))) {
         wire::ReferenceRecord record;
         record.set_subject(seller);
         store(overlay, keys::former_owner(asset.id), record);
