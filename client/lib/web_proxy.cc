@@ -8,6 +8,7 @@
 #include <chrono>
 #include <cstdlib>
 #include <initializer_list>
+#include <memory>
 #include <mutex>
 #include <set>
 #include <utility>
@@ -51,7 +52,7 @@ struct ProxyMemory {
 
 ProxyMemory& proxy_memory() {
     // Never destroyed, since a detached thread may connect while the process ends.
-    static auto* const memory = new ProxyMemory();
+    static auto* const memory = std::make_unique<ProxyMemory>().release();
     return *memory;
 }
 

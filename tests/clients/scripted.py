@@ -2,11 +2,11 @@
 
 import itertools
 import json
+import select
 import ssl
 import subprocess
 import tempfile
 import threading
-import time
 import unittest
 from dataclasses import replace
 from http.server import BaseHTTPRequestHandler, HTTPServer
@@ -36,7 +36,8 @@ def trickle(count, of):
     def answer(request):
         request.wfile.write(b"HTTP/1.0 200 X\r\nX-Sanquan-Answer: charged\r\nX-Sanquan-Meter: M-1\r\nContent-Length: %d\r\n\r\n" % of)
         for _ in range(count):
-            time.sleep(0.1)
+            if select.select([request.connection], [], [], 0.1)[0]:  # the client has left
+                break
             request.wfile.write(b"x")
         return HANG_UP
     return answer

@@ -1,6 +1,7 @@
 // Goal: an answer may take longer than its time limit while it keeps arriving, from a node as from a seller.
 // Method: a TLS server on loopback that paces one answer like a slow link, and may fall silent halfway.
 #include <openssl/ssl.h>
+#include <poll.h>
 
 #include <catch2/catch.hpp>
 #include <csignal>
@@ -55,8 +56,10 @@ class PacedServer {
         BIO_read(link.get(), piece.data(), kPieceBytes);
         BIO_printf(link.get(), "HTTP/1.1 200 OK\r\nContent-Length: %zu\r\n\r\n",
                    kPieces * kPieceBytes);
-        for (int sent = 0; sent < pieces; ++sent) {
-            std::this_thread::sleep_for(kPace);
+        pollfd leaving{static_cast<int>(BIO_ctrl(link.get(), BIO_C_GET_FD, 0, nullptr)), POLLRDHUP,
+                       0};
+        for (int sent = 0; sent < pieces && poll(&leaving, 1, static_cast<int>(kPace.count())) <= 0;
+             ++sent) {
             BIO_write(link.get(), piece.data(), kPieceBytes);
         }
         BIO_read(link.get(), piece.data(), 1);  // until the client leaves
