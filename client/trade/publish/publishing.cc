@@ -11,6 +11,7 @@
 
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
+#include "client/seller/kept_editions.h"
 #include "client/seller/samples.h"
 #include "client/support/answer.h"
 #include "client/support/shell_word.h"
