@@ -88,12 +88,13 @@ class Calls:
 
     def play(self, step: Step, figures: Json) -> None:
         self.offer(step)
+        tried = services.forecasts_given(self.network.directory)  # `sell` has tried the route, which nobody pays for
         before = self.licences.balances(self.buyer, self.seller)
         self.call_singly(step)
         self.call_through_proxy(step, CALLS - 1)
         step.doing("waiting for the seller's last claim")
         meter = self.network.json("meters", "close", self.listing, "--as", self.buyer.alias)
-        cost, served = CALLS // CALLS_PER_FEN, services.forecasts_given(self.network.directory)
+        cost, served = CALLS // CALLS_PER_FEN, services.forecasts_given(self.network.directory) - tried
         after = self.licences.balances(self.buyer, self.seller)
         if (served, int(meter["claimed"]), after) != (CALLS, CALLS, [before[0] - cost, before[1] + cost]):
             raise AssertionError(f"the service answered {served} calls, and the balances went from {before} to {after}: {meter}")
