@@ -36,6 +36,7 @@ refused 'sanquan team list' sanquan team remove 'Purchasing 1' --as lake-ferry
 
 
 def team_guide(bin_dir):
+    """The commands of the guide on teams work as printed."""
     follow_guide(bin_dir, "team.md")
 
 
