@@ -41,6 +41,7 @@ def team_guide(bin_dir):
 
 
 def employees_trade(bin_dir):
+    """Employees trade on the command line, each with a key of their own."""
     run_commands(bin_dir, "employees", "".join(blocks("guides/team.md")[:2]) + f"port={free_ports(1)[0]}" + TRADE)
 
 
