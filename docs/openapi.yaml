@@ -762,8 +762,8 @@ paths:
         - {name: kind, in: query, description: "Kinds of rows, separated by commas; `trade` stands for sale, settlement and paid-use", schema: {type: string}}
         - {name: code, in: query, description: "OK, or the name of a refusal", schema: {type: string}}
         - {name: reference, in: query, description: "The sender's own reference. If `kind` includes settlements, an order's reference finds its settlement too", schema: {type: string}}
-        - {name: keys, in: query, description: "Adds the columns `keys` and `key_label`: which of your keys signed. A page then has at most 200 rows", schema: {type: string, enum: ["true"]}}
         - {name: order, in: query, description: "`desc` puts the newest row first", schema: {type: string, enum: [asc, desc]}}
+        - {name: keys, in: query, description: "Adds the columns `keys` and `key_label`: which of your keys signed. A page then has at most 200 rows", schema: {type: string, enum: ["true"]}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1291,9 +1291,9 @@ paths:
         - {name: q, in: query, description: "Words that must all occur in the asset's entry, as in /v1/assets", schema: {type: string}}
         - {name: sector, in: query, schema: {type: string}}
         - {name: asset, in: query, description: "Up to 100 asset codes, with commas between them", schema: {type: string}}
-        - {name: order, in: query, description: "With `relevance`, the best matches of `q` come first", schema: {type: string, enum: [newest, relevance], default: newest}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
+        - {name: order, in: query, description: "With `relevance`, the best matches of `q` come first", schema: {type: string, enum: [newest, relevance], default: newest}}
       responses:
         "200":
           description: Offers, which name neither a split nor a customer

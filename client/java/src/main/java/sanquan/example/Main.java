@@ -67,7 +67,7 @@ public final class Main {
         do {
             String cursor = next;
             var page = member.ask(node -> new ReportsApi(node).getJournal(
-                    null, null, null, null, null, null, null, cursor, null, party, null, null, null, null, null, null));
+                    null, null, null, null, null, null, null, cursor, null, party, null, null, null, null, null, null, null));
             for (var row : page.getTables().get(0).getRows()) {
                 System.out.writeBytes(Member.JSON.writeValueAsBytes(row));
                 System.out.println();
