@@ -8,6 +8,7 @@
 #include "contracts/rights/asset_rules.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/agreement_keys.h"
+#include "ledger/model/bank_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -130,6 +131,25 @@ struct Side {
     [[nodiscard]] Powers in(const wire::RedeemMoney& payout) const {
         return payout.from() == party ? kPayout : kDecide;
     }
+    // SECURITY: new details would send every member's deposits elsewhere.
+    [[nodiscard]] Powers in(const wire::OpenCustody& terms) const {
+        return exists(view, keys::custody(terms.currency(), sender)) ? kAdminister : kDecide;
+    }
+    [[nodiscard]] Powers in(const wire::LineMeaning& meaning) const {
+        return meaning.member() == party ? kAdminister : kDecide;
+    }
+    [[nodiscard]] Powers in(const wire::BookLine& line) const { return in(line.meaning()); }
+    [[nodiscard]] Powers in(const wire::ResolveLine& line) const { return in(line.meaning()); }
+    [[nodiscard]] Powers in(const wire::EndPayout& end) const {
+        const auto payout = peek<wire::PayoutRecord>(view, keys::payout(end.payout()));
+        if (!payout) {
+            return kAll;
+        }
+        if (payout->member() != party) {
+            return kDecide;
+        }
+        return payout->bank() == party && payout->file() != 0 ? kAdminister : kPayout;
+    }
     [[nodiscard]] Powers in(const wire::ChangeAssetStatus& step) const {
         return in_asset(step.asset());
     }
@@ -152,6 +172,12 @@ struct Side {
         return toward(end.seller()) == kDecide ? kDecide : kSell;
     }
 
+    static Powers in(const wire::AppealStop& appeal) {
+        return appeal.subject().starts_with("revocation/correction/") ? kAll : kSpend | kSell;
+    }
+    static Powers in(const wire::RegisterAccount& change) {
+        return change.account().empty() ? kPayout : kAdminister;
+    }
     static Powers in(const wire::ChangeEdition& step) {
         return step.change() == wire::WITHDRAW_EDITION || step.change() == wire::APPEAL_EDITION
                    ? kPublish

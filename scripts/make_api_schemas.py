@@ -15,7 +15,12 @@ from gate_lib import finish, parse_root, read
 DOCUMENT = "docs/openapi.yaml"
 MARKER = "    # scripts/make_api_schemas.py generates everything below this line.\n"
 AMOUNTS = {"amount", "issued", "redeemed"}
-SCALARS = {"string": "type: string", "bool": "type: boolean", "uint32": "type: integer, format: int64, minimum: 0"}
+SCALARS = {
+    "string": "type: string",
+    "bool": "type: boolean",
+    "uint32": "type: integer, format: int64, minimum: 0",
+    "int64": 'type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$"',
+}
 NAMED_SCALARS = {"bytes": "Hex", "uint64": "Number64"}
 
 

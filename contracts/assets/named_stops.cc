@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "contracts/assets/revocation_stops.h"
+#include "contracts/bank/corrections.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/rules.h"
@@ -260,6 +261,11 @@ std::vector<Stop> stops_on(const ReadView& view, const Context& context,
         }
         for (const std::string& id : revoked_source_grants(view, code)) {
             names.insert(keys::revocation(keys::join({keys::grant(id), code})));
+        }
+    }
+    if (kind_of_key(subject) == "organisation") {
+        for (const Bytes& key : corrections_of(view, subject.substr(subject.find('/') + 1))) {
+            names.insert(keys::revocation(key));
         }
     }
     std::vector<Stop> found = office_stops_on(view, context, subject);

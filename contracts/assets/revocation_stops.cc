@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <cstddef>
 
+#include "contracts/bank/corrections.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
@@ -140,6 +141,9 @@ bool is_party_to_revocation(const ReadView& view, const Stop& stop,
     if (organisation.empty()) {
         return false;
     }
+    if (kind_of_key(stop.target) == "correction") {
+        return organisation == corrected_member(view, stop.target);
+    }
     const auto subject = find_subject(view, stop.target);
     if (!subject) {  // a role
         return organisation == kind_of_key(after_first_part(stop.target));
@@ -175,6 +179,9 @@ Verdict check_reversal(const ReadView& view, const Context& context, const Stop&
     if (kind_of_key(stop.target) == "role") {
         return check_grant(revoked_role(stop, revocation), Authority::kLeadingGroup, view, context);
     }
+    if (kind_of_key(stop.target) == "correction") {
+        return check_overruled_correction(view, stop.target);
+    }
     if (revocation.keeps_place() || revocation.grants().empty()) {
         return kPass;
     }
@@ -202,6 +209,8 @@ void reverse_revocation(Overlay& overlay, const Context& context, const Stop& st
         auto listing = load_existing<wire::ListingRecord>(overlay, stop.target);
         listing.set_status(static_cast<wire::ListingStatus>(revocation.former_status()));
         store(overlay, stop.target, listing);
+    } else if (kind == "correction") {
+        overrule_correction(overlay, context, stop.target);
     } else if (kind == "role") {
         write_grant(revoked_role(stop, revocation), context.sender, context, overlay);
     } else if (revocation.grants().empty()) {  // the grant serves only the products that were sold

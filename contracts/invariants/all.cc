@@ -13,6 +13,7 @@ struct Watcher {
 
 constexpr auto kWatchers = std::to_array<Watcher>({
     {&make_money_conserved, {"balance", "escrow", "supply"}},
+    {&make_custody_adds_up, {"custody", "bank-line", "payout"}},
     {&make_exclusive_franchises, {"franchise"}},
     {&make_governance_alive, {"governance", "organisation"}},
     {&make_shares_sum, {"asset", "stakes"}},

@@ -8,6 +8,7 @@
 namespace sanquan::contracts {
 
 std::unique_ptr<Invariant> make_money_conserved();
+std::unique_ptr<Invariant> make_custody_adds_up();
 std::unique_ptr<Invariant> make_exclusive_franchises();
 std::unique_ptr<Invariant> make_governance_alive();
 std::unique_ptr<Invariant> make_shares_sum();
@@ -21,6 +22,7 @@ std::unique_ptr<Invariant> make_statements_listed();
 std::unique_ptr<Invariant> make_legs_together();
 
 MaybeFlaw whole_money_conserved(const WholeState& state);
+MaybeFlaw whole_custody_adds_up(const WholeState& state);
 MaybeFlaw whole_exclusive_franchises(const WholeState& state);
 MaybeFlaw whole_governance_alive(const WholeState& state);
 MaybeFlaw whole_shares_sum(const WholeState& state);

@@ -18,6 +18,7 @@ struct WholeCheck {
 
 constexpr auto kChecks = std::to_array<WholeCheck>({
     {"money_conserved", &whole_money_conserved},
+    {"custody_adds_up", &whole_custody_adds_up},
     {"exclusive_franchises", &whole_exclusive_franchises},
     {"governance_alive", &whole_governance_alive},
     {"shares_sum", &whole_shares_sum},

@@ -2,8 +2,10 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/core/records.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/supply.h"
+#include "ledger/model/bank_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -45,10 +47,10 @@ Verdict IssueMoneyContract::check(const Preflighted<Operation>& preflighted, con
 
 Outcome IssueMoneyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
-    Supply supply = supply_of(overlay, operation.money().currency());
-    supply.issued = *supply.issued.plus(amount_of(operation.money()));
-    set_supply(overlay, operation.money().currency(), supply);
-    credit(overlay, operation.to(), operation.money().currency(), amount_of(operation.money()));
+    const auto made = issue_to(overlay, operation.to(), operation.money(), context.time);
+    if (context.has(Change::kCreditsKept)) {
+        store(overlay, keys::credit(context.sender, operation.reference()), made);
+    }
     use_reference(overlay, context, kIssueReference, operation.reference(), operation.to());
     return {operation.to(),
             {fact("currency", operation.money().currency()),

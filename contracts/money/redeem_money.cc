@@ -34,12 +34,7 @@ Verdict RedeemMoneyContract::check(const Preflighted<Operation>& preflighted,
 
 Outcome RedeemMoneyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
-    Supply supply = supply_of(overlay, operation.money().currency());
-    const auto redeemed = supply.redeemed.plus(amount_of(operation.money()));
-    SANQUAN_ASSERT(redeemed.has_value());  // never more than was issued
-    supply.redeemed = *redeemed;
-    set_supply(overlay, operation.money().currency(), supply);
-    debit(overlay, operation.from(), operation.money());
+    redeem_from(overlay, operation.from(), operation.money());
     use_reference(overlay, context, kRedeemReference, operation.reference(), operation.from());
     return {operation.from(),
             {fact("currency", operation.money().currency()),

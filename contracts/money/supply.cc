@@ -1,6 +1,8 @@
 #include "contracts/money/supply.h"
 
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/money/balances.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/state_keys.h"
 
@@ -22,6 +24,30 @@ void set_supply(Overlay& overlay, ByteView currency, const Supply& supply) {
     record.set_issued(supply.issued.encode());
     record.set_redeemed(supply.redeemed.encode());
     store(overlay, keys::supply(currency), record);
+}
+
+wire::CreditRecord issue_to(Overlay& overlay, ByteView member, const wire::Money& money,
+                            TimeMs now) {
+    Supply supply = supply_of(overlay, money.currency());
+    const auto issued = supply.issued.plus(amount_of(money));
+    SANQUAN_ASSERT(issued.has_value());  // it takes 2^39 of the largest issues
+    supply.issued = *issued;
+    set_supply(overlay, money.currency(), supply);
+    credit(overlay, member, money.currency(), amount_of(money));
+    wire::CreditRecord made;
+    made.set_member(std::string(member));
+    *made.mutable_money() = money;
+    made.set_time_ms(now.value);
+    return made;
+}
+
+void redeem_from(Overlay& overlay, ByteView member, const wire::Money& money) {
+    Supply supply = supply_of(overlay, money.currency());
+    const auto redeemed = supply.redeemed.plus(amount_of(money));
+    SANQUAN_ASSERT(redeemed.has_value());  // never more than was issued
+    supply.redeemed = *redeemed;
+    set_supply(overlay, money.currency(), supply);
+    debit(overlay, member, money);
 }
 
 }  // namespace sanquan::contracts

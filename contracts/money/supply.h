@@ -2,6 +2,8 @@
 #pragma once
 
 #include "ledger/base/amount.h"
+#include "ledger/base/ids.h"
+#include "ledger/codec/bank.pb.h"
 #include "ledger/state/overlay.h"
 
 namespace sanquan::contracts {
@@ -13,5 +15,10 @@ struct Supply {
 
 Supply supply_of(const ReadView& view, ByteView currency);
 void set_supply(Overlay& overlay, ByteView currency, const Supply& supply);
+
+// These change the supply and the member's balance together. A redemption needs require_funds first.
+wire::CreditRecord issue_to(Overlay& overlay, ByteView member, const wire::Money& money,
+                            TimeMs now);
+void redeem_from(Overlay& overlay, ByteView member, const wire::Money& money);
 
 }  // namespace sanquan::contracts

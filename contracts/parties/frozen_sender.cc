@@ -19,6 +19,11 @@ bool passes_freeze(const wire::CloseMeter& closing, const Context& /*context*/) 
     return closing.all_claimed();
 }
 
+// The wait for a new account runs during a freeze, so the member must be able to withdraw the change.
+bool passes_freeze(const wire::RegisterAccount& change, const Context& /*context*/) {
+    return change.account().empty();
+}
+
 }  // namespace
 
 bool may_send_while_frozen(const wire::Operation& operation, const Context& context) {

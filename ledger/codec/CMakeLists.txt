@@ -10,6 +10,8 @@ sanquan_protobuf(
   delivery.proto
   team.proto
   hosting.proto
+  bank.proto
+  invoice.proto
   sealed.proto
   escrow.proto
   edition.proto

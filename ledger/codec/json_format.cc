@@ -166,6 +166,19 @@ Result<std::int64_t> read_signed(const json::value& value, const Place& place, s
     return *number;
 }
 
+Result<std::int64_t> read_signed_64(const json::value& value, const Place& place) {
+    const auto* text = value.if_string();
+    if (text == nullptr) {
+        return read_signed(value, place, -kExactIntegerMax, kExactIntegerMax);
+    }
+    const std::string_view digits(text->data(), text->size());
+    const auto parsed = parse_whole<std::int64_t>(digits);
+    if (!parsed || std::to_string(*parsed) != digits) {
+        return refuse(Code::kBadNumber, place, "not a whole number from -2^63 to 2^63-1");
+    }
+    return *parsed;
+}
+
 Result<std::string> read_string(const json::value& value, const FieldDescriptor& field,
                                 const Place& place) {
     const auto* text = value.if_string();
@@ -236,8 +249,7 @@ Status read_value(const json::value& value, const FieldDescriptor& field, Messag
             return {};
         }
         case FieldDescriptor::CPPTYPE_INT64: {
-            SANQUAN_TRY_ASSIGN(const auto number,
-                               read_signed(value, place, -kExactIntegerMax, kExactIntegerMax));
+            SANQUAN_TRY_ASSIGN(const auto number, read_signed_64(value, place));
             repeated ? reflection.AddInt64(&message, &field, number)
                      : reflection.SetInt64(&message, &field, number);
             return {};

@@ -24,6 +24,7 @@ Kind kind_of(const FieldDescriptor& field) {
         case FieldDescriptor::TYPE_UINT32:
             return Kind::kUint32;
         case FieldDescriptor::TYPE_UINT64:
+        case FieldDescriptor::TYPE_INT64:  // the same 64 bits
             return Kind::kUint64;
         case FieldDescriptor::TYPE_BOOL:
             return Kind::kBool;
@@ -37,7 +38,6 @@ Kind kind_of(const FieldDescriptor& field) {
             return Kind::kMessage;
         case FieldDescriptor::TYPE_DOUBLE:
         case FieldDescriptor::TYPE_FLOAT:
-        case FieldDescriptor::TYPE_INT64:
         case FieldDescriptor::TYPE_INT32:
         case FieldDescriptor::TYPE_FIXED64:
         case FieldDescriptor::TYPE_FIXED32:

@@ -7,6 +7,7 @@ sanquan_library(
           genesis_checks.cc
           header_rules.cc
           organisation_id.cc
+          payment_reference.cc
           social_credit_code.cc
           state_keys.cc
           state_record.cc

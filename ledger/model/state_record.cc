@@ -5,6 +5,7 @@
 
 #include "ledger/base/limits.h"
 #include "ledger/codec/agreement.pb.h"
+#include "ledger/codec/bank.pb.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/delivery.pb.h"
@@ -12,6 +13,7 @@
 #include "ledger/codec/escrow.pb.h"
 #include "ledger/codec/holding.pb.h"
 #include "ledger/codec/hosting.pb.h"
+#include "ledger/codec/invoice.pb.h"
 #include "ledger/codec/sealed.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_content.pb.h"

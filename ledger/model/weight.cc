@@ -80,6 +80,13 @@ bool if_equivocation(const wire::Operation& operation) {
     return operation.make_statement().form() == "equivocation";
 }
 
+// for each payout that it names
+int per_payout(const wire::Operation& operation) {
+    return operation.book_line().meaning().payouts_size() +
+           operation.resolve_line().meaning().payouts_size() +
+           operation.file_payouts().payouts_size();
+}
+
 // The rows hold plain numbers, which must follow these bounds.
 #define SANQUAN_OPERATION(Message, field, rule, since, journal, weight, ...) \
     constexpr std::size_t kWeightOf##Message = weight;

@@ -114,6 +114,11 @@ def _argument(field: Any, value: Any, place: str) -> object:
             raise SanquanError("BAD_HEX", f"{place} must be bytes or hexadecimal") from None
     if field.type in (field.TYPE_UINT32, field.TYPE_UINT64):
         return _number(value, 32 if field.type == field.TYPE_UINT32 else 64, "BAD_NUMBER", place)
+    if field.type == field.TYPE_INT64:
+        text = str(value)
+        if not _DECIMAL.fullmatch(text.removeprefix("-")) or int(text) >> 63 not in (0, -1):
+            raise SanquanError("BAD_NUMBER", f"{place} must be a whole number from -2^63 to 2^63 - 1, not {value!r}")
+        return int(text)
     expected = bool if field.type == field.TYPE_BOOL else str
     require(isinstance(value, expected), "BAD_ENCODING", f"{place} must be a {expected.__name__}")
     return value
@@ -146,7 +151,7 @@ def _shown(field: Any, value: Any) -> object:
         return known.name if known else value
     if isinstance(value, bytes):
         return str(int.from_bytes(value)) if field.name in _AMOUNTS and len(value) <= 16 else value.hex()
-    return str(value) if field.type == field.TYPE_UINT64 else value
+    return str(value) if field.type in (field.TYPE_UINT64, field.TYPE_INT64) else value
 
 
 def decode_record(key: str, value: bytes) -> Json | None:

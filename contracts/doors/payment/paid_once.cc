@@ -1,6 +1,7 @@
 // A sender that saw no answer sends its operation again. Whatever moves money must therefore use up a reference.
 #include "contracts/core/explain.h"
 #include "contracts/doors/payment/guards.h"
+#include "ledger/codec/bank.pb.h"
 
 namespace sanquan::contracts::payment {
 namespace {
@@ -21,6 +22,11 @@ Verdict require_paid_once(Passage& passage) {
     // Programs written for earlier rules send paid uses without a reference.
     if (passage.operation.has_record_use() || !wrote_to<tables::Balance>(passage) ||
         wrote_to<tables::Reference>(passage)) {
+        return kPass;
+    }
+    // A line is credited once, a payout ends once, and a correction is made and overruled once.
+    if (wrote_to<tables::BankLine>(passage) || wrote_to<tables::Payout>(passage) ||
+        wrote_to<tables::Correction>(passage)) {
         return kPass;
     }
     return refuse(Code::kPaymentRepeatable, {fact("reference", "none")},

@@ -6,6 +6,7 @@
 
 #include "contracts/agreements/agreement_rules.h"
 #include "contracts/assets/revocation_stops.h"
+#include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
@@ -19,6 +20,7 @@
 #include "contracts/rights/stops.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/agreement_keys.h"
+#include "ledger/model/bank_keys.h"
 #include "ledger/model/ownership_keys.h"
 #include "ledger/model/stop_keys.h"
 
@@ -131,6 +133,22 @@ Verdict guard_revoked_role(Passage& passage, const Written<wire::RoleRecord>& ro
     return record_revocation(passage, subject, std::move(revocation));
 }
 
+Verdict guard_corrected_credit(Passage& passage,
+                               const Written<wire::CorrectionRecord>& correction) {
+    const Bytes subject = keys::correction(correction.id);
+    const wire::Money& taken = correction.after->taken();
+    auto& facts = passage.outcome.facts;
+    facts.insert(facts.begin(),
+                 {fact("member", correction.after->member()), fact("currency", taken.currency()),
+                  fact("amount", amount_of(taken))});
+    if (correction.before) {  // it was overruled
+        return kPass;
+    }
+    wire::RevocationRecord revocation;
+    revocation.set_reason(correction.after->terms().reason());
+    return record_revocation(passage, subject, std::move(revocation));
+}
+
 }  // namespace
 
 Verdict guard_revocations(Passage& passage) {
@@ -145,6 +163,9 @@ Verdict guard_revocations(Passage& passage) {
     }
     if (passage.operation.has_change_listing()) {
         return passage.each<tables::Listing>(guard_revoked_listing);
+    }
+    if (passage.operation.has_correct_credit() || passage.operation.has_decide_stop()) {
+        SANQUAN_TRY_PASS(passage.each<tables::Correction>(guard_corrected_credit));
     }
     return passage.each<tables::Role>(guard_revoked_role);
 }

@@ -9,6 +9,15 @@ from .agreement import SignAgreement
 from .agreement import ChangeAgreement
 from .agreement import ShareRevenue
 from .agreement import MakeCounterEntry
+from .bank import OpenCustody
+from .bank import BookLine
+from .bank import ResolveLine
+from .bank import RegisterAccount
+from .bank import RequestPayout
+from .bank import FilePayouts
+from .bank import EndPayout
+from .bank import CloseBankDay
+from .bank import CorrectCredit
 from .calls import OpenMeter
 from .calls import ClaimMeter
 from .calls import CloseMeter
@@ -26,6 +35,9 @@ from .holding import RefundOrder
 from .hosting import OfferHosting
 from .hosting import HostAsset
 from .hosting import EndHosting
+from .invoice import SetVat
+from .invoice import RecordInvoice
+from .invoice import VoidInvoice
 from .operations_party import RegisterOrganisation
 from .operations_party import ClaimOrganisation
 from .operations_party import ConfirmOrganisation
@@ -223,6 +235,18 @@ class Operation(typing.TypedDict, total=False):
     open_meter: OpenMeter
     claim_meter: ClaimMeter
     close_meter: CloseMeter
+    open_custody: OpenCustody
+    book_line: BookLine
+    resolve_line: ResolveLine
+    register_account: RegisterAccount
+    request_payout: RequestPayout
+    file_payouts: FilePayouts
+    end_payout: EndPayout
+    close_bank_day: CloseBankDay
+    correct_credit: CorrectCredit
+    set_vat: SetVat
+    record_invoice: RecordInvoice
+    void_invoice: VoidInvoice
 
 
 class TransactionBody(typing.TypedDict, total=False):

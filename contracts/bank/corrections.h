@@ -1,0 +1,27 @@
+// Finding and overruling corrected credits. The appeal runs as that against any other revocation. Pure.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/bank.pb.h"
+
+namespace sanquan::contracts {
+
+// The credit that the terms would correct; empty if there is none.
+wire::CreditRecord credit_named(const ReadView& view, const std::string& bank,
+                                const wire::CorrectCredit& terms);
+
+// The keys of the member's latest corrections.
+std::vector<Bytes> corrections_of(const ReadView& view, ByteView member);
+
+// Here and below, `key` is that of an existing correction.
+std::string corrected_member(const ReadView& view, ByteView key);
+
+Verdict check_overruled_correction(const ReadView& view, ByteView key);
+
+// The member gets back what was taken. If the bank has given the line to somebody else meanwhile, the bank bears the loss.
+void overrule_correction(Overlay& overlay, const Context& context, ByteView key);
+
+}  // namespace sanquan::contracts

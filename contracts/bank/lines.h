@@ -1,0 +1,27 @@
+// What a statement's line can mean, and what follows from that. BookLine and ResolveLine share it. Pure.
+#pragma once
+
+#include <cstdint>
+
+#include "contracts/bank/custody_book.h"
+
+namespace sanquan::contracts {
+
+// The meaning has the fields of its kind, and no others.
+Verdict check_meaning(const wire::LineMeaning& meaning);
+
+// A line of that sum in the sender's account can have this meaning.
+Verdict require_meaning(const ReadView& view, const Context& context, ByteView currency,
+                        std::int64_t sum, const wire::LineMeaning& meaning);
+
+// The line is booked, and neither a member nor another line depends on its meaning: kLineUnknown, kLineResolved.
+Verdict require_loose_line(const wire::BankLineRecord* line, std::uint64_t number);
+
+// Writes the line and all that its meaning causes, and closes the book.
+Outcome give_meaning(CustodyBook& book, wire::BankLineRecord line,
+                     const wire::LineMeaning& meaning);
+
+// Makes each the reversal of the other, and writes `other`.
+void pair_lines(CustodyBook& book, wire::BankLineRecord& line, wire::BankLineRecord other);
+
+}  // namespace sanquan::contracts
