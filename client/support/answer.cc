@@ -58,6 +58,9 @@ std::uint64_t member_number(const boost::json::object& object, std::string_view 
     if (const auto* small = member_value(object, name).if_int64()) {
         return static_cast<std::uint64_t>(*small);
     }
+    if (const auto* large = member_value(object, name).if_uint64()) {
+        return *large;
+    }
     const std::string text = member_text(object, name);
     std::uint64_t number = 0;
     std::from_chars(text.data(), text.data() + text.size(), number);

@@ -1,0 +1,45 @@
+#include "client/bank/causes.h"
+
+#include <algorithm>
+#include <array>
+
+namespace sanquan::bank {
+namespace {
+
+struct WaitingCause {
+    std::string_view word;
+    const char* english;
+    const char* chinese;
+};
+
+constexpr auto kWaitingCauses = std::to_array<WaitingCause>({
+    {"unidentified", "It has neither a valid reference nor a registered account.",
+     "转账附言无效或缺失，付款账户也未登记。"},
+    {"name_differs", "The payer's name is not the member's.", "付款户名与成员机构名称不符。"},
+    {"name_missing", "The statement does not name the payer.", "对账单未提供付款户名。"},
+    {"several_members", "It points to more than one member.", "转账附言或账户指向多家成员机构。"},
+    {"credited_by_hand", "The member was credited this sum by hand at about that time.",
+     "该成员机构在相近日期已有同额的手工入账。"},
+    {"unknown_return", "It seems to undo a transfer, but no single line fits.",
+     "疑似退汇或冲正，但无法确定对应的流水。"},
+    {"reversed_deposit", "It reverses a deposit that was credited, which needs a correction.",
+     "被冲正的入金已经入账，须办理入账更正。"},
+    {"reversed", "A later line reverses it.", "该笔已被后续流水冲正。"},
+    {"payout_differs", "It names a payout whose sum, account or state differs.",
+     "与附言所指出金的金额、账户或状态不符。"},
+    {"paid_twice", "It pays a payout that was already paid or ended.",
+     "附言所指的出金此前已支付或已终止。"},
+    {"unknown_debit", "No filed payout fits this debit.", "没有与该笔支出对应的出金。"},
+    {"corrected", "Its credit was corrected.", "原入账已被更正。"},
+    {"note_missing", "The folder lacks its details; import that day's statement again.",
+     "本地目录缺少该笔明细，请重新导入当日对账单。"},
+});
+
+}  // namespace
+
+std::string waiting_reason(std::string_view cause, const Language& language) {
+    const auto* found = std::ranges::find(kWaitingCauses, cause, &WaitingCause::word);
+    return found == kWaitingCauses.end() ? "" : language.say(found->english, found->chinese);
+}
+
+}  // namespace sanquan::bank

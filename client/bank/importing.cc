@@ -1,0 +1,336 @@
+// Plans the import of a statement, and the signing of the days that it covers.
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <map>
+#include <set>
+#include <span>
+
+#include "client/bank/alignment.h"
+#include "client/bank/clerk.h"
+#include "client/bank/ledger_reads.h"
+#include "client/bank/lines.h"
+#include "client/bank/matcher.h"
+#include "client/bank/values.h"
+#include "client/support/answer.h"
+#include "client/support/progress.h"
+#include "client/support/time_source.h"
+#include "ledger/crypto/random.h"
+#include "ledger/model/payment_reference.h"
+
+namespace sanquan::bank {
+namespace {
+
+constexpr std::uint32_t kUndoingDays = 30;
+constexpr std::uint32_t kQuietDaysMax = 366;
+
+std::string import_memo(const wire::CustodyRecord& head) {
+    return "import-" + head.terms().currency();
+}
+
+bool seems_to_undo(const StatementLine& line) {
+    return line.mark == LineMark::kReversal || line.mark == LineMark::kReturn;
+}
+
+LineNote note_about(const StatementLine& line) {
+    return {"", line.name, plain_account(line.account), line.bank, line.remark, "", ""};
+}
+
+// The lines that must not take effect because the same statement reverses them: receipts, and payouts that it pays anew.
+std::set<std::size_t> void_lines(const std::vector<StatementLine>& lines) {
+    std::set<std::size_t> found;
+    std::set<std::vector<std::string>> paid_later;
+    for (auto line = lines.rbegin(); line != lines.rend(); ++line) {
+        if (line->reverses) {
+            if (line->amount < 0 ||
+                paid_later.contains(payout_ids_in(lines.at(*line->reverses).remark))) {
+                found.insert(*line->reverses);
+            }
+        } else if (auto ids = payout_ids_in(line->remark);
+                   line->amount < 0 && !ids.empty() && line->mark != LineMark::kCharge) {
+            paid_later.insert(std::move(ids));
+        }
+    }
+    return found;
+}
+
+class StatementImport {
+  public:
+    StatementImport(const Clerk& clerk, const Statement& statement, const wire::CustodyRecord& head,
+                    PrivateFolder& folder)
+        : clerk_(clerk),
+          statement_(statement),
+          head_(head),
+          folder_(folder),
+          numbers_(statement.lines.size()) {}
+
+    Result<Plan> make_plan() {
+        if (!statement_.lines.empty()) {
+            const std::uint32_t first = day_from_text(statement_.lines.front().day);
+            const bool looks_back = std::ranges::any_of(statement_.lines, [](const auto& line) {
+                return seems_to_undo(line) && !line.reverses && payout_ids_in(line.remark).empty();
+            });
+            SANQUAN_TRY_ASSIGN(
+                booked_, load_lines_from(clerk_, head_,
+                                         first - std::min(first, looks_back ? kUndoingDays : 0)));
+        }
+        SANQUAN_TRY_ASSIGN(place_, align(statement_, head_, booked_, clerk_.session));
+        SANQUAN_TRY(pass_earlier_lines());
+        if (first_new() < statement_.lines.size()) {
+            SANQUAN_TRY(learn_members());
+            SANQUAN_TRY(learn_payouts_and_lines());
+            book_new_lines();
+        }
+        boost::json::array notes(statement_.notes.begin(), statement_.notes.end());
+        if (place_.before > 0) {
+            notes.emplace_back(clerk_.session.say(
+                "Lines left out because they precede the account's opening balance: {0}.",
+                "有 {0} 笔流水早于存管账户的期初余额，未予入账。", place_.before));
+        }
+        plan_.report = {
+            {"currency", currency()},
+            {"already_booked", place_.known},
+            {"booked", plan_.operations.size()},
+            {"skipped", statement_.skipped.size()},
+            {"balance", std::to_string(plan_.operations.empty() ? head_.balance()
+                                                                : statement_.lines.back().balance)},
+            {"counts", std::move(counts_)},
+            {"notes", std::move(notes)},
+            {"lines", std::move(rows_)}};
+        return std::move(plan_);
+    }
+
+  private:
+    [[nodiscard]] const std::string& currency() const { return head_.terms().currency(); }
+    [[nodiscard]] std::size_t first_new() const { return place_.before + place_.known; }
+
+    [[nodiscard]] wire::BookLine entry_at(std::size_t index) const {
+        wire::BookLine entry;
+        entry.set_currency(currency());
+        entry.set_line(numbers_[index]);
+        entry.set_day(day_from_text(statement_.lines[index].day));
+        entry.set_change(statement_.lines[index].amount);
+        entry.set_balance(statement_.lines[index].balance);
+        return entry;
+    }
+
+    void add_row(std::size_t index, const wire::BookLine& entry, const LineNote& note) {
+        boost::json::object row = line_report(entry, note, clerk_.session);
+        row["row"] = statement_.lines[index].row;
+        if (index < first_new()) {
+            row["kind"] = "earlier";
+        } else if (!note.cause.empty()) {
+            row["kind"] =
+                note.cause == "reversed" ? "reversal" : "waiting";  // as the ledger will leave it
+        }
+        const std::string kind = member_text(row, "kind");
+        const std::uint64_t count = member_number(counts_, kind);
+        counts_[kind] = count + 1;
+        rows_.push_back(std::move(row));
+    }
+
+    // Restores a lost note. A note with another payer shows that equal figures have misled the alignment.
+    Status compare_with_note(const StatementLine& line, const wire::BookLine& entry) {
+        LineNote seen = note_about(line);
+        const LineNote* kept = folder_.load_note(entry);
+        if (kept == nullptr) {
+            folder_.add_note(entry, seen);
+            return {};
+        }
+        const bool names_differ =
+            !kept->name.empty() && name_key(kept->name) != name_key(seen.name);
+        if (seen.account.empty() || seen.account == kept->account) {
+            return {};
+        }
+        if (kept->account.empty() && !names_differ) {
+            seen.cause = kept->cause;
+            seen.suggested = kept->suggested;
+            folder_.add_note(entry, seen);
+        } else if (!kept->account.empty() && names_differ && line.is_balance_stated) {
+            return fail(Code::kLineMismatch,
+                        clerk_.session.say("{0} has the day, amount and balance of booked line "
+                                           "{1}, but another payer. Export the whole of {2}",
+                                           "{0}的日期、金额和余额与已入账的第 {1} "
+                                           "笔流水相同，但对方不同。请导出 {2} 全天的对账单",
+                                           place_of(line, clerk_.session), entry.line(), line.day));
+        }
+        return {};
+    }
+
+    Status pass_earlier_lines() {
+        Progress progress(clerk_.session, clerk_.session.say("lines compared", "已比对流水"));
+        for (std::size_t i = 0; i < first_new(); ++i) {
+            if (i >= place_.before && !place_.is_reordered) {
+                const wire::BookLine& entry =
+                    booked_[place_.first_booked + i - place_.before].entry();
+                numbers_[i] = entry.line();
+                SANQUAN_TRY(compare_with_note(statement_.lines[i], entry));
+            }
+            add_row(i, entry_at(i), note_about(statement_.lines[i]));
+            progress.update(std::to_string(i));
+        }
+        return {};
+    }
+
+    Status learn_members() {
+        SANQUAN_TRY_ASSIGN(const auto customers, load_customers(clerk_, currency()));
+        for (const auto& [id, customer] : customers) {
+            matcher_.add_member(id, customer.names);
+            if (const auto file = folder_.load_account(customer.account);
+                file && file->member == id) {
+                matcher_.add_account(id, file->account);
+            }
+        }
+        SANQUAN_TRY_ASSIGN(const auto credits, load_hand_credits(clerk_));
+        for (const auto& [reference, credit] : credits) {
+            if (credit.money().currency() == currency()) {
+                matcher_.add_hand_credit(reference, credit);
+            }
+        }
+        return {};
+    }
+
+    Status learn_payouts_and_lines() {
+        std::set<std::string> wanted;
+        for (const StatementLine& line : std::span(statement_.lines).subspan(first_new())) {
+            const auto named = payout_ids_in(line.remark);
+            wanted.insert(named.begin(), named.end());
+            if (seems_to_undo(line)) {
+                undone_sums_.insert(-line.amount);
+            }
+        }
+        for (const wire::BankLineRecord& record : booked_) {
+            const wire::BookLine& entry = record.entry();
+            const bool fits =
+                undone_sums_.contains(entry.change()) && record.open() == entry.change();
+            if (const LineNote* note = fits ? folder_.load_note(entry) : nullptr) {
+                matcher_.add_line(entry, note->name);
+                wanted.insert(entry.meaning().payouts().begin(), entry.meaning().payouts().end());
+            }
+        }
+        SANQUAN_TRY_ASSIGN(Payouts payouts, load_open_payouts(clerk_, currency()));
+        std::erase_if(wanted, [&](const std::string& id) { return payouts.contains(id); });
+        for (const std::string& id : wanted) {
+            SANQUAN_TRY_ASSIGN(auto payout, load_payout(clerk_, currency(), id));
+            if (payout) {
+                payouts[id] = std::move(*payout);
+            }
+        }
+        for (const auto& [id, payout] : payouts) {
+            SANQUAN_TRY_ASSIGN(const PayoutRow payee, load_payee(clerk_, folder_, id, payout));
+            // A regulator can find that a payout was made before any line shows it.
+            const bool lacks_line = payout.status() == wire::PAYOUT_CONFIRMED && payout.line() == 0;
+            matcher_.add_payout(id, {lacks_line ? wire::PAYOUT_FILED : payout.status(),
+                                     payee.amount, payout.file(), payee.name, payee.account});
+        }
+        return {};
+    }
+
+    void book_new_lines() {
+        Progress progress(clerk_.session, clerk_.session.say("lines matched", "已匹配流水"));
+        const std::set<std::size_t> voided = void_lines(statement_.lines);
+        for (std::size_t i = first_new(); i < statement_.lines.size(); ++i) {
+            const StatementLine& line = statement_.lines[i];
+            const Verdict verdict =
+                voided.contains(i)
+                    ? waits_because("reversed")
+                    : matcher_.judge(line, line.reverses ? numbers_.at(*line.reverses) : 0);
+            LineNote note = note_about(line);
+            note.salt = to_hex(random_bytes(kSaltBytes));
+            note.cause = verdict.cause;
+            note.suggested = verdict.suggested;
+            numbers_[i] = head_.lines() + plan_.operations.size() + 1;
+            wire::BookLine& entry = *plan_.operations.emplace_back().mutable_book_line();
+            entry = entry_at(i);
+            entry.set_payer(folder_.digest_of(note));
+            *entry.mutable_meaning() = verdict.meaning;
+            if (undone_sums_.contains(line.amount)) {
+                matcher_.add_line(entry, line.name);
+            }
+            folder_.add_note(entry, note);
+            add_row(i, entry, note);
+            progress.update(std::to_string(i));
+        }
+    }
+
+    const Clerk& clerk_;
+    const Statement& statement_;
+    const wire::CustodyRecord& head_;
+    PrivateFolder& folder_;
+    std::vector<std::uint64_t> numbers_;  // of the statement's lines in the chain; 0: not known
+    BookedLines booked_;
+    Alignment place_;
+    Matcher matcher_;
+    std::set<std::int64_t> undone_sums_;
+    Plan plan_;
+    boost::json::array rows_;
+    boost::json::object counts_;
+};
+
+}  // namespace
+
+Result<Plan> plan_import(const Clerk& clerk, const Statement& statement,
+                         const ImportChoice& choice) {
+    if (!statement.opening && !statement.lines.empty()) {
+        return fail(Code::kBadRequest,
+                    clerk.session.say(
+                        "the statement has no balances, so a repeated line could not be noticed; "
+                        "give the balance before its first line with --opening",
+                        "对账单没有余额，无法识别重复流水；请用 --opening 指定首笔流水之前的余额"));
+    }
+    SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
+    SANQUAN_TRY_ASSIGN(auto folder,
+                       PrivateFolder::open(clerk.folder, clerk.suite, !choice.dry_run));
+    SANQUAN_TRY_ASSIGN(Plan plan, StatementImport(clerk, statement, head, folder).make_plan());
+    if (choice.dry_run) {
+        return plan;
+    }
+    SANQUAN_TRY(folder.save_notes());
+    if (day_from_text(statement.last_day) >= head.day()) {
+        SANQUAN_TRY(folder.save_memo(
+            import_memo(head),
+            {{"day", statement.last_day}, {"lines", head.lines() + plan.operations.size()}}));
+    }
+    return plan;
+}
+
+Result<Plan> plan_reconciliation(const Clerk& clerk, const std::string& day) {
+    SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
+    std::uint32_t last = day_from_text(day);
+    if (day.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto folder,
+                           PrivateFolder::open(clerk.folder, clerk.suite, /*is_written=*/false));
+        const boost::json::object memo = folder.load_memo(import_memo(head));
+        if (member_number(memo, "lines") > head.lines()) {
+            return fail(Code::kLineOutOfTurn,
+                        clerk.session.say(
+                            "the import of the statement up to {0} was not finished; run `sanquan "
+                            "bank import` on it again",
+                            "截至 {0} 的对账单尚未导入完毕，请对其重新执行 `sanquan bank import`",
+                            member_text(memo, "day")));
+        }
+        const std::uint32_t today = day_at(machine_time().wall());
+        last = std::max({head.day(), head.closed_day(),
+                         std::min(today, day_from_text(member_text(memo, "day")))});
+        last = last == 0 ? today : last;
+    }
+    // The balance has not moved since the last line, so the quiet days before this one are signed with it.
+    const std::uint32_t unsigned_from = std::max(head.day(), head.closed_day() + 1);
+    const std::uint32_t first =
+        unsigned_from + kQuietDaysMax < last ? last : std::min(unsigned_from, last);
+    Plan plan{{},
+              {{"currency", head.terms().currency()},
+               {"day", text_of_day(last)},
+               {"first_day", text_of_day(first)},
+               {"lines", head.lines()},
+               {"balance", std::to_string(head.balance())}}};
+    for (std::uint32_t one = first; one <= last; ++one) {
+        wire::CloseBankDay& close = *plan.operations.emplace_back().mutable_close_bank_day();
+        close.set_currency(head.terms().currency());
+        close.set_day(one);
+        close.set_lines(head.lines());
+        close.set_balance(head.balance());
+    }
+    return plan;
+}
+
+}  // namespace sanquan::bank

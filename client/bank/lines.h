@@ -1,0 +1,18 @@
+// Booked lines as reports show them, joined with what the private folder knows.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstdint>
+
+#include "client/bank/clerk.h"
+#include "client/bank/private_folder.h"
+
+namespace sanquan::bank {
+
+boost::json::object line_report(const wire::BookLine& line, const LineNote& note,
+                                const Language& language);
+
+// As load_waiting, for all lines from `day` on; 0 stands for the last day that has lines.
+Result<boost::json::object> load_booked(const Clerk& clerk, std::uint32_t day);
+
+}  // namespace sanquan::bank

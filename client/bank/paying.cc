@@ -1,0 +1,200 @@
+// Puts payouts into files.
+//
+// The ledger files a payout before any file shows it, so it can be in only one. The folder notes a random mark first, and the
+// ledger keeps that mark with the file. After a crash, the mark tells this clerk's unwritten file from a colleague's.
+#include <boost/json/array.hpp>
+#include <map>
+
+#include "client/bank/clerk.h"
+#include "client/bank/ledger_reads.h"
+#include "client/bank/values.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "ledger/crypto/random.h"
+#include "ledger/model/bank_keys.h"
+
+namespace sanquan::bank {
+namespace {
+
+std::string filing_memo(const wire::CustodyRecord& head) {
+    return "filing-" + head.terms().currency();
+}
+
+// The file that this folder has filed and not yet handed out, or 0.
+Result<std::uint64_t> load_unfinished_file(const Clerk& clerk, const wire::CustodyRecord& head,
+                                           const PrivateFolder& folder) {
+    const boost::json::object memo = folder.load_memo(filing_memo(head));
+    const std::uint64_t file = member_number(memo, "file");
+    if (file == 0 || file > head.files()) {
+        return 0U;
+    }
+    SANQUAN_TRY_ASSIGN(const auto record, load_payout_file(clerk, head.terms().currency(), file));
+    return to_hex(record.mark()) == member_text(memo, "mark") ? file : 0;
+}
+
+// An earlier attempt at the same file may still be on its way to a block, so its mark is kept.
+Result<Bytes> note_filing(const wire::CustodyRecord& head, const PrivateFolder& folder) {
+    boost::json::object memo = folder.load_memo(filing_memo(head));
+    if (member_number(memo, "file") <= head.files()) {
+        memo = {{"file", head.files() + 1}, {"mark", to_hex(random_bytes(kSaltBytes))}};
+        SANQUAN_TRY(folder.save_memo(filing_memo(head), memo));
+    }
+    return from_hex(member_text(memo, "mark"));
+}
+
+Result<std::string> payout_content(const Clerk& clerk, const wire::CustodyRecord& head,
+                                   const std::vector<PayoutRow>& rows, PayoutFileOptions options) {
+    options.currency = head.terms().currency();
+    SANQUAN_TRY_ASSIGN(options.exponent, clerk.session.directory().exponent(options.currency));
+    options.payer_account = head.terms().account_number();
+    options.payer_name = head.terms().account_name();
+    return make_payout_file(rows, options, clerk.session);
+}
+
+boost::json::object payout_report(const std::string& id, const wire::PayoutRecord& payout) {
+    return {{"payout", id},
+            {"member", payout.member()},
+            {"amount", std::to_string(minor_units(payout.money()))}};
+}
+
+std::string missing_payee_text(const Clerk& clerk, const wire::PayoutRecord& payout) {
+    return payout.member().empty()
+               ? clerk.session.say(
+                     "The folder lacks the payer of line {0}; import its statement again.",
+                     "本地目录缺少第 {0} 笔流水的付款方，请重新导入其对账单。", payout.sends_back())
+               : clerk.session.say(
+                     "The account file of {0} is missing: sanquan bank accounts FILE --as {1}",
+                     "缺少 {0} 的收款账户文件：sanquan bank accounts 文件 --as {1}",
+                     payout.member(), clerk.bank);
+}
+
+boost::json::array open_files_report(const Payouts& open, std::uint64_t except) {
+    std::map<std::uint64_t, std::uint64_t> counts;
+    for (const auto& [id, payout] : open) {
+        if (payout.status() == wire::PAYOUT_FILED && payout.file() != except) {
+            ++counts[payout.file()];
+        }
+    }
+    boost::json::array files;
+    for (const auto& [file, count] : counts) {
+        files.push_back(boost::json::object{{"file", file}, {"count", count}});
+    }
+    return files;
+}
+
+}  // namespace
+
+Result<Plan> plan_payouts(const Clerk& clerk, const PayoutFileOptions& options) {
+    SANQUAN_TRY_ASSIGN(auto folder, PrivateFolder::open(clerk.folder, clerk.suite));
+    SANQUAN_TRY_ASSIGN(const auto first_head, load_custody(clerk));
+    const std::string& currency = first_head.terms().currency();
+    SANQUAN_TRY_ASSIGN(auto customers, load_customers(clerk, currency));
+    SANQUAN_TRY_ASSIGN(const auto open, load_open_payouts(clerk, currency));
+    // Read again, so that an interrupted filing which has just landed is not taken for a day without payouts.
+    SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
+    SANQUAN_TRY_ASSIGN(const std::uint64_t unfinished, load_unfinished_file(clerk, head, folder));
+    std::vector<PayoutRow> rows;
+    boost::json::array taken;
+    boost::json::array left_out;
+    std::size_t more = 0;
+    for (const auto& [id, payout] : open) {
+        boost::json::object report = payout_report(id, payout);
+        if (payout.status() != wire::PAYOUT_REQUESTED) {
+            if (payout.file() == unfinished) {
+                taken.push_back(std::move(report));
+            }
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(PayoutRow row, load_payee(clerk, folder, id, payout));
+        if (row.account.empty() || customers[payout.member()].is_frozen) {
+            report["why"] = row.account.empty() ? missing_payee_text(clerk, payout)
+                                                : clerk.session.say("The member is frozen.",
+                                                                    "该成员机构已被冻结。");
+            left_out.push_back(std::move(report));
+        } else if (unfinished != 0 || std::ssize(rows) == kPayoutsPerFileMax) {
+            ++more;
+        } else {
+            rows.push_back(std::move(row));
+            taken.push_back(std::move(report));
+        }
+    }
+    // A template or an encoding that does not serve must be refused before anything is filed.
+    SANQUAN_TRY(payout_content(clerk, head, rows, options));
+    Plan plan{{},
+              {{"file", rows.empty() ? unfinished : head.files() + 1},
+               {"currency", currency},
+               {"payouts", std::move(taken)},
+               {"left_out", std::move(left_out)},
+               {"more", more},
+               {"unfinished", unfinished != 0},
+               {"open_files", open_files_report(open, unfinished)}}};
+    if (!rows.empty()) {
+        wire::FilePayouts& filing = *plan.operations.emplace_back().mutable_file_payouts();
+        filing.set_currency(currency);
+        filing.set_file(head.files() + 1);
+        SANQUAN_TRY_ASSIGN(*filing.mutable_mark(), note_filing(head, folder));
+        for (const PayoutRow& row : rows) {
+            filing.add_payouts(row.reference);
+        }
+    }
+    return plan;
+}
+
+Result<PayoutFile> finish_payouts(const Clerk& clerk, std::uint64_t file, bool again,
+                                  const PayoutFileOptions& options) {
+    SANQUAN_TRY_ASSIGN(auto folder,
+                       PrivateFolder::open(clerk.folder, clerk.suite, /*is_written=*/false));
+    SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
+    if (file > head.files()) {
+        return fail(Code::kFileOutOfTurn,
+                    clerk.session.say("the node knows no file {0}; its last one is {1}",
+                                      "节点上没有第 {0} 号付款文件，最新的是第 {1} 号", file,
+                                      head.files()));
+    }
+    SANQUAN_TRY_ASSIGN(const std::uint64_t unfinished, load_unfinished_file(clerk, head, folder));
+    const bool is_copy = file != 0 && file != unfinished;
+    if (is_copy && !again) {
+        return fail(
+            Code::kPayoutStatus,
+            clerk.session.say(
+                "file {0} was written before, and a second copy could be paid twice. Only if the "
+                "bank's system has none of its open payouts, use --again {0} --not-sent",
+                "第 {0} "
+                "号付款文件此前已生成，再次生成可能导致重复付款。确认银行系统未收到其中的未结出金后"
+                "，方可使用 --again {0} --not-sent",
+                file));
+    }
+    SANQUAN_TRY_ASSIGN(const auto open, load_open_payouts(clerk, head.terms().currency()));
+    std::vector<PayoutRow> rows;
+    boost::json::array payouts;
+    std::int64_t total = 0;
+    for (const auto& [id, payout] : open) {
+        if (payout.status() == wire::PAYOUT_FILED && payout.file() == file) {
+            SANQUAN_TRY_ASSIGN(PayoutRow row, load_payee(clerk, folder, id, payout));
+            if (row.account.empty()) {
+                return fail(Code::kAccountUnregistered, missing_payee_text(clerk, payout));
+            }
+            total += row.amount;
+            rows.push_back(std::move(row));
+            payouts.push_back(payout_report(id, payout));
+        }
+    }
+    SANQUAN_TRY_ASSIGN(std::string content, payout_content(clerk, head, rows, options));
+    return PayoutFile{std::move(content),
+                      {{"file", file},
+                       {"count", rows.size()},
+                       {"total", std::to_string(total)},
+                       {"currency", head.terms().currency()},
+                       {"is_copy", is_copy},
+                       {"payouts", std::move(payouts)}}};
+}
+
+Status mark_handed_out(const Clerk& clerk, std::uint64_t file) {
+    SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
+    SANQUAN_TRY_ASSIGN(const auto folder, PrivateFolder::open(clerk.folder, clerk.suite));
+    return member_number(folder.load_memo(filing_memo(head)), "file") == file
+               ? folder.save_memo(filing_memo(head), {})
+               : Status();
+}
+
+}  // namespace sanquan::bank
