@@ -128,7 +128,7 @@ def check_late_node(network, late, height):
     """A node that joined from a snapshot before `height` answers from there on, and refuses a longer range."""
     read = Reader(network)
     party = read.rows(f"/v1/journal?kind=issue&from={height}", node=late)[0]["movements"][0]["party"]
-    for path in ("/v1/journal?kind=issue", f"/v1/statement?party={party}"):
+    for path in ("/v1/journal?kind=issue", f"/v1/statement?party={party}", f"/v1/books/statement?party={party}"):
         expect(f"{path} gives no partial total", read.ask(path, node=late).json().get("code") == "HISTORY_PRUNED")
         target = f"{path}&from={height}&to={height}"
         expect(f"{target} is the same as on a full node", read.file(target, node=late) == read.file(target))

@@ -69,6 +69,7 @@ def old_questions(trade: Trade, sale: Json, transaction: str, signed: str) -> li
     voucher = str(trade.network.directory / "old.voucher")
     return [("get", f"/v1/transactions/{transaction}"), ("get", "/v1/blocks/2"), ("get", "/v1/journal?kind=issue"),
             ("get", f"/v1/statement?party={trade.id_of(BUYER)}"), ("get", "/v1/alerts"),
+            ("get", f"/v1/books/invoices?months=2&party={trade.id_of(BUYER)}"),
             ("prove", "state", f"asset/{sale['asset']}", "--at", "3", "-o", voucher + "1"),
             ("prove", "receipt", transaction, "-o", voucher + "2"), ("submit", signed)]
 

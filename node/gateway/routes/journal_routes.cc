@@ -2,9 +2,10 @@
 #include <boost/json/object.hpp>
 
 #include "ledger/base/number.h"
-#include "ledger/model/organisation_id.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/books_page.h"
 #include "node/gateway/views/journal_page.h"
+#include "node/gateway/views/listing.h"
 #include "node/gateway/views/referenced_journal.h"
 #include "node/gateway/views/team_view.h"
 #include "node/gateway/views/visible_journal.h"
@@ -47,18 +48,17 @@ Result<Answer> show_journal(const RouteContext& context, const Call& call, const
 }
 
 Result<Answer> show_statement(const RouteContext& context, const Call& call, const Viewer& viewer) {
-    const std::string party = call.parameter("party").value_or(viewer.organisation);
-    SANQUAN_TRY(check_organisation_id(party));
-    if (party != viewer.organisation && !viewer.sees_everything) {
-        return fail(Code::kForbidden,
-                    "only auditors and the informatisation authority may read another "
-                    "organisation's statement");
-    }
-    const VisibleJournal rows(context.indexes->history(), context.ledger.state(), viewer,
+    SANQUAN_TRY_ASSIGN(const std::string party, party_of_books(call, viewer));
+    SANQUAN_TRY_ASSIGN(const bool has_details, read_switch(call, "details"));
+    HistoryIndex& index = context.indexes->history();
+    const VisibleJournal rows(index, context.ledger.state(), viewer,
                               VisibleJournal::Reading::kOnePage);
-    return journal_answer(
-        context, call, rows,
-        load_statement_page(context.ledger, context.indexes->history(), rows, call, party));
+    auto sheet = load_statement_page(context.ledger, index, rows, call, party);
+    if (sheet && has_details) {
+        BooksSource source(context.ledger, index, context.ledger.state(), viewer, party);
+        SANQUAN_TRY(add_statement_details(source, sheet->tables[0]));
+    }
+    return journal_answer(context, call, rows, sheet);
 }
 
 Result<Answer> show_height_at(const LedgerService& ledger, const Call& call) {
@@ -84,7 +84,7 @@ void add_journal_routes(Router& router, const RouteContextPtr& context) {
     router.add({"GET",
                 "/v1/statement",
                 {"from", "to", "day", "at", "zone", "format", "lang", "party", "currency", "limit",
-                 "cursor"},
+                 "cursor", "details"},
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
                     return show_statement(*context, call, viewer);
                 })});

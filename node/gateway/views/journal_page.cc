@@ -131,30 +131,6 @@ Result<std::optional<journal::Place>> narrow_to_page(const HistoryIndex& index,
     return journal::Place{end, edge, edge, edge};
 }
 
-// The currencies that a statement may need. On a node that joined from a snapshot, a balance may never have moved.
-Result<std::set<std::string>> statement_currencies(const LedgerService& ledger,
-                                                   const HistoryIndex& index, const Call& call,
-                                                   const std::string& party) {
-    constexpr std::size_t kCurrencyCodes = 26 * 26 * 26;
-    const Bytes prefix = keys::balance(party, "");
-    const StateRange held = read_range(ledger, prefix, {}, kCurrencyCodes);
-    if (!contracts::exists(*held.state.view, keys::organisation(party))) {
-        return fail(Code::kNotFound, "no organisation has the id given as party");
-    }
-    if (const auto currency = call.parameter("currency")) {
-        if (!contracts::exists(*held.state.view, keys::currency(*currency))) {
-            return fail(Code::kBadRequest,
-                        "currency must be a currency of this network, such as CNY");
-        }
-        return std::set{*currency};
-    }
-    SANQUAN_TRY_ASSIGN(auto currencies, index.currencies_of(party, held.state.height));
-    for (const auto& [key, value] : held.records) {
-        currencies.insert(key.substr(prefix.size()));
-    }
-    return currencies;
-}
-
 struct StatementPage {
     const journal::Journal& rows;
     const PageRequest request;
@@ -259,6 +235,30 @@ Result<Sheet> load_journal_page(const LedgerService& ledger, const HistoryIndex&
         return true;
     }));
     return sheet;
+}
+
+// On a node that joined from a snapshot, a balance may never have moved.
+Result<std::set<std::string>> statement_currencies(const LedgerService& ledger,
+                                                   const HistoryIndex& index, const Call& call,
+                                                   const std::string& party) {
+    constexpr std::size_t kCurrencyCodes = 26 * 26 * 26;
+    const Bytes prefix = keys::balance(party, "");
+    const StateRange held = read_range(ledger, prefix, {}, kCurrencyCodes);
+    if (!contracts::exists(*held.state.view, keys::organisation(party))) {
+        return fail(Code::kNotFound, "no organisation has the id given as party");
+    }
+    if (const auto currency = call.parameter("currency")) {
+        if (!contracts::exists(*held.state.view, keys::currency(*currency))) {
+            return fail(Code::kBadRequest,
+                        "currency must be a currency of this network, such as CNY");
+        }
+        return std::set{*currency};
+    }
+    SANQUAN_TRY_ASSIGN(auto currencies, index.currencies_of(party, held.state.height));
+    for (const auto& [key, value] : held.records) {
+        currencies.insert(key.substr(prefix.size()));
+    }
+    return currencies;
 }
 
 Result<Sheet> load_statement_page(const LedgerService& ledger, const HistoryIndex& index,

@@ -13,6 +13,11 @@ constexpr std::uint64_t kRowsExaminedMax = 100'000;
 Result<Sheet> load_journal_page(const LedgerService& ledger, const HistoryIndex& index,
                                 const journal::Journal& rows, const Call& call);
 
+// The currencies that a statement may need; kNotFound, kBadRequest.
+Result<std::set<std::string>> statement_currencies(const LedgerService& ledger,
+                                                   const HistoryIndex& index, const Call& call,
+                                                   const std::string& party);
+
 // Opening and closing balances come from the state and the lines from the journal; kStateMismatch if they disagree.
 Result<Sheet> load_statement_page(const LedgerService& ledger, const HistoryIndex& index,
                                   const journal::Journal& rows, const Call& call,

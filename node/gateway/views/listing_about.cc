@@ -7,6 +7,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
+#include "contracts/invoices/vat.h"
 #include "contracts/market/plans.h"
 #include "contracts/market/sealed_offer.h"
 #include "contracts/money/meter_records.h"
@@ -20,9 +21,33 @@
 #include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/series_view.h"
 #include "node/index/catalogue_entry.h"
+#include "node/reports/figures.h"
 #include "node/reports/public_listing.h"
 
 namespace sanquan::node {
+namespace {
+
+void add_listing_vat(const ReadView& view, const wire::ListingRecord& listing,
+                     boost::json::object& about) {
+    auto rate = contracts::vat_before(view, listing.id(), TimeMs{UINT64_MAX});
+    if (!rate) {
+        rate = contracts::vat_before(view, listing.seller(), TimeMs{UINT64_MAX});
+    }
+    if (!rate) {
+        return;
+    }
+    const Amount price = contracts::amount_of(listing.terms().price());
+    const Amount vat = contracts::vat_of(price, *rate);
+    reports::Total total;
+    total.add(price);
+    total.add(rate->not_included() ? vat : Amount());
+    about["vat"] = boost::json::object{{"rate_basis_points", rate->rate_basis_points()},
+                                       {"included", !rate->not_included()},
+                                       {"amount", vat.to_string()},
+                                       {"total", total.to_string()}};
+}
+
+}  // namespace
 
 bool is_public_listing(const StateSnapshot& state, const wire::ListingRecord& listing) {
     return reports::publicity_of(*state.view, state.time, listing)
@@ -68,6 +93,7 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
         !sells_calls && !contracts::needs_agreement(listing.terms())) {
         about["first_fee"] = to_json(*fee);
     }
+    add_listing_vat(view, listing, about);
     add_plan(view, listing.id(), about);
     add_successor(view, listing.id(), about);
     add_series(view, contracts::block_on(view, chain, block.height, std::max(state.time, clock)),

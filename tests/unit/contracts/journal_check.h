@@ -12,6 +12,7 @@
 #include "contracts/money/balances.h"
 #include "contracts/trade_log.h"
 #include "ledger/proof/merkle.h"
+#include "node/reports/books/line.h"
 #include "node/reports/journal/derive.h"
 #include "node/reports/journal/row_bytes.h"
 #include "node/reports/journal/row_leaves.h"
@@ -57,6 +58,26 @@ inline void check_turnover(const journal::Row& row) {
     CHECK((row.movement_of(row.buyer) == nullptr ? amount == to_all : amount <= to_all));
 }
 
+// Whatever the way to pay, each payee's net amount is what its balance gained.
+inline void check_books(const journal::Row& row, const ReadView& state) {
+    const auto payment = accounting::payment_of(state, row);
+    if (!payment) {
+        CHECK(payment.error().code == Code::kAmountOverflow);
+        return;
+    }
+    CHECK((!row.is_trade() || payment->gross == accounting::sum_of(row.amount.value_or(Amount()))));
+    for (const journal::Movement& moved : row.movements) {
+        CHECK(payment->entry != accounting::Entry::kOther);
+        if (payment->entry < accounting::Entry::kOther && moved.party != payment->buyer) {
+            const accounting::Sum net = details_of(*payment, row, moved.party).figures.net();
+            CHECK(((moved.is_debit ? -net : net) == accounting::sum_of(moved.amount)));
+        }
+    }
+}
+
+// A test that wants the rows of its story sets this.
+inline std::vector<journal::Row>* story_rows = nullptr;
+
 // `after` holds the writes of a done operation in its innermost savepoint.
 inline void check_journal(const wire::Operation& operation, const Context& context,
                           const std::string& subject, const Overlay& after) {
@@ -90,6 +111,10 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
     for (const journal::Row& row : stored) {
         INFO(row.operation);
         check_turnover(row);
+        check_books(row, after);
+        if (story_rows != nullptr) {
+            story_rows->push_back(row);
+        }
         if (row.kind <= journal::Kind::kVoucher || row.kind == journal::Kind::kNegotiation ||
             row.kind == journal::Kind::kGrant || row.kind == journal::Kind::kGrantEnd) {
             CHECK_FALSE((row.asset.empty() || row.seller.empty() || row.buyer.empty()));

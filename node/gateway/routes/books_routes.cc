@@ -1,0 +1,24 @@
+// A party's statement, invoices and month (docs/BOOKS.md).
+#include <utility>
+
+#include "node/gateway/routes/routes.h"
+#include "node/gateway/views/books_page.h"
+
+namespace sanquan::node {
+
+void add_books_routes(Router& router, const RouteContextPtr& context) {
+    const auto route = [&](const char* path, Book book, std::vector<std::string> parameters) {
+        parameters.insert(parameters.end(), {"month", "party", "currency", "zone", "format", "lang",
+                                             "limit", "cursor"});
+        const auto show = [context, book](const Call& call, const Viewer& viewer) {
+            return books_answer(context->ledger, context->indexes->history(), call, viewer, book);
+        };
+        router.add({"GET", path, std::move(parameters),
+                    member_list(router, context, show, Reach::kWholeState)});
+    };
+    route("/v1/books/statement", Book::kStatement, {"from", "to", "day", "at"});
+    route("/v1/books/invoices", Book::kInvoices, {"months", "vat", "table"});
+    route("/v1/books/month", Book::kMonth, {"vat", "table"});
+}
+
+}  // namespace sanquan::node

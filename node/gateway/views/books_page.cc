@@ -1,0 +1,219 @@
+#include "node/gateway/views/books_page.h"
+
+#include <algorithm>
+#include <map>
+#include <utility>
+
+#include "contracts/invoices/months.h"
+#include "contracts/invoices/vat.h"
+#include "contracts/money/balances.h"
+#include "ledger/base/calendar.h"
+#include "ledger/base/number.h"
+#include "ledger/model/organisation_id.h"
+#include "node/gateway/http/problem.h"
+#include "node/gateway/views/journal_page.h"
+#include "node/gateway/views/split_at.h"
+#include "node/index/state_range.h"
+#include "node/reports/books/books.h"
+#include "node/reports/books/line.h"
+
+namespace sanquan::node {
+namespace {
+
+// BOUND: some tens of megabytes. Every page walks the whole period, so pages are large.
+constexpr std::size_t kBooksPageRowsMax = 20'000;
+constexpr std::uint32_t kBooksMonthsMax = 24;
+
+// grammar: cursor = last height "_" time of the first page "_" first row
+struct BooksRequest {
+    Period period;
+    accounting::InvoiceQuery query;
+    accounting::Page page;
+
+    [[nodiscard]] std::string next_cursor() const {
+        return std::to_string(period.to.height.value) + '_' +
+               std::to_string(query.recorded_until.value) + '_' +
+               std::to_string(page.first + page.size);
+    }
+};
+
+Status read_books_page(Call& call, BooksRequest& request) {
+    const auto limit = call.parameter("limit");
+    request.page.size = std::min(limit ? parse_whole<std::size_t>(*limit).value_or(0) : SIZE_MAX,
+                                 kBooksPageRowsMax);
+    if (request.page.size == 0) {
+        return fail(Code::kBadRequest, "limit must be a positive number");
+    }
+    const auto cursor = split_at(call.parameter("cursor").value_or(""), '_');
+    if (cursor.empty()) {
+        return {};
+    }
+    if (cursor.size() != 3 || !std::ranges::all_of(cursor, [](const std::string& part) {
+            return parse_whole<std::uint64_t>(part).has_value();
+        })) {
+        return tl::unexpected(bad_cursor());
+    }
+    call.query["at"] = cursor[0];
+    request.query.recorded_until.value = *parse_whole<std::uint64_t>(cursor[1]);
+    request.page.first = *parse_whole<std::size_t>(cursor[2]);
+    return {};
+}
+
+// Turns `month` and `months` into `from` and `to`.
+Status read_books_months(Call& call, accounting::InvoiceQuery& query) {
+    const auto last = contracts::month_number(
+        call.parameter("month").value_or(contracts::month_at(query.recorded_until)));
+    if (!last || call.parameter("from") || call.parameter("to") || call.parameter("day")) {
+        return fail(Code::kBadRequest,
+                    "month takes a month such as 2026-12, and replaces from, to and day");
+    }
+    const auto count =
+        parse_whole<std::uint32_t>(call.parameter("months").value_or("1")).value_or(0);
+    if (count == 0 || count > kBooksMonthsMax) {
+        return fail(Code::kBadRequest, "months must be a number from 1 to 24");
+    }
+    for (std::uint32_t month = *last + 1 - count; month <= *last; ++month) {
+        query.months.push_back(contracts::month_text(month));
+    }
+    call.query["from"] = query.months.front() + "-01";
+    call.query["to"] =
+        query.months.back() + '-' + std::to_string(days_in_month(*last / 12, (*last % 12) + 1));
+    return {};
+}
+
+Result<BooksRequest> read_books_request(const LedgerService& ledger, Call call, Book book) {
+    BooksRequest request;
+    request.query.recorded_until = ledger.state().time;
+    request.query.currency = call.parameter("currency").value_or("");
+    if (const auto vat = call.parameter("vat")) {
+        request.query.assumed_vat = parse_whole<std::uint32_t>(*vat).value_or(UINT32_MAX);
+        if (*request.query.assumed_vat > contracts::kVatBasisPointsMax) {
+            return fail(Code::kBadRequest,
+                        "vat takes basis points from 0 to 5000, such as 600 for 6 %");
+        }
+    }
+    SANQUAN_TRY(read_books_page(call, request));
+    if (book != Book::kStatement || call.parameter("month")) {
+        SANQUAN_TRY(read_books_months(call, request.query));
+    }
+    // An invoice's month does not depend on where its reader sits.
+    if (book != Book::kStatement) {
+        call.query.erase("zone");
+    }
+    SANQUAN_TRY_ASSIGN(request.period, period_of(ledger, call));
+    return request;
+}
+
+Result<accounting::Span> load_books_span(const LedgerService& ledger, const Period& period,
+                                         const std::string& party,
+                                         const std::set<std::string>& currencies) {
+    accounting::Span span{
+        Height{period.from.value - 1}, period.to.height, period.to.time, {}, period.zone_minutes};
+    const StateReplay replay = ledger.replay();
+    SANQUAN_TRY_ASSIGN(auto state, replay(span.before));
+    for (const std::string& currency : currencies) {
+        span.balances.push_back({currency, contracts::balance_of(*state, party, currency), {}});
+    }
+    SANQUAN_TRY_ASSIGN(state, replay(span.last));
+    for (accounting::Balance& balance : span.balances) {
+        balance.closing = contracts::balance_of(*state, party, balance.currency);
+    }
+    return span;
+}
+
+Result<journal::Tables> make_book(const LedgerService& ledger, const accounting::Source& source,
+                                  const std::set<std::string>& currencies, Book book,
+                                  BooksRequest& request) {
+    const accounting::InvoiceQuery& query = request.query;
+    if (book == Book::kInvoices) {
+        return accounting::invoices(source, query, request.page);
+    }
+    SANQUAN_TRY_ASSIGN(accounting::Span span,
+                       load_books_span(ledger, request.period, source.party, currencies));
+    span.shows_unused = !query.currency.empty() || book == Book::kMonth;
+    if (book == Book::kStatement) {
+        return accounting::statement(source, span, request.page);
+    }
+    span.is_closed = contracts::month_at(query.recorded_until) > query.months.back();
+    return accounting::month(source, span, query, request.page);
+}
+
+Result<Sheet> books_sheet(const Call& call, const BooksRequest& request, journal::Tables tables) {
+    bool has_more = request.page.has_more;
+    if (const auto name = call.parameter("table")) {
+        std::erase_if(tables, [&](const journal::Table& table) { return table.name != *name; });
+        if (tables.empty()) {
+            return fail(Code::kBadRequest,
+                        "table must name one table of this answer, such as to_issue");
+        }
+        has_more = has_more && tables[0].rows.size() == request.page.size;
+    }
+    if (has_more && is_csv(call) && tables.size() > 1) {
+        return fail(
+            Code::kBadRequest,
+            "these tables have several pages; ask for JSON, or for one of them with table=");
+    }
+    return Sheet{call.path.substr(call.path.rfind('/') + 1), request.period, std::move(tables),
+                 has_more ? request.next_cursor() : ""};
+}
+
+}  // namespace
+
+Result<std::string> party_of_books(const Call& call, const Viewer& viewer) {
+    std::string party = call.parameter("party").value_or(viewer.organisation);
+    SANQUAN_TRY(check_organisation_id(party));
+    if (party != viewer.organisation && !viewer.sees_everything) {
+        return fail(Code::kForbidden,
+                    "only auditors and the informatisation authority may read another "
+                    "organisation's statement");
+    }
+    return party;
+}
+
+Result<Answer> books_answer(const LedgerService& ledger, HistoryIndex& index, const Call& call,
+                            const Viewer& viewer, Book book) {
+    SANQUAN_TRY_ASSIGN(const std::string party, party_of_books(call, viewer));
+    SANQUAN_TRY_ASSIGN(BooksRequest request, read_books_request(ledger, call, book));
+    SANQUAN_TRY_ASSIGN(const auto currencies, statement_currencies(ledger, index, call, party));
+    const StateSnapshot now = ledger.state();
+    BooksSource source(ledger, index, now, viewer, party);
+    SANQUAN_TRY_ASSIGN(
+        auto tables,
+        make_book(ledger, source.between(request.period.from, request.period.to.height), currencies,
+                  book, request));
+    SANQUAN_TRY_ASSIGN(const Sheet sheet, books_sheet(call, request, std::move(tables)));
+    Answer answer = table_answer(call, *now.view, sheet);
+    answer.work = source.work();
+    return answer;
+}
+
+Status add_statement_details(BooksSource& rows, journal::Table& statement) {
+    constexpr std::size_t kKindColumn = 3;
+    std::map<journal::Place, accounting::Details> lines;
+    for (const auto& cells : statement.rows) {
+        if (const auto place = journal::parse_place(cells.front().text)) {
+            lines.try_emplace(*place);
+        }
+    }
+    const accounting::Source source =
+        lines.empty() ? rows.between(Height{1}, Height{0})
+                      : rows.between(lines.begin()->first.height, lines.rbegin()->first.height);
+    SANQUAN_TRY(source.walk([&](const journal::Row& shown, const journal::Row& whole) -> Status {
+        if (const auto line = lines.find(whole.place); line != lines.end()) {
+            SANQUAN_TRY_ASSIGN(const auto payment, accounting::payment_of(source.state, whole));
+            line->second = accounting::details_of(payment, shown, source.party);
+        }
+        return {};
+    }));
+    accounting::append(statement.columns, accounting::Details::columns());
+    for (auto& cells : statement.rows) {
+        accounting::Details edge;
+        edge.entry = cells[kKindColumn];
+        const auto place = journal::parse_place(cells.front().text);
+        SANQUAN_TRY_ASSIGN(auto more, (place ? lines[*place] : edge).cells(source));
+        accounting::append(cells, std::move(more));
+    }
+    return {};
+}
+
+}  // namespace sanquan::node

@@ -1,0 +1,45 @@
+// What a row of the journal means for the books: who sold, who bought, and who else had a part. Pure.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "ledger/codec/state_market.pb.h"
+#include "ledger/state/read_view.h"
+#include "node/reports/books/sum.h"
+#include "node/reports/journal/row.h"
+
+namespace sanquan::accounting {
+
+enum class Entry : std::uint8_t {
+#define SANQUAN_ENTRY(Name, word, zh) k##Name,
+#include "node/reports/books/entries.def"
+#undef SANQUAN_ENTRY
+};
+
+journal::Cell entry_cell(Entry entry);
+
+struct Part {
+    std::string payee;
+    Entry entry = Entry::kShare;  // or kFee, or kTax
+    Sum amount = 0;
+};
+
+struct Payment {
+    Entry entry = Entry::kOther;
+    std::string seller;
+    std::string buyer;
+    std::string asset;
+    Shared<wire::OrderRecord> order;  // null if there was none
+    std::string licence;
+    std::uint64_t calls = 0;
+    // What reached the payees, or minus what they gave back. Money that only enters or leaves escrow is 0.
+    Sum gross = 0;
+    std::vector<Part> parts;  // of all but the seller, who keeps the rest
+};
+
+// `row` hides nothing. `state` may be any later one, because what is read never changes. kAmountOverflow.
+Result<Payment> payment_of(const ReadView& state, const journal::Row& row);
+
+}  // namespace sanquan::accounting
