@@ -9,6 +9,7 @@
 #include "client/cli/buy/commands.h"
 #include "client/cli/buy/offer_text.h"
 #include "client/cli/queries/edition_text.h"
+#include "client/cli/queries/vat_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
@@ -90,7 +91,7 @@ std::vector<std::string> listing_row(const Context& context, const boost::json::
     return {visible(member_text(listing, "id")),
             value_text(context, "title", about["title"]),
             seller,
-            price,
+            price + vat_suffix(context, about),
             licence,
             beginning_of(value_text(context, "description", about["description"]))};
 }

@@ -6,6 +6,7 @@
 #include "client/cli/buy/holding_text.h"
 #include "client/cli/queries/call_price.h"
 #include "client/cli/queries/edition_text.h"
+#include "client/cli/queries/vat_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
@@ -45,7 +46,8 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
     }
     add("price", paint(context, 'b',
                        sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
-                                                  : trade::price_words(context, offer.price)));
+                                                  : trade::price_words(context, offer.price)) +
+                     vat_suffix(context, offer.about));
     if (offer.listed_price) {
         text += context.say("You agreed this price with the seller. The listed price is {0}.\n",
                             "此价格由本方与卖方磋商议定，挂牌价为 {0}。\n",

@@ -5,6 +5,7 @@
 #include <iterator>
 
 #include "client/cli/queries/call_price.h"
+#include "client/cli/queries/vat_text.h"
 #include "client/cli/sell/plan_text.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/record_text.h"
@@ -13,6 +14,7 @@
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/tariff.h"
 #include "ledger/codec/json_format.h"
@@ -299,6 +301,10 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     add_present_listing(context, sale, lines);
     add_meanwhile(context, party, sale, lines);
     lines.emplace_back(context.say("licence", "许可"), licence_text(context, listing));
+    if (const auto vat = trade::planned_vat(sale)) {
+        lines.emplace_back(context.say("VAT", "增值税"),
+                           vat_text(context, vat->rate_basis_points(), !vat->not_included()));
+    }
     add_plan_lines(context, sale, listing, lines);
     add_end_and_exchange(context, sale, listing, lines);
     std::ranges::move(api_preview(context, sale, listing.calls()), std::back_inserter(lines));

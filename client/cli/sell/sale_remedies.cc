@@ -243,8 +243,9 @@ std::string sale_command(const trade::Sale& sale) {
 
 std::string operators_command(const trade::Sale& sale) {
     std::string command = sale_command(sale);
-    for (const std::string option : {"price", "term", "purpose", "uses", "fee", "tax", "exchange",
-                                     "until", "salt", "call-price", "window", "plan", "history"}) {
+    for (const std::string option :
+         {"price", "term", "purpose", "uses", "fee", "tax", "exchange", "until", "salt",
+          "call-price", "window", "plan", "history", "vat"}) {
         command += flag_with(option, sale.choice(option));
     }
     // Only the operator knows where its own server reaches the service.

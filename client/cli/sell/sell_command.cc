@@ -64,6 +64,8 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "中文描述（--description 为英文时）"},
     {"sector", "Sector, by name or code", "行业（名称或代码）"},
     {"price", "Price of one licence, such as 500.00:CNY", "每份许可的价格，如 500.00:CNY"},
+    {"vat", "VAT in the price, such as 6%; '6% extra' if the buyer owes it on top",
+     "价格所含增值税的税率，如 6%；由买方另付则写 6%不含税"},
     {"term", "How long a licence runs, such as 90d", "许可期限，如 90d"},
     {"updates", "Sell a series as a subscription: daily, weekly, monthly, irregular, R/P3D …",
      "以订阅方式出售连续更新的系列：每日、每周、每月、不定期、R/P3D 等"},
@@ -383,13 +385,15 @@ void add_sell_command(Subcommand& app, Context& context) {
     command->add_note(
         "A new file needs --sector, --price and --term. Later runs remember them. New terms "
         "replace your listing;\nwhat cannot change is refused.\nA table has the column file, and "
-        "may have title, title_zh, description, description_zh, sector, price,\ncurrency, term, "
+        "may have title, title_zh, description, description_zh, sector, price,\ncurrency, vat, "
+        "term, "
         "purpose, uses, source, level, access, identifier, asset, updates, history and plan.\nIts "
         "prices are in whole units, and its terms may read 90d, 6 months or 1 year.\n"
         "An API costs --call-price for each call, or --price for a package of --uses calls.\n",
         "首次出售须指定 --sector、--price 与 "
         "--term，此后无须重复；给出新条件即重新挂牌，无法变更的将予拒绝。\n"
-        "表格须有“文件”列，可有名称、描述、行业、价格、币种、期限、用途、次数、数据类别、级别、标识"
+        "表格须有“文件”列，可有名称、描述、行业、价格、币种、增值税率、期限、用途、次数、数据类别、"
+        "级别、标识"
         "、资产编码、更新频率、历史版次、套餐等列；价格以元为单位，期限可写 90天、半年、1年。\n"
         "接口可按 --call-price 逐次计费，或以 --price 出售含 --uses 次调用的套餐。\n");
     command->add_options({

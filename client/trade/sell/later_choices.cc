@@ -11,6 +11,7 @@
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/series_sale.h"
 #include "ledger/model/asset_code.h"
 
@@ -116,7 +117,7 @@ bool changes_operators_listing(const Session& session, Sale sale) {
         sale.choices.erase("call-price");
     }
     return !sale.way.grant.empty() && sale.way.unsellable.empty() &&
-           will_replace_listing(session, sale);
+           (will_replace_listing(session, sale) || changes_vat(sale));
 }
 
 // An operator cannot give itself the longer grant that a longer term or a later end needs.

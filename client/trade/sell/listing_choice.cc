@@ -247,6 +247,7 @@ Status ListingChooser::take(const SaleListing& listing, const SaleListing& nodes
         (!sale_.way.unsellable.empty() && !sale_.choices.contains("term"))) {
         sale_.way.listing = listing.id;
         sale_.listed = listing.terms;
+        sale_.listed_vat = listing.vat;
         sale_.is_public = listing.is_public;
         sale_.sealed.state = listing.sealed;
         // A listing that requires sealing sells nothing until every owner has consented.

@@ -6,6 +6,7 @@
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
@@ -122,6 +123,7 @@ Status add_offer(const Session& session, const SellingParty& party, const Sale& 
     listing.set_grant(sale.way.grant);
     listing.set_reference(next_listing_reference(sale));
     *add_move(moves, "offer").mutable_create_listing() = std::move(listing);
+    add_new_listings_vat(sale, next_listing_reference(sale), moves);
     if (is_chosen(sale, "public")) {
         add_move(moves, "public") = public_listing(sale);
     }
@@ -181,6 +183,7 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
     if (auto consent = missing_consent(party, sale)) {
         add_move(moves, "sample") = *std::move(consent);
     }
+    add_vat_change(session, party, sale, moves);
     SANQUAN_TRY(add_sealed_moves(session, party, sale, moves));
     if (!moves.steps.empty()) {
         return moves;

@@ -17,6 +17,7 @@
 #include "client/seller/served_files.h"
 #include "client/support/session.h"
 #include "client/trade/sell/sale_way.h"
+#include "ledger/codec/invoice.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
@@ -56,6 +57,7 @@ struct SaleTerms {
     std::optional<std::uint32_t> tariff;  // the fee that the exchange asks
     bool renews_fee = false;  // the listing is replaced anyway, so its split takes `fee`
     wire::SplitShare tax;
+    std::optional<wire::SetVat> vat;
     wire::CallOffer calls;
     bool rounds_up = false;  // the owners' parts, as the ledger does
     std::string frequency;   // such as R/P1D
@@ -176,6 +178,7 @@ struct Sale {
     std::uint64_t latest_grant_end_ms = 0;  // of a new grant, if the party could give one
     ListingChoice chosen = {};
     std::optional<wire::CreateListing> listed = {};
+    std::optional<wire::SetVat> listed_vat = {};
     std::optional<wire::RevenueTermsRecord> granted = {};  // of a grant that binds other parties
     std::optional<wire::CallOffer> least_call_price = {};  // of that grant
     bool is_public = false;                                // visitors see its listing

@@ -28,13 +28,13 @@ constexpr std::size_t kSaleNoteBytesMax = 1U << 20U;
 constexpr std::size_t kNoteNameDigits = 32;
 constexpr const char* kWaitingTerms = "waiting-terms";
 // These belong to one listing, and the other options to the asset.
-constexpr std::array kListingOptions{"price",      "term",    "until",  "until_ms",    "purpose",
-                                     "uses",       "fee",     "tax",    "exchange",    "route",
-                                     "call-price", "window",  "sealed", "sealed-only", "plan",
-                                     "trial",      "history", "extend", kWaitingTerms};
+constexpr std::array kListingOptions{
+    "price", "term",     "until",   "until_ms",   "purpose", "uses",       "fee",
+    "tax",   "exchange", "route",   "call-price", "window",  "sealed",     "sealed-only",
+    "plan",  "trial",    "history", "extend",     "vat",     kWaitingTerms};
 // A further plan has these from the sale's own, unless the user states them.
-constexpr auto kInheritedOptions =
-    std::to_array<std::string_view>({"purpose", "fee", "tax", "exchange", "route", "window"});
+constexpr auto kInheritedOptions = std::to_array<std::string_view>(
+    {"purpose", "fee", "tax", "exchange", "route", "window", "vat"});
 
 std::filesystem::path note_path(const SellingParty& party, const seller::ServedFile& file) {
     const Bytes place = file.path.string() + '\n' + file.store + '\n' + file.object;

@@ -116,6 +116,12 @@ Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id) {
     listing.replaces = plan.replaces();
     listing.successor = member_text(answer, "about.successor");
     listing.is_of_series = member_object(answer, "about").contains("series");
+    if (member_object(answer, "about").contains("vat")) {
+        SANQUAN_TRY_ASSIGN(const auto vat, load_record(ledger, "vat/" + id));
+        if (const auto rates = member_objects(vat, "rates"); !rates.empty()) {
+            SANQUAN_TRY(read_record(rates.back(), listing.vat.emplace()));
+        }
+    }
     plan.clear_replaces();
     if (plan.ByteSizeLong() > 0) {
         *listing.terms.mutable_plan() = std::move(plan);

@@ -31,6 +31,7 @@ struct SaleListing {
     std::string successor = {};
     bool is_of_series = false;  // its asset is live data, or has editions on record
     std::optional<EndedChange> ended_change = {};
+    std::optional<wire::SetVat> vat = {};  // its own, not the seller's usual one
 };
 
 // All pages of a list. `target` has a query already.

@@ -10,6 +10,7 @@
 #include "client/support/directory.h"
 #include "client/support/file_digest.h"
 #include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
@@ -327,6 +328,7 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
     }
     SANQUAN_TRY(settle_words(session, sale));
     SANQUAN_TRY(read_terms(session, party, sale));
+    SANQUAN_TRY(read_vat_terms(session, party, sale));
     SANQUAN_TRY(read_series_terms(session, party, sale));
     SANQUAN_TRY(read_offer_end(session, ledger, sale));
     SANQUAN_TRY(read_api_terms(session, party, sale));

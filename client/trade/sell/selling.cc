@@ -21,6 +21,7 @@
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
+#include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sale_fee.h"
 #include "client/trade/sell/sale_note.h"
@@ -182,7 +183,7 @@ Status Selling::read_listing(Sale& sale) {
     SANQUAN_TRY(read_series(party_, ledger_, sale));
     SANQUAN_TRY(read_grants(sale));
     SANQUAN_TRY(read_tariff(sale));
-    return states_listing_terms(sale) && will_replace_listing(session_, sale)
+    return states_listing_terms(sale) && (will_replace_listing(session_, sale) || changes_vat(sale))
                ? chooser.require_one_meaning()
                : Status();
 }

@@ -1,0 +1,18 @@
+// What a listing says about VAT, for sellers and buyers.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstdint>
+#include <string>
+
+#include "client/support/language.h"
+
+namespace sanquan::cli {
+
+// "including 6% VAT", to follow a price.
+std::string vat_text(const Language& language, std::uint64_t basis_points, bool is_included);
+
+// The same in brackets, from a listing's `about`; empty if it states none.
+std::string vat_suffix(const Language& language, const boost::json::object& about);
+
+}  // namespace sanquan::cli
