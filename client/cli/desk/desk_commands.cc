@@ -90,9 +90,9 @@ constexpr DeskCommand kDeskReports[] = {
     {"market-day", "Volume, value, prices, top traders and refusals",
      "市场日报：成交量、金额、价格、排名和拒绝原因", "--as regulator --day yesterday", "sector top",
      Paging::kNone, "No trades in this period.\n", "该时段内没有成交。\n"},
-    {"alerts", "Suspicious trades (for supervisors)", "交易预警（限监管方）",
-     "--as regulator --from yesterday", "rule sector party asset", Paging::kLimited,
-     "No matching alerts.\n", "没有相关预警。\n"},
+    {"alerts", "Suspicious trades and banks' shortfalls (for supervisors)",
+     "交易和存管资金预警（限监管方）", "--as regulator --from yesterday", "rule sector party asset",
+     Paging::kLimited, "No matching alerts.\n", "没有相关预警。\n"},
     {"catalogue", "Active and real-time datasets against the targets",
      "有效数据集、实时占比与目标的对比", "--as regulator"},
     {"platforms", "Live franchised platforms against the target", "在营平台与目标的对比",
@@ -118,6 +118,12 @@ constexpr DeskCommand kDeskReports[] = {
      Paging::kTop},
     {"money", "Money issued, held and in escrow", "资金的发行、持有和托管情况", "--as regulator",
      "", Paging::kNone, "No money has been issued.\n", "尚未发行资金。\n"},
+    {"custody", "Where to pay in, registered accounts, payouts and corrections",
+     "存管账户、收款账户、提现和入账更正", "--as data-exchange", "party currency top", Paging::kTop,
+     "No bank has opened a custody account.\n", "尚无银行开立存管账户。\n"},
+    {"reconciliation", "The custody account against the ledger's money, and the signed days",
+     "存管账户与账本资金的核对及每日对账结果", "--as regulator", "currency top", Paging::kTop,
+     "No bank has opened a custody account.\n", "尚无银行开立存管账户。\n"},
 };
 
 std::vector<std::string> words_in(const std::string& text) {
@@ -158,8 +164,37 @@ void add_row_flags(Subcommand& app, const Context& context, const DeskCommand& c
             },
             context.say("Show which of your keys signed", "显示由本方哪把密钥签署"));
     }
+    if (query.path == "/v1/statement") {
+        app.add_options(
+            {{"--details", &query.has_details,
+              "Always show gross, fee, tax, shares, net and the order, also in CSV and JSON",
+              "始终列出总额、服务费、税款、分成、净额和订单，CSV 与 JSON 亦然"}});
+    }
     app.add_options(
         {{"--csv", &query.csv, "Write CSV for Excel or WPS", "输出可用 Excel 或 WPS 打开的 CSV"}});
+}
+
+// People get the books' statement, which divides each sum and adds up calls. Programs keep the plain one, unless they ask.
+Status print_account_statement(Context& context, const TableQuery& plain) {
+    if ((plain.csv || context.json) && !plain.has_details) {
+        return print_tables(context, plain);
+    }
+    TableQuery query = plain;
+    query.path = "/v1/books/statement";
+    if (!query.layout.columns.empty()) {
+        query.layout.columns = words_in(
+            "time entry counterparty title reference order_reference licence_from licence_until "
+            "calls gross fee tax shares net cost debit credit balance");
+        query.layout.spare = words_in(
+            plain.has_details ? ""
+                              : "reference licence_from licence_until title order_reference net "
+                                "calls shares tax fee gross cost counterparty");
+    }
+    const Status printed = print_tables(context, query);
+    // An older node lacks the route, and only the plain statement has no limit on its length.
+    const Code code = printed ? Code::kOk : printed.error().code;
+    const bool is_beyond_node = code == Code::kNotFound || code == Code::kTooLong;
+    return is_beyond_node && !plain.has_details ? print_tables(context, plain) : printed;
 }
 
 void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& command,
@@ -197,7 +232,8 @@ void add_desk_command(Subcommand& parent, Context& context, const DeskCommand& c
         } else if (paging == Paging::kLimited && query->limit == 0) {
             query->limit = is_screen && context.columns > 0 ? kTerminalRows : SIZE_MAX;
         }
-        return print_tables(context, *query);
+        return query->path == "/v1/statement" ? print_account_statement(context, *query)
+                                              : print_tables(context, *query);
     });
 }
 

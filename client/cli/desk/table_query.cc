@@ -246,7 +246,15 @@ Status print_tables(Context& context, const TableQuery& query) {
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.layout.as));
     SANQUAN_TRY_ASSIGN(const auto target, table_target(context, ledger, query));
-    SANQUAN_TRY_ASSIGN(const bool has_more, print_pages(context, ledger, query, target));
+    // Programs keep the rows that they know, unless they name a bank's rule.
+    const bool adds_banks = query.path == "/v1/reports/alerts" && !query.csv && !context.json;
+    auto printed =
+        print_pages(context, ledger, query, adds_banks ? target + "&custody=true" : target);
+    if (adds_banks && !printed && printed.error().code == Code::kBadRequest) {
+        printed =
+            print_pages(context, ledger, query, target);  // an older node knows no custody accounts
+    }
+    SANQUAN_TRY_ASSIGN(const bool has_more, std::move(printed));
     if (!std::cout.flush()) {
         return fail(Code::kIo, context.say("cannot write the output; is the disk full?",
                                            "无法写入输出，请检查磁盘空间"));

@@ -16,6 +16,7 @@ struct TableQuery {
     std::string nothing;    // the sentence for an answer without rows
     std::size_t limit = 0;  // rows in all; 0 for a route without pages
     bool csv = false;
+    bool has_details = false;  // of a statement
 };
 
 // Prints a screen, the node's CSV, or one JSON object with the rows of all pages.

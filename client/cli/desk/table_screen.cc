@@ -139,7 +139,9 @@ class TableScreen {
                                             : visible(value);
         }
         if (column.type == "time") {
-            return clock_text({member_number(row, name)}, context_.zone);
+            const TimeMs time{member_number(row, name)};
+            return name.starts_with("licence_") ? date_text(time, context_.zone)
+                                                : clock_text(time, context_.zone);
         }
         if (column.type == "party") {
             return directory.organisation(value);
@@ -253,11 +255,12 @@ std::string tables_screen(const Context& context, const json::object& answer,
     context.directory().learn(answer);
     std::string screen;
     for (const auto& source : member_objects(answer, "tables")) {
-        const std::string text = TableScreen(context, source, layout).text();
+        const std::string name = member_text(source, "name");
+        const bool is_wanted = layout.only_table.empty() || name == layout.only_table;
+        const std::string text = is_wanted ? TableScreen(context, source, layout).text() : "";
         if (text.empty()) {
             continue;
         }
-        const std::string name = member_text(source, "name");
         if (name != member_text(answer, "name") && name != "scope") {
             screen += paint(context, 'g', '[' + heading_of(context, source) + ']') + '\n';
         }

@@ -12,8 +12,9 @@ namespace sanquan::cli {
 struct ScreenLayout {
     std::vector<std::string> columns;  // to show, in this order; empty: all
     std::vector<std::string>
-        spare;       // of those, the ones that a narrow terminal drops, in this order
-    std::string as;  // the reader, who completes the commands of `waiting`
+        spare;                    // of those, the ones that a narrow terminal drops, in this order
+    std::string as;               // the reader, who completes the commands of `waiting`
+    std::string only_table = {};  // empty: all
 };
 
 // The tables of one page. Rows that have a sentence become paragraphs, and empty columns are left out.

@@ -272,7 +272,10 @@ class AccountDecision {
             for (const auto& sheet : member_objects(page, "tables")) {
                 for (const auto& row : member_objects(sheet, "rows")) {
                     const std::uint64_t time_ms = member_number(row, "time");
-                    if (time_ms >= since_ms && member_text(row, "sender") == office_ &&
+                    // A correction or a returned payout carries out no request.
+                    const std::string detail = member_text(row, "detail");
+                    if ((detail.empty() || detail == "DEPOSIT") && time_ms >= since_ms &&
+                        member_text(row, "sender") == office_ &&
                         member_text(row, "amount") == minor_units_ &&
                         member_text(row, "currency") == money_.currency()) {
                         times.push_back(time_ms);

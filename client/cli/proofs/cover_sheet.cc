@@ -33,21 +33,6 @@ pre { font-size: 14px; white-space: pre-wrap; background: #f4f6f8; border-radius
 </style>
 )";
 
-// SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute.
-std::string html_element(std::string_view tag, std::string_view text) {
-    std::ostringstream html;
-    html << '<' << tag << '>';
-    for (const char letter : text) {
-        if (std::string_view("<>&\"'").find(letter) == std::string_view::npos) {
-            html << letter;
-        } else {
-            html << "&#" << static_cast<int>(letter) << ';';
-        }
-    }
-    html << "</" << tag << ">\n";
-    return html.str();
-}
-
 // The receipt or record of a fact; null for an absence.
 boost::json::value fact_content(const VerifiedFact& fact) {
     if (fact.kind == FactKind::kReceipt) {
@@ -118,8 +103,8 @@ std::string checking_notice(const Context& context) {
                                   "打开验证工具，将本文件拖入即可，无需联网。"))
          << html_element("li",
                          context.say("Rely only on what the verifier shows. Anybody could have "
-                                     "edited the text below.",
-                                     "一切以验证工具显示的内容为准，下方文字可能被他人改动。"))
+                                     "edited the text of this page.",
+                                     "一切以验证工具显示的内容为准，本页文字可能被他人改动。"))
          << "</ol>\n</aside>\n";
     return html.str();
 }
@@ -157,19 +142,41 @@ std::string claim_html(const Context& context, const VerifiedFact& fact, std::st
 }
 
 std::string sheet_top(const Context& context, const VerifiedFact& subject) {
-    const char* title = context.say("Sanquan ledger voucher", "三权账本凭证");
+    return page_opening(context, context.say("Sanquan ledger voucher", "三权账本凭证")) +
+           voucher_notice(context, subject);
+}
+
+}  // namespace
+
+// SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute.
+std::string html_element(std::string_view tag, std::string_view text, std::string_view style) {
+    std::ostringstream html;
+    html << '<' << tag << (style.empty() ? "" : " class=") << style << '>';
+    for (const char letter : text) {
+        if (std::string_view("<>&\"'").find(letter) == std::string_view::npos) {
+            html << letter;
+        } else {
+            html << "&#" << static_cast<int>(letter) << ';';
+        }
+    }
+    html << "</" << tag << ">\n";
+    return html.str();
+}
+
+std::string page_opening(const Context& context, std::string_view title, std::string_view styles) {
     std::ostringstream html;
     html << "<!doctype html>\n<html lang=\"" << context.say("en", "zh-CN") << "\">\n"
-         << kSheetHead << html_element("title", title) << html_element("h1", title)
-         << checking_notice(context) << origin_list(context, subject);
+         << kSheetHead << styles << html_element("title", title) << html_element("h1", title);
     return html.str();
+}
+
+std::string voucher_notice(const Context& context, const VerifiedFact& fact) {
+    return checking_notice(context) + origin_list(context, fact);
 }
 
 std::string enclosure_html(ByteView voucher) {
     return "<div hidden " + std::string(kVoucherAttribute) + to_base64(voucher) + "\"></div>\n";
 }
-
-}  // namespace
 
 std::vector<Enclosure> gather_enclosures(
     const Context& context, Enclosure subject,

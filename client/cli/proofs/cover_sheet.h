@@ -29,6 +29,13 @@ std::string make_cover_sheet(const Context& context, const std::vector<Enclosure
 // The same for a trade's voucher, which needs no others.
 std::string make_cover_sheet(const Context& context, const VerifiedTrade& trade, ByteView voucher);
 
+// The parts of a cover sheet, for other pages that enclose vouchers. `text` and `title` are escaped, and `style` names a class.
+std::string html_element(std::string_view tag, std::string_view text, std::string_view style = "");
+std::string page_opening(const Context& context, std::string_view title,
+                         std::string_view styles = "");
+std::string voucher_notice(const Context& context, const VerifiedFact& fact);
+std::string enclosure_html(ByteView voucher);
+
 // Whether a file is HTML, which no voucher is.
 bool is_cover_sheet(ByteView file);
 

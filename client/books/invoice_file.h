@@ -1,0 +1,29 @@
+// The file in which a seller hands back its invoice numbers: Sanquan's own workbook, or a list from another program. Any thread.
+#pragma once
+
+#include <cstddef>
+#include <string>
+#include <vector>
+
+#include "client/books/invoice_plan.h"
+#include "client/books/report_sheet.h"
+#include "client/import/sheets/sheet.h"
+
+namespace sanquan::books {
+
+// Puts empty columns for a number and a total before the sheets of customers and of sales.
+void add_invoice_columns(std::vector<ReportSheet>& sheets, const Language& language);
+
+struct InvoiceFile {
+    std::vector<TypedInvoice> invoices;
+    std::size_t cancelled = 0;  // rows that the file itself calls void
+};
+
+// Rows without a number are skipped. `sheet_name` and the FIELD=HEADING `columns` may be empty.
+// kBadRequest if no table fits, or with each unreadable row.
+Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
+                                      const std::string& sheet_name,
+                                      const std::vector<std::string>& columns,
+                                      const Language& language);
+
+}  // namespace sanquan::books

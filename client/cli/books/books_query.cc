@@ -1,0 +1,88 @@
+#include "client/cli/books/books_query.h"
+
+#include <chrono>
+#include <utility>
+
+#include "client/books/invoice_values.h"
+#include "client/books/report_sheet.h"
+#include "client/support/aliases.h"
+#include "client/support/answer.h"
+#include "client/support/patience.h"
+#include "client/trade/sell/listing_vat.h"
+
+namespace sanquan::cli {
+namespace {
+
+// BOUND: these pages hold more rows than a worksheet.
+constexpr int kBooksPagesMax = 60;
+constexpr auto kBooksStalledMax = std::chrono::seconds(60);
+
+Result<std::string> books_target(Context& context, const char* route, const BooksQuery& query) {
+    SANQUAN_TRY_ASSIGN(const std::string month, month_named(context, query.month));
+    std::string target =
+        fmt::format("/v1/books/{}?month={}&lang={}", route, month, context.say("en", "zh"));
+    if (query.months > 0) {
+        target += "&months=" + std::to_string(query.months);
+    }
+    if (!query.party.empty()) {
+        SANQUAN_TRY_ASSIGN(const std::string party, organisation_named(context, query.party));
+        target += "&party=" + client::percent_encode(party);
+    }
+    if (!query.vat.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto vat, trade::parse_vat(context, query.vat));
+        if (vat.not_included()) {
+            return fail(Code::kBadVat, "--vat " + query.vat);
+        }
+        target += "&vat=" + std::to_string(vat.rate_basis_points());
+    }
+    return target;
+}
+
+}  // namespace
+
+void add_books_options(Subcommand& command, BooksQuery& query) {
+    command.add_options({
+        {"--as", &query.as, "Your organisation (alias or id)", "本方机构（别名或编号）"},
+        {"--party", &query.party, "Another organisation's books (for supervisors)",
+         "其他机构的账目（限监管方）"},
+        {"--vat", &query.vat, "The rate to assume for income that had none, such as 6%",
+         "未注明税率的收入按此税率计算，如 6%"},
+    });
+}
+
+Result<std::string> month_named(Context& context, const std::string& typed) {
+    const bool is_last = typed == "last" || typed == "上月";
+    if (!is_last && !typed.empty() && typed != "this" && typed != "本月") {
+        return books::read_month(typed, context);
+    }
+    // The books keep Beijing time, whatever --zone says.
+    const std::string running = date_text(context.ledger_time(), Zone()).substr(0, 7);
+    return is_last ? books::month_before(running) : running;
+}
+
+Result<boost::json::object> load_books(Context& context, client::LedgerClient& ledger,
+                                       const char* route, const BooksQuery& query) {
+    SANQUAN_TRY_ASSIGN(const std::string target, books_target(context, route, query));
+    Progress progress(context, context.say("reading the books", "正在读取账目"));
+    boost::json::object answer;
+    std::string asked = target;
+    for (int pages = 1; pages <= kBooksPagesMax; ++pages) {
+        SANQUAN_TRY_ASSIGN(const auto page, ask_patiently([&] { return ledger.get(asked); },
+                                                          Patience(progress, kBooksStalledMax)));
+        if (member_list(page, "tables").empty()) {
+            return fail(Code::kBadAnswer, "the answer holds no table");
+        }
+        books::append_page(answer, page);
+        const std::string cursor = member_text(page, "next_cursor");
+        if (cursor.empty()) {
+            return answer;
+        }
+        asked = target + "&cursor=" + client::percent_encode(cursor);
+        progress.update(context.say("page {0}", "第 {0} 页", pages));
+    }
+    return fail(Code::kTooLong,
+                context.say("the books have too many rows; use `sanquan statement --csv`",
+                            "账目行数过多；请改用 `sanquan statement --csv`"));
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,35 @@
+// Asks a node for a company's books.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <cstdint>
+#include <string>
+
+#include "client/cli/shell/command.h"
+#include "client/lib/ledger_client.h"
+
+namespace sanquan::cli {
+
+// Without --month, invoices are looked for in a quarter, because small taxpayers file quarterly.
+constexpr std::uint32_t kUsualInvoiceMonths = 3;
+
+// As typed.
+struct BooksQuery {
+    std::string as;
+    std::string party = {};
+    std::string month = {};
+    std::string vat = {};
+    std::uint32_t months = 0;
+};
+
+// --as, --party and --vat.
+void add_books_options(Subcommand& command, BooksQuery& query);
+
+// "2026-12" for a typed month, for "last", and for the running month if nothing is typed. kBadRequest.
+Result<std::string> month_named(Context& context, const std::string& typed);
+
+// All pages of /v1/books/`route`, as one answer.
+Result<boost::json::object> load_books(Context& context, client::LedgerClient& ledger,
+                                       const char* route, const BooksQuery& query);
+
+}  // namespace sanquan::cli

@@ -1,0 +1,290 @@
+// `sanquan invoices record | void | vat`: what a seller notes on the ledger about its invoices.
+#include <algorithm>
+#include <boost/json/array.hpp>
+#include <chrono>
+#include <memory>
+#include <set>
+#include <span>
+#include <utility>
+
+#include "client/books/invoice_file.h"
+#include "client/books/invoice_values.h"
+#include "client/cli/books/books_query.h"
+#include "client/cli/books/commands.h"
+#include "client/cli/queries/vat_text.h"
+#include "client/cli/shell/receipt_text.h"
+#include "client/support/aliases.h"
+#include "client/support/answer.h"
+#include "client/support/directory.h"
+#include "client/support/money_text.h"
+#include "client/support/progress.h"
+#include "client/support/quota_trial.h"
+#include "client/support/read_file.h"
+#include "client/support/reader.h"
+#include "client/support/visible.h"
+#include "client/trade/ledger.h"
+#include "client/trade/sell/listing_vat.h"
+#include "ledger/codec/json_format.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::chrono::seconds kRecordingPatience{30};
+
+struct RecordingFlags {
+    std::string as;
+    books::TypedInvoice invoice;
+    std::string file;
+    std::string sheet;
+    std::string encoding;
+    std::vector<std::string> columns;
+    std::string reason;
+    std::string rate;
+    std::string listing;
+    bool allows_excess = false;
+    bool is_dry_run = false;
+};
+
+Result<std::vector<books::TypedInvoice>> load_invoice_file(Context& context,
+                                                           const RecordingFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const Bytes bytes, read_whole_file(flags.file, imports::kSheetFileBytesMax));
+    SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, flags.encoding, context));
+    SANQUAN_TRY_ASSIGN(auto file, books::read_invoice_file(std::move(sheets), flags.sheet,
+                                                           flags.columns, context));
+    if (file.cancelled > 0) {
+        context.warn(context.say("Rows left out because the file calls them void: {0}",
+                                 "已略过文件中标为作废的 {0} 行", file.cancelled));
+    }
+    return std::move(file.invoices);
+}
+
+Result<std::vector<books::TypedInvoice>> read_one_invoice(Context& context,
+                                                          books::TypedInvoice typed) {
+    if (typed.number.empty() || (typed.customer.empty() && typed.sale.empty())) {
+        return fail(Code::kBadRequest,
+                    context.say("give a number with --customer or --sale, or give --file; see "
+                                "`sanquan invoices record --help`",
+                                "请给出发票号码及 --customer 或 --sale，或指定 --file；见 `sanquan "
+                                "invoices record --help`"));
+    }
+    SANQUAN_TRY_ASSIGN(typed.number, books::read_invoice_number(typed.number, context));
+    if (!typed.customer.empty()) {
+        typed.customer = organisation_named(context, typed.customer).value_or(typed.customer);
+    }
+    if (!typed.total.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto money, context.directory().parse_money(typed.total));
+        SANQUAN_TRY_ASSIGN(const unsigned decimals, context.directory().exponent(money.currency));
+        typed.total = decimal_text(money.amount.to_string(), decimals);
+        typed.currency = money.currency;
+    }
+    typed.month.clear();
+    return std::vector{std::move(typed)};
+}
+
+// Gives --month to the invoices that name none, and loads the months that they may belong to.
+Result<boost::json::object> load_invoiced_months(Context& context, const RecordingFlags& flags,
+                                                 std::vector<books::TypedInvoice>& invoices) {
+    SANQUAN_TRY_ASSIGN(std::string usual, month_named(context, flags.invoice.month));
+    std::set<std::string> months;
+    for (books::TypedInvoice& invoice : invoices) {
+        if (invoice.month.empty() && !flags.invoice.month.empty()) {
+            invoice.month = usual;
+        }
+        months.insert(invoice.month);
+    }
+    for (auto left = months.erase("") * kUsualInvoiceMonths; left > 0; --left) {
+        months.insert(std::exchange(usual, books::month_before(usual)));
+    }
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+    boost::json::object answer;
+    for (const std::string& month : months) {
+        SANQUAN_TRY_ASSIGN(const auto part, load_books(context, ledger, "invoices",
+                                                       {.as = flags.as, .month = month}));
+        books::append_page(answer, part);
+    }
+    return answer;
+}
+
+Status send_invoices(Context& context, trade::Ledger& ledger,
+                     std::span<const wire::RecordInvoice> invoices) {
+    Progress progress(context, context.say("recording invoices", "正在登记发票"));
+    for (std::size_t done = 0; done < invoices.size();) {
+        trade::Submission batch{.operations = {}, .mode = wire::ATOMIC};
+        Trial room;
+        for (const wire::RecordInvoice& invoice : invoices.subspan(done)) {
+            wire::Operation operation;
+            *operation.mutable_record_invoice() = invoice;
+            if (!room.add(operation) && !batch.operations.empty()) {
+                break;
+            }
+            batch.operations.push_back(std::move(operation));
+        }
+        SANQUAN_TRY_ASSIGN(const trade::Sent sent, ledger.send(batch));
+        if (sent.refusal != Code::kOk) {
+            // The results end with the refused operation.
+            const auto count = std::clamp<std::size_t>(
+                member_list(sent.answer, "receipt.results").size(), 1, batch.operations.size());
+            return fail(
+                sent.refusal,
+                context.say("invoice {0} was refused, and {1} of {2} were recorded; mend it, and "
+                            "run the same command again",
+                            "发票 {0} 被拒绝，{2} 张中已登记 {1} 张；请更正后再次执行同一命令",
+                            invoices[done + count - 1].number(), done, invoices.size()));
+        }
+        done += batch.operations.size();
+        progress.update(fmt::format("{} / {}", done, invoices.size()));
+    }
+    return {};
+}
+
+void show_invoice_plan(Context& context, const books::InvoicePlan& plan, bool is_dry_run) {
+    boost::json::array fresh;
+    std::vector<std::vector<std::string>> rows{
+        {context.say("number", "发票号码"), context.say("document", "票据类型"),
+         context.say("month", "所属月份"), context.say("customer", "购买方"),
+         context.say("total", "价税合计")}};
+    for (const wire::RecordInvoice& invoice : plan.fresh) {
+        fresh.emplace_back(to_json(invoice));
+        rows.push_back({invoice.number(),
+                        invoice.credit_note() ? context.say("credit note", "红字发票")
+                                              : context.say("invoice", "发票"),
+                        visible(invoice.month()),
+                        context.directory().organisation(invoice.customer()),
+                        context.directory().money(member_text(to_json(invoice.total()), "amount"),
+                                                  invoice.total().currency())});
+    }
+    show(
+        context,
+        {{"invoices", fresh},
+         {"recorded", is_dry_run ? 0 : fresh.size()},
+         {"recorded_before", plan.known}},
+        (fresh.empty() ? "" : table(context, rows)) +
+            (is_dry_run ? context.say("To record: {0}. Recorded before: {1}. Nothing was signed.\n",
+                                      "待登记 {0} 张，此前已登记 {1} 张。未签署任何内容。\n",
+                                      fresh.size(), plan.known)
+                        : context.say("Recorded now: {0}. Recorded before: {1}.\n",
+                                      "本次登记 {0} 张，此前已登记 {1} 张。\n", fresh.size(),
+                                      plan.known)));
+}
+
+Status record_invoices(Context& context, trade::Ledger& ledger, const RecordingFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto typed, flags.file.empty() ? read_one_invoice(context, flags.invoice)
+                                                      : load_invoice_file(context, flags));
+    SANQUAN_TRY_ASSIGN(const auto answer, load_invoiced_months(context, flags, typed));
+    context.directory().learn(answer);
+    SANQUAN_TRY_ASSIGN(const auto plan, books::plan_invoices(typed, answer, ledger.member().id,
+                                                             flags.allows_excess, context));
+    SANQUAN_TRY(flags.is_dry_run ? Status() : send_invoices(context, ledger, plan.fresh));
+    show_invoice_plan(context, plan, flags.is_dry_run);
+    return {};
+}
+
+Status send_books_note(Context& context, trade::Ledger& ledger, const wire::Operation& operation,
+                       const std::string& success) {
+    SANQUAN_TRY_ASSIGN(const trade::Sent sent, ledger.send({.operations = {operation}}));
+    const bool is_done = sent.refusal == Code::kOk;
+    show(context, sent.answer, is_done ? success : receipt_text(context, sent.answer));
+    context.exit = is_done ? ExitCode::kOk : ExitCode::kRefused;
+    return {};
+}
+
+Status void_recorded_invoice(Context& context, trade::Ledger& ledger, const RecordingFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const std::string number,
+                       books::read_invoice_number(flags.invoice.number, context));
+    wire::Operation operation;
+    operation.mutable_void_invoice()->set_number(number);
+    operation.mutable_void_invoice()->set_reason(flags.reason);
+    return send_books_note(
+        context, ledger, operation,
+        context.say("The entry for {0} is void. This changes nothing in the tax system.\n",
+                    "发票 {0} 的登记已作废，税务系统中的发票不受影响。\n", number));
+}
+
+Status state_vat_rate(Context& context, trade::Ledger& ledger, const RecordingFlags& flags) {
+    wire::Operation operation;
+    wire::SetVat& vat = *operation.mutable_set_vat();
+    SANQUAN_TRY_ASSIGN(vat, trade::parse_vat(context, flags.rate));
+    vat.set_listing(flags.listing);
+    const std::string words = vat_text(context, vat.rate_basis_points(), !vat.not_included());
+    return send_books_note(
+        context, ledger, operation,
+        flags.listing.empty()
+            ? context.say("From now on, income without a rate of its own counts as {0}.\n",
+                          "此后未单独注明税率的收入均视为{0}。\n", words)
+            : context.say("From now on, {0} sells at its price {1}.\n",
+                          "此后挂牌 {0} 的价格{1}。\n", visible(flags.listing), words));
+}
+
+void add_record_options(Subcommand& command, RecordingFlags& flags) {
+    books::TypedInvoice& one = flags.invoice;
+    command.add_options({
+        {"--file", &flags.file, "The filled-in workbook, or a CSV or Excel list of invoices",
+         "填好的工作簿，或 CSV、Excel 发票清单"},
+        {"number", &one.number, "The invoice's number", "发票号码", not_with("--file")},
+        {"--customer", &one.customer, "Whom it is for", "购买方", not_with("--file")},
+        {"--sale", &one.sale, "The only sale that it covers, from `sanquan invoices --sales`",
+         "发票对应的单笔交易，见 `sanquan invoices --sales`", not_with("--file")},
+        {"--total", &one.total, "With VAT, such as 500.00:CNY (default: all that is missing)",
+         "价税合计，如 500.00:CNY（默认为全部待开票金额）", not_with("--file")},
+        {"--credit-note", &one.is_credit_note, "It is a credit note for a refund",
+         "为退款开具的红字发票", not_with("--file")},
+        {"--month", &one.month, "Of the payments (default: the only open one of the last three)",
+         "款项的所属月份（默认为近三个月中唯一待开票的月份）"},
+        {"--sheet", &flags.sheet, "The file's worksheet", "工作表名称", only_with("--file")},
+        {"--encoding", &flags.encoding, "Its encoding, if not UTF-8, UTF-16 or GB18030",
+         "文件编码（UTF-8、UTF-16、GB18030 可自动识别）", only_with("--file")},
+        {"--columns", &flags.columns, "FIELD=HEADING for number, customer, month, total or sale",
+         "字段=列名；字段有 number、customer、month、total、sale", only_with("--file")},
+        {"--allow-excess", &flags.allows_excess, "Accept a total above what is missing",
+         "允许价税合计超过待开票金额"},
+        {"--dry-run", &flags.is_dry_run, "Show what would be recorded", "只显示将登记的内容"},
+    });
+    command.get_option("--columns")->delimiter(',');
+}
+
+}  // namespace
+
+void add_recording_commands(Subcommand& invoices, Context& context, bool& has_run) {
+    const auto flags = std::make_shared<RecordingFlags>();
+    const auto signing = [&](Status (*body)(Context&, trade::Ledger&, const RecordingFlags&),
+                             Subcommand* command) {
+        command->add_options({{"--as", &flags->as, "The issuer (alias or id)",
+                               "开票方（别名或编号）", mandatory()}});
+        on_call(command, context, [&context, &has_run, flags, body]() -> Status {
+            has_run = true;
+            SANQUAN_TRY_ASSIGN(const auto ledger,
+                               trade::connect_ledger(context, flags->as, kRecordingPatience));
+            return body(context, *ledger, *flags);
+        });
+        return command;
+    };
+    auto* command = signing(
+        record_invoices,
+        invoices.add_command("record", "Record invoice numbers; repeating it is safe",
+                             "登记发票号码，可放心重复执行",
+                             "sanquan invoices record --file invoices.xlsx --as data-exchange\n"
+                             "  sanquan invoices record 26532000000012345678 --customer "
+                             "platform-company --as data-exchange"));
+    add_record_options(*command, *flags);
+
+    command = signing(
+        void_recorded_invoice,
+        invoices.add_command(
+            "void", "Take back a mistyped or cancelled invoice", "作废登记有误或已撤销的发票记录",
+            "sanquan invoices void 26532000000012345678 --reason mistyped --as data-exchange"));
+    command->add_options(
+        {{"number", &flags->invoice.number, "The invoice's number", "发票号码", mandatory()},
+         {"--reason", &flags->reason, "Why; the customer can read it", "原因，购买方可见"}});
+
+    command = signing(state_vat_rate,
+                      invoices.add_command("vat", "State the VAT rate of your future income",
+                                           "设定本方今后收入的增值税税率",
+                                           "sanquan invoices vat 6% --as data-exchange"));
+    command->add_options({{"rate", &flags->rate, "Such as 6%; for a listing also '6% extra'",
+                           "如 6%；挂牌也可写 6%不含税", mandatory()},
+                          {"--listing", &flags->listing,
+                           "Only this listing (default: all that has no rate of its own)",
+                           "仅限该挂牌（默认为未单独注明税率的全部收入）"}});
+}
+
+}  // namespace sanquan::cli

@@ -1,0 +1,107 @@
+"""An accountant closes a month, weeks after its end. All clocks jump together, and openpyxl reads the workbooks."""
+
+import json
+import pathlib
+import subprocess
+from datetime import UTC, date, datetime, timedelta
+
+from desk_cases import follow_guide
+from fast_clock import fast_clock
+from network import expect
+from trade_fixture import BUYER, SELLER, Json, Trade
+
+DAY = 86_400
+TITLE = "=1+1 <b>雨量</b>"
+INVOICE, CREDIT_NOTE = "26532000000012345678", "00123456"
+
+
+def open_workbook(file: pathlib.Path, *typed: object) -> dict[str, list[Json]]:
+    # Debian's openpyxl belongs to Debian's interpreter.
+    tool = pathlib.Path(__file__).with_name("workbook_tool.py")
+    sheets: dict[str, list[Json]] = json.loads(subprocess.check_output(["/usr/bin/python3", tool, file, *map(json.dumps, typed)]))
+    return sheets
+
+
+def columns(rows: list[Json], *headings: str) -> list[tuple[object, ...]]:
+    return [tuple(row[heading] for heading in headings) for row in rows]
+
+
+def sell_twice(trade: Trade) -> None:
+    """Sells for 500 with 6% VAT in it, and for 1,000 with 13% on top. Then it gives 53 of the first price back."""
+    (trade.home(SELLER) / "rain.csv").write_text("Monday,12 mm\n")
+    trade.refused("BAD_VAT", SELLER, "sell", "rain.csv", "--vat", "6")
+    sale = trade.sell("rain.csv", "--title", TITLE, "--vat", "6%", "--fee", "3%", "--tax", "informatisation-authority:600")
+    trade.serve()
+    first = trade.answer(BUYER, "buy", sale["listing"], "-o", "first.csv", "--reference", "0017")["order"]
+    for signed in (["vat"], []):
+        changed = trade.answer(SELLER, "sell", "rain.csv", "--vat", "13% extra")
+        expect(f"a new rate keeps the listing: {changed}", (changed["listing"], changed["signed"]) == (sale["listing"], signed))
+    dearer = trade.answer(SELLER, "sell", "rain.csv", "--price", "1,000.00:CNY")["listing"]
+    trade.run("data-exchange", "approve", dearer)
+    bought = trade.run(BUYER, "buy", dearer, "-o", "second.csv", "--reference", "0018")
+    expect(f"a new price keeps the rate, and the buyer is told: {bought}", "plus 13% VAT" in bought.stdout + bought.stderr)
+    trade.run(SELLER, "refund", first, "--money", "53.00:CNY", "--reason", "a day was missing")
+
+
+def record_invoices(trade: Trade, month: str) -> None:
+    file = trade.home(SELLER) / "invoices.xlsx"
+    trade.run(SELLER, "invoices", "--month", month, "-o", file, "--lang", "zh")
+    due = open_workbook(file, float(INVOICE))["应开发票"]
+    expect(f"each sale has its own rate: {due}", columns(due, "增值税额", "价税合计") == [(158.3, 1630), (3, 53)])
+    expect("a rounded number is refused", "lost digits" in trade.refused("BAD_REQUEST", SELLER, "invoices", "record", "--file", file))
+    open_workbook(file, INVOICE)
+    for counts in ((1, 0), (0, 1)):
+        done = trade.answer(SELLER, "invoices", "record", "--file", file)
+        expect(f"the workbook is recorded once: {done}", (done["recorded"], done["recorded_before"]) == counts)
+    trade.run(SELLER, "invoices", "record", "00123465", "--credit-note", "--customer", BUYER)
+    trade.run(SELLER, "invoices", "void", "00123465")
+    trade.run(SELLER, "invoices", "record", CREDIT_NOTE, "--credit-note", "--customer", BUYER, "--total", "53.00:CNY")
+
+
+def save_month(trade: Trade, party: str, month: str, opening: int, closing: int) -> dict[str, list[Json]]:
+    saved = trade.answer(party, "month", "last", "-o", "books")
+    book, page = open_workbook(trade.home(party) / saved["workbook"]), trade.home(party) / saved["page"]
+    first, *lines, last = book["Statement"]
+    balance = first["Balance"]
+    for line in lines:
+        balance += (line["Credit"] or 0) - (line["Debit"] or 0)
+        expect(f"each line continues the balance: {line}", line["Balance"] == balance and line["Time"]["date"].startswith(month))
+    expect(f"it leads from {first} to {last}", (first["Balance"], balance, last["Balance"]) == (opening, closing, closing))
+    held, block = (json.loads(line)["fact"] for line in trade.network.cli("--json", "verify", str(page)).stdout.splitlines())
+    expect(f"the page proves that balance: {held}", held["value"]["amount"] == str(100 * closing) and held["at"] == block["height"])
+    expect(f"and its month: {block}", f"{datetime.fromtimestamp(int(block['time_ms']) / 1000, UTC):%Y-%m}" == month)
+    expect("the title stays text", "<b>" not in page.read_text() and TITLE in (line["Title"] for line in lines))
+    return book
+
+
+def month_end(bin_dir: str) -> None:
+    """A month's workbook leads from the opening to the proven closing balance, and from each sale to its invoice."""
+    now = datetime.now(UTC)
+    start = (now - timedelta(days=100)).replace(day=27)
+    month = f"{start + timedelta(days=8):%Y-%m}"
+    with fast_clock(bin_dir, 24 * (now - start).days) as advance, Trade(bin_dir) as trade:
+        advance(8 * DAY)
+        sell_twice(trade)
+        advance(45 * DAY)
+        trade.run("settlement-bank", "org", "issue-money", "--to", trade.id_of(SELLER), "--money", "7.00:CNY", "--reference", "later")
+        record_invoices(trade, month)
+
+        lines = save_month(trade, SELLER, month, 0, 1312)["Statement"][1:-1]
+        expect(f"the seller's sums: {lines}", columns(lines[:2], "Gross", "Fee", "Tax", "Net") == [(500, 15, 30, 455), (1000, 30, 60, 910)])
+        expect(f"each leads to its invoice: {lines}", [line["Invoices"] for line in lines] == [INVOICE, INVOICE, CREDIT_NOTE])
+
+        book = save_month(trade, BUYER, month, 1_000_000, 998_553)
+        costs = [line for line in book["Statement"][1:-1] if line["Cost"]]
+        expect(f"the buyer's costs: {costs}", columns(costs, "Cost", "Order reference") == [(500, "0017"), (1000, "0018"), (-53, "0017")])
+        begins, ends = (date.fromisoformat(costs[0][heading]["date"]) for heading in ("Licence from", "Licence until"))
+        expect(f"the licence's dates: {costs}", (ends - begins).days == 90)
+        expect(f"no invoice is missing: {book['To receive']}", columns(book["To receive"], "Status") == [("invoiced",)] * 2)
+        expect("programs keep their columns", "gross" not in trade.run(SELLER, "statement", "--csv").stdout)
+
+
+def accountant_guide(bin_dir: str) -> None:
+    """Every command of the accountant's guide succeeds and shows what the guide says."""
+    follow_guide(bin_dir, "accountant.md")
+
+
+CASES = [month_end, accountant_guide]

@@ -1,0 +1,142 @@
+// Goal: a seller's file records exactly the invoices that it names, once, or nothing at all.
+// Method: CSV texts and written workbooks are read and planned against a small answer of a node.
+#include "client/books/invoice_file.h"
+
+#include <boost/json/parse.hpp>
+
+#include "client/books/invoice_values.h"
+#include "client/books/workbook_writer.h"
+#include "ledger/base/amount.h"
+#include "tests/support/catch.h"
+
+namespace sanquan::books {
+namespace {
+
+boost::json::object invoices_answer() {
+    auto answer = boost::json::parse(
+        R"({"currencies": {"CNY": 2}, "names": {"X-A": {"zh": "轮渡（大理）"}}, "tables": [
+        {"name": "to_issue", "zh": "应开发票", "columns": [{"name": "month", "zh": "所属月份"},
+            {"name": "customer", "zh": "购买方", "type": "party"}, {"name": "missing", "zh": "待开票金额", "type": "money"}],
+         "rows": [{"missing": "150000"}, {"missing": "5300", "document": "credit-note"},
+                  {"missing": "100", "customer": "X-B"}, {"missing": "200", "customer": "X-B", "month": "2026-11"}]},
+        {"name": "items", "rows": [{"sale": "O-1", "missing": "50000"}, {"sale": "O-2", "missing": "100000"}]},
+        {"name": "recorded", "rows": [{"number": "77", "total": "900"}, {"number": "88", "status": "void"}]}]})");
+    for (auto& table : answer.at("tables").as_array()) {
+        for (auto& row : table.at("rows").as_array()) {
+            row.as_object().insert({{"issuer", "X-ME"},
+                                    {"customer", "X-A"},
+                                    {"month", "2026-12"},
+                                    {"currency", "CNY"},
+                                    {"document", "invoice"}});
+        }
+    }
+    return answer.as_object();
+}
+
+// The new invoices in short, or the refusal.
+std::string planned_invoices(const std::string& bytes, bool allows_excess = false) {
+    auto sheets = imports::read_sheets(bytes, "", {});
+    REQUIRE(sheets);
+    const auto file = read_invoice_file(*sheets, "", {}, {});
+    if (!file) {
+        return file.error().context;
+    }
+    const auto plan = plan_invoices(file->invoices, invoices_answer(), "X-ME", allows_excess, {});
+    if (!plan) {
+        return plan.error().context;
+    }
+    std::string text;
+    for (const auto& one : plan->fresh) {
+        text += fmt::format("{} {} {} {}{};", one.number(), one.customer(), one.month(),
+                            one.credit_note() ? "-" : "",
+                            Amount::decode(one.total().amount())->to_string());
+    }
+    return text;
+}
+
+constexpr const char* kInvoiceHeader = "Invoice number,Customer,Total,Month,Sale\n";
+
+TEST_CASE("rows become invoices", "[invoices]") {
+    const auto plan = [](const std::string& rows) {
+        return planned_invoices(kInvoiceHeader + rows);
+    };
+    CHECK(plan("No. ００１ 2,轮渡(大理)\n,X-B\n合计,,1500") == "0012 X-A 2026-12 150000;");
+    CHECK(plan("1,X-A,\"¥1,000.50\"\n2,X-A") == "1 X-A 2026-12 100050;2 X-A 2026-12 49950;");
+    CHECK(plan("1,X-A,-53") == "1 X-A 2026-12 -5300;");
+    CHECK(plan("1,X-B,,2026-11\n1,X-B,,2026-12") == "1 X-B 2026-11 200;1 X-B 2026-12 100;");
+    CHECK(plan("1,,,,O-1\n1,,,,O-2") == "1 X-A 2026-12 150000;");
+    CHECK(plan("77,X-A,9.00\n88,X-A,1") == "88 X-A 2026-12 100;");
+    CHECK(planned_invoices("number,customer,total\n1,X-A,2000", true) == "1 X-A 2026-12 200000;");
+    CHECK(planned_invoices("发票号码,数电票号码,购方识别号,金额,价税合计,发票状态\n"
+                           "--,26532000000012345678,X-A,100,106,正常\n00123456,,X-A,50,53,正常\n"
+                           "00123457,,X-A,50,53,已作废\n") ==
+          "00123456 X-A 2026-12 5300;26532000000012345678 X-A 2026-12 10600;");
+}
+
+TEST_CASE("a doubtful row stops the whole file", "[invoices]") {
+    const std::pair<std::string, const char*> faults[] = {
+        {"2.6532E+19,X-A", "lost digits"},
+        {"26532000000012300000,X-A", "lost digits"},
+        {"26532000000012345678 26532000000012345679,X-A", "one invoice"},
+        {"#N/A,X-A", "formula"},
+        {"1,X-C", "nothing to invoice"},
+        {"1,X-B", "--month"},
+        {"1,,5", "customer is missing"},
+        {"1,X-A,1500.01", "--allow-excess"},
+        {"1,X-A\n2,,,,O-1", "row 3"},
+        {"1,X-A\n2,X-A", "nothing is left"},
+        {"1,X-A,5\n1,X-A,5", "earlier row"},
+        {"1,X-A\n1,X-B,,2026-11", "earlier row"},
+        {"77,X-A,10", "invoices void 77"},
+        {"77,X-B", "invoices void 77"},
+        {",X-A", "no row has"}};
+    for (const auto& [rows, cause] : faults) {
+        const std::string said = planned_invoices(kInvoiceHeader + rows);
+        INFO(rows << ": " << said);
+        CHECK(said.find(cause) != std::string::npos);
+    }
+}
+
+TEST_CASE("a month is read as people and spreadsheets write it", "[invoices]") {
+    for (const char* typed : {"2026-03", "2026/3", "2026.03", "202603", "2026年3月", "Mar-26",
+                              "March 2026", "2026/3/1"}) {
+        CHECK(read_month(typed, {}).value_or(typed) == "2026-03");
+    }
+    for (const char* typed : {"2026-13", "2026.1", "3", "soon", ""}) {
+        CHECK(read_month(typed, {}).value_or("refused") == "refused");
+    }
+    CHECK(month_before("2027-01") == "2026-12");
+    CHECK(month_before("2026-10") == "2026-09");
+}
+
+TEST_CASE("the filled-in workbook is read in both languages", "[invoices]") {
+    const Language language{GENERATE(false, true)};
+    auto sheets = make_sheets(invoices_answer(), language, {});
+    sheets.resize(1);
+    add_invoice_columns(sheets, language);
+    sheets[0].rows[0].cells[0] = {"26532000000012345678"};
+    CHECK(planned_invoices(*make_workbook(sheets)) == "26532000000012345678 X-A 2026-12 150000;");
+    sheets[0].rows[0].cells[0] = {"00123456", CellKind::kNumber};
+    CHECK(planned_invoices(*make_workbook(sheets)).find("lost digits") != std::string::npos);
+}
+
+TEST_CASE("a workbook changes no text and rounds no sum", "[workbook]") {
+    const Cell cell = GENERATE(Cell{"=1+1"}, Cell{"007"}, Cell{"_x0041_x0042_"}, Cell{"<r>a&b</r>"},
+                               Cell{"12,345,678,901,234.56", CellKind::kMoney});
+    const auto read =
+        imports::read_sheets(*make_workbook({{"one", "a/b", {{"a", "A"}}, {{{cell}}}}}), "", {});
+    REQUIRE(read);
+    CHECK(read->at(0).rows.at(1).cells.at(0).text == cell.text);
+    CHECK_FALSE(read->at(0).rows.at(1).cells.at(0).is_number);
+}
+
+TEST_CASE("pages join table by table", "[workbook]") {
+    boost::json::object answer;
+    append_page(answer, invoices_answer());
+    append_page(answer, invoices_answer());
+    CHECK(table_rows(answer, "to_issue").size() == 8);
+    CHECK(table_rows(answer, "items").size() == 4);
+}
+
+}  // namespace
+}  // namespace sanquan::books
