@@ -790,10 +790,11 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination]}}
+        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination, shortfall, missing-day]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
+        - {name: custody, in: query, description: "Adds the alerts about custody accounts, `shortfall` and `missing-day`", schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -870,10 +871,11 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {name: cursor, in: query, description: "The last next_cursor, or the id of the last alert handled", schema: {type: string}}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination]}}
+        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination, shortfall, missing-day]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
+        - {name: custody, in: query, description: "Adds the alerts about custody accounts, `shortfall` and `missing-day`", schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -902,6 +904,91 @@ paths:
         - {name: limit, in: query, description: "Rows per page; more than 5,000 counts as 5,000", schema: {type: integer, minimum: 1, default: 1000}}
         - {name: party, in: query, description: "Your own organisation by default", schema: {type: string}}
         - {name: currency, in: query, description: "Only this currency", schema: {type: string}}
+        - {name: details, in: query, description: "Adds the columns of /v1/books/statement to the same rows", schema: {type: boolean}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/books/statement:
+    get:
+      operationId: getBooksStatement
+      tags: [reports]
+      summary: A statement with gross, fee, tax, shares, net and cost, and with calls summed by product and day
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {name: month, in: query, description: "Such as 2026-12, instead of from and to", schema: {type: string}}
+        - {name: party, in: query, description: "Your own organisation by default", schema: {type: string}}
+        - {name: currency, in: query, description: "Only this currency", schema: {type: string}}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Rows of each table per page; more than 20,000 counts as 20,000", schema: {type: integer, minimum: 1, default: 20000}}
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/books/invoices:
+    get:
+      operationId: getBooksInvoices
+      tags: [reports]
+      summary: What you must invoice and be invoiced for, and the recorded invoices
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {name: month, in: query, description: "Such as 2026-12, always in Beijing time; the newest block's by default", schema: {type: string}}
+        - {name: party, in: query, description: "Your own organisation by default", schema: {type: string}}
+        - {name: currency, in: query, description: "Only this currency", schema: {type: string}}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Rows of each table per page; more than 20,000 counts as 20,000", schema: {type: integer, minimum: 1, default: 20000}}
+        - {name: vat, in: query, description: "The rate in basis points to assume for your income that has none stated", schema: {type: integer, minimum: 0, maximum: 5000}}
+        - {name: table, in: query, description: "Only the table with this name", schema: {type: string}}
+        - {name: months, in: query, description: "So many months, up to and including that one", schema: {type: integer, minimum: 1, maximum: 24, default: 1}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/books/month:
+    get:
+      operationId: getBooksMonth
+      tags: [reports]
+      summary: A month from opening to closing balance, with each sale and its invoice
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {name: month, in: query, description: "Such as 2026-12, always in Beijing time; the newest block's by default", schema: {type: string}}
+        - {name: party, in: query, description: "Your own organisation by default", schema: {type: string}}
+        - {name: currency, in: query, description: "Only this currency", schema: {type: string}}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Rows of each table per page; more than 20,000 counts as 20,000", schema: {type: integer, minimum: 1, default: 20000}}
+        - {name: vat, in: query, description: "The rate in basis points to assume for your income that has none stated", schema: {type: integer, minimum: 0, maximum: 5000}}
+        - {name: table, in: query, description: "Only the table with this name", schema: {type: string}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1208,6 +1295,61 @@ paths:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/custody:
+    get:
+      operationId: getCustodyReport
+      tags: [reports]
+      summary: Where members pay in, with their references, registered accounts, payouts and corrections (docs/JOURNAL.md)
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: party, in: query, description: "Only this member; for banks and supervisors", schema: {type: string}}
+        - {name: currency, in: query, description: "Only this currency", schema: {type: string}}
+        - {name: top, in: query, description: "Rows of each list that grows with time", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "413": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
+  /v1/reports/reconciliation:
+    get:
+      operationId: getReconciliationReport
+      tags: [reports]
+      summary: The custody accounts against the ledger's money, for banks and supervisors (docs/JOURNAL.md)
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {name: currency, in: query, description: "Only this currency", schema: {type: string}}
+        - {name: top, in: query, description: "Rows of each list that grows with time", schema: {type: integer, minimum: 0, maximum: 10000, default: 100}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "409": {$ref: "#/components/responses/Problem"}
         "413": {$ref: "#/components/responses/Problem"}
@@ -2323,6 +2465,8 @@ paths:
         - {name: key, in: query, required: true, schema: {type: string, maxLength: 255, examples: ["tender/"]}}
         - {$ref: "#/components/parameters/Cursor"}
         - {$ref: "#/components/parameters/Limit"}
+        - {name: follow, in: query, description: "Gives the lines or payouts that bank-waiting/, payout-open/, payout-of/ or one payout file lists, instead of the list's entries", schema: {type: boolean, default: false}}
+        - {name: from_day, in: query, description: "Starts the list bank-line/CURRENCY/BANK/ at this day, unless there is a cursor", schema: {type: string, examples: ["2026-12-01"]}}
       responses:
         "200":
           description: In the order of their keys
@@ -2354,7 +2498,7 @@ paths:
       parameters:
         - {name: from, in: query, schema: {type: integer, minimum: 0, default: 0}}
         - {name: types, in: query, description: First words of the keys; all by default, schema: {type: string, examples: ["asset,balance"]}}
-        - {name: own, in: query, description: "Only public records, catalogue entries, keys that name the caller, and its orders, grants, deposits, renewals and refunds", schema: {type: string, enum: ["true"]}}
+        - {name: own, in: query, description: "Only public records, catalogue entries, keys that name the caller, and its orders, grants, deposits, renewals, refunds, payouts and corrections", schema: {type: string, enum: ["true"]}}
         - {$ref: "#/components/parameters/Limit"}
       responses:
         "200":
@@ -3258,6 +3402,7 @@ components:
         key: {type: string}
         record: {type: object, additionalProperties: true, description: "The key decides the schema: OrderRecord for order/ID, and so on"}
         offer_until_ms: {$ref: "#/components/schemas/Number64", description: "Of a negotiation that is a private offer, its end"}
+        credits: {type: array, items: {}, description: "Of a draft that corrects credits, the CreditRecord for each of its operations, or null"}
         words:
           type: object
           description: Of a proposal, who proposes what, and why
@@ -3463,6 +3608,15 @@ components:
         sealed_required: {type: boolean, description: "The seller accepts only orders for a sealed delivery"}
         deposit: {type: boolean, description: "The price stays in escrow, and claims or a subscription's months draw it down"}
         plan: {$ref: "#/components/schemas/Plan"}
+        vat:
+          type: object
+          description: "Absent if the seller has stated no rate"
+          required: [rate_basis_points, included, amount, total]
+          properties:
+            rate_basis_points: {type: integer}
+            included: {type: boolean, description: "If false, the buyer owes the VAT to the seller outside the ledger"}
+            amount: {type: string, description: "The VAT of the listed price, in minor units"}
+            total: {type: string, description: "The listed price with VAT"}
         successor: {type: string, description: "The listing that has taken this one's place, through all changes"}
         series: {$ref: "#/components/schemas/Series", description: "For live data, and for an asset with editions on record"}
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord", description: "The seller's server says that it cannot deliver"}
@@ -3868,6 +4022,30 @@ components:
       required: [amount]
       properties:
         amount: {$ref: "#/components/schemas/Amount"}
+    BankAccountRecord:
+      type: object
+      description: "\"bank-account/<member>/<currency>\""
+      properties:
+        current: {$ref: "#/components/schemas/RegisteredAccount"}
+        next: {$ref: "#/components/schemas/RegisteredAccount", description: "replaces it at its from_ms"}
+    BankDayRecord:
+      type: object
+      description: "\"bank-day/<currency>/<bank>/<day>\". The latest day can be signed again."
+      required: [previous_day]
+      properties:
+        custody: {$ref: "#/components/schemas/CustodyRecord", description: "as signed, with this day and time"}
+        cover: {$ref: "#/components/schemas/Cover"}
+        previous_day: {type: integer, format: int64, minimum: 0, description: "that was signed; 0: none"}
+        worst_shortfall: {$ref: "#/components/schemas/Money", description: "of all results signed for this day"}
+    BankLineRecord:
+      type: object
+      description: "\"bank-line/<currency>/<bank>/<line>\". While it waits, \"bank-waiting/<currency>/<bank>/<line>\" holds this key."
+      required: [booked_ms, open]
+      properties:
+        entry: {$ref: "#/components/schemas/BookLine", description: "with its present meaning"}
+        booked_ms: {$ref: "#/components/schemas/Number64"}
+        open: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "the sum that the meaning is about: the change, or what a correction made wait again"}
+        credit: {$ref: "#/components/schemas/CreditRecord", description: "the latest"}
     BatchesOfDay:
       type: object
       required: [day, batches]
@@ -3908,6 +4086,17 @@ components:
         state_root: {$ref: "#/components/schemas/Hex", description: "after the parent's execution"}
         receipts_root: {$ref: "#/components/schemas/Hex", description: "of the parent: RFC 6962 over Receipt bytes"}
         proposer: {type: integer, format: int64, minimum: 0, description: "index in the validator set"}
+    BookLine:
+      type: object
+      description: "Books the next line of the sender's statement. It must continue the last one, so no line can be booked twice."
+      properties:
+        currency: {type: string}
+        line: {$ref: "#/components/schemas/Number64", description: "from 1"}
+        day: {type: integer, format: int64, minimum: 0}
+        change: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "negative if money left"}
+        balance: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "after this line"}
+        payer: {$ref: "#/components/schemas/Hex", description: "salted SHA-256 of the other side's name and account"}
+        meaning: {$ref: "#/components/schemas/LineMeaning"}
     BreachClaim:
       type: object
       required: [accused, reason, evidence, claimed_ms]
@@ -4041,6 +4230,14 @@ components:
         since_ms: {$ref: "#/components/schemas/Number64", description: "when the first of them was ordered"}
         longest_term_ms: {$ref: "#/components/schemas/Number64"}
         subjects: {type: array, items: {type: string}, description: "the keys of their latest sellers and listings"}
+    CloseBankDay:
+      type: object
+      description: "The bank vouches for the account's balance at the end of a day. The ledger adds the result from its own sums."
+      properties:
+        currency: {type: string}
+        day: {type: integer, format: int64, minimum: 0}
+        lines: {$ref: "#/components/schemas/Number64"}
+        balance: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$"}
     CloseMeter:
       type: object
       description: "The buyer ends a running meter, or takes back the rest once the time for claims is over."
@@ -4169,6 +4366,39 @@ components:
       type: string
       description: "Why an asset may have content that a certified asset had before it. · COPY_TWIN: it has the same owners · COPY_CONSENTED: the earlier asset's owners consented · COPY_DECIDED: an authority decided · COPY_SUCCESSOR: the earlier asset has ended · COPY_PART: it has the same owners, and one of the two has the content only as a batch or had it earlier"
       enum: [COPY_TITLE_UNSPECIFIED, COPY_TWIN, COPY_CONSENTED, COPY_DECIDED, COPY_SUCCESSOR, COPY_PART]
+    CorrectCredit:
+      type: object
+      description: "Takes back a mistaken credit, as far as the member still has the money. A second office signs too."
+      properties:
+        money: {$ref: "#/components/schemas/Money", description: "at most the credit"}
+        line: {$ref: "#/components/schemas/Number64", description: "a deposit or a returned payout, which then waits again; or"}
+        reference: {type: string, description: "that of the sender's IssueMoney; or"}
+        payout: {type: string, description: "a filed one that was ended as failed, and then counts as paid"}
+        reason: {type: string}
+    CorrectionRecord:
+      type: object
+      description: "\"correction/<id>\". The member appeals against the stop \"revocation/correction/<id>\"."
+      required: [bank, office, member, time_ms, overruled_ms, previous]
+      properties:
+        bank: {type: string}
+        office: {type: string}
+        member: {type: string}
+        terms: {$ref: "#/components/schemas/CorrectCredit"}
+        taken: {$ref: "#/components/schemas/Money"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        overruled_ms: {$ref: "#/components/schemas/Number64", description: "when an appeal gave the money back"}
+        previous: {type: string, description: "the member's correction before this one; \"correction-last/<member>\" holds the latest id"}
+    Cover:
+      type: object
+      description: "Money moves freely between the customers of different banks, so all accounts of a currency cover it together. funds + shortfall = supply + held + waiting_in + surplus"
+      required: [funds, held, waiting_in]
+      properties:
+        funds: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "the balances at banks that are still in office"}
+        supply: {$ref: "#/components/schemas/Money", description: "members' balances, escrows and deposits in meters"}
+        held: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$"}
+        waiting_in: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$"}
+        surplus: {$ref: "#/components/schemas/Money"}
+        shortfall: {$ref: "#/components/schemas/Money"}
     CreateListing:
       type: object
       properties:
@@ -4189,6 +4419,15 @@ components:
         calls: {$ref: "#/components/schemas/CallOffer", description: "present when the licence is for calls instead of a file"}
         sealed_only: {type: boolean, description: "every order must ask for a sealed delivery"}
         plan: {$ref: "#/components/schemas/Plan"}
+    CreditRecord:
+      type: object
+      description: "\"credit/<bank>/<reference>\" for an IssueMoney; that of a deposit stands in its line."
+      required: [member, time_ms, correction]
+      properties:
+        member: {type: string}
+        money: {$ref: "#/components/schemas/Money"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        correction: {type: string}
     CurrencyRecord:
       type: object
       description: "\"currency/<code>\""
@@ -4196,6 +4435,33 @@ components:
       properties:
         exponent: {type: integer, format: int64, minimum: 0}
         name: {type: string}
+    CustodiansRecord:
+      type: object
+      description: "\"custodians/<currency>\""
+      required: [banks]
+      properties:
+        banks: {type: array, items: {type: string}, description: "ascending"}
+    CustodyRecord:
+      type: object
+      description: "\"custody/<currency>/<bank>\": the head of the chain of lines. balance = terms.opening + issued + held + waiting_in - waiting_out + own + by_hand - unrecovered"
+      required: [bank, opened_ms, lines, day, balance, issued, held, waiting_in, waiting_out, own, by_hand, unrecovered, files, closed_day, closed_ms]
+      properties:
+        bank: {type: string}
+        terms: {$ref: "#/components/schemas/OpenCustody"}
+        opened_ms: {$ref: "#/components/schemas/Number64"}
+        lines: {$ref: "#/components/schemas/Number64"}
+        day: {type: integer, format: int64, minimum: 0, description: "of the last line"}
+        balance: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$"}
+        issued: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "what lines, payouts and corrections of lines have added to the supply, net"}
+        held: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "members' payouts that are requested or filed"}
+        waiting_in: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "receipts that wait, or that are still to be sent back"}
+        waiting_out: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "debits that wait, as a positive sum"}
+        own: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$"}
+        by_hand: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$"}
+        unrecovered: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "corrected credits that members had spent, or won back on appeal"}
+        files: {$ref: "#/components/schemas/Number64"}
+        closed_day: {type: integer, format: int64, minimum: 0, description: "the last that was signed; 0: none"}
+        closed_ms: {$ref: "#/components/schemas/Number64"}
     DataStop:
       type: object
       required: [cause, origin, from_ms, until_ms, by, same_owners_only]
@@ -4467,6 +4733,13 @@ components:
       properties:
         asset: {type: string, description: "empty: all assets of the seller"}
         seller: {type: string, description: "empty: the sender"}
+    EndPayout:
+      type: object
+      description: "Ends a payout that no statement has shown, and returns its money. The member can until it is filed, and the bank until it is confirmed. A regulator can if the bank was dismissed, or the payout is overdue."
+      properties:
+        payout: {type: string}
+        reason: {type: string, description: "the member needs none"}
+        paid: {type: boolean, description: "a regulator found that the transfer was made, so nothing is returned"}
     EndStatement:
       type: object
       properties:
@@ -4495,6 +4768,14 @@ components:
       type: string
       description: "Every value is text, in the notation shown here. · FIELD_TEXT: one line · FIELD_NUMBER: \"120000\" · FIELD_MONEY: \"500000 CNY\", in minor units · FIELD_DATE: \"2027-03-31\" · FIELD_FLAG: \"yes\" or \"no\" · FIELD_CODE: an entry of a code list · FIELD_DIGEST: 64 lower-case hexadecimal digits; a person appears only as a salted digest · FIELD_ORGANISATION: its id · FIELD_RECORD: a state key, such as \"order/O-…\""
       enum: [FIELD_TYPE_UNSPECIFIED, FIELD_TEXT, FIELD_NUMBER, FIELD_MONEY, FIELD_DATE, FIELD_FLAG, FIELD_CODE, FIELD_DIGEST, FIELD_ORGANISATION, FIELD_RECORD]
+    FilePayouts:
+      type: object
+      description: "Puts requested payouts into the sender's next file for a batch transfer."
+      properties:
+        currency: {type: string}
+        file: {$ref: "#/components/schemas/Number64", description: "from 1"}
+        payouts: {type: array, items: {type: string}, description: "strictly ascending"}
+        mark: {$ref: "#/components/schemas/Hex", description: "at most 32 random bytes, by which a clerk tells its own file from a colleague's"}
     Form:
       type: object
       properties:
@@ -4827,6 +5108,24 @@ components:
         seller: {type: string}
         since_ms: {$ref: "#/components/schemas/Number64"}
         ended_ms: {$ref: "#/components/schemas/Number64", description: "0: not ended"}
+    InvoiceNumberRecord:
+      type: object
+      description: "invoice-number/<issuer>/<number>: exists until the invoice is voided."
+      required: [customer, credit_note, months]
+      properties:
+        customer: {type: string}
+        credit_note: {type: boolean}
+        months: {type: array, items: {type: string}, description: "ascending"}
+    InvoiceRecord:
+      type: object
+      description: "invoice/<issuer>/<month>/<customer>/<number>"
+      required: [issuer, recorded_ms, voided_ms, reason]
+      properties:
+        issuer: {type: string}
+        terms: {$ref: "#/components/schemas/RecordInvoice"}
+        recorded_ms: {$ref: "#/components/schemas/Number64"}
+        voided_ms: {$ref: "#/components/schemas/Number64"}
+        reason: {type: string}
     IssueMoney:
       type: object
       properties:
@@ -4887,6 +5186,17 @@ components:
       properties:
         subject: {type: string}
         reason: {type: string}
+    LineKind:
+      type: string
+      description: "LINE_WAITING: a person must say what it is · LINE_DEPOSIT: credits `member` · LINE_PAYOUT: confirms `payouts`, whose sum it is · LINE_PAYOUT_RETURNED: the one confirmed payout in `payouts` came back · LINE_REVERSAL: it and the line `reverses` cancel each other · LINE_OWN: the bank's charge, interest or top-up · LINE_BY_HAND: IssueMoney or RedeemMoney books it · LINE_SENT_BACK: goes back to its payer, by a payout that the ledger makes and enters in `payouts`"
+      enum: [LINE_KIND_UNSPECIFIED, LINE_WAITING, LINE_DEPOSIT, LINE_PAYOUT, LINE_PAYOUT_RETURNED, LINE_REVERSAL, LINE_OWN, LINE_BY_HAND, LINE_SENT_BACK]
+    LineMeaning:
+      type: object
+      properties:
+        kind: {$ref: "#/components/schemas/LineKind"}
+        member: {type: string}
+        payouts: {type: array, items: {type: string}, description: "strictly ascending"}
+        reverses: {$ref: "#/components/schemas/Number64"}
     ListingChange:
       type: string
       description: "REVOKE_LISTING: by an authority · APPROVE: compliance check by the exchange: ComplianceCheck -> Listed"
@@ -5142,6 +5452,16 @@ components:
         seller: {type: string, description: "whose offer ends last"}
         until_ms: {$ref: "#/components/schemas/Number64"}
         others_until_ms: {$ref: "#/components/schemas/Number64", description: "no offer of another seller ends later"}
+    OpenCustody:
+      type: object
+      description: "Publishes where members pay in. Sent again, it changes these details. The opening counts only until a line is booked."
+      properties:
+        currency: {type: string}
+        account_name: {type: string, description: "户名"}
+        account_number: {type: string, description: "账号"}
+        branch: {type: string, description: "开户行"}
+        opening: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "the balance before the first line"}
+        day: {type: integer, format: int64, minimum: 0, description: "no line is older; 0: any day"}
     OpenItem:
       type: object
       required: [id, reference, expires_ms]
@@ -5290,6 +5610,18 @@ components:
         open_meter: {$ref: "#/components/schemas/OpenMeter"}
         claim_meter: {$ref: "#/components/schemas/ClaimMeter"}
         close_meter: {$ref: "#/components/schemas/CloseMeter"}
+        open_custody: {$ref: "#/components/schemas/OpenCustody"}
+        book_line: {$ref: "#/components/schemas/BookLine"}
+        resolve_line: {$ref: "#/components/schemas/ResolveLine"}
+        register_account: {$ref: "#/components/schemas/RegisterAccount"}
+        request_payout: {$ref: "#/components/schemas/RequestPayout"}
+        file_payouts: {$ref: "#/components/schemas/FilePayouts"}
+        end_payout: {$ref: "#/components/schemas/EndPayout"}
+        close_bank_day: {$ref: "#/components/schemas/CloseBankDay"}
+        correct_credit: {$ref: "#/components/schemas/CorrectCredit"}
+        set_vat: {$ref: "#/components/schemas/SetVat"}
+        record_invoice: {$ref: "#/components/schemas/RecordInvoice"}
+        void_invoice: {$ref: "#/components/schemas/VoidInvoice"}
     OrderOwnership:
       type: object
       description: "The owners sell a whole asset with its data. The sellers and the buyer sign. The price waits in the escrow of an order without a listing, whose settlement passes the ownership."
@@ -5415,6 +5747,37 @@ components:
         value: {$ref: "#/components/schemas/Number64"}
         version: {$ref: "#/components/schemas/Number64", description: "1 at genesis"}
         activation_height: {$ref: "#/components/schemas/Number64"}
+    PayoutFileRecord:
+      type: object
+      description: "\"payout-file/<currency>/<bank>/<file>\""
+      required: [payouts, time_ms, mark]
+      properties:
+        payouts: {type: array, items: {type: string}}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        mark: {$ref: "#/components/schemas/Hex"}
+    PayoutRecord:
+      type: object
+      description: "\"payout/<id>\". \"payout-of/<member>/<time>/<id>\" holds the id, and so does \"payout-open/<currency>/<bank>/<id>\" while it is requested or filed."
+      required: [member, bank, account, reference, status, requested_ms, changed_ms, due_ms, file, line, sends_back, reason]
+      properties:
+        member: {type: string, description: "empty if it sends a line back"}
+        bank: {type: string}
+        money: {$ref: "#/components/schemas/Money"}
+        account: {$ref: "#/components/schemas/Hex", description: "the member's when it asked, or the line's payer"}
+        reference: {type: string}
+        status: {$ref: "#/components/schemas/PayoutStatus"}
+        requested_ms: {$ref: "#/components/schemas/Number64"}
+        changed_ms: {$ref: "#/components/schemas/Number64"}
+        due_ms: {$ref: "#/components/schemas/Number64", description: "from then on, an open payout is overdue"}
+        file: {$ref: "#/components/schemas/Number64"}
+        line: {$ref: "#/components/schemas/Number64", description: "that confirmed or returned it; a payout that is confirmed without one counts as booked by hand"}
+        sends_back: {$ref: "#/components/schemas/Number64", description: "a line"}
+        reason: {type: string}
+        credit: {$ref: "#/components/schemas/CreditRecord", description: "if it failed after it was filed"}
+    PayoutStatus:
+      type: string
+      description: "PAYOUT_CANCELLED: by the member · PAYOUT_FAILED: before the money left · PAYOUT_RETURNED: after it was confirmed"
+      enum: [PAYOUT_STATUS_UNSPECIFIED, PAYOUT_REQUESTED, PAYOUT_FILED, PAYOUT_CONFIRMED, PAYOUT_CANCELLED, PAYOUT_FAILED, PAYOUT_RETURNED]
     PendingAnswer:
       type: object
       description: "An answer that an office has not accepted yet."
@@ -5621,6 +5984,16 @@ components:
         asset: {type: string}
         content: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the batch"}
         edition: {$ref: "#/components/schemas/EditionNote", description: "with the registered content and before any other edition, it describes edition 1"}
+    RecordInvoice:
+      type: object
+      description: "An invoice for several months is recorded once for each, with that month's part as its total."
+      properties:
+        number: {type: string}
+        customer: {type: string}
+        month: {type: string, description: "of the payments or refunds, as in \"2026-12\""}
+        total: {$ref: "#/components/schemas/Money", description: "with VAT; positive for a credit note too"}
+        credit_note: {type: boolean}
+        sales: {type: array, items: {type: string}, description: "the orders, grants or journal rows that it covers; none: the month's oldest"}
     RecordReview:
       type: object
       properties:
@@ -5687,6 +6060,13 @@ components:
       properties:
         level: {type: string}
         name_zh: {type: string}
+    RegisterAccount:
+      type: object
+      description: "Names the account that the sender's payouts go to. The first counts at once, and a change after `bank.account_wait_ms`."
+      properties:
+        currency: {type: string}
+        bank: {type: string, description: "that pays; empty: the only one with a custody account"}
+        account: {$ref: "#/components/schemas/Hex", description: "salted SHA-256; empty: withdraws the change that waits"}
     RegisterAsset:
       type: object
       properties:
@@ -5709,6 +6089,13 @@ components:
         keys: {type: array, items: {$ref: "#/components/schemas/KeyRegistration"}, description: "none: an unclaimed organisation, which can grant nothing until it is claimed"}
         threshold: {type: integer, format: int64, minimum: 0, description: "signatures needed; 0 only when there are no keys"}
         source: {type: string, description: "for unclaimed ones: where the name was found"}
+    RegisteredAccount:
+      type: object
+      required: [bank, account, from_ms]
+      properties:
+        bank: {type: string}
+        account: {$ref: "#/components/schemas/Hex"}
+        from_ms: {$ref: "#/components/schemas/Number64"}
     ReleaseKey:
       type: object
       description: "The seller publishes the key, which delivers the order. Even a refused release shows the key to node operators."
@@ -5743,6 +6130,12 @@ components:
         node: {type: string}
         height: {$ref: "#/components/schemas/Number64"}
         state_root: {$ref: "#/components/schemas/Hex", description: "after that block"}
+    RequestPayout:
+      type: object
+      description: "Takes the sum from the sender's balance at once."
+      properties:
+        money: {$ref: "#/components/schemas/Money"}
+        reference: {type: string, description: "unique per sender"}
     Requirement:
       type: object
       description: "What an operation needs besides what its contract asks."
@@ -5763,6 +6156,13 @@ components:
         order: {type: string}
         refund: {type: boolean}
         reason: {type: string}
+    ResolveLine:
+      type: object
+      description: "Says what a line is that waits, or that was booked as the bank's own or as booked by hand."
+      properties:
+        currency: {type: string}
+        line: {$ref: "#/components/schemas/Number64"}
+        meaning: {$ref: "#/components/schemas/LineMeaning"}
     ResolveObjection:
       type: object
       properties:
@@ -5857,7 +6257,7 @@ components:
         earlier_ms: {$ref: "#/components/schemas/Number64"}
     RevocationRecord:
       type: object
-      description: "revocation/<key of a grant, an agreement, a listing or a role>: one office revoked it, and an appeal can restore it."
+      description: "revocation/<key of a grant, an agreement, a listing, a role or a correction>: one office revoked it, and an appeal can restore it."
       required: [by, reason, evidence, time_ms, appeal_ends_ms, final_ms, keeps_place, grants, former_status, former_until_ms, lead]
       properties:
         by: {type: string}
@@ -6063,6 +6463,14 @@ components:
       description: "The validators of the next epoch, in index order; takes up the vote keys that their nodes have registered since."
       properties:
         nodes: {type: array, items: {type: string}}
+    SetVat:
+      type: object
+      description: "Holds for orders from the next block on. Without a listing, it is the sender's usual rate, which holds for all its other income."
+      properties:
+        listing: {type: string}
+        listing_reference: {type: string, description: "instead of the id, so that one transaction can create a listing and state its VAT"}
+        rate_basis_points: {type: integer, format: int64, minimum: 0, description: "600 is 6 %"}
+        not_included: {type: boolean, description: "the buyer owes the VAT on top of the price, outside the ledger; only for a listing"}
     SettleDeposit:
       type: object
       description: "Carries out the result of a complaint about a deposit, releases the months that a subscription has run, or pays out the rest after the term. The rules say who gets what."
@@ -6405,6 +6813,19 @@ components:
         name: {type: string}
         vote_key: {$ref: "#/components/schemas/PublicKey"}
         tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the SubjectPublicKeyInfo"}
+    VatRate:
+      type: object
+      required: [rate_basis_points, not_included, stated_ms]
+      properties:
+        rate_basis_points: {type: integer, format: int64, minimum: 0}
+        not_included: {type: boolean}
+        stated_ms: {$ref: "#/components/schemas/Number64"}
+    VatRecord:
+      type: object
+      description: "vat/<listing> and vat/<organisation>. Earlier rates stay, because they hold for the sales of their time."
+      required: [rates]
+      properties:
+        rates: {type: array, items: {$ref: "#/components/schemas/VatRate"}, description: "the oldest first"}
     VisibleOperation:
       type: object
       description: "An Operation whose one member is null when the caller may not see it"
@@ -6506,6 +6927,24 @@ components:
         open_meter: {oneOf: [{$ref: "#/components/schemas/OpenMeter"}, {type: "null"}]}
         claim_meter: {oneOf: [{$ref: "#/components/schemas/ClaimMeter"}, {type: "null"}]}
         close_meter: {oneOf: [{$ref: "#/components/schemas/CloseMeter"}, {type: "null"}]}
+        open_custody: {oneOf: [{$ref: "#/components/schemas/OpenCustody"}, {type: "null"}]}
+        book_line: {oneOf: [{$ref: "#/components/schemas/BookLine"}, {type: "null"}]}
+        resolve_line: {oneOf: [{$ref: "#/components/schemas/ResolveLine"}, {type: "null"}]}
+        register_account: {oneOf: [{$ref: "#/components/schemas/RegisterAccount"}, {type: "null"}]}
+        request_payout: {oneOf: [{$ref: "#/components/schemas/RequestPayout"}, {type: "null"}]}
+        file_payouts: {oneOf: [{$ref: "#/components/schemas/FilePayouts"}, {type: "null"}]}
+        end_payout: {oneOf: [{$ref: "#/components/schemas/EndPayout"}, {type: "null"}]}
+        close_bank_day: {oneOf: [{$ref: "#/components/schemas/CloseBankDay"}, {type: "null"}]}
+        correct_credit: {oneOf: [{$ref: "#/components/schemas/CorrectCredit"}, {type: "null"}]}
+        set_vat: {oneOf: [{$ref: "#/components/schemas/SetVat"}, {type: "null"}]}
+        record_invoice: {oneOf: [{$ref: "#/components/schemas/RecordInvoice"}, {type: "null"}]}
+        void_invoice: {oneOf: [{$ref: "#/components/schemas/VoidInvoice"}, {type: "null"}]}
+    VoidInvoice:
+      type: object
+      description: "Takes back a mistyped or cancelled invoice, for all of its months. Its number is then free again."
+      properties:
+        number: {type: string}
+        reason: {type: string, description: "optional"}
     VoucherRecord:
       type: object
       required: [number, order, asset, buyer, seller, delivered, settled_ms, issued_ms, profile]

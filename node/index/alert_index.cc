@@ -5,6 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "contracts/bank/custody.h"
+
 namespace sanquan::node {
 namespace {
 
@@ -41,6 +43,7 @@ AlertIndex::AlertIndex(const LedgerService& ledger, const HistoryIndex& history,
 Status AlertIndex::start_over() {
     complete_ = {};
     detector_ = {};
+    custody_ = {};
     thresholds_.reset();
     inspected_.reset();
     unwritten_ = {};
@@ -123,9 +126,10 @@ Follower::Clock::duration AlertIndex::take_turn() {
 // Inspects a bounded number of rows, and returns the last block that is complete.
 Result<Height> AlertIndex::advance(Height from, Height to) {
     using enum journal::Kind;
-    journal::Filter filter{.from = from,
-                           .to = to,
-                           .kinds = {kSale, kSettlement, kPaidUse, kShares, kOrder, kGrant, kVote}};
+    journal::Filter filter{
+        .from = from,
+        .to = to,
+        .kinds = {kSale, kSettlement, kPaidUse, kShares, kOrder, kGrant, kVote, kBank}};
     if (inspected_ && inspected_->height >= from) {
         filter.after = inspected_;
     }
@@ -136,7 +140,13 @@ Result<Height> AlertIndex::advance(Height from, Height to) {
         return rows.size() < kTradesPerAdvance;
     }));
     for (const journal::Row& row : rows) {
+        SANQUAN_TRY(pass_deadlines(from, row.place.height, row.time));
         SANQUAN_TRY(inspect(row));
+    }
+    // A silent bank makes no rows, but even an idle ledger makes blocks.
+    if (rows.size() < kTradesPerAdvance && custody_.next_deadline()) {
+        SANQUAN_TRY_ASSIGN(const auto last, ledger_.state_at(to));
+        SANQUAN_TRY(pass_deadlines(from, to, last.state.time));
     }
     if (!unwritten_.empty()) {
         SANQUAN_TRY(store_.write(unwritten_));
@@ -155,11 +165,42 @@ Status AlertIndex::inspect(const journal::Row& row) {
         SANQUAN_TRY(past.complete());
         thresholds_ = loaded;
     }
-    for (const alerts::Alert& alert : detector_.inspect(row, *thresholds_)) {
-        unwritten_.put(alert_key(alert.id), alerts::encode_alert(alert));
-    }
+    keep(detector_.inspect(row, *thresholds_));
+    keep(custody_.inspect(row));
     inspected_ = row.place;
     return {};
+}
+
+// `time` is that of block `to`. An alert stands in the first block after its deadline, so that its id is the same
+// however far a node reads in one turn.
+Status AlertIndex::pass_deadlines(Height from, Height to, TimeMs time) {
+    for (auto due = custody_.next_deadline(); due && *due <= time; due = custody_.next_deadline()) {
+        for (Height late = to; from < late;) {
+            const Height middle{from.value + (late.value - from.value) / 2};
+            SANQUAN_TRY_ASSIGN(const auto past, ledger_.state_at(middle));
+            if (past.state.time < *due) {
+                from = middle.next();
+            } else {
+                late = middle;
+            }
+        }
+        SANQUAN_TRY_ASSIGN(const auto first, ledger_.state_at(from));
+        alerts::CustodyWatch passed = custody_;
+        auto raised = passed.pass_deadline(from, first.state.time);
+        std::erase_if(raised, [&](const alerts::Alert& alert) {
+            return !contracts::is_bank_in_office(*first.state.view, first.state.time, alert.party);
+        });
+        SANQUAN_TRY(first.complete());
+        custody_ = std::move(passed);
+        keep(raised);
+    }
+    return {};
+}
+
+void AlertIndex::keep(const std::vector<alerts::Alert>& raised) {
+    for (const alerts::Alert& alert : raised) {
+        unwritten_.put(alert_key(alert.id), alerts::encode_alert(alert));
+    }
 }
 
 }  // namespace sanquan::node

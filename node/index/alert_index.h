@@ -12,6 +12,7 @@
 
 #include "node/index/follower.h"
 #include "node/index/history_index.h"
+#include "node/reports/alerts/custody_watch.h"
 #include "node/reports/alerts/detector.h"
 
 namespace sanquan::node {
@@ -40,6 +41,8 @@ class AlertIndex final : public Follower::Index {
     Status start_over();  // needs the mutex
     Result<Height> advance(Height from, Height to);
     Status inspect(const journal::Row& row);
+    Status pass_deadlines(Height from, Height to, TimeMs time);
+    void keep(const std::vector<alerts::Alert>& raised);
 
     const LedgerService& ledger_;
     const HistoryIndex& history_;
@@ -48,6 +51,7 @@ class AlertIndex final : public Follower::Index {
 
     // Only the follower uses these. They outlast a failure, so that it resumes at the same row.
     alerts::Detector detector_;
+    alerts::CustodyWatch custody_;
     std::optional<alerts::Thresholds> thresholds_;
     std::optional<journal::Place> inspected_;
     KvBatch unwritten_;

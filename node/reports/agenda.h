@@ -128,6 +128,8 @@ Status add_statement_duties(Agenda& agenda);
 Status add_stop_duties(Agenda& agenda);
 // Overdue series, and editions that wait or were stopped. It reads the notes of the walks above.
 Status add_series_duties(Agenda& agenda);
+// A bank's lines, payouts and days, and its customers' news.
+Status add_bank_duties(Agenda& agenda);
 // All of the above, which are the rows of `due` and of a plain `waiting`.
 Status add_released_duties(Agenda& agenda);
 // An owner's or operator's own turn in the steps to a listing. Needs one party and the present state.

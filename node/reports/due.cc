@@ -20,6 +20,7 @@ Status add_released_duties(Agenda& agenda) {
     SANQUAN_TRY(add_asset_duties(agenda));
     SANQUAN_TRY(add_statement_duties(agenda));
     SANQUAN_TRY(add_stop_duties(agenda));
+    SANQUAN_TRY(add_bank_duties(agenda));
     add_holding_duties(agenda);
     return agenda.has_holdings() ? add_series_duties(agenda) : Status();
 }

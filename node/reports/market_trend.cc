@@ -63,6 +63,7 @@ const TrendStep& trend_step_for(std::int64_t span) {
 Result<Tables> market_trend(const Source& source, const Options& options) {
     using journal::Kind;
     const std::int64_t zone = std::int64_t{options.zone_minutes} * 60;
+    const std::string currency = options.currency.empty() ? "CNY" : options.currency;
     // Visits the time and the price of each trade until `visit` returns false.
     const auto walk = [&](bool descending, const auto& visit) {
         const journal::Filter filter{.from = source.from,
@@ -71,7 +72,7 @@ Result<Tables> market_trend(const Source& source, const Options& options) {
                                      .sector = options.sector,
                                      .descending = descending};
         return source.rows.walk(filter, [&](const journal::Row& row) {
-            return row.is_partial || row.currency != options.currency ||
+            return row.is_partial || row.currency != currency ||
                    visit(static_cast<std::int64_t>(row.time.value / 1'000) + zone,
                          row.amount.value_or(Amount()));
         });
@@ -102,8 +103,7 @@ Result<Tables> market_trend(const Source& source, const Options& options) {
                           1'000};
         };
         table.rows.push_back(with_prices(
-            {on_ledger(start), on_ledger(end), step->unit, options.currency, prices.size()},
-            prices));
+            {on_ledger(start), on_ledger(end), step->unit, currency, prices.size()}, prices));
         prices.clear();
         start = end;
         end = step->after(start);

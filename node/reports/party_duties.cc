@@ -1,6 +1,7 @@
 // Signatures, votes and bids that are awaited, and powers that end.
 #include <algorithm>
 
+#include "contracts/bank/corrections.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts.h"
@@ -27,6 +28,17 @@ bool any_has_new_keys(const ReadView& state, const Parties& parties, std::uint64
     });
 }
 
+// The operation names only a line, and the second office must know whose money it takes.
+Cell correction_words(const ReadView& state, const std::string& bank,
+                      const wire::CorrectCredit& terms) {
+    const auto member = contracts::load<wire::OrganisationRecord>(
+        state, keys::organisation(contracts::credit_named(state, bank, terms).member()));
+    return member ? Cell("The bank asks to take back a credit from " +
+                             text_cell(member->name()).text + ".",
+                         "银行申请从" + member->name().zh() + "扣回一笔入账。")
+                  : Cell();
+}
+
 void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& draft) {
     if (draft.status() != wire::DRAFT_OPEN) {
         return;
@@ -44,7 +56,12 @@ void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& d
               hash(agenda.source.context.chain.content_hash(), {draft.draft()}).hex()};
     // One price would misstate a draft with several operations.
     if (terms.operations_size() == 1) {
-        const wire::Money& price = terms.operations(0).trade_ownership().price();
+        const wire::Operation& only = terms.operations(0);
+        const wire::Money& price = only.has_correct_credit() ? only.correct_credit().money()
+                                                             : only.trade_ownership().price();
+        if (only.has_correct_credit()) {
+            item.about = correction_words(agenda.state, draft.submitter(), only.correct_credit());
+        }
         if (contracts::check_money(price).passed()) {
             item.price = price;
         }

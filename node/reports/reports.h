@@ -46,5 +46,9 @@ Result<journal::Tables> waiting(const Source& source, const Options& options);
 Result<journal::Tables> descendants(const Source& source, const Options& options);
 // Money issued, held and in escrow.
 Result<journal::Tables> money(const Source& source, const Options& options);
+// Where members pay in, their registered accounts, payouts and corrected credits; kForbidden.
+Result<journal::Tables> custody(const Source& source, const Options& options);
+// The custody accounts against the ledger's money, with open items and signed days; kForbidden.
+Result<journal::Tables> reconciliation(const Source& source, const Options& options);
 
 }  // namespace sanquan::reports

@@ -4,9 +4,11 @@
 
 #include "contracts/assets/named_stops.h"
 #include "contracts/assets/revocation_stops.h"
+#include "contracts/core/records.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/stop_cases.h"
 #include "contracts/policy/subjects.h"
+#include "ledger/codec/bank.pb.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/stop_keys.h"
 #include "node/reports/agenda.h"
@@ -59,6 +61,18 @@ void add_revocation(Agenda& agenda, const std::string& target,
     const Bytes name = keys::revocation(target);
     const auto stop = contracts::find_stop(agenda.state, now, name);
     if (!stop || agenda.now_ms >= revocation.appeal_ends_ms()) {
+        return;
+    }
+    if (target.starts_with("correction/")) {
+        const auto made = contracts::load<wire::CorrectionRecord>(agenda.state, target);
+        if (made && require_own_appeal_left(agenda.state, now, *stop, made->member()).passed()) {
+            agenda.add(Duty::kCreditCorrected, made->member(),
+                       {.key = target,
+                        .subject = name,
+                        .deadline_ms = revocation.appeal_ends_ms(),
+                        .price = made->taken(),
+                        .about = made->terms().reason()});
+        }
         return;
     }
     const auto subject =

@@ -117,8 +117,12 @@ class LedgerPoll {
             state_.alerts_cursor = alerts_cursor_after(member_number(status, "height"));
             return true;
         }
-        SANQUAN_TRY_ASSIGN(const auto answer, load_table(target));
-        return note_alerts(context_, answer, state_);
+        auto answer = load_table(target + "&custody=true");
+        if (!answer && answer.error().code == Code::kBadRequest) {
+            answer = load_table(target);  // an earlier node knows no custody accounts
+        }
+        SANQUAN_TRY(answer);
+        return note_alerts(context_, *answer, state_);
     }
 
     Context& context_;

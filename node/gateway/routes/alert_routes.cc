@@ -23,6 +23,7 @@ constexpr double kAlertsPerToken = 1'000;
 struct AlertQuery {
     std::set<std::string> supervised;  // empty: all sectors
     bool only_combinations = false;
+    bool with_custody = false;
     std::optional<alerts::Rule> rule;
     std::optional<std::string> sector;
     std::optional<std::string> party;
@@ -30,8 +31,10 @@ struct AlertQuery {
     std::size_t limit = kAlertsPerPageMax;
 
     [[nodiscard]] bool may_see(const Alert& alert) const {
-        // Programs that do not know the rule `combination` get the pages and cursors that they always got.
-        return (alert.rule != alerts::Rule::kCombination || rule == alert.rule) &&
+        // Programs that do not know the later rules get the pages and cursors that they always got.
+        const bool is_offered =
+            alert.day.empty() ? alert.rule != alerts::Rule::kCombination : with_custody;
+        return (is_offered || rule == alert.rule) &&
                (supervised.empty() || supervised.contains(alert.sector)) &&
                (!only_combinations || alert.rule == alerts::Rule::kCombination);
     }
@@ -79,6 +82,7 @@ Result<AlertQuery> read_alert_query(const LedgerService& ledger, const Call& cal
         }
         query.limit = std::min<std::size_t>(number->value, kAlertsPerPageMax);
     }
+    SANQUAN_TRY_ASSIGN(query.with_custody, read_switch(call, "custody"));
     query.sector = call.parameter("sector");
     query.party = call.parameter("party");
     query.asset = call.parameter("asset");
@@ -183,12 +187,13 @@ void add_alert_routes(Router& router, const RouteContextPtr& context) {
     router.add({"GET",
                 "/v1/reports/alerts",
                 {"day", "from", "to", "at", "zone", "format", "lang", "rule", "sector", "party",
-                 "asset", "limit", "cursor"},
+                 "asset", "limit", "cursor", "custody"},
                 handler(alert_report)});
-    router.add({"GET",
-                "/v1/alerts",
-                {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor"},
-                handler(alert_feed)});
+    router.add(
+        {"GET",
+         "/v1/alerts",
+         {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor", "custody"},
+         handler(alert_feed)});
     add_alert_case_routes(router, context);
 }
 

@@ -44,8 +44,8 @@ Result<RecordTypes> read_record_types(const Call& call) {
 }
 
 // These keep their parties, and are never deleted.
-constexpr auto kLastingDeals =
-    std::to_array<std::string_view>({"order", "grant", "deposit", "holding", "refund"});
+constexpr auto kLastingDeals = std::to_array<std::string_view>(
+    {"order", "grant", "deposit", "holding", "refund", "payout", "correction"});
 
 // The records that a member may read whatever roles and assets it has. Its copy of any other would go stale without
 // notice when those change.
@@ -63,7 +63,7 @@ bool is_own_record(const StateSnapshot& now, const Bytes& key, const std::option
     const auto record = decode_record(key, *value);
     json::object fields = record == nullptr ? json::object() : to_json(*record);
     return std::ranges::any_of(
-        std::array{"buyer", "seller", "exchange", "grantor", "holder"},
+        std::array{"buyer", "seller", "exchange", "grantor", "holder", "member", "bank"},
         [&](const char* party) { return fields[party] == json::string(member); });
 }
 

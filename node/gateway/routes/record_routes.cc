@@ -8,6 +8,7 @@
 #include "ledger/model/state_record.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/agreed_price.h"
+#include "node/gateway/views/bank_records.h"
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
@@ -31,6 +32,9 @@ Result<json::value> record_json(const Chain& chain, const StateSnapshot& state, 
     if (key.starts_with("negotiation/")) {
         add_offer_end(*state.view, shape_of(key).id, shown);
     }
+    if (const auto* draft = dynamic_cast<const wire::DraftRecord*>(record.get())) {
+        add_corrected_credits(*state.view, *draft, shown);
+    }
     if (const auto* agreement = dynamic_cast<const wire::AgreementRecord*>(record.get())) {
         shown["effective_status"] =
             wire::AgreementStatus_Name(contracts::agreement_status(*agreement, state.time));
@@ -44,7 +48,20 @@ Result<json::value> record_json(const Chain& chain, const StateSnapshot& state, 
     return json::value(std::move(shown));
 }
 
-Result<Answer> show_record(const RouteContext& context, const Bytes& key,
+// The record, or with ?follow=true those that it lists.
+Result<json::array> records_json(const Chain& chain, const StateSnapshot& state, const Call& call,
+                                 const Bytes& key, const Bytes& value, const MaybeViewer& viewer) {
+    const bool follows = call.parameter("follow") == "true";
+    json::array records;
+    for (const Bytes& one : follows ? keys_listed_by(key, value) : std::vector{key}) {
+        const Bytes found = one == key ? value : state.view->get(one).value_or(Bytes());
+        SANQUAN_TRY_ASSIGN(auto shown, record_json(chain, state, one, found, viewer));
+        records.push_back(std::move(shown));
+    }
+    return records;
+}
+
+Result<Answer> show_record(const RouteContext& context, const Call& call, const Bytes& key,
                            const MaybeViewer& viewer) {
     const StateSnapshot state = context.ledger.state();
     SANQUAN_TRY(may_read(state, key, viewer));
@@ -54,16 +71,24 @@ Result<Answer> show_record(const RouteContext& context, const Bytes& key,
     }
     Page page;
     page.stamp = stamp_of(state);
-    SANQUAN_TRY_ASSIGN(auto shown, record_json(context.ledger.chain(), state, key, *value, viewer));
-    page.items.push_back(std::move(shown));
+    SANQUAN_TRY_ASSIGN(page.items,
+                       records_json(context.ledger.chain(), state, call, key, *value, viewer));
     return page_answer("records", std::move(page));
 }
 
 // Those below `prefix` that the viewer may read.
-Result<Answer> list_records(const RouteContext& context, const Call& call, const Bytes& prefix,
+Result<Answer> list_records(const RouteContext& context, Call call, const Bytes& prefix,
                             const MaybeViewer& viewer) {
     if (!viewer) {  // a stranger is told that an account would help, instead of shown nothing
         SANQUAN_TRY(may_read(context.ledger.state(), prefix, viewer));
+    }
+    if (const auto day = call.parameter("from_day"); day && !call.parameter("cursor")) {
+        SANQUAN_TRY_ASSIGN(call.query["cursor"],
+                           cursor_before_day(*context.ledger.state().view, prefix, *day));
+    }
+    if (call.parameter("follow") == "true" && prefix.starts_with("payout-file/")) {
+        return fail(Code::kBadRequest,
+                    "follow takes one payout file at a time; give its whole key");
     }
     SANQUAN_TRY_ASSIGN(auto page,
                        read_page(
@@ -77,9 +102,9 @@ Result<Answer> list_records(const RouteContext& context, const Call& call, const
                            [&](const StateSnapshot& state, const std::string& rest,
                                const Bytes& value) -> Result<std::optional<json::value>> {
                                SANQUAN_TRY_ASSIGN(auto shown,
-                                                  record_json(context.ledger.chain(), state,
-                                                              prefix + rest, value, viewer));
-                               return std::optional(std::move(shown));
+                                                  records_json(context.ledger.chain(), state, call,
+                                                               prefix + rest, value, viewer));
+                               return std::optional(std::move(shown.front()));
                            }));
     return page_answer("records", std::move(page));
 }
@@ -93,8 +118,9 @@ Result<Answer> read_records(const RouteContext& context, const Call& call,
             "key must be 1 to 255 bytes, such as parameter/admission.validity_window_ms, or "
             "tender/ for all tenders");
     }
+    SANQUAN_TRY(read_switch(call, "follow"));
     return key.back() == '/' ? list_records(context, call, key, viewer)
-                             : show_record(context, key, viewer);
+                             : show_record(context, call, key, viewer);
 }
 
 }  // namespace
@@ -105,7 +131,7 @@ void add_record_routes(Router& router, const RouteContextPtr& context) {
     };
     router.add({"GET",
                 "/v1/records",
-                {"key", "cursor", "limit"},
+                {"key", "cursor", "limit", "follow", "from_day"},
                 [one = public_read(context, read), list = public_list(router, context, read)](
                     Call call, const Reply& reply) {
                     if (call.parameter("key").value_or("").ends_with('/')) {

@@ -47,7 +47,7 @@ Result<reports::Options> report_options(const Call& call, const ReadView& state)
         return fail(Code::kNotFound,
                     "organisation " + options.party + "; `sanquan org list` lists them");
     }
-    options.currency = call.parameter("currency").value_or("CNY");
+    options.currency = call.parameter("currency").value_or("");
     if (call.parameter("currency") && !contracts::exists(state, keys::currency(options.currency))) {
         return fail(Code::kNotFound, "currency " + options.currency);
     }
@@ -120,6 +120,8 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
     route("/v1/reports/due", reports::due, {"party", "within", "top"});
     route("/v1/reports/descendants", reports::descendants, {"asset", "top"});
     route("/v1/reports/money", reports::money, {});
+    route("/v1/reports/custody", reports::custody, {"party", "currency", "top"});
+    route("/v1/reports/reconciliation", reports::reconciliation, {"currency", "top"});
     const auto show_waiting = [context](const Call& call, const Viewer& viewer) -> Result<Answer> {
         if (!asks_for_task_page(call)) {
             return show_report(*context, call, viewer, reports::waiting);

@@ -18,12 +18,12 @@ namespace sanquan::node {
 namespace {
 
 constexpr std::string_view kPublic[] = {
-    "network",        "governance",    "sector",       "region",  "currency",
-    "parameter",      "node",          "node-key",     "nodes",   "epoch",
-    "epochs",         "role",          "organisation", "key",     "supply",
-    "franchise",      "franchise-end", "pilot",        "tender",  "unconfirmed",
-    "former-periods", "acceptance",    "stakes",       "rule",    "rule-index",
-    "delivery-key",   "delivery-keys", "service",      "sealing", "host-service"};
+    "network",      "governance",   "sector",         "region",     "currency",      "parameter",
+    "node",         "node-key",     "nodes",          "epoch",      "epochs",        "role",
+    "organisation", "key",          "supply",         "franchise",  "franchise-end", "pilot",
+    "tender",       "unconfirmed",  "former-periods", "acceptance", "stakes",        "rule",
+    "rule-index",   "delivery-key", "delivery-keys",  "service",    "sealing",       "host-service",
+    "custodians",   "vat"};
 
 constexpr std::string_view kBesideOrder[] = {"order-sale", "deposit", "first-fee", "holding",
                                              "refund"};
@@ -114,8 +114,8 @@ bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& v
     if (viewer.sees_everything) {
         return true;
     }
-    const bool is_about_appeal =
-        shape.type == "stop-case" || shape.type == "stop-appeal" || shape.type == "revocation";
+    const bool is_about_appeal = shape.type == "stop-case" || shape.type == "stop-appeal" ||
+                                 shape.type == "revocation" || shape.type == "correction";
     if (shape.type == "proposal" ||
         (is_about_appeal && has_role(state, viewer.organisation, wire::LEADING_GROUP))) {
         return has_role(state, viewer.organisation, wire::LEADING_GROUP);
@@ -142,8 +142,10 @@ bool reads_any_value(const StateSnapshot& state, const KeyShape& shape, const Ma
         return true;
     }
     // A plan names nobody, and a buyer must be able to prove which editions it was offered.
+    // A member must be able to prove where to pay in, and that the bank covers its money.
     return viewer &&
-           (is_catalogue_entry(shape) || shape.type == "plan" ||
+           (is_catalogue_entry(shape) || shape.type == "plan" || shape.type == "custody" ||
+            shape.type == "bank-day" ||
             std::ranges::find(shape.parties, viewer->organisation) != shape.parties.end() ||
             oversees(state, shape, *viewer));
 }

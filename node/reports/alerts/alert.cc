@@ -22,16 +22,17 @@ constexpr auto kRuleWords = std::to_array<RuleWords>({
 });
 
 // These hold only ids and figures, so a line break can separate them.
-constexpr std::array kTextFields = {&Alert::asset,     &Alert::party,    &Alert::sector,
-                                    &Alert::parties,   &Alert::currency, &Alert::amount,
-                                    &Alert::compared,  &Alert::count,    &Alert::span_ms,
-                                    &Alert::threshold, &Alert::rows,     &Alert::transactions};
+constexpr std::array kTextFields = {
+    &Alert::asset,  &Alert::party,    &Alert::sector,      &Alert::parties, &Alert::currency,
+    &Alert::amount, &Alert::compared, &Alert::count,       &Alert::span_ms, &Alert::threshold,
+    &Alert::rows,   &Alert::day,      &Alert::transactions};
 
-std::string with_count(std::string_view sentence, const std::string& count) {
-    const auto mark = sentence.find('#');
+std::string with_figure(std::string_view sentence, const Alert& alert) {
+    const auto mark = sentence.find_first_of("#@");
     std::string text(sentence.substr(0, mark));
     if (mark != std::string_view::npos) {
-        text.append(count).append(sentence.substr(mark + 1));
+        text.append(sentence[mark] == '#' ? alert.count : alert.day)
+            .append(sentence.substr(mark + 1));
     }
     return text;
 }
@@ -127,18 +128,18 @@ journal::Table alert_table(const std::vector<Alert>& alerts) {
                           {"threshold", "阈值"},
                           {"sentence", "说明"},
                           {"rows", "流水编号", kList},
-                          {"transactions", "提交编号", kList}}};
+                          {"transactions", "提交编号", kList},
+                          {"day", "对账日", kText, /*is_field_only=*/true}}};
     table.rows.reserve(alerts.size());
     for (const Alert& alert : alerts) {
         const RuleWords& words = kRuleWords[static_cast<std::size_t>(alert.rule)];
-        table.rows.push_back({text_of(alert.id), alert.id.place.height, alert.time,
-                              Cell(std::string(words.word), std::string(words.zh)), alert.asset,
-                              alert.party, alert.sector, alert.parties, alert.currency,
-                              alert.amount, alert.compared, alert.count, alert.span_ms,
-                              alert.threshold,
-                              Cell(with_count(words.sentence, alert.count),
-                                   with_count(words.sentence_zh, alert.count)),
-                              alert.rows, alert.transactions});
+        table.rows.push_back(
+            {text_of(alert.id), alert.id.place.height, alert.time,
+             Cell(std::string(words.word), std::string(words.zh)), alert.asset, alert.party,
+             alert.sector, alert.parties, alert.currency, alert.amount, alert.compared, alert.count,
+             alert.span_ms, alert.threshold,
+             Cell(with_figure(words.sentence, alert), with_figure(words.sentence_zh, alert)),
+             alert.rows, alert.transactions, alert.day});
     }
     return table;
 }

@@ -51,6 +51,8 @@ struct Alert {
     std::string threshold;  // "alert.jump_factor=100"
     std::string rows;       // of the journal
     std::string transactions;
+    std::string day =
+        {};  // of a custody account: "2026-11-02", or "2026-11-02/2026-11-04" for several
 
     bool operator==(const Alert&) const = default;
     [[nodiscard]] bool names(const std::string& organisation) const;

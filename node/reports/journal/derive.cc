@@ -26,7 +26,8 @@ namespace {
 
 // These move no money, and their rows need no record. Any other kind is replayed.
 constexpr std::array kSelfContained = {Kind::kRegistration, Kind::kCertification, Kind::kReview,
-                                       Kind::kMandate,      Kind::kOrganisation,  Kind::kNetwork};
+                                       Kind::kMandate,      Kind::kOrganisation,  Kind::kNetwork,
+                                       Kind::kInvoice};
 
 bool needs_replay(const wire::Operation& operation, const ReadView& parent,
                   const MayBeShared& may_be_shared) {

@@ -20,6 +20,7 @@
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/journal/bank_rows.h"
 
 namespace sanquan::journal {
 namespace {
@@ -67,7 +68,7 @@ void add_named_parties(const Message& message, Row& row) {
             field->type() == FieldDescriptor::TYPE_STRING &&
             is_named(*field, {"organisation", "id", "to", "from", "holder", "buyer", "seller",
                               "broker", "exchange", "winner", "objector", "signers", "lead",
-                              "operator", "responsible_officer", "company"});
+                              "operator", "responsible_officer", "company", "customer"});
         for (int i = 0; i < count; ++i) {
             if (is_party) {
                 add_party(row, is_list ? reflection.GetRepeatedString(message, field, i)
@@ -119,7 +120,8 @@ void read_fields(const Message& message, Row& row) {
             add_detail(row, reflection.GetBool(message, field) ? "for" : "against");
         } else if (is_named(*field, {"valid_until_ms", "expires_ms", "voting_ends_ms"})) {
             row.until.value = reflection.GetUInt64(message, field);
-        } else if (is_named(*field, {"price", "money", "paid"})) {
+        } else if (field->message_type() == wire::Money::descriptor() &&
+                   is_named(*field, {"price", "money", "paid"})) {
             set_money(row, static_cast<const wire::Money&>(reflection.GetMessage(message, field)));
         }
     }
@@ -294,6 +296,11 @@ void read_attestation(const ReadView& state, Row& row) {
     }
 }
 
+bool undoes_correction(const wire::Operation& operation, const Row& row) {
+    return !row.movements.empty() &&
+           operation.decide_stop().subject().find("correction/") != std::string::npos;
+}
+
 void describe_any(const wire::Operation& operation, const ReadView& state, Row& row) {
     const FieldDescriptor* field =
         wire::Operation::descriptor()->FindFieldByNumber(operation.kind_case());
@@ -317,6 +324,8 @@ void describe_any(const wire::Operation& operation, const ReadView& state, Row& 
         read_opening_or_closing(operation, state, row);
     } else if (row.kind == Kind::kPaidUse && operation.has_claim_meter()) {
         read_claim(state, row);
+    } else if (row.kind == Kind::kBank || undoes_correction(operation, row)) {
+        describe_banking(operation, state, row);
     } else if (row.kind == Kind::kFreeze) {
         read_frozen(row);
     } else if (row.kind == Kind::kAttestation) {

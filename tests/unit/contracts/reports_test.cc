@@ -124,7 +124,8 @@ Vocabulary report_words() {
     for (const auto& named : {std::pair("catalogue", &reports::catalogue),
                               {"platforms", &reports::platforms},
                               {"scorecard", &reports::scorecard},
-                              {"money", &reports::money}}) {
+                              {"money", &reports::money},
+                              {"reconciliation", &reports::reconciliation}}) {
         words.questions[named.first] = [named](const World& world, const Words& given) {
             return sorted_list(cells(report_of(named.second, world), given[0],
                                      Words(given.begin() + 1, given.end())));

@@ -5,5 +5,5 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   target_compile_options(unit_gateway_test PRIVATE -Wno-mismatched-new-delete)
 endif()
 sanquan_test(unit_journal SOURCES journal_page_test.cc journal_test.cc ../node/state_replay_test.cc DEPENDS sanquan_gateway sanquan_node sanquan_virtual_disk LABELS unit)
-sanquan_test(unit_readers SOURCES background_threads_test.cc extreme_operations_test.cc hidden_records_test.cc past_proofs_test.cc search_words_test.cc subscriptions_test.cc
+sanquan_test(unit_readers SOURCES background_threads_test.cc custody_test.cc extreme_operations_test.cc hidden_records_test.cc past_proofs_test.cc search_words_test.cc subscriptions_test.cc
              DEPENDS sanquan_gateway sanquan_client sanquan_contract_script sanquan_sample_genesis sanquan_virtual_disk Threads::Threads LABELS "unit;threads")

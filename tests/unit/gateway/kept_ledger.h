@@ -34,7 +34,18 @@ class KeptLedger final : public LedgerService {
     }
 
     [[nodiscard]] TimeMs time_of(Height height) const {
-        return TimeMs{start_.value + height.value * 1'000};
+        const std::lock_guard lock(pause_mutex_);
+        TimeMs time{start_.value + height.value * 1'000};
+        for (const auto& [after, pause_ms] : pauses_) {
+            time.value += after < height ? pause_ms : 0;
+        }
+        return time;
+    }
+    // Makes the next block so much later.
+    void pause(std::uint64_t pause_ms) {
+        const Height head = state().height;
+        const std::lock_guard lock(pause_mutex_);
+        pauses_.emplace_back(head, pause_ms);
     }
     // Adds a block that made these writes.
     void commit(const StateWrites& writes, const std::vector<Bytes>& transactions = {},
@@ -155,6 +166,8 @@ class KeptLedger final : public LedgerService {
     Bytes voucher_;
     mutable std::mutex mutex_;
     std::vector<Step> steps_;
+    mutable std::mutex pause_mutex_;
+    std::vector<std::pair<Height, std::uint64_t>> pauses_;
 };
 
 inline Answer answer_of(const Router& router, Call call) {
