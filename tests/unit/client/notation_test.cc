@@ -115,9 +115,10 @@ TEST_CASE("what users wrote is neither translated nor obeyed", "[cli][notation]"
 TEST_CASE("every field and value of operations and records has a Chinese name", "[cli][notation]") {
     Context context;
     context.chinese = true;
-    for (const std::string name : {"transaction", "operations_asset", "operations_market",
-                                   "operations_party", "state_asset", "state_market", "state_party",
-                                   "operations_policy", "state_policy", "edition", "holding"}) {
+    for (const std::string name :
+         {"transaction", "operations_asset", "operations_market", "operations_party", "state_asset",
+          "state_market", "state_party", "operations_policy", "state_policy", "edition", "holding",
+          "bank", "invoice"}) {
         const auto* file = google::protobuf::DescriptorPool::generated_pool()->FindFileByName(
             "ledger/codec/" + name + ".proto");
         REQUIRE(file != nullptr);

@@ -104,6 +104,9 @@ void set_one(Message& message, const FieldDescriptor& field, Random& random, int
                 : reflection.SetUInt64(&message, &field, value);
             return;
         }
+        case FieldDescriptor::CPPTYPE_INT64:
+            reflection.SetInt64(&message, &field, static_cast<std::int64_t>(number(random)));
+            return;
         case FieldDescriptor::CPPTYPE_BOOL: {
             const bool value = below(random, 2) == 0;
             add ? reflection.AddBool(&message, &field, value)
@@ -128,7 +131,6 @@ void set_one(Message& message, const FieldDescriptor& field, Random& random, int
             }
             return;
         case FieldDescriptor::CPPTYPE_INT32:
-        case FieldDescriptor::CPPTYPE_INT64:
         case FieldDescriptor::CPPTYPE_DOUBLE:
         case FieldDescriptor::CPPTYPE_FLOAT:
             FAIL("a type that no message of ours has: " << field.full_name());

@@ -11,7 +11,7 @@ namespace sanquan::contracts::testing {
 TEST_CASE("The guarantees hold as their tables say", "[contracts][guarantees]") {
     Vocabulary all = party_words();
     for (Vocabulary more : {asset_words(), market_words(), sealed_words(), server_words(),
-                            meter_words(), edition_words()}) {
+                            meter_words(), edition_words(), bank_words()}) {
         all.questions.merge(more.questions);
         all.commands.merge(more.commands);
         all.functions.merge(more.functions);

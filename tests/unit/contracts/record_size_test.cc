@@ -29,6 +29,7 @@
 #include "ledger/codec/state_policy.pb.h"
 #include "ledger/codec/team.pb.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/bank_keys.h"
 #include "ledger/model/block.h"
 #include "ledger/model/dataset_rules.h"
 #include "ledger/model/policy_keys.h"
@@ -62,6 +63,18 @@ std::size_t largest_validator_set() {
 
 // Bytes of a text or of bytes, by field name, unless the message says otherwise.
 const std::map<std::string, std::size_t> kBytes = {
+    {"account", kDigest},
+    {"account_name", kName},
+    {"account_number", kId},
+    {"bank", kId},
+    {"banks", kId},
+    {"branch", kName},
+    {"correction", kId},
+    {"mark", kDigest},
+    {"office", kId},
+    {"payout", 18},
+    {"payouts", 18},
+    {"previous", kId},
     {"address", 261},  // node_address.cc
     {"admitted_by", kId},
     {"amount", kAmount},
@@ -258,6 +271,8 @@ constexpr std::size_t kSectors = kSourcesMax;  // of a derived asset
 
 // Entries of a list.
 const std::map<std::string, std::size_t> kCounts = {
+    {"banks", 32},
+    {"payouts", kPayoutsPerFileMax},
     {"NetworkRecord.key_algorithms", 3},
     {"OrganisationRecord.keys", 64},  // the most that parameter party.keys_max may be
     {"DeliveryKeysRecord.keys", (kDraftSignersMax + 1) * 64},  // the signers of a draft
@@ -367,6 +382,9 @@ void fill_field(Message& message, const FieldDescriptor& field) {
             case FieldDescriptor::CPPTYPE_UINT64:
                 reflection.SetUInt64(&message, &field, ~0ULL);
                 break;
+            case FieldDescriptor::CPPTYPE_INT64:
+                reflection.SetInt64(&message, &field, -1);
+                break;
             case FieldDescriptor::CPPTYPE_UINT32:
                 field.is_repeated() ? reflection.AddUInt32(&message, &field, ~0U)
                                     : reflection.SetUInt32(&message, &field, ~0U);
@@ -375,7 +393,6 @@ void fill_field(Message& message, const FieldDescriptor& field) {
                 reflection.SetBool(&message, &field, true);
                 break;
             case FieldDescriptor::CPPTYPE_INT32:
-            case FieldDescriptor::CPPTYPE_INT64:
             case FieldDescriptor::CPPTYPE_DOUBLE:
             case FieldDescriptor::CPPTYPE_FLOAT:
                 FAIL(field.full_name() << " has a type that this test does not know");
@@ -428,7 +445,7 @@ TEST_CASE("the largest record of each kind fits into a state value", "[contracts
           wire::PilotRecord::descriptor()->file(), wire::ServiceRecord::descriptor()->file(),
           wire::MeterRecord::descriptor()->file(), wire::EditionRecord::descriptor()->file(),
           wire::HoldingRecord::descriptor()->file(), wire::HostRecord::descriptor()->file(),
-          wire::TeamKeyRecord::descriptor()->file()}) {
+          wire::TeamKeyRecord::descriptor()->file(), wire::CustodyRecord::descriptor()->file()}) {
         for (int i = 0; i < file->message_type_count(); ++i) {
             const auto* type = file->message_type(i);
             if (!type->name().ends_with("Record")) {

@@ -12,5 +12,6 @@ Vocabulary sealed_words();
 Vocabulary server_words();
 Vocabulary meter_words();
 Vocabulary edition_words();
+Vocabulary bank_words();
 
 }  // namespace sanquan::contracts::testing

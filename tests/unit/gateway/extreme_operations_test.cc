@@ -88,6 +88,8 @@ void fill_field(const Extremes& values, google::protobuf::Message& message,
                 : fields.SetString(&message, field, value);
     } else if (type == FieldDescriptor::CPPTYPE_UINT64) {
         put(&Reflection::AddUInt64, &Reflection::SetUInt64, values.number);
+    } else if (type == FieldDescriptor::CPPTYPE_INT64) {
+        put(&Reflection::AddInt64, &Reflection::SetInt64, static_cast<std::int64_t>(values.number));
     } else if (type == FieldDescriptor::CPPTYPE_UINT32) {
         put(&Reflection::AddUInt32, &Reflection::SetUInt32,
             static_cast<std::uint32_t>(std::min<std::uint64_t>(values.number, UINT32_MAX)));
