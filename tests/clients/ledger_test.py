@@ -43,6 +43,21 @@ class Ledger(unittest.TestCase):
         refusal = error_of(lambda: buyer.send({"trade_ownership": {**terms, "client_reference": "sale-2"}}, also=[seller]))
         self.assertEqual((refusal.code, refusal.would_pass["seller"]), ("SELLER_NOT_OWNER", buyer.organisation))
 
+        books = self.bank.acting_as(seller).books
+        self.assertEqual([row["net"] for row in books.statement() if row["entry"] == "ownership"], ["12500"])
+        [due] = books.invoices(months=2)["to_issue"]
+        books.record_invoice("00123456", customer="data-exchange", month=due["month"], total=price)
+        self.assertEqual([row["invoices"] for row in buyer.books.month(due["month"])["to_receive"]], [["00123456"]])
+        books.void_invoice("00123456", reason="mistyped")
+        self.assertEqual([row["missing"] for row in buyer.books.invoices(due["month"])["to_receive"]], ["12500"])
+
+        self.bank.send({"open_custody": {"currency": "CNY", "account_name": "Custody", "account_number": "5300", "branch": "Kunming"}})
+        self.bank.acting_as(seller).send({"register_account": {"currency": "CNY", "account": "ab" * 32}})
+        payout = books.request_payout("25.00:CNY", reference="payout-1")
+        self.assertEqual(books.request_payout("25.00:CNY", reference="payout-1"), payout)
+        books.cancel_payout(payout)
+        self.assertEqual([(row["payout"], row["status"]) for row in books.payouts()], [(payout, "cancelled")])
+
     def test_a_statement_is_made_and_ended(self):
         authority = self.bank.acting_as("informatisation-authority")
         values = [{"name": "amount", "value": "50000 CNY"}]

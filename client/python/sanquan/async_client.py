@@ -12,6 +12,7 @@ from .ledger_client import LedgerClient
 from .trade.api import AsyncApi
 from .trade.assets import AsyncAssets, Sale
 from .trade.balances import AsyncBalances
+from .trade.books import AsyncBooks
 from .trade.call_licence import MeterOpener, MeterTerms
 from .trade.call_routes import DescribedRoute, load_routes
 from .trade.cases import AsyncCases
@@ -100,6 +101,11 @@ class AsyncClient(LedgerClient):
     def balances(self) -> AsyncBalances:
         """What this organisation can spend."""
         return AsyncBalances(self._session)
+
+    @property
+    def books(self) -> AsyncBooks:
+        """This organisation's statement, invoices and payouts."""
+        return AsyncBooks(self._session)
 
     @property
     def meters(self) -> AsyncMeters:

@@ -13,6 +13,7 @@ from .profile import Profile
 from .trade.api import AsyncApi
 from .trade.assets import AsyncAssets
 from .trade.balances import AsyncBalances
+from .trade.books import AsyncBooks
 from .trade.call_offer import CallOffer
 from .trade.cases import AsyncCases
 from .trade.editions import AsyncEditions
@@ -118,6 +119,17 @@ class Balances(Blocking[AsyncBalances]):
     list = blocking(AsyncBalances.list)
 
 
+class Books(Blocking[AsyncBooks]):
+    statement = blocking(AsyncBooks.statement)
+    invoices = blocking(AsyncBooks.invoices)
+    month = blocking(AsyncBooks.month)
+    record_invoice = blocking(AsyncBooks.record_invoice)
+    void_invoice = blocking(AsyncBooks.void_invoice)
+    request_payout = blocking(AsyncBooks.request_payout)
+    cancel_payout = blocking(AsyncBooks.cancel_payout)
+    payouts = blocking(AsyncBooks.payouts)
+
+
 class Meters(Blocking[AsyncMeters]):
     list = blocking(AsyncMeters.list)
     get = blocking(AsyncMeters.get)
@@ -219,6 +231,11 @@ class Client(Blocking[AsyncClient]):
     def balances(self) -> Balances:
         """What this organisation can spend."""
         return Balances(self._client.balances, self._thread)
+
+    @property
+    def books(self) -> Books:
+        """This organisation's statement, invoices and payouts."""
+        return Books(self._client.books, self._thread)
 
     @property
     def meters(self) -> Meters:
