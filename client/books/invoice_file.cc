@@ -114,9 +114,12 @@ class InvoiceTable {
             return fail(Code::kBadAmount,
                         language_.say("give the total in yuan", "价税合计请以元为单位"));
         }
-        std::string total =
-            imports::plain_cell(imports::without_words(text(row, field), "¥|￥|元|CNY|RMB"));
-        if (total.starts_with('-')) {
+        std::string total = imports::plain_cell(
+            imports::without_words(table_.cell(row, field).text, "¥|￥|元|CNY|RMB"));
+        if (total.starts_with('(') && total.ends_with(')')) {
+            total = '-' + total.substr(1, total.size() - 2);
+        }
+        if (total.starts_with('-') && total.size() > 1) {
             if (!invoice.is_credit_note &&
                 imports::is_one_of(text(row, "document"), "invoice|蓝字发票")) {
                 return fail(Code::kBadAmount, language_.say("only a credit note can be negative",

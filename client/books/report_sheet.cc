@@ -16,7 +16,8 @@ namespace json = boost::json;
 
 constexpr std::uint64_t kSheetDecimalsMax = 38;
 constexpr std::string_view kTechnicalColumns =
-    "id|height|transaction|kind|subject|asset|order|sale|sales|key|opening_height|closing_height";
+    "id|height|transaction|kind|subject|reference|asset|order|sale|sales|key|opening_height|"
+    "closing_height";
 
 struct SourceColumn {
     Column column;
@@ -50,6 +51,13 @@ std::vector<SourceColumn> source_columns(const json::object& table, const Langua
                  name,
                  "text"});
         }
+    }
+    // The node appends these to a statement's older columns, but a reader wants them first.
+    if (member_text(table, "name") == "statement") {
+        std::ranges::stable_partition(columns, [](const SourceColumn& one) {
+            return imports::is_one_of(one.column.name,
+                                      "time|counterparty|entry|order_reference|title");
+        });
     }
     std::ranges::stable_partition(columns,
                                   [](const SourceColumn& one) { return !one.column.is_technical; });

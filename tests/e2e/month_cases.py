@@ -96,6 +96,8 @@ def month_end(bin_dir: str) -> None:
         begins, ends = (date.fromisoformat(costs[0][heading]["date"]) for heading in ("Licence from", "Licence until"))
         expect(f"the licence's dates: {costs}", (ends - begins).days == 90)
         expect(f"no invoice is missing: {book['To receive']}", columns(book["To receive"], "Status") == [("invoiced",)] * 2)
+        for outside in ("2001-01", "2099-01"):
+            trade.refused("BAD_REQUEST", SELLER, "month", outside)
         expect("programs keep their columns", "gross" not in trade.run(SELLER, "statement", "--csv").stdout)
 
 

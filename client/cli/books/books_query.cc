@@ -51,13 +51,20 @@ void add_books_options(Subcommand& command, BooksQuery& query) {
 }
 
 Result<std::string> month_named(Context& context, const std::string& typed) {
-    const bool is_last = typed == "last" || typed == "上月";
-    if (!is_last && !typed.empty() && typed != "this" && typed != "本月") {
-        return books::read_month(typed, context);
-    }
     // The books keep Beijing time, whatever --zone says.
-    const std::string running = date_text(context.ledger_time(), Zone()).substr(0, 7);
-    return is_last ? books::month_before(running) : running;
+    std::string running = date_text(context.ledger_time(), Zone()).substr(0, 7);
+    if (typed.empty() || typed == "this" || typed == "本月") {
+        return running;
+    }
+    if (typed == "last" || typed == "上月") {
+        return books::month_before(running);
+    }
+    auto month = books::read_month(typed, context);
+    if (month && *month > running) {
+        return fail(Code::kBadRequest, context.say("{0} has not begun; this month is {1}",
+                                                   "{0} 尚未开始；本月为 {1}", *month, running));
+    }
+    return month;
 }
 
 Result<boost::json::object> load_books(Context& context, client::LedgerClient& ledger,
@@ -67,8 +74,17 @@ Result<boost::json::object> load_books(Context& context, client::LedgerClient& l
     boost::json::object answer;
     std::string asked = target;
     for (int pages = 1; pages <= kBooksPagesMax; ++pages) {
-        SANQUAN_TRY_ASSIGN(const auto page, ask_patiently([&] { return ledger.get(asked); },
-                                                          Patience(progress, kBooksStalledMax)));
+        auto loaded =
+            ask_patiently([&] { return ledger.get(asked); }, Patience(progress, kBooksStalledMax));
+        if (!loaded && loaded.error().code == Code::kNoSuchResource) {
+            return fail(
+                Code::kUnsupported,
+                context.say(
+                    "this node's program is too old for that; choose another with --node, or use "
+                    "`sanquan statement`",
+                    "该节点的程序版本过旧；请用 --node 改问其他节点，或使用 `sanquan statement`"));
+        }
+        SANQUAN_TRY_ASSIGN(const auto page, std::move(loaded));
         if (member_list(page, "tables").empty()) {
             return fail(Code::kBadAnswer, "the answer holds no table");
         }

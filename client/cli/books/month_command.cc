@@ -43,6 +43,11 @@ Status save_month(Context& context, MonthFlags flags) {
     SANQUAN_TRY_ASSIGN(const std::string party,
                        organisation_named(context, query.party.empty() ? query.as : query.party));
     SANQUAN_TRY_ASSIGN(const auto answer, load_books(context, ledger, "month", query));
+    if (member_number(answer, "height") == 0) {
+        return fail(Code::kBadRequest,
+                    context.say("the ledger has no block up to {0}; name a later month",
+                                "截至 {0} 账本尚无区块；请指定更晚的月份", query.month));
+    }
     const auto balances = books::table_rows(answer, "balances");
     SANQUAN_TRY_ASSIGN(const auto vouchers,
                        load_closing_vouchers(context, ledger, party, balances));

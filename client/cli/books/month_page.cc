@@ -17,28 +17,32 @@ h1 { font-size: 20px }
 h2 { font-size: 14px; margin: 1.5em 0 .4em; break-after: avoid }
 table { width: 100%; border-collapse: collapse; font-size: 10px; line-height: 1.35; overflow-wrap: normal }
 th, td { border: 1px solid #d5dae1; padding: 3px 4px; text-align: left; vertical-align: top }
-th { background: #eef2f6 }
+th { background: #eef2f6; text-align: center }
+td:not(.long) { word-break: keep-all }
 tr, footer { break-inside: avoid }
 .sum { text-align: right; white-space: nowrap; font-variant-numeric: tabular-nums }
 .day { min-width: 10ch }
-.long { overflow-wrap: anywhere; min-width: 10ch }
+.long { overflow-wrap: anywhere; min-width: 10.5ch }
 .total { font-weight: 600 }
 @media print { body { margin: 0; padding: 0 } table { font-size: 9px } }
 </style>
 )";
 
-// The title, or a neighbouring column, says the same.
+// The title, or another column or table, says the same.
 bool is_repeated_column(const books::ReportSheet& sheet, const std::string& name) {
     if (sheet.name == "to_issue" || sheet.name == "to_receive") {
         return name == "month" ||
                name.starts_with(sheet.name == "to_issue" ? "issuer" : "customer");
+    }
+    if (sheet.name == "items" && imports::is_one_of(name, "paid|vat_outside|invoiced|corrects")) {
+        return true;
     }
     return imports::is_one_of(name,
                               "party|month|issuer_code|customer_code|invoice_status|vat_basis");
 }
 
 const char* printed_class(const books::Cell& cell) {
-    constexpr std::size_t kUnbrokenBytesMax = 20;
+    constexpr std::size_t kUnbrokenBytesMax = 15;
     if (cell.kind == books::CellKind::kText) {
         return cell.text.size() > kUnbrokenBytesMax ? "long" : "";
     }

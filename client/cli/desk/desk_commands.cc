@@ -193,7 +193,7 @@ Status print_account_statement(Context& context, const TableQuery& plain) {
     const Status printed = print_tables(context, query);
     // An older node lacks the route, and only the plain statement has no limit on its length.
     const Code code = printed ? Code::kOk : printed.error().code;
-    const bool is_beyond_node = code == Code::kNotFound || code == Code::kTooLong;
+    const bool is_beyond_node = code == Code::kNoSuchResource || code == Code::kTooLong;
     return is_beyond_node && !plain.has_details ? print_tables(context, plain) : printed;
 }
 

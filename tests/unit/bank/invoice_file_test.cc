@@ -62,6 +62,7 @@ TEST_CASE("rows become invoices", "[invoices]") {
     };
     CHECK(plan("No. ００１ 2,轮渡(大理)\n,X-B\n合计,,1500") == "0012 X-A 2026-12 150000;");
     CHECK(plan("1,X-A,\"¥1,000.50\"\n2,X-A") == "1 X-A 2026-12 100050;2 X-A 2026-12 49950;");
+    CHECK(plan("1,X-A,(53.00)") == "1 X-A 2026-12 -5300;");
     CHECK(plan("1,X-A,-53") == "1 X-A 2026-12 -5300;");
     CHECK(plan("1,X-B,,2026-11\n1,X-B,,2026-12") == "1 X-B 2026-11 200;1 X-B 2026-12 100;");
     CHECK(plan("1,,,,O-1\n1,,,,O-2") == "1 X-A 2026-12 150000;");
@@ -79,6 +80,7 @@ TEST_CASE("a doubtful row stops the whole file", "[invoices]") {
         {"26532000000012300000,X-A", "lost digits"},
         {"26532000000012345678 26532000000012345679,X-A", "one invoice"},
         {"#N/A,X-A", "formula"},
+        {"1,X-A,N/A", "row 2"},
         {"1,X-C", "nothing to invoice"},
         {"1,X-B", "--month"},
         {"1,,5", "customer is missing"},
