@@ -7,6 +7,7 @@
 #include <tuple>
 #include <utility>
 
+#include "client/cli/console/local_bank.h"
 #include "client/cli/console/local_delivery.h"
 #include "client/cli/console/portal_command.h"
 #include "client/cli/console/seller_forwarder.h"
@@ -24,6 +25,7 @@ struct ConsoleFlags {
     std::uint16_t port = 7380;
     std::filesystem::path files;
     std::filesystem::path portal;
+    std::filesystem::path bank_folder;
 };
 
 bool is_for_nodes(const ServerRequest& request) {
@@ -33,8 +35,14 @@ bool is_for_nodes(const ServerRequest& request) {
            (request.method == "GET" || request.method == "HEAD" || request.method == "POST");
 }
 
+// SECURITY: these requests use private files and open a port. Host and Origin, which the caller has checked, keep other
+// web pages out. A browser sends Origin with every POST, so we insist on it. Other users' programs could forge both.
+bool is_from_own_browser(const ServerRequest& request, const LocalConnection& browser) {
+    return request.method == "POST" && !request.header("origin").empty() && browser.is_own_user();
+}
+
 void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDelivery& delivery,
-                    LocalConnection& browser) {
+                    LocalBank& local_bank, LocalConnection& browser) {
     SellerForwarder sellers;
     while (const auto request = browser.read()) {
         const std::string path = request->path();
@@ -42,6 +50,13 @@ void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDeliver
             !is_from_site(*request, "http://" + request->header("host"), files.contains(path))) {
             browser.refuse(403,
                            {Code::kForbidden, "open the address that `sanquan console` printed"});
+        } else if ((path.starts_with(kDeliveryPath) || path.starts_with(kBankPath)) &&
+                   !is_from_own_browser(*request, browser)) {
+            browser.refuse(403,
+                           {Code::kForbidden,
+                            "only the browser of the user who runs `sanquan console` may do this"});
+        } else if (path.starts_with(kBankPath)) {
+            local_bank.answer(*request, browser);
         } else if (path.starts_with(kDeliveryPath)) {
             delivery.answer(*request, browser);
         } else if (is_for_nodes(*request)) {
@@ -64,13 +79,14 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
     }
     describe_site(files, nodes);
     LocalDelivery delivery(context);
+    LocalBank local_bank(context, flags.bank_folder);
     const auto announce = [&](std::uint16_t port) {
         announce_site(context, fmt::format("http://127.0.0.1:{}/", port));
         delivery.resume();
     };
     std::atomic<std::size_t> preferred = 0;
     const auto serve_browser = [&](LocalConnection& browser) {
-        answer_browser(files, {nodes, preferred}, delivery, browser);
+        answer_browser(files, {nodes, preferred}, delivery, local_bank, browser);
     };
     Status served =
         serve_loopback(flags.port, announce, serve_browser, kBrowserConnectionsMax, kSellersPath);
@@ -100,7 +116,10 @@ void add_console_command(Subcommand& app, Context& context) {
           "Serve all members at a public address, with the settings in this file "
           "(docs/operating/portal.md)",
           "按此设置文件在公开网址为全体会员提供服务（见 docs/operating/portal.md）",
-          not_with("--port")}});
+          not_with("--port")},
+         {"--bank-folder", &flags->bank_folder,
+          "A settlement bank's private folder, if `sanquan bank` is given --folder",
+          "结算银行的私有目录，与 `sanquan bank` 的 --folder 相同", not_with("--portal")}});
     command->footer(example_footer(
         context,
         "sanquan console --profile net\nsanquan console --profile net --portal portal.toml"));

@@ -31,6 +31,7 @@ class LocalDelivery {
     // Runs the services that a browser has set up earlier, and says so on standard error.
     void resume();
 
+    // Only for requests that is_from_own_browser admits.
     void answer(const ServerRequest& request, LocalConnection& browser);
 
   private:
