@@ -16,6 +16,7 @@ declare module 'virtual:vocabulary' {
   export const accessQuestions: string[];
   /** Each value with its spellings. */
   export const accessLevels: Map<string, string[]>;
+  export const invoiceHeadings: typeof accessLevels;
   export const periods: typeof accessLevels;
   export const mediaTypes: typeof accessLevels;
   export const exponents: Map<string, number>;

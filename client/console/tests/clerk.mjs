@@ -49,6 +49,6 @@ class Clerk {
   }
 }
 
-export async function openDesk(stage, as, options = {}) {
-  return new Clerk(stage, await stage.open('#/desk', { as, ...options }));
+export async function openDesk(stage, as, { address = '#/desk', ...options } = {}) {
+  return new Clerk(stage, await stage.open(address, { as, ...options }));
 }

@@ -4,7 +4,7 @@ import { ENUMS, MESSAGES } from '../../typescript/dist/generated/tables.js';
 const DAY_MS = 86_400_000;
 const CHOICES = ['change', 'message', 'channel'];
 const PARTIES =
-  /^(id|organisation|owner|objector|holder|host|lead|winner|to|from|broker|seller|buyer|exchange|accused|signers|bodies|addressees|responsible_officer)$/;
+  /^(id|organisation|owner|objector|holder|member|bank|host|lead|winner|to|from|broker|seller|buyer|exchange|accused|signers|bodies|addressees|responsible_officer)$/;
 
 function valueOf({ name, type }, known) {
   if (type in ENUMS) return ENUMS[type][1][0];
@@ -15,7 +15,7 @@ function valueOf({ name, type }, known) {
   if (type === 'bool') return true;
   if (type === 'bytes') return 'ab'.repeat(32);
   if (type === 'uint32') return name.endsWith('basis_points') ? 2500 : 2;
-  if (type === 'uint64')
+  if (type.endsWith('int64'))
     return String(name.endsWith('_ms') ? 90 * DAY_MS + (/term|notice/.test(name) ? 0 : Date.now()) : 7);
   return known[name] ?? (PARTIES.test(name) ? known.party : '湖边');
 }

@@ -177,15 +177,27 @@ test('every operation has a sentence in both languages', async () => {
     mandate: { terms: { broker: SELLER } },
     negotiation: { listing: known.listing, consumer: buyer, provider: SELLER, price: cny(900) },
     agreement: { proposer: SELLER, counterparty: buyer, licences: [known], purpose: '', notice_ms: '0' },
+    bank: { open: '900', credit: { member: buyer, money: cny(900), time_ms: soon() } },
+    payout: { member: buyer, money: cny(900) },
   };
-  await regulator.page.route(/records\?key=(tender|mandate|negotiation|agreement)/, (route) =>
+  await regulator.page.route(/records\?key=(tender|mandate|negotiation|agreement|bank-line|payout)/, (route) =>
     route.fulfill({ json: { records: [{ record: rare[/key=([a-z]+)/.exec(route.request().url())[1]] }] } }),
   );
   const meter = { asset: known.asset, buyer, calls: '9', claimed: '2', deposit: cny(900), paid: cny(200) };
   await regulator.page.route('**/v1/meters/*', (route) => route.fulfill({ json: { meter } }));
   const earlier = { replaces: known.listing, renews: known.order };
   const all = everyOperation(
-    { ...known, ...earlier, draft, statement, subject, assets: known.asset, sector: 'S01', region: '530000' },
+    {
+      ...known,
+      ...earlier,
+      draft,
+      statement,
+      subject,
+      assets: known.asset,
+      sector: 'S01',
+      region: '530000',
+      currency: 'CNY',
+    },
     {
       submit_draft: { operations },
       sign_draft: { content },

@@ -47,6 +47,9 @@ const VISITS = {
     'desk/data',
     'sell',
     'sell/{fresh}',
+    'books',
+    'books/issue',
+    'books/received',
     'hosting',
     'notices',
     'register',
@@ -56,7 +59,7 @@ const VISITS = {
     'record/transaction/{refusal}',
   ],
   exchange: ['desk', 'dispute/{disputed}'],
-  bank: ['desk', 'join/{buyer}'],
+  bank: ['desk', 'bank', 'join/{buyer}'],
   authority: [
     'desk',
     'market',

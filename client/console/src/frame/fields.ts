@@ -1,5 +1,6 @@
 // Decides how a field of a record, an operation or a receipt is shown. Unknown fields appear as they are.
 import type { InjectionKey } from 'vue';
+import { dayText } from './custody';
 import { dateTime, duration, money, percent } from './format';
 import { t, text, visible, word, type Text } from './language';
 import { ALL_HISTORY, frequencyText } from './series';
@@ -12,7 +13,7 @@ export const PROVEN_NAMES: InjectionKey<(key: string) => Text | undefined> = Sym
 export const UNTIL_DECIDED = String(2n ** 64n - 1n);
 export const ASSET_CODE = /^\d{6}[A-Z]\d{10}[0-9A-Z]$/;
 const PARTY_FIELD =
-  /^(organisation|by|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|lead|proposer|reviewer|members|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
+  /^(organisation|by|buyer|seller|sender|holder|grantor|grantee|owners?|exchange|consumer|provider|objector|operator|responsible_officer|(co)?signers?|signed|submitter|lead|proposer|reviewer|members?|bank|office|payee|payer|addressees|asker|counterparty|accused|to|from|\w+_by)$/;
 const ENUM_FIELD =
   /(^|_)(status|state|stage|mode|part|actions?|right|level|class|access|kind|change|message|roles?|reviewers|awaits|review|before|operator|hash|profile|channel)$/;
 
@@ -73,6 +74,7 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
     if (/term_ms(_max)?$|^(notice|delivery|added|history|period)_ms$|^acceptance_ms|^earlier_ms/.test(name))
       return duration(written);
     if (name.endsWith('_ms')) return dateTime(written);
+    if (/(^|_)day$/.test(name) && written.length === 5) return dayText(Number(written));
     if (name.endsWith('basis_points')) return percent(written);
     if (currency && /^(amount|balance|deposit|drawn|escrow|issued|paid|price|refund|total|at_least)/.test(name))
       return money(written, currency);

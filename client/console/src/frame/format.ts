@@ -81,6 +81,12 @@ export const date = (ms?: Whole) => moment(ms, (local) => longDate.value.format(
 export const dateTime = (ms?: Whole) => moment(ms, (local) => local.toISOString().slice(0, 19).replace('T', ' '));
 export const isoDay = (ms: Whole) => dateTime(ms).slice(0, 10);
 
+/** Empty for anything but a month such as 2026-12. */
+export const monthName = (month = '') =>
+  /^2\d{3}-(0[1-9]|1[0-2])$/.test(month)
+    ? new Intl.DateTimeFormat(locale(), { year: 'numeric', month: 'long', timeZone: 'UTC' }).format(new Date(month))
+    : '';
+
 const UNITS = [
   [86_400_000, '天', 'day'],
   [3_600_000, '小时', 'hour'],

@@ -77,4 +77,7 @@ export const PARAMETER_TITLES = new Map<string, [string, string]>([
   ['stop.appeal_periods', ['裁定停止措施申诉的期限', 'Time to decide an appeal against a stop']],
   ['stop.closure_periods', ['确认整改答复的期限', 'Time to judge the answer to a finding']],
   ['stop.pause_ms', ['再次作出停止措施前的间隔', 'Pause before a stop is repeated']],
+  ['bank.account_wait_ms', ['变更收款账户的等待期', 'Wait before a new account for payouts counts']],
+  ['bank.correction_ms', ['更正误入账的期限', 'Time to correct a mistaken credit']],
+  ['bank.payout_periods', ['银行办理出金的期限', 'Time for the bank to make a payout']],
 ]);

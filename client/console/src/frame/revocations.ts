@@ -5,3 +5,6 @@ export function revocationTarget(stop: string): string {
   const [, kind, ...rest] = stop.split('/');
   return kind === 'grant' && rest[1] ? `asset/${rest[1]}` : [kind, ...rest].join('/');
 }
+
+/** A bank's correction of a credit is appealed as a revocation is. */
+export const isCorrection = (stop: string) => stop.startsWith('revocation/correction/');

@@ -99,7 +99,7 @@ const beats = computed(() => {
           </StoryLine>
           <ActionButtons v-if="actions.length" class="decide" :actions="actions" />
         </section>
-        <section class="card">
+        <section v-if="!found.day" class="card">
           <h2>{{ t('相关交易', 'Its trades') }}</h2>
           <p v-if="found.rows.length > trades.length" class="muted">
             {{
@@ -131,7 +131,7 @@ const beats = computed(() => {
         </section>
       </div>
       <div class="stack">
-        <section class="card stack" :aria-label="t('涉及资产', 'Assets concerned')">
+        <section v-if="!found.day" class="card stack" :aria-label="t('涉及资产', 'Assets concerned')">
           <h2>{{ t('涉及资产', 'Assets concerned') }}</h2>
           <CaseAsset v-for="code in assets" :key="code" :code="code" />
         </section>
@@ -147,6 +147,12 @@ const beats = computed(() => {
             <template v-if="found.party">
               <dt>{{ t('涉及主体', 'Party concerned') }}</dt>
               <dd><PartyName :id="found.party" /></dd>
+            </template>
+            <template v-if="found.day">
+              <dt>{{ t('对账日', 'Day') }}</dt>
+              <dd>
+                <a :href="link('bank', 'days', { currency: found.currency })">{{ found.day }}</a>
+              </dd>
             </template>
             <template v-if="found.sector">
               <dt>{{ t('行业', 'Sector') }}</dt>

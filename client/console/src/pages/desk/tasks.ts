@@ -15,6 +15,7 @@ import { ANSWER_FORM } from '../../shared/records/statements';
 import { answerRequest, CONSENT_FORM } from '../../shared/reviews/file-requests';
 import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
+import { custodyActions, custodyLink } from './actions/bank';
 import { customerActions, customerLink, editionOf } from './actions/customers';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
 
@@ -94,6 +95,7 @@ export function taskActions(task: Task): Action[] {
     'decide-stop': () => decideStop(subject),
     'judge-answer': () => judgeAnswer(subject),
     ...customerActions(task),
+    ...custodyActions(subject),
   };
   return actions[kind]?.() ?? [];
 }
@@ -128,7 +130,8 @@ function stopLink(stop: string): string {
 export function taskLink(task: Task): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
-  if (customerLink(task)) return customerLink(task);
+  const special = customerLink(task) ?? custodyLink(kind, subject);
+  if (special) return special;
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
     return link('order', subject);
   if (kind === 'claim-meter' || kind === 'close-meter') return link('desk', 'statement');

@@ -4,7 +4,11 @@ import { computed, watch } from 'vue';
 import { link, LoadState, may, money, NoticeBar, PowerNotice, revision, route, t, useLoad } from '../../frame';
 import { officeNames } from '../../frame/offices';
 import { loadBalances } from '../../shared/accounts/banking';
+import CorrectionList from '../../shared/accounts/CorrectionList.vue';
+import { loadCustody } from '../../shared/accounts/custody';
+import DealList from '../../shared/accounts/DealList.vue';
 import { loadDeals } from '../../shared/accounts/deals';
+import PayoutList from '../../shared/accounts/PayoutList.vue';
 import PortalContact from '../../shared/accounts/PortalContact.vue';
 import RequestItem from '../../shared/accounts/RequestItem.vue';
 import { isOpen, loadRequests } from '../../shared/accounts/requests';
@@ -12,27 +16,41 @@ import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { myId } from '../../shared/records/records';
 import { hasRequests } from '../../shared/records/statements';
 import { deposit, withdraw } from './account';
-import DealList from './DealList.vue';
+import CustodyCard from './CustodyCard.vue';
 import MandateList from './MandateList.vue';
+import PayoutAccount from './PayoutAccount.vue';
+import { requestPayout } from './payouts';
 
 const CLOSED_MAX = 10;
 const account = useLoad(
   async () => {
-    const [balances, all] = await Promise.all([loadBalances(myId()), loadRequests(myId())]);
+    const [balances, all, custody] = await Promise.all([
+      loadBalances(myId()),
+      loadRequests(myId()),
+      loadCustody({ party: myId() }),
+    ]);
     const requests = all.filter(({ statement }) => statement.terms.form !== 'membership-request');
     const closed = requests.filter((request) => !isOpen(request));
     const open = requests.filter(isOpen);
     const awaitsPayout = open.some(({ statement }) => statement.terms.form === 'withdrawal-request');
     const deals = awaitsPayout ? (await loadDeals()).length : 0;
-    return { balances: { CNY: '0', ...balances }, open, closed, news: `${closed.length} ${deals}` };
+    return { balances: { CNY: '0', ...balances }, custody, open, closed, news: `${closed.length} ${deals}` };
   },
   { live: true },
 );
 const requests = computed(() => account.data && [...account.data.open, ...account.data.closed.slice(0, CLOSED_MAX)]);
-const actions = computed(() => [
-  ...(may('spend') || may('payout') ? [deposit(route.query.amount)] : []),
-  ...(may('payout') ? [withdraw()] : []),
-]);
+const custody = computed(() => account.data?.custody);
+const actions = computed(() => {
+  if (!custody.value) return [];
+  const { accounts, registrations } = custody.value;
+  // Requests to the bank are in yuan, and serve only until yuan have a custody account.
+  const asks = hasRequests.value && !accounts.some(({ currency }) => currency === 'CNY');
+  return [
+    ...(asks && (may('spend') || may('payout')) ? [deposit(route.query.amount)] : []),
+    ...(asks && may('payout') ? [withdraw()] : []),
+    ...registrations.filter((one) => one.account && may('payout')).map(requestPayout),
+  ];
+});
 // An answer of the bank may bring a payout to confirm. Drafts cost much, so only a waiting withdrawal reads them at each block.
 watch(
   () => account.data?.news,
@@ -52,7 +70,7 @@ watch(
             </div>
           </div>
         </LoadState>
-        <ActionButtons :actions="hasRequests ? actions : []">
+        <ActionButtons :actions="actions">
           <a :href="link('desk', 'statement')">{{ t('对账单', 'Statement') }}</a>
           <a :href="link('shop')">{{ t('选购数据', 'Find data') }}</a>
         </ActionButtons>
@@ -65,12 +83,25 @@ watch(
         }}</NoticeBar>
       </section>
       <DealList />
+      <template v-if="custody">
+        <CustodyCard v-for="one in custody.accounts" :key="one.currency + one.bank" :account="one" />
+        <CorrectionList :corrections="custody.corrections" />
+        <PayoutList :payouts="custody.payouts" />
+      </template>
       <section v-if="requests?.length" class="card">
         <h2>{{ t('向银行提出的申请', 'Your requests to the bank') }}</h2>
         <RequestItem v-for="request in requests" :key="request.id" :request="request" />
       </section>
     </div>
     <div class="stack">
+      <template v-if="custody">
+        <PayoutAccount
+          v-for="one in custody.registrations"
+          :key="one.currency"
+          :registration="one"
+          :accounts="custody.accounts"
+        />
+      </template>
       <MandateList />
       <PortalContact />
     </div>

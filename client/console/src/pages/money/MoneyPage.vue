@@ -2,13 +2,13 @@
 <script setup lang="ts">
 import { me, revision, SignInPrompt, t } from '../../frame';
 import { isOffice } from '../../frame/offices';
+import DealList from '../../shared/accounts/DealList.vue';
 import OfficeWork from '../../shared/accounts/OfficeWork.vue';
 import WaitingRequests from '../../shared/accounts/WaitingRequests.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
 import AccountView from './AccountView.vue';
 import BookingList from './BookingList.vue';
-import DealList from './DealList.vue';
 </script>
 
 <template>

@@ -1,6 +1,6 @@
 <!-- The work that an office starts itself: opening an application, crediting a deposit, paying out. -->
 <script setup lang="ts">
-import { FileDrop, link, may, NoticeBar, route, t, useAttempt } from '../../frame';
+import { FileDrop, hasRules4, link, may, NoticeBar, route, t, useAttempt } from '../../frame';
 import { isOffice } from '../../frame/offices';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { applicationLink, openFile } from './application';
@@ -25,6 +25,7 @@ const open = (file: File) => attempt(async () => (location.hash = applicationLin
     <h2>{{ t('入金与出金', 'Deposits and withdrawals') }}</h2>
     <ActionButtons :actions="bankActions()">
       <a v-if="route.page !== 'money'" :href="link('money')">{{ t('近期记录', 'Recent bookings') }}</a>
+      <a v-if="hasRules4()" :href="link('bank')">{{ t('按银行流水记账', 'Book from a statement') }}</a>
     </ActionButtons>
   </section>
 </template>

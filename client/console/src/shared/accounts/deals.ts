@@ -1,4 +1,4 @@
-// Payouts and sales that wait for a signature.
+// Payouts, corrections and sales that wait for a signature.
 import type { wire } from '@sanquan/client';
 import { hasPassed, t } from '../../frame';
 import type { Action } from '../forms/form';
@@ -13,7 +13,8 @@ interface Draft {
   draft: Required<wire.SubmitDraft>;
 }
 
-export type Deal = Draft & Pick<wire.Operation, 'redeem_money'> & { sale?: wire.OrderOwnership; missing: string[] };
+export type Deal = Draft &
+  Pick<wire.Operation, 'redeem_money' | 'correct_credit'> & { sale?: wire.OrderOwnership; missing: string[] };
 
 /** A payout's draft also closes the request for it. */
 export const closedRequest = ({ make_statement }: wire.Operation) =>
@@ -28,7 +29,7 @@ async function readDeals(): Promise<Deal[]> {
       sale: one.draft.operations[0].trade_ownership ?? one.draft.operations[0].order_ownership,
       missing: one.draft.signers.filter((id) => !one.signed.includes(id)),
     }))
-    .filter((deal) => deal.redeem_money ?? deal.sale);
+    .filter((deal) => deal.redeem_money ?? deal.correct_credit ?? deal.sale);
 }
 
 let reading: Promise<Deal[]> | undefined;
@@ -38,8 +39,10 @@ export function loadDeals(): Promise<Deal[]> {
   return (reading ??= readDeals().finally(() => (reading = undefined)));
 }
 
-export function dealActions({ id, submitter, missing, sale }: Deal): Action[] {
+export function dealActions({ id, submitter, missing, sale, correct_credit }: Deal): Action[] {
   const [sign, cancel] = answerDraft(id);
-  if (!missing.includes(myId())) return submitter === myId() ? [{ ...cancel, label: t('撤回', 'Take back') }] : [];
+  const label = t('撤回', correct_credit ? 'Drop the request' : 'Take back');
+  if (!missing.includes(myId())) return submitter === myId() ? [{ ...cancel, label }] : [];
+  if (correct_credit) return [{ ...sign, label: t('会签', 'Co-sign') }, cancel];
   return [{ ...sign, label: sale ? t('同意转让', 'Agree to the sale') : t('确认出金', 'Confirm the payout') }, cancel];
 }

@@ -24,7 +24,7 @@ const partiesOf = ({ party, parties }: Case) => (party ? [party] : parties);
         </p>
       </div>
       <div class="num">
-        <strong v-if="one.currency">{{ money(one.amount, one.currency) }}</strong>
+        <strong v-if="one.currency && one.amount">{{ money(one.amount, one.currency) }}</strong>
         <small class="muted">{{ dateTime(one.time) }}</small>
       </div>
     </li>

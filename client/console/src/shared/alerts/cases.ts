@@ -20,6 +20,8 @@ export interface Case {
   currency?: string;
   amount?: string;
   compared?: string;
+  /** Only an alert on a custody account has it. */
+  day?: string;
   count: string;
   rows: string[];
 }
@@ -55,6 +57,8 @@ export function ruleName(rule: string): string {
     dormant: t('沉寂后频繁交易', 'Sudden activity'),
     related: t('关联交易', 'Related parties'),
     combination: t('信息汇聚', 'Datasets in combination'),
+    shortfall: t('存管资金缺口', 'Shortfall in custody'),
+    'missing-day': t('未按日对账', 'Day not reconciled'),
   };
   return names[rule] ?? t('其他预警', 'Other alert');
 }
@@ -73,6 +77,7 @@ export function amountNames(rule: string): [string, string] {
     'price-outlier': [price, t('行业中位价', 'The sector’s median')],
     concentration: [t('该主体成交额', 'This party’s trades'), t('行业成交总额', 'All of the sector’s')],
     related: [price, ''],
+    shortfall: [t('缺口金额', 'Shortfall'), t('存管账户余额', 'The account’s balance')],
   };
   return names[rule] ?? [price, t('首笔成交价', 'The first price')];
 }

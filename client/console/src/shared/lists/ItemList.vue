@@ -1,26 +1,20 @@
 <!-- A list of cards, drawn a screenful at a time because each card looks up names. -->
 <script setup lang="ts" generic="T">
-import { ref } from 'vue';
 import { count, t } from '../../frame';
-import { ElButton } from '../../frame/widgets';
 import { RECORDS_MAX } from '../records/records';
+import SomeOf from './SomeOf.vue';
 
-const STEP = 20;
 /** `loaded` counts the records before any filter. */
 const { loaded = 0 } = defineProps<{ items: T[]; empty: string; loaded?: number }>();
-const shown = ref(STEP);
 </script>
 
 <template>
-  <ul v-if="items.length" class="desk-list">
-    <li v-for="(item, index) in items.slice(0, shown)" :key="index" class="card desk-item"><slot :item="item" /></li>
-  </ul>
+  <SomeOf v-if="items.length" v-slot="{ shown }" :items="items">
+    <ul class="desk-list">
+      <li v-for="(item, index) in shown" :key="index" class="card desk-item"><slot :item="item" /></li>
+    </ul>
+  </SomeOf>
   <p v-else class="card desk-empty">{{ empty }}</p>
-  <p v-if="items.length > shown">
-    <ElButton @click="shown += STEP">{{
-      t(`显示更多（共 ${count(items.length)} 项）`, `Show more (${count(items.length)} in all)`)
-    }}</ElButton>
-  </p>
   <p v-if="loaded >= RECORDS_MAX" class="muted">
     {{
       t(

@@ -4,12 +4,14 @@ import { fingerprint } from '../../fingerprint';
 import { t } from '../../language';
 import { me } from '../../state';
 import { assetWordings } from './assets';
+import { bankWordings } from './bank';
 import { customerWordings } from './customers';
 import type { Deed, Wording, Wordings } from './deed';
 import { editionWordings } from './editions';
 import { escrowWordings } from './escrow';
 import { governanceWordings } from './governance';
 import { hostingWordings } from './hosting';
+import { invoiceWordings } from './invoices';
 import { marketWordings } from './market';
 import { closed, quoted, when } from './marks';
 import { meterWordings } from './meters';
@@ -36,9 +38,6 @@ export interface Meaning {
 }
 
 type Signed = Pick<decoded.TransactionBody, 'sender' | 'cosigners' | 'operations'>;
-type Draft = Omit<decoded.DraftRecord, 'draft'> & { draft: decoded.SubmitDraft };
-const readDraft = async (id: string, read: Reading) =>
-  (await read.get<{ draft: Draft }>(t('草案', 'draft'), '/v1/drafts/', id)).draft;
 
 /** "Lake Weather will sell …", with the deeds that it sums. */
 async function clauseOf(actor: string, operations: decoded.Operation[], outer: Reading) {
@@ -52,6 +51,8 @@ const WORDINGS: Wordings = {
   ...partyWordings,
   ...governanceWordings,
   ...moneyWordings,
+  ...bankWordings,
+  ...invoiceWordings,
   ...assetWordings,
   ...rightWordings,
   ...marketWordings,
@@ -78,7 +79,7 @@ const WORDINGS: Wordings = {
     };
   },
   async sign_draft({ draft: id, content }, read) {
-    const { submitter, draft, signed } = await readDraft(id, read);
+    const { submitter, draft, signed } = await read.draft(id);
     // SECURITY: the digest keeps a node from showing one draft and having another signed.
     if (fingerprint(encode('SubmitDraft', draft)) !== content)
       throw new Error(
@@ -95,7 +96,7 @@ const WORDINGS: Wordings = {
     return { does: t(`同意：${clause}`, `agree that ${clause}`), notes: [effect], drafted };
   },
   async cancel_draft({ draft: id }, read) {
-    const { submitter, draft } = await readDraft(id, read);
+    const { submitter, draft } = await read.draft(id);
     // A draft must be easy to turn down, also when it names records that are closed to this reader.
     const found = await clauseOf(submitter, draft.operations, read).catch(() => undefined);
     const verb = submitter === read.actor ? t('撤回', 'withdraw') : t('拒绝', 'decline');
@@ -139,7 +140,7 @@ export async function meaningOf(body: Signed, outer: Reading, onDeed?: () => voi
   const agrees = cosigners.includes(reader) ? t('贵方同意：', 'You agree that ') : '';
   const who = sender === reader ? t('贵方', 'You ') : agrees + (await read.name(sender)) + t('', ' will ');
   const drafts = await Promise.all(
-    operations.flatMap(({ sign_draft }) => (sign_draft ? readDraft(sign_draft.draft, read) : [])),
+    operations.flatMap(({ sign_draft }) => (sign_draft ? read.draft(sign_draft.draft) : [])),
   );
   const whole = sender === reader && !cosigners.length ? await preparationDeed(operations, read) : undefined;
   return {

@@ -1,5 +1,5 @@
 // Reads the records that a sentence names, each once. The caller's own data never enters a sentence.
-import type { decoded } from '@sanquan/client';
+import type { decoded, RawVat } from '@sanquan/client';
 import { errorText, t, text } from '../../language';
 import { get, post, Problem } from '../../ledger';
 import { findRow, loadRules } from '../../rules';
@@ -12,7 +12,8 @@ export interface AssetAnswer {
   dataset: { dataset: decoded.Dataset };
   details?: decoded.DatasetDetails;
 }
-export type Listing = decoded.ListingRecord & { terms: decoded.CreateListing; first_fee?: decoded.Money };
+type Draft = Omit<decoded.DraftRecord, 'draft'> & { draft: decoded.SubmitDraft };
+export type Listing = decoded.ListingRecord & { terms: decoded.CreateListing; first_fee?: decoded.Money; vat?: RawVat };
 
 /** A record is out of reach, so nobody can say what a signature would mean. */
 export class Unreadable extends Error {
@@ -122,12 +123,13 @@ export class Reading {
   async listing(id: string): Promise<Listing> {
     type Answer = {
       listing: Listing & { calls?: decoded.CallOffer };
-      about?: { sealed_required?: boolean; first_fee?: decoded.Money; plan?: decoded.Plan };
+      about?: { sealed_required?: boolean; first_fee?: decoded.Money; plan?: decoded.Plan; vat?: RawVat };
     };
     const { listing, about } = await this.get<Answer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
     return {
       ...listing,
       first_fee: about?.first_fee,
+      vat: about?.vat,
       terms: {
         ...listing.terms,
         calls: listing.calls,
@@ -144,6 +146,8 @@ export class Reading {
 
   orderAnswer = <More>(id: string) =>
     this.get<More & { order: decoded.OrderRecord }>(t('订单', 'order'), '/v1/market/orders/', id);
+
+  draft = async (id: string) => (await this.get<{ draft: Draft }>(t('草案', 'draft'), '/v1/drafts/', id)).draft;
 
   grant = (id: string) => this.record<decoded.GrantRecord>(t('授权', 'grant'), `grant/${id}`);
 

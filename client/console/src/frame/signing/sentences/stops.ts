@@ -1,8 +1,9 @@
 // Freezes and other stops, and the appeals against them.
 import type { decoded } from '@sanquan/client';
 import { t, word } from '../../language';
-import { revocationTarget } from '../../revocations';
+import { isCorrection, revocationTarget } from '../../revocations';
 import { status } from '../../state';
+import { correctionText } from './corrections';
 import type { Wordings } from './deed';
 import { quoted, until, when } from './marks';
 import { subjectText } from './phrases';
@@ -46,6 +47,7 @@ async function revocationText(stop: string, read: Reading): Promise<string> {
   const [, kind, id, role] = stop.split('/');
   // Whoever appeals or decides may be a stranger to the record itself. The notes still give the grounds.
   const unnamed = unless([403], () => t(`一项${word(kind)}`, `one ${word(kind).toLowerCase()}`));
+  if (kind === 'correction') return correctionText(id, read).catch(unnamed);
   const it =
     kind === 'role'
       ? t(`${await read.name(id)}的“${word(role)}”角色`, `the role “${word(role)}” of ${await read.name(id)}`)
@@ -98,8 +100,11 @@ export const stopWordings = {
     const question = subject.startsWith('statement/') && (await read.statement(subject.split('/')[1]));
     if (question && question.answer)
       return t(`${uphold ? '不予认可' : '认可'}对${it}的答复`, `${uphold ? 'reject' : 'accept'} the answer to ${it}`);
+    const ends = isCorrection(subject)
+      ? t(`撤销${it}，并退回款项`, `overrule ${it}, which returns the money`)
+      : t(`解除${it}`, `end ${it}`);
     return {
-      does: uphold ? t(`维持${it}`, `uphold ${it}`) + until(until_ms) : t(`解除${it}`, `end ${it}`),
+      does: uphold ? t(`维持${it}`, `uphold ${it}`) + until(until_ms) : ends,
       notes: await groundsNotes(subject, read),
     };
   },

@@ -1,5 +1,6 @@
 // One phrase for many deeds: those of a kind are counted, and their money is added up.
 import type { decoded } from '@sanquan/client';
+import { lineKindName } from '../../custody';
 import { count, money } from '../../format';
 import { t, word } from '../../language';
 import { rowTitle } from '../../rules';
@@ -19,12 +20,19 @@ function counted(operation: decoded.Operation, n: string): string {
   if (operation.cancel_order) return t(`取消 ${n} 笔订单并退款`, `cancel and refund ${n} orders`);
   if (operation.issue_money) return t(`办理 ${n} 笔入账`, `credit ${n} deposits`);
   if (operation.redeem_money) return t(`办理 ${n} 笔出金`, `make ${n} pay-outs`);
+  if (operation.book_line) {
+    const kind = lineKindName(operation.book_line.meaning?.kind);
+    return t(`将 ${n} 笔流水记为“${kind}”`, `book ${n} lines as “${kind}”`);
+  }
+  if (operation.close_bank_day) return t(`签署 ${n} 日的对账结果`, `sign the results of ${n} days`);
   if (operation.trade_ownership) return t(`办理 ${n} 笔所有权转让`, `conclude ${n} sales of ownership`);
   if (operation.refund_order) return t(`办理 ${n} 笔退款`, `make ${n} refunds`);
   if (operation.change_edition?.change === 'APPROVE_EDITION') return t(`批准 ${n} 个版次`, `approve ${n} editions`);
   if (operation.change_edition?.change === 'STOP_EDITION') return t(`叫停 ${n} 个版次`, `stop ${n} editions`);
   if (operation.host_asset)
     return t(`委托托管 ${n} 项资产，托管方可读取其文件`, `let a host read and deliver the files of ${n} assets`);
+  if (operation.record_invoice?.credit_note) return t(`登记 ${n} 张红字发票`, `record ${n} credit notes`);
+  if (operation.record_invoice) return t(`登记 ${n} 张发票`, `record ${n} invoices`);
   if (operation.sign_draft) return t(`同意 ${n} 份草案`, `agree to ${n} drafts`);
   if (review_grading) {
     const level = levelText(review_grading.level);

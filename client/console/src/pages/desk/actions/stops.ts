@@ -1,6 +1,7 @@
 // The decisions on a freeze, on a stop that was appealed, and on the answer to an incident or a finding.
 import { dateTime, t } from '../../../frame';
 import { loadParameter } from '../../../frame/parameters';
+import { isCorrection } from '../../../frame/revocations';
 import { action, answersTo, DAY_MS, primary, reasonField, type Field } from '../../../shared/forms/form';
 import { termField, termMs, untilMs } from '../../../shared/forms/term';
 
@@ -34,10 +35,10 @@ export function decideStop(subject: string) {
       'An office’s stop needs the quorum of the leading group.',
     ),
   };
-  return [
-    decide(t('解除', 'End the stop'), subject, false, [cosigners]),
-    decide(t('维持', 'Uphold the stop'), subject, true, [cosigners]),
-  ];
+  const [end, uphold] = isCorrection(subject)
+    ? [t('撤销更正', 'Overrule the correction'), t('维持更正', 'Uphold the correction')]
+    : [t('解除', 'End the stop'), t('维持', 'Uphold the stop')];
+  return [decide(end, subject, false, [cosigners]), decide(uphold, subject, true, [cosigners])];
 }
 
 export const judgeAnswer = (subject: string) => [

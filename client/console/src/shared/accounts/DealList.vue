@@ -1,10 +1,11 @@
-<!-- Payouts and sales of ownership that still lack a signature. -->
+<!-- Payouts, corrections and sales of ownership that still lack a signature. -->
 <script setup lang="ts">
 import { AssetName, dateTime, LoadState, me, money, PartyName, partyName, t, useLoad } from '../../frame';
-import { dealActions, loadDeals, type Deal } from '../../shared/accounts/deals';
-import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ActionButtons from '../forms/ActionButtons.vue';
+import { dealActions, loadDeals, type Deal } from './deals';
 
-const deals = useLoad(loadDeals);
+const { onlyCorrections } = defineProps<{ onlyCorrections?: boolean }>();
+const deals = useLoad(async () => (await loadDeals()).filter((deal) => !onlyCorrections || deal.correct_credit));
 const names = ({ missing }: Deal) => missing.map((id) => partyName(id)).join(t('、', ', '));
 </script>
 
@@ -19,6 +20,7 @@ const names = ({ missing }: Deal) => missing.map((id) => partyName(id)).join(t('
             <strong>{{ t('所有权转让', 'Sale of ownership') }}</strong>
             <AssetName :code="deal.sale.asset" />
           </template>
+          <strong v-else-if="deal.correct_credit">{{ t('入账更正', 'Correction of a credit') }}</strong>
           <strong v-else>{{ t('出金', 'Withdrawal') }}</strong>
           <span v-if="deal.missing.includes(me?.id ?? '')" class="badge warn">{{ t('请贵方办理', 'Your turn') }}</span>
         </div>
@@ -31,7 +33,9 @@ const names = ({ missing }: Deal) => missing.map((id) => partyName(id)).join(t('
           {{ dateTime(deal.draft.expires_ms) }}
         </p>
       </div>
-      <strong class="desk-price">{{ money(deal.sale?.price ?? deal.redeem_money?.money) }}</strong>
+      <strong class="desk-price">{{
+        money(deal.sale?.price ?? (deal.redeem_money ?? deal.correct_credit)?.money)
+      }}</strong>
       <ActionButtons :actions="dealActions(deal)" />
     </div>
   </section>

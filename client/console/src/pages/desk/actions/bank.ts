@@ -1,0 +1,23 @@
+// The tasks of a custody account: where each is done, and the few that the desk does itself.
+import { link } from '../../../frame';
+import { judgePayout } from '../../../shared/accounts/custody';
+import { appealStop } from '../../../shared/assets/appeal';
+
+export const custodyActions = (subject: string) => ({
+  'credit-corrected': () => [appealStop(subject)],
+  'payout-overdue': () => judgePayout(subject),
+});
+
+export function custodyLink(kind: string, subject: string): string | undefined {
+  const tab = (name: string) => link('bank', name, { currency: subject });
+  return {
+    'bank-lines': tab('waiting'),
+    'file-payouts': tab('payouts'),
+    'confirm-payouts': tab('statement'),
+    'sign-day': tab('days'),
+    'payout-overdue': link('bank', 'payouts'),
+    'account-change': link('money'),
+    'payout-failed': link('money'),
+    'credit-corrected': link('money'),
+  }[kind];
+}

@@ -1,0 +1,159 @@
+// Goal: money goes in and out through a custody account by clicking alone, and a portal learns no account number.
+// Method: the bank works behind its own `sanquan console`, and everybody else at a portal.
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { after, before, test } from 'node:test';
+import { closeTheMonth } from './books.mjs';
+import { fileOf, openDesk } from './clerk.mjs';
+import { files, startStage } from './stage.mjs';
+
+const [BANK, EXCHANGE, AUTHORITY] = ['X-SETTLEMENT-BANK', 'X-DATA-EXCHANGE', 'X-INFORMATISATION-AUTHORITY'];
+const [OWN_ACCOUNT, STRANGERS_ACCOUNT] = ['6217003860001234', '6228480866005678'];
+const DAY = new Date(Date.now() + 8 * 3_600_000).toISOString().slice(0, 10);
+const rows = ['交易日期,交易金额,余额,对方户名,对方账号,附言'];
+let stage, id, bank, member, office;
+let yuan = 100;
+
+function transfer(change, name, account, remark) {
+  yuan += change;
+  rows.push([DAY, change.toFixed(2), yuan.toFixed(2), name, account, remark].join());
+}
+
+const visit = ({ page }, address) => page.evaluate((hash) => (location.hash = hash), `#/${address}`);
+const drop = (label, file) => bank.page.getByLabel(label).setInputFiles(file);
+const dropStatement = (lines = rows) => drop('Statement file', fileOf('statement.csv', lines.join('\n')));
+
+async function hasBalance(sum) {
+  await member.click('Refresh');
+  await member.page.locator('[data-test=balance]').getByText(sum).waitFor();
+}
+
+async function signAndSave({ page }, work) {
+  const [download] = await Promise.all([page.waitForEvent('download'), work()]);
+  return readFileSync(await download.path(), 'utf8');
+}
+
+async function become(who, address) {
+  await office.click('Sign out');
+  await stage.signIn(office.page, who);
+  await visit(office, address);
+}
+
+before(async () => {
+  stage = await startStage({ portal: true });
+  id = await stage.play('member', ['tea']);
+  const { url } = await stage.launch('console', '--port', '0', '--files', files);
+  bank = await openDesk(stage, BANK, { address: `${url}#/bank` });
+  office = await openDesk(stage, BANK, { address: '#/bank' });
+  member = await openDesk(stage, id, { address: '#/money' });
+  member.page.on('request', (sent) => sent.postData()?.includes(OWN_ACCOUNT) && stage.faults.push('sent the account'));
+});
+after(() => stage.close());
+
+async function opens() {
+  const details = {
+    'Account name': 'Members’ funds',
+    'Account number': '5300 1100 22',
+    'Account at': 'Dianchi branch',
+  };
+  await office.act('Open the custody account', { ...details, 'First day': DAY, 'Opening balance': '100' });
+  await office.sees('never reach a portal or a node');
+  assert.equal(await office.main.locator('[type=file]').count(), 0);
+  await stage.shot(office.page, 'bank-portal');
+  const headers = { Origin: new URL(stage.url).origin };
+  assert.equal((await stage.portal.ask('/bank/waiting', { method: 'POST', headers, body: '{}' })).status, 400);
+  assert.equal((await fetch(new URL('/bank/waiting', bank.page.url()), { method: 'POST', body: '{}' })).status, 403);
+}
+
+async function books() {
+  await hasBalance('¥0.00');
+  transfer(800, id, OWN_ACCOUNT, await member.page.locator('[data-test=reference]').innerText());
+  transfer(70, '王小茶', '6214830000009999', '<b>代付</b>');
+  transfer(45, '李远', STRANGERS_ACCOUNT, '房租');
+  await bank.click('Refresh');
+  await dropStatement(rows.toSpliced(2, 1));
+  await bank.main
+    .getByRole('alert')
+    .filter({ hasText: /balance/ })
+    .waitFor();
+  await dropStatement();
+  await bank.sees('<b>代付</b>');
+  await stage.shot(bank.page, 'bank-statement');
+  await bank.act('Book the new lines');
+  await bank.follow('See the lines that wait');
+  await bank.sees('李远');
+  await stage.shot(bank.page, 'bank-waiting');
+  await bank.act('Assign', { Member: { party: id } });
+  await bank.main.getByText('王小茶').waitFor({ state: 'detached' });
+  await bank.act('Return to the payer');
+  await hasBalance('¥870.00');
+}
+
+async function paysOut() {
+  const details = { 'Account number': OWN_ACCOUNT, 'Account at': '普洱支行' };
+  const accountFile = await signAndSave(member, () => member.act('Register an account', details));
+  await member.act('Withdraw', { Amount: '5' });
+  await member.act('Cancel the payout');
+  await member.act('Withdraw', { Amount: '250' });
+  await bank.follow('Payouts');
+  await drop('Account files', [
+    fileOf('altered.json', accountFile.replace(OWN_ACCOUNT, STRANGERS_ACCOUNT)),
+    fileOf('a.json', accountFile),
+  ]);
+  await bank.sees(OWN_ACCOUNT);
+  await bank.main.getByRole('alert').getByText('altered.json').waitFor();
+  const batch = await signAndSave(bank, () => bank.act('Make the payout file'));
+  assert.match(batch, new RegExp(`${STRANGERS_ACCOUNT}.*45\\.00`));
+  await stage.shot(bank.page, 'bank-payouts');
+  await bank.click('Make the payout file');
+  await bank.sees('No payout is ready.');
+
+  transfer(-250, id, OWN_ACCOUNT, new RegExp(`${OWN_ACCOUNT}.*250\\.00.*(TX\\d+)`).exec(batch)[1]);
+  transfer(-130, '', '', '手续费');
+  await bank.follow('Statement');
+  await dropStatement();
+  await bank.sees('Booked before 3');
+  await bank.act('Book the new lines');
+  await bank.follow('Payouts');
+  await bank.act('Mark as failed', { Reason: 'account closed' });
+  await hasBalance('¥620.00');
+  await member.main.getByText('Paid', { exact: true }).waitFor();
+}
+
+async function corrects() {
+  await bank.follow('Corrections');
+  await bank.act('Correct', {
+    'Sum to take back': '20',
+    'Second office': { party: EXCHANGE },
+    Reason: 'partly another’s',
+  });
+  await bank.sees('Correction of a credit');
+  await stage.shot(bank.page, 'bank-corrections');
+  await become(EXCHANGE, 'desk');
+  await office.click('Read the draft');
+  assert.match(await stage.sign(office.page), new RegExp(`mistaken credit of ¥20.00 from the account of ${id}`));
+  await hasBalance('¥600.00');
+  await member.act('Appeal', { Reason: 'all ours' });
+  await member.sees('Under appeal');
+  await stage.shot(member.page, 'bank-member');
+}
+
+async function reconciles() {
+  await bank.follow('Reconciliation');
+  await bank.act('Sign the day');
+  await bank.sees('Short by ¥30.00');
+  await stage.shot(bank.page, 'bank-days');
+  await become(AUTHORITY, 'alert');
+  await office.follow('Shortfall in custody');
+  await office.sees('What was found');
+  await stage.shot(office.page, 'bank-alert');
+  await office.follow(DAY);
+  await office.sees('Short by ¥30.00');
+}
+
+test('the bank’s day, from a statement to the regulator’s alert', async () => {
+  for (const step of [opens, books, paysOut, corrects, reconciles]) await step();
+  await Promise.all([bank, member, office].map(({ page }) => page.close()));
+});
+
+test('a company closes its month', () => closeTheMonth(stage));
