@@ -99,8 +99,8 @@ TEST_CASE("operations of a block see each other's writes", "[contracts][apply_bl
     CHECK(receipts[0].results(1).rule_version() == 1);
     fixture.state.apply(block.writes);
     CHECK(balance_of(fixture.state, "X-OW", "CNY").to_string() == "18");
-    // Balance, supply, quota and three references: each hot key stands once.
-    CHECK(block.writes.size() == 6);
+    // Balance, supply, quota, three references and three credits: each hot key stands once.
+    CHECK(block.writes.size() == 9);
 }
 
 TEST_CASE("a batch spends the daily quota only on what it keeps", "[contracts][apply_block]") {
@@ -109,7 +109,7 @@ TEST_CASE("a batch spends the daily quota only on what it keeps", "[contracts][a
         default_value(info(Parameter::kOfficeRecordsPerDay), fixture.genesis.chain.profile);
     wire::QuotaRecord quota;
     quota.set_day((fixture.genesis.message.time_ms() + 1) / 86'400'000);
-    quota.set_records(limit - 2);
+    quota.set_records(limit - 4);  // an issue adds its reference and its credit
     fixture.state.apply(
         fixture.apply({fixture.bank({issue("X-OW", 1, "first")}, wire::ATOMIC)}).writes);
     fixture.state.apply({{keys::quota("X-BANK"), encode(quota)}});
