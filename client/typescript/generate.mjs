@@ -15,6 +15,7 @@ const SCALARS = {
   bool: "boolean",
   uint32: "number",
   uint64: "string",
+  int64: "string",
   string: "string",
   bytes: "string",
   amount: "string",

@@ -12,6 +12,7 @@ import { submit, type SubmitOptions } from "./http/submit.js";
 import { withUseReferences } from "./references.js";
 import { Assets } from "./trade/assets.js";
 import { Balances } from "./trade/balances.js";
+import { Books } from "./trade/books.js";
 import { Cases } from "./trade/cases.js";
 import { Editions } from "./trade/editions.js";
 import { Holdings } from "./trade/holdings.js";
@@ -117,6 +118,11 @@ export class Client implements LedgerClient {
   /** What waits for this office to decide. */
   get cases(): Cases {
     return new Cases(new Session(this));
+  }
+
+  /** This organisation's month and invoices. */
+  get books(): Books {
+    return new Books(new Session(this));
   }
 
   /** What this organisation can spend. */

@@ -16,15 +16,25 @@ const BYTES_MAX = 16 << 20;
 const FIELDS_MAX = 1 << 18;
 const DEPTH_MAX = 16;
 const AMOUNT_BITS = 127;
-const DEFAULTS: Fields = { bool: false, uint32: 0, uint64: "0", amount: "0", string: "", bytes: "" };
+const DEFAULTS: Fields = { bool: false, uint32: 0, uint64: "0", int64: "0", amount: "0", string: "", bytes: "" };
 
 function isNumber(type: string): boolean {
-  return type === "uint64" || type === "uint32" || type === "bool" || type in ENUMS;
+  return type === "uint64" || type === "int64" || type === "uint32" || type === "bool" || type in ENUMS;
+}
+
+/** Empty for a value that may have lost digits. */
+const digitsOf = (value: unknown) =>
+  typeof value === "string" || typeof value === "bigint" || Number.isSafeInteger(value) ? String(value) : "";
+
+function toSigned(value: unknown, place: string): bigint {
+  const digits = digitsOf(value);
+  const fits = /^(0|-?[1-9]\d{0,18})$/.test(digits) && BigInt.asIntN(64, BigInt(digits)) === BigInt(digits);
+  check(fits, "BAD_NUMBER", `${place} must be a whole number from -2^63 to 2^63 - 1`);
+  return BigInt(digits);
 }
 
 function toUnsigned(value: unknown, bits: number, code: string, place: string): bigint {
-  const exact = typeof value === "string" || typeof value === "bigint" || Number.isSafeInteger(value);
-  const digits = exact ? String(value) : "";
+  const digits = digitsOf(value);
   check(
     /^(0|[1-9]\d{0,38})$/.test(digits) && BigInt(digits) >> BigInt(bits) === 0n,
     code,
@@ -38,6 +48,7 @@ function toVarint(type: string, value: unknown, place: string): bigint {
     check(typeof value === "boolean", "BAD_ENCODING", `${place} must be true or false`);
     return BigInt(value);
   }
+  if (type === "int64") return BigInt.asUintN(64, toSigned(value, place));
   if (!(type in ENUMS)) return toUnsigned(value, type === "uint32" ? 32 : 64, "BAD_NUMBER", place);
   // Enumerations are open: a value from a newer release decodes as a number, and must encode again.
   const number = ENUMS[type].find(([name]) => name === value)?.[1] ?? value;
@@ -113,6 +124,7 @@ function readValue(reader: BinaryReader, type: string, budget: Budget, depth: nu
   if (type === "bool") return reader.bool();
   if (type === "uint32") return reader.uint32();
   if (type === "uint64") return reader.uint64().toString();
+  if (type === "int64") return reader.int64().toString();
   if (type in ENUMS) {
     const value = reader.int32();
     return ENUMS[type].find(([, number]) => number === value)?.[0] ?? value;

@@ -29,6 +29,7 @@ export { isTradeVoucher, type Trade, type TradeParty, type VerifiedTrade, verify
 export { type VerifiedTrust, verifyTrust } from "./proof/trust.js";
 export { type Trusted, type VerifiedVoucher, verifyVoucher } from "./proof/voucher.js";
 export type { RawSale, Sale, Step } from "./trade/assets.js";
+export { type Book, type BookTable, type Invoice, joinPages } from "./trade/books.js";
 export type { CallOffer } from "./trade/call_offer.js";
 export { type Approval, assetAsSeen, type Case } from "./trade/cases.js";
 export {
@@ -87,4 +88,5 @@ export {
   withFee,
 } from "./trade/tariffs.js";
 export type { Duration } from "./trade/values.js";
+export { type RawVat, readVat, type Vat, vatOperation, withVat } from "./trade/vat.js";
 export { type BuildOptions, type Operation, Transaction } from "./transaction.js";

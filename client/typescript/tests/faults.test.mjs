@@ -157,6 +157,14 @@ test("mistakes in an operation are refused with their place", () => {
   });
 });
 
+test("a signed sum keeps its sign and its range", () => {
+  assert.equal(Buffer.from(encode("BookLine", { change: "-2" })).toString("hex"), "20feffffffffffffffff01");
+  for (const change of ["0", "-1", String(-(2n ** 63n)), String(2n ** 63n - 1n)])
+    assert.equal(decode("BookLine", encode("BookLine", { change })).change, change);
+  for (const change of ["-0", "1.5", String(2n ** 63n)])
+    assert.throws(() => encode("BookLine", { change }), { code: "BAD_NUMBER" });
+});
+
 test("decoding is canonical and bounded", () => {
   for (const bytes of ["0800", "088100", "10010801", "08010802", "0a01"])
     assert.throws(() => decode("Vote", bytes), { code: "NOT_CANONICAL" });

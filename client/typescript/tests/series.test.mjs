@@ -163,5 +163,19 @@ test("new terms follow the tariff, unless they state a fee", async (context) => 
   const plan = { name: "week", term: "7d", price: "90.00:CNY" };
   await assert.rejects(seller.listings.addPlan(listing, { ...plan, fee: 0.03 }), { code: "BAD_REQUEST" });
   const week = await approved(await seller.listings.addPlan(listing, plan));
-  assert.deepEqual([week.fee, (await seller.listings.reprice(week, { fee: 100 })).fee], [300, 100]);
+  await seller.listings.setVat(week, { rate: 600 });
+  const next = await seller.listings.reprice(week, { fee: 100 });
+  assert.deepEqual([week.fee, next.fee, next.vat], [300, 100, { rate: 600, included: true }]);
+});
+
+test("the buyer sees an invoice that the seller records, until it is voided", async () => {
+  const rows = ({ tables }, name) => tables.find((table) => table.name === name).rows;
+  const [{ month }] = rows(await seller.books.month(), "balances");
+  const seen = async () => rows(await buyer.books.invoices(month), "recorded").map((row) => [row.total, row.status]);
+  const invoice = { number: "00000017", customer: buyer.identity.organisation, month, total: "12.50:CNY" };
+  await seller.books.recordInvoice(invoice);
+  await assert.rejects(seller.books.recordInvoice(invoice), { code: "INVOICE_RECORDED" });
+  assert.deepEqual(await seen(), [["1250", "valid"]]);
+  await seller.books.voidInvoice(invoice.number);
+  assert.deepEqual(await seen(), [["1250", "void"]]);
 });

@@ -15,6 +15,7 @@ import { type Frequency, periodOf } from "../trade/series.js";
 import { hasCode, type Session, subjectOf } from "../trade/session.js";
 import { checkFee } from "../trade/tariffs.js";
 import { type Duration, durationMs, segment, sleep } from "../trade/values.js";
+import { type Vat, withVat } from "../trade/vat.js";
 import type { Operation } from "../transaction.js";
 import { fingerprint, withFiles } from "./disk.js";
 import { keepEdition } from "./kept_editions.js";
@@ -27,6 +28,8 @@ export interface SellOptions {
   /** A code or a name. */
   sector: string;
   price: Price;
+  /** For a new listing. `listings.setVat` changes it later. */
+  vat?: Vat;
   /** Of each licence. */
   term: Duration;
   description?: string;
@@ -98,6 +101,7 @@ export class Seller {
     // A malformed history must register nothing.
     planTerms({ history: this.options.history });
     if (updates || plan) await this.session.requireEditions("series and plans");
+    if (this.options.vat) await this.session.requireEditions("VAT rates");
     const served = profileFolder ? new ServedFiles(profileFolder, organisation) : undefined;
     let known = this.options.identifier ? undefined : await served?.find(file);
     if (known && this.options.again && hasEnded(await this.load(known.asset))) known = undefined;
@@ -217,7 +221,8 @@ export class Seller {
       throw new SanquanError(blocked.refusal?.code ?? "REFUSED_BY_LEDGER", message);
     }
     const first = step === "offer" && this.firstEdition ? [editionOperation(sale.asset, this.firstEdition)] : [];
-    this.last = await this.session.send(...first, this.operation(step, sale.raw)).catch((error) => {
+    const operations = withVat(this.operation(step, sale.raw), this.options.vat);
+    this.last = await this.session.send(...first, ...operations).catch((error) => {
       // Another program, or the transaction of a killed one, came first.
       if (hasCode(error, "STAGE_ORDER", "REFERENCE_USED", "EDITION_EXISTS")) return error.outcome;
       throw error;

@@ -13,6 +13,7 @@ import { type RawSeries, readSeries, type Series } from "./series.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
 import { askedFee, feeOf, type RawTariff, readTariffs, TARIFF_QUERY, type Tariffs, withFee } from "./tariffs.js";
 import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
+import { type RawVat, readVat, type Vat, vatOperation, withVat } from "./vat.js";
 
 type About = {
   title?: decoded.Text;
@@ -25,6 +26,7 @@ type About = {
   first_fee?: decoded.Money;
   sealed_required?: boolean;
   plan?: decoded.Plan;
+  vat?: RawVat;
   successor?: string;
   series?: RawSeries;
   undeliverable?: { since_ms: string; edition?: number };
@@ -50,6 +52,8 @@ export interface Listing {
   /** It can be ordered while this is LISTED. */
   status: string;
   price?: Money;
+  /** Absent unless the seller has stated it. */
+  vat?: Required<Vat>;
   termMs: number;
   until: Date;
   actions: Action[];
@@ -89,6 +93,7 @@ export type Share = { part: SplitPart; organisation: string; basisPoints: number
 export interface ListingOptions {
   grant: Id;
   price: Price;
+  vat?: Vat;
   term: Duration;
   exchange: string;
   /** In any order. By default, the exchange gets its tariff, and you get the rest as the owner. */
@@ -161,6 +166,7 @@ export class Listings {
   async create(asset: string, options: ListingOptions): Promise<Listing> {
     const { split = [{ part: "OWNER", organisation: this.session.organisation, basisPoints: 10_000 }] } = options;
     if (options.plan) await this.session.requireEditions("plans");
+    if (options.vat) await this.session.requireEditions("VAT rates");
     const terms: CreateListing = {
       reference: options.reference ?? `listing-${toHex(randomBytes(12))}`,
       asset,
@@ -180,7 +186,7 @@ export class Listings {
       valid_until_ms: endMs(options.until ?? "365d", await this.session.client.ledgerTime()),
       plan: options.plan && planTerms(options.plan),
     };
-    return this.submit(options.split ? terms : await this.charged(terms));
+    return this.submit(options.split ? terms : await this.charged(terms), options.vat);
   }
 
   /** Adds a plan beside one of your listings, with its other terms. The exchange must approve it. A repeat returns the first. */
@@ -195,6 +201,12 @@ export class Listings {
    */
   async reprice(listing: Id, change: PlanChange): Promise<Listing> {
     return this.derive(await this.get(listing), change, true);
+  }
+
+  /** Holds for later orders, and needs no approval. */
+  async setVat(listing: Id, vat: Vat): Promise<Listing> {
+    await this.session.requireEditions("VAT rates");
+    return this.load(idOf(listing), await this.session.send(vatOperation(vat, idOf(listing))));
   }
 
   /** Takes no orders until you `resume`. */
@@ -217,7 +229,7 @@ export class Listings {
     const termMs = change.term ? durationMs(change.term) : model.termMs;
     const untilMs = change.until && Number(endMs(change.until, await this.session.client.ledgerTime()));
     const wish = { ...change, price: price?.minor ? price.toJSON() : undefined, termMs, untilMs, replaces };
-    return this.submit(await this.charged(planOperation(model.raw, wish).create_listing, change.fee));
+    return this.submit(await this.charged(planOperation(model.raw, wish).create_listing, change.fee), model.vat);
   }
 
   private async charged(terms: CreateListing, stated?: number): Promise<CreateListing> {
@@ -225,9 +237,9 @@ export class Listings {
     return { ...terms, split: withFee(terms.split ?? [], { seller, exchange: terms.exchange, fee }) };
   }
 
-  private async submit(create_listing: CreateListing): Promise<Listing> {
+  private async submit(create_listing: CreateListing, vat?: Vat): Promise<Listing> {
     try {
-      const outcome = await this.session.send({ create_listing });
+      const outcome = await this.session.send(...withVat({ create_listing }, vat));
       return await this.load(subjectOf(outcome), outcome);
     } catch (error) {
       const first = await this.load(firstUse(error));
@@ -258,6 +270,7 @@ export class Listings {
       sellerName: this.session.text(about.seller_name),
       status: raw.effective_status ?? raw.status,
       price: await this.session.optionalMoney(terms.price),
+      vat: readVat(about.vat),
       termMs: Number(terms.licence_term_ms),
       until: timeOf(terms.valid_until_ms),
       actions: terms.actions,
