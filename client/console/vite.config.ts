@@ -3,17 +3,19 @@ import vue from '@vitejs/plugin-vue';
 import { defaultClientConditions, defineConfig } from 'vite';
 import { oneFile } from './plugins/one-file';
 import { vocabulary } from './plugins/vocabulary';
+import { zipInPage } from './plugins/zip-in-page';
 
 export default defineConfig(({ mode }) => {
   const offline = mode === 'offline';
   return {
     base: '/console/',
-    plugins: [vue(), vocabulary(), offline && oneFile()],
+    plugins: [vue(), vocabulary(), zipInPage(), offline && oneFile()],
     resolve: { conditions: ['sanquan-source', ...defaultClientConditions] },
     build: {
       outDir: process.env.SANQUAN_CONSOLE_DIR ?? 'dist',
       emptyOutDir: !offline,
       assetsInlineLimit: 0, // The Content-Security-Policy forbids data: addresses.
+      cssCodeSplit: offline, // A node serves at most 200 files, so all pages share one style sheet.
       modulePreload: { polyfill: false },
       reportCompressedSize: false,
       chunkSizeWarningLimit: 800,

@@ -69,6 +69,7 @@ function source(): string {
     ]),
     simplified: wordRows('traditional'),
     accessLevels: spellings('access_levels'),
+    invoiceHeadings: spellings('invoice_headings'),
     periods: spellings('periods'),
     mediaTypes: spellings('media_types'),
     exponents: [TEST_CURRENCY, ...exponents()],

@@ -62,7 +62,11 @@ test('the form shows the fee and the quota, and offers no host for raw public da
 
 test('an upload that was cut continues after a reload, and a loopback host earns no green tick', async () => {
   const { page } = seller;
-  await fillSale(seller, MAY, { Sample: { option: '5' }, 'Earlier editions': { option: { label: 'All' } } });
+  await fillSale(seller, MAY, {
+    'VAT rate': '6',
+    Sample: { option: '5' },
+    'Earlier editions': { option: { label: 'All' } },
+  });
   await seller.sees('茶园 4');
   await stage.shot(page, 'hosted-form');
   await page.route(PIECE, (route) => (route.request().url().endsWith('/0') ? route.continue() : route.abort()));
@@ -88,6 +92,7 @@ test('an upload that was cut continues after a reload, and a loopback host earns
   assert.deepEqual(offsets.slice(0, 2), ['0', '131072']);
   assert.equal(await page.locator('[data-test=delivery] .good').count(), 0);
   listing = await openListing(stage, seller, code);
+  assert.equal((await stage.play('get', [`/v1/market/listings/${listing}`])).about.vat.amount, '1698');
 });
 
 test('next month’s file leads to the registered series, and a colleague publishes it', async () => {

@@ -2,6 +2,7 @@
 <script setup lang="ts">
 import { computed } from 'vue';
 import { dateTime, explain, hasRules4, includedText, may, me, NoticeBar, PartyName, t, word } from '../../frame';
+import { vatText } from '../../frame/vat';
 import StopList from '../../shared/assets/StopList.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
@@ -23,6 +24,7 @@ const { listing, about, plans } = defineProps<{
 }>();
 const isOpen = computed(() => listing.effective_status === 'LISTED');
 const isBeingReplaced = computed(() => plans.some((one) => one.about.plan?.replaces === listing.id));
+const vat = computed(() => about.vat && vatText(about.vat, listing.terms.price?.currency) + t('。', '.'));
 const actions = computed(() => [
   ...(hasRules4() && listing.seller === me.value?.id ? planActions({ ...listing, about }, plans) : []),
   ...listingActions(listing),
@@ -38,6 +40,13 @@ const actions = computed(() => [
         isOpen ? t('在售', 'On sale') : word(listing.effective_status)
       }}</span>
     </div>
+    <NoticeBar v-if="about.vat?.included === false" kind="warn">{{ vat }}</NoticeBar>
+    <p
+      v-else-if="hasRules4() && (listing.terms.price || listing.calls?.price || about.first_fee)"
+      class="muted included"
+    >
+      {{ vat ?? t('卖方未注明价格是否含增值税。', 'The seller has not said whether the price includes VAT.') }}
+    </p>
     <p v-if="about.plan?.subscription" class="muted included">{{ includedText(about.plan) + t('。', '.') }}</p>
     <NoticeBar v-if="about.undeliverable" kind="warn" :title="t('暂无法交付', 'It cannot be delivered now')">{{
       t(

@@ -1,29 +1,19 @@
 <!-- The monthly report: the choice of month, and the document that prints on A4. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { get, go, LoadState, locale, me, route, SignInPrompt, t, useLoad } from '../../frame';
+import { get, go, LoadState, me, monthName, route, SignInPrompt, t, useLoad } from '../../frame';
 import { isSupervisor } from '../../frame/roles';
 import { loadCases } from '../../shared/alerts/cases';
 import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
 import { loadFigures, type Turnover } from '../../shared/figures/figures';
-import { monthOf, periodQuery, today } from '../../shared/figures/period';
+import MonthChoice from '../../shared/figures/MonthChoice.vue';
+import { monthIn, monthOf, periodQuery } from '../../shared/figures/period';
 import { rowsOf, type Sheet } from '../../shared/records/tables';
 import { loadDays } from './days';
 import MonthlyReport from './MonthlyReport.vue';
 
-const MONTHS_OFFERED = 36;
 const CASES_NAMED = 20;
-const month = computed(() =>
-  /^2\d{3}-(0[1-9]|1[0-2])$/.test(route.query.month) ? route.query.month : today().slice(0, 7),
-);
-const months = computed(() => [
-  ...new Set([
-    ...Array.from({ length: MONTHS_OFFERED }, (_, back) => monthOf(today(), -back).from.slice(0, 7)),
-    month.value,
-  ]),
-]);
-const nameOf = (which: string) =>
-  new Intl.DateTimeFormat(locale(), { year: 'numeric', month: 'long', timeZone: 'UTC' }).format(new Date(which));
+const month = computed(() => monthIn(route.query));
 
 const loaded = useLoad(async () => {
   if (!isSupervisor.value) return undefined;
@@ -47,14 +37,7 @@ const print = () => window.print();
   <div class="page-head no-print">
     <h1>{{ t('月报', 'Monthly report') }}</h1>
     <div v-if="isSupervisor" class="row">
-      <select
-        class="button"
-        :value="month"
-        :aria-label="t('月份', 'Month')"
-        @change="go('report', '', { month: ($event.target as HTMLSelectElement).value })"
-      >
-        <option v-for="one in months" :key="one" :value="one">{{ nameOf(one) }}</option>
-      </select>
+      <MonthChoice :month="month" @choose="go('report', '', { month: $event })" />
       <button class="button primary" :disabled="loaded.loading || !loaded.data" @click="print">
         {{ t('打印或存为文件', 'Print or save') }}
       </button>
@@ -68,7 +51,7 @@ const print = () => window.print();
         @choose="go('report', '', { month, currency: $event })"
       />
       <MonthlyReport
-        :name="nameOf(loaded.data.which)"
+        :name="monthName(loaded.data.which)"
         :period="loaded.data.period"
         :figures="loaded.data.figures"
         :targets="loaded.data.targets"

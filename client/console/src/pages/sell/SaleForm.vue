@@ -6,6 +6,7 @@ import type { Receipt } from '../../frame/signing/transact';
 import ActionForm from '../../shared/forms/ActionForm.vue';
 import { daysMs, type Answers, type Form } from '../../shared/forms/form';
 import TariffNotice from '../../shared/listings/TariffNotice.vue';
+import { statedVat } from '../../shared/listings/vat';
 import { myId } from '../../shared/records/records';
 import { makeSuggester } from '../../shared/registration/description';
 import { registration, type Registrant } from '../../shared/registration/registration';
@@ -97,6 +98,7 @@ function finish(code: string) {
   if (price)
     keepPlan(code, {
       price,
+      vat: statedVat(signed),
       termMs: daysMs(signed.term),
       isPublic: signed.access === 'PUBLIC',
       isSealed: signed.sealing === 'sealed',

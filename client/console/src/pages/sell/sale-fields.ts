@@ -2,6 +2,7 @@
 import { parseMoney, t } from '../../frame';
 import { daysField, priceField, type Answers, type Field } from '../../shared/forms/form';
 import { historyField } from '../../shared/listings/plan-fields';
+import { vatFields } from '../../shared/listings/vat';
 import { registrationFields, type Registrant } from '../../shared/registration/registration';
 import { isSeries } from '../../shared/registration/updates';
 import { audienceField } from '../../shared/selling/audience';
@@ -29,6 +30,7 @@ function termFields(): Field[] {
           : (price.check?.(answer) ?? false),
     },
     daysField('term', t('买方使用期', 'Licence term'), 90, TERM_DAYS_MAX),
+    ...vatFields(),
     { ...historyField(), asked: isSubscription },
   ];
 }

@@ -5,7 +5,7 @@ import FieldList from '../../frame/components/FieldList.vue';
 import NoticeBar from '../../frame/components/NoticeBar.vue';
 import ResultList from '../../frame/components/ResultList.vue';
 import { t, visible } from '../../frame/language';
-import { receiptOf, tradeOf, type Finding, type Records } from '../../shared/vouchers/check';
+import { receiptOf, tradeOf, type Fact, type Finding, type Records } from '../../shared/vouchers/check';
 import { sentence, tradeRows, tradeSentence } from '../../shared/vouchers/sentence';
 import ProofBasis from './ProofBasis.vue';
 
@@ -30,6 +30,13 @@ const headline = computed(() => {
         'This file is damaged, altered or not a voucher. Do not rely on it, and ask the sender for the original.',
       );
 });
+
+/** A balance has its currency in its key, without which its amount would show as minor units. */
+function fieldsOf({ key = '', value }: Fact): object {
+  const [table, , currency] = key.split('/');
+  if (typeof value !== 'object') return { value };
+  return table === 'balance' ? { balance: { currency, ...value } } : { ...value };
+}
 </script>
 
 <template>
@@ -84,10 +91,7 @@ const headline = computed(() => {
           }"
         />
         <ResultList v-if="proof.fact.receipt" :receipt="receiptOf(proof.fact)" />
-        <FieldList
-          v-else-if="proof.fact.value"
-          :fields="typeof proof.fact.value === 'object' ? proof.fact.value : { value: proof.fact.value }"
-        />
+        <FieldList v-else-if="proof.fact.value" :fields="fieldsOf(proof.fact)" />
       </section>
       <ProofBasis :voucher="proof" />
     </div>

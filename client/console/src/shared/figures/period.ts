@@ -1,5 +1,5 @@
 // Periods of whole days on the reader's clock, and the period before each.
-import { isoDay, locale, type Query, t, zone } from '../../frame';
+import { isoDay, locale, monthName, type Query, t, zone } from '../../frame';
 
 /** Days such as 2026-12-01, both included. An empty one leaves that end open. */
 export interface Period {
@@ -50,6 +50,9 @@ export function periodIn(query: Record<string, string>, otherwise: Period): Peri
   if (from && to && to < from) return { from: to, to: from };
   return from || to || query.day === 'all' ? { from, to } : otherwise;
 }
+
+/** The `month` of an address, or the present one. */
+export const monthIn = ({ month }: Record<string, string>) => (monthName(month) ? month : today().slice(0, 7));
 
 export const periodAddress = (period: Period): Query => ({ ...period, day: isSame(period, ALL_TIME) ? 'all' : '' });
 export const periodQuery = (period: Period): Query => ({ ...period, zone: zone.value });

@@ -1,11 +1,16 @@
 <!-- What a licence costs and for how long, or what a call or a download costs. -->
 <script setup lang="ts">
-import type { decoded } from '@sanquan/client';
+import type { decoded, RawVat } from '@sanquan/client';
 import { computed } from 'vue';
 import { callPrice, duration, money, type Money, t } from '../../frame';
 
 const { terms } = defineProps<{
-  terms: { price?: Money; licence_term_ms: string; calls?: decoded.CallOffer; about?: { first_fee?: Money } };
+  terms: {
+    price?: Money;
+    licence_term_ms: string;
+    calls?: decoded.CallOffer;
+    about?: { first_fee?: Money; vat?: RawVat };
+  };
   large?: boolean;
 }>();
 const tag = computed(() => {
@@ -22,6 +27,7 @@ const tag = computed(() => {
   <span>
     <strong :class="{ price: large }">{{ tag.sum }}</strong>
     <span class="muted term"> / {{ tag.per }}</span>
+    <span v-if="terms.about?.vat?.included === false" class="muted term">{{ t('（不含税）', ', plus VAT') }}</span>
   </span>
 </template>
 

@@ -1,5 +1,5 @@
 // The node's answer for the shop (docs/QUERIES.md), and the offers of assets that other pages list.
-import type { decoded, RawSeries } from '@sanquan/client';
+import type { decoded, RawSeries, RawVat } from '@sanquan/client';
 import { getAll, type Money, type Text, useLoad } from '../../frame';
 
 export interface About {
@@ -15,6 +15,7 @@ export interface About {
   first_fee?: Money;
   sealed_required?: boolean;
   plan?: decoded.Plan;
+  vat?: RawVat;
   /** The listing that has taken this one's place. */
   successor?: string;
   series?: RawSeries;

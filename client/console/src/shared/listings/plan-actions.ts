@@ -7,6 +7,7 @@ import { loadListing, loadRecord, myId, type Asset, type Listing } from '../reco
 import type { About } from './offers';
 import { historyField, usualPlanName } from './plan-fields';
 import { withTariff } from './plan-tariff';
+import { setVat } from './vat';
 
 export type Model = Listing & { about: About };
 
@@ -197,6 +198,7 @@ export function planActions(model: Model, plans: { about: About }[]): Action[] {
     isModel && furtherPlan(model, taken, false),
     isModel && !hasTrial && furtherPlan(model, taken, true),
     terms.price && model.effective_status === 'LISTED' && privateOffer(model, terms.price),
+    setVat(model.id),
     extendOffer(model.id),
   ].filter((one) => !!one);
 }

@@ -30,7 +30,7 @@ export interface JournalRow {
   hidden?: string[];
 }
 
-export function rowsOf<Row>(sheet: Sheet | undefined, table: string): Row[] {
+export function rowsOf<Row>(sheet: Pick<Sheet, 'tables'> | undefined, table: string): Row[] {
   return (sheet?.tables.find(({ name }) => name === table)?.rows ?? []) as Row[];
 }
 

@@ -5,6 +5,7 @@ import {
   nextSaleStep,
   offerOperation,
   stageOperation,
+  withVat,
   type Operation,
 } from '@sanquan/client';
 import { t } from '../../frame';
@@ -33,13 +34,16 @@ function offer(way: Way, plan: Plan, hasEditions: boolean): Action {
     fields: way.exchanges.length === 1 ? undefined : [exchangeField],
     operations: ({ exchange = way.exchanges[0] }) => [
       ...(series && !hasEditions ? [editionOperation(way.code, series.first)] : []),
-      offerOperation(way, {
-        ...plan,
-        seller: myId(),
-        exchange,
-        sealedOnly: plan.isSealed,
-        plan: series && subscriptionPlan(termMs, series.historyMs),
-      }),
+      ...withVat(
+        offerOperation(way, {
+          ...plan,
+          seller: myId(),
+          exchange,
+          sealedOnly: plan.isSealed,
+          plan: series && subscriptionPlan(termMs, series.historyMs),
+        }),
+        plan.vat,
+      ),
       ...(plan.isSealed ? [sealedConsent(way.code)] : []),
       ...(plan.isPublic && hasPublicListings.value ? [publicListing(way.code, true)] : []),
     ],

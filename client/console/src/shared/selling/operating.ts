@@ -1,5 +1,5 @@
 // What an operator does between receiving its grant and the first listing.
-import type { wire } from '@sanquan/client';
+import { withVat, type wire } from '@sanquan/client';
 import { h } from 'vue';
 import { parseMoney, t } from '../../frame';
 import {
@@ -22,6 +22,7 @@ import { historyField, subscriptionPlan } from '../listings/plan-fields';
 import { hasPublicListings, publicListing } from '../listings/publicity';
 import { loadTariffs, sharesWithFee } from '../listings/tariff';
 import TariffNotice from '../listings/TariffNotice.vue';
+import { statedVat, vatFields } from '../listings/vat';
 import { myId, type Asset, type Grant } from '../records/records';
 import { loadChoices } from '../statements/fields';
 import { audienceField, furtherAudienceField } from './audience';
@@ -127,6 +128,7 @@ export const list = (
         usual,
         daysField('term', t('买方使用期', 'Licence term'), plan ? plan.termMs / DAY_MS : 90),
         daysField('days', t('挂牌期限', 'On offer for'), 90),
+        ...vatFields(plan?.vat),
         ...(asset.asset.access === 'PUBLIC' && hasPublicListings.value ? [audience] : []),
         ...(isSeries ? [historyField(plan?.series?.historyMs)] : sealing),
       ],
@@ -139,7 +141,7 @@ export const list = (
         ),
         parts: PARTS,
       },
-      operations({ price, exchange, term, days, access, sealing, history }, shares) {
+      operations({ price, exchange, term, days, access, sealing, history, ...answers }, shares) {
         const split = PARTS.flatMap((part) =>
           shares
             .filter((share) => share.part === part)
@@ -154,17 +156,9 @@ export const list = (
           sealed_only: sealing === 'sealed' || undefined,
           plan: isSeries ? subscriptionPlan(daysMs(term), history) : undefined,
         };
+        const offer = { reference, asset: asset.code, grant: grant.id, ...terms };
         return [
-          {
-            create_listing: {
-              reference,
-              asset: asset.code,
-              grant: grant.id,
-              mode: 'TRADE_MODE',
-              actions: ['USE'],
-              ...terms,
-            },
-          },
+          ...withVat({ create_listing: { ...offer, mode: 'TRADE_MODE', actions: ['USE'] } }, statedVat(answers)),
           ...(terms.sealed_only && isOwner ? [sealedConsent(asset.code)] : []),
           ...(access ? [publicListing(asset.code, access === 'PUBLIC')] : []),
         ];

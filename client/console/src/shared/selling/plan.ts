@@ -1,11 +1,12 @@
 // The terms that a seller entered, until it can sign its listing. The offices may take days, so this browser keeps them.
-import type { EditionFile } from '@sanquan/client';
+import type { EditionFile, Vat } from '@sanquan/client';
 import { ref } from 'vue';
 import { status, type Money } from '../../frame';
 import { myId } from '../records/records';
 
 export interface Plan {
   price: Money;
+  vat?: Vat;
   termMs: number;
   isPublic: boolean;
   isSealed?: boolean;

@@ -158,8 +158,8 @@ export async function readSheets(file: File, chosen?: string): Promise<{ sheets:
   if (sheets.length) return { sheets, encoding };
   throw new Error(
     t(
-      '表格需要一行表头，其下每行一个数据集。',
-      'The spreadsheet needs a row of headings, followed by one row for each dataset.',
+      '表格需要一行表头，其下每行一条记录。',
+      'The spreadsheet needs a row of headings, followed by one row for each entry.',
     ),
   );
 }

@@ -9,7 +9,7 @@ const BUNDLED_MAX = 256;
 export type Trusted = Parameters<typeof verifyFile>[1];
 export type Proof = ReturnType<typeof verifyFile>;
 export type Fact = VerifiedVoucher['fact'];
-/** Proven records, by state key. */
+/** Proven records, by state key, and the proven times of blocks, by `timeKey`. */
 export type Records = Map<string, unknown>;
 
 export interface Finding {
@@ -58,9 +58,12 @@ export async function check(file: File, trusted: Trusted): Promise<Finding> {
 
 export const tradeOf = (proof?: Proof) => (proof && 'trade' in proof ? proof.trade : undefined);
 
+export const timeKey = (height: string) => `#${height}`;
+
 export function provenRecords(findings: Finding[]): Records {
   const facts = findings.flatMap(({ proofs }) => proofs).flatMap((proof) => ('fact' in proof ? [proof.fact] : []));
   const records: Records = new Map(facts.filter(({ value }) => value).map(({ key = '', value }) => [key, value]));
+  for (const { kind, height, time_ms } of facts) if (kind === 'checkpoint') records.set(timeKey(height), time_ms);
   for (const trade of findings.flatMap(({ proofs }) => proofs.flatMap((proof) => tradeOf(proof) ?? []))) {
     records.set(`dataset/${trade.asset}`, { dataset: { title: trade.title } });
     for (const party of [trade.seller, trade.buyer, ...trade.payments.map(({ payee }) => payee)]) {

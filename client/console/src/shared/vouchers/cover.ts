@@ -1,4 +1,4 @@
-// Wraps a trade's voucher in a page for people. The verifier and `sanquan verify` find the proof inside, and ignore the text.
+// Wraps vouchers in a page for people. The verifier and `sanquan verify` find the proof inside, and ignore the text.
 import { verifyTrade } from '@sanquan/client';
 import { locale, t } from '../../frame/language';
 import { provenRecords } from './check';
@@ -20,7 +20,7 @@ aside { margin-top: 2rem; padding: .1rem 1.25rem; border: 1px solid #865200; bor
 </style>`;
 
 /** SECURITY: quotes are escaped too. Otherwise a title could pass for a data-voucher attribute. */
-const element = (tag: string, words: string) =>
+export const element = (tag: string, words: string) =>
   `<${tag}>${words.replace(/[<>&"']/g, (letter) => `&#${letter.charCodeAt(0)};`)}</${tag}>`;
 
 const row = ({ label, name = '', id = '' }: ReturnType<typeof tradeRows>[number]) =>
@@ -37,28 +37,44 @@ const checking = () => [
   ),
 ];
 
-/** Throws unless the voucher verifies on the chain with this id. */
-export function coverSheet(voucher: Uint8Array, chain: string): string {
-  const proof = verifyTrade(voucher, chain);
-  const title = t('数据交易凭证', 'Voucher of a data trade');
+interface Cover {
+  title: string;
+  /** HTML, whose texts `element` has escaped. */
+  body: string[];
+  vouchers: Uint8Array[];
+  isDemo: boolean;
+}
+
+export function coverPage({ title, body, vouchers, isDemo }: Cover): string {
   const demo = t(
     '此文件来自演示链：期限以秒计，而非工作日。',
     'This comes from a demo chain, whose periods are seconds instead of working days.',
   );
+  const base64 = (voucher: Uint8Array) => btoa(Array.from(voucher, (byte) => String.fromCharCode(byte)).join(''));
   return [
     `<!doctype html>\n<html lang="${locale()}">`,
     HEAD,
     element('title', title),
     element('h1', title),
+    ...body,
+    isDemo ? element('p', demo) : '',
+    vouchers.length ? `<aside>${checking().join('\n')}</aside>` : '',
+    ...vouchers.map((voucher) => `<div hidden data-voucher="${base64(voucher)}"></div>`),
+    '</html>\n',
+  ].join('\n');
+}
+
+/** Throws unless the voucher verifies on the chain with this id. */
+export function coverSheet(voucher: Uint8Array, chain: string): string {
+  const proof = verifyTrade(voucher, chain);
+  const title = t('数据交易凭证', 'Voucher of a data trade');
+  const body = [
     element('h2', tradeSentence(provenRecords([{ name: '', proofs: [proof] }]), proof.trade)),
     '<dl>',
     ...tradeRows(proof.trade).map(row),
     row({ label: t('网络', 'Network'), name: proof.network }),
     row({ label: t('所称创世摘要', 'Claimed genesis digest'), id: chain }),
     '</dl>',
-    proof.profile === 'demo' ? element('p', demo) : '',
-    `<aside>${checking().join('\n')}</aside>`,
-    `<div hidden data-voucher="${btoa(Array.from(voucher, (byte) => String.fromCharCode(byte)).join(''))}"></div>`,
-    '</html>\n',
-  ].join('\n');
+  ];
+  return coverPage({ title, body, vouchers: [voucher], isDemo: proof.profile === 'demo' });
 }

@@ -3,7 +3,7 @@ import type { Trade, TradeParty, wire } from '@sanquan/client';
 import { ASSET_CODE } from '../../frame/fields';
 import { date, dateTime, money, zone } from '../../frame/format';
 import { t, text, visible, word } from '../../frame/language';
-import { provenName, receiptOf, type Fact, type Records } from './check';
+import { provenName, receiptOf, timeKey, type Fact, type Records } from './check';
 
 const PARTY_ID = /^(X-[0-9A-Z-]*[0-9A-Z]|[0-9A-Z]{18})$/;
 
@@ -83,13 +83,23 @@ function statement(records: Records, { signer, terms = {}, made_ms, ended_ms }: 
     .join(t('', ' '));
 }
 
-function stateSentence(records: Records, { key = '', value, at, height, time_ms, kind }: Fact): string {
+/** A claim about the past proves that height. Only a checkpoint beside it proves its date. */
+function asOf(records: Records, { at, height, time_ms }: Fact): string {
+  const time = at ? (records.get(timeKey(at)) as string | undefined) : time_ms;
+  return time
+    ? t(`截至高度 ${at || height}（${date(time)}），`, `As of height ${at || height} (${date(time)}), `)
+    : t(`截至高度 ${at}，`, `As of height ${at}, `);
+}
+
+function balance(records: Records, id: string, currency: string, { amount = '0' }: wire.BalanceRecord): string {
+  const [who, sum] = [party(records, id), money(amount, currency)];
+  return t(`${who}的账户余额为 ${sum}。`, `${who} had a balance of ${sum}.`);
+}
+
+function stateSentence(records: Records, fact: Fact): string {
+  const [{ key = '', value, kind }, when] = [fact, asOf(records, fact)];
   const [table, id, holder, ...rest] = key.split('/');
   const held = kind.startsWith('held');
-  // A claim about the past proves that height, but not its date.
-  const when = at
-    ? t(`截至高度 ${at}，`, `As of height ${at}, `)
-    : t(`截至高度 ${height}（${date(time_ms)}），`, `As of height ${height} (${date(time_ms)}), `);
   // SECURITY: a misspelt key is always absent, and must not read as a statement about the real holder or asset.
   if (table === 'right' && ASSET_CODE.test(id) && PARTY_ID.test(holder) && rest.length === 0) {
     const [who, asset] = [party(records, holder), title(records, id)];
@@ -111,6 +121,8 @@ function stateSentence(records: Records, { key = '', value, at, height, time_ms,
       when +
       t(`账本中没有记录 ${JSON.stringify(visible(key))}。`, `the ledger had no record ${JSON.stringify(visible(key))}.`)
     );
+  if (table === 'balance' && typeof value === 'object')
+    return when + balance(records, id, holder, value as wire.BalanceRecord);
   const order = value as wire.OrderRecord;
   switch (typeof value === 'object' && !holder && table) {
     case 'voucher':

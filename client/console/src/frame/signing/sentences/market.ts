@@ -9,6 +9,7 @@ import { caseNotes } from './assets';
 import { planNotes, renewalNote, replacementNotes, subscriptionNote } from './customers';
 import type { Deed, Wordings } from './deed';
 import { depositNote } from './escrow';
+import { vatNote } from './invoices';
 import { listed, quoted, titled, when } from './marks';
 import { actionsNote, isPaid, limitsNote, listingText, purposeNote, readOrder, splitText, useOf } from './phrases';
 import type { Reading } from './reading';
@@ -68,7 +69,7 @@ export const marketWordings = {
     }[change];
     const offer = t('挂牌内容：', 'It offers ') + offerText(await read.title(terms.asset), terms);
     const checked = isOwn ? [] : await Promise.all([offerNotes(terms, read), caseNotes(terms.asset, read)]);
-    return { does, notes: [offer, ...checked.flat()] };
+    return { does, notes: [offer, vatNote(await read.listing(listing), terms.price), ...checked.flat()] };
   },
   async negotiate({ negotiation, listing, message, price }, read) {
     const talk = negotiation
@@ -112,6 +113,7 @@ export const marketWordings = {
     return {
       does,
       notes: [
+        vatNote(await read.listing(listing), price),
         renews && (await renewalNote(renews, read)),
         ...planNotes(terms.plan),
         isPaid(price) && escrow,

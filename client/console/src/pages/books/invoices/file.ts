@@ -1,0 +1,122 @@
+// Finds invoices in a filled-in workbook of ours, in the tax system's export or in a plain list.
+import { invoiceHeadings } from 'virtual:vocabulary';
+import { t, text } from '../../../frame';
+import { faultOf, isPlaceholder, isRoundedCode, plainCell, widthOf, type Row } from '../../../shared/sheets/cells';
+import type { Sheet } from '../../../shared/sheets/file';
+import { invoiceMonth, invoiceNumber, numberAdvice, upperCell } from './values';
+
+/** An empty text was not given. */
+export type TypedInvoice = Record<
+  'number' | 'customer' | 'issuer' | 'month' | 'sale' | 'total' | 'currency',
+  string
+> & {
+  place: string;
+  isCredit: boolean;
+};
+
+interface Table extends Sheet {
+  header: Row;
+  columns: Record<string, number>;
+}
+
+const HEADER_ROWS_MAX = 30;
+export const TO_FILL = [
+  { name: 'new_invoice_number', zh: '本次发票号码' },
+  { name: 'new_invoice_total', zh: '本次价税合计' },
+];
+
+const bare = (heading = '') => upperCell(heading).replace(/\((元|YUAN|CNY)\)|[ _.*:-]/g, '');
+const isOurs = ({ header, columns }: Table) =>
+  Object.values(TO_FILL[0]).map(bare).includes(bare(header.cells[columns.number]));
+
+/** A field's earlier spelling wins. */
+function columnsOf({ cells }: Row): Table['columns'] {
+  const headings = cells.map((cell) => bare(cell).replace(/\(.*\)$/, ''));
+  const first = (spellings: string[]) =>
+    spellings.map((one) => headings.indexOf(bare(one))).find((at) => at >= 0) ?? -1;
+  const columns = Object.fromEntries([...invoiceHeadings].map(([field, spellings]) => [field, first(spellings)]));
+  // The tax system's export has one column for digital invoices, and one for those on paper.
+  return { ...columns, paper: headings[columns.number]?.startsWith('数电') ? first(['发票号码']) : -1 };
+}
+
+function tablesIn(sheets: Sheet[]): Table[] {
+  const tables = sheets.flatMap(({ name, rows }) => {
+    const at = rows
+      .slice(0, HEADER_ROWS_MAX)
+      .map(columnsOf)
+      .findIndex((found) => found.number >= 0 && Math.max(found.customer, found.name, found.sale) >= 0);
+    return at < 0 ? [] : [{ name, header: rows[at], columns: columnsOf(rows[at]), rows: rows.slice(at + 1) }];
+  });
+  if (tables.some(isOurs)) return tables.filter(isOurs);
+  if (tables.length === 1) return tables;
+  throw new Error(
+    t(
+      '文件中须有且只有一张含“发票号码”和“购买方”两列的表。也可下载开票清单后填写。',
+      'The file needs exactly one sheet with the columns “Invoice number” and “Customer”. Or save the workbook here, and fill it in.',
+    ),
+  );
+}
+
+function cellAt({ columns }: Table, row: Row, field: string): string {
+  const cell = plainCell(row.cells[columns[field]]);
+  return !cell.startsWith('#') && isPlaceholder(cell) ? '' : cell;
+}
+
+/** The invoice, or what is wrong with its row. */
+function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'place'> | string {
+  const cell = (field: string) => cellAt(table, row, field);
+  const fault = Object.values(table.columns)
+    .map((column) => faultOf(row, column))
+    .find(Boolean);
+  if (fault) return text(fault);
+  if (widthOf(row) > table.header.cells.length)
+    return t('单元格多于表头；含逗号的值请加引号。', 'It has more cells than the header. Quote a value with a comma.');
+  // A number cell keeps fifteen digits, and drops the leading zeros of a paper invoice's eight.
+  if (isRoundedCode(written) || /^[1-9]\d{0,6}$/.test(written))
+    return t(
+      '号码疑似丢失了位数。请将该列设为文本格式后重新填写；如号码无误，请单独登记。',
+      'The number seems to have lost digits. Format the column as text and type it again, or record it singly if it is right.',
+    );
+  const [number, month] = [invoiceNumber(written), cell('month') && invoiceMonth(cell('month'))];
+  if (!number) return numberAdvice();
+  if (month === undefined) return t('月份请写作 2026-12。', 'Write the month as 2026-12.');
+  const customer = upperCell((!isRoundedCode(cell('customer')) && cell('customer')) || cell('name'));
+  if (!customer && !cell('sale')) return t('缺少购买方。', 'The customer is missing.');
+  const totalField = cell('new-total') ? 'new-total' : 'total';
+  if (/万|千|thousand/i.test(cellAt(table, table.header, totalField)))
+    return t('金额请以元为单位。', 'Give the total in yuan.');
+  const total = cell(totalField)
+    .replace(/[¥￥元]|CNY|RMB/gi, '')
+    .trim()
+    .replace(/^\((.*)\)$/, '-$1');
+  const [isNegative, isNamedCredit] = [total.startsWith('-'), /credit|红/i.test(cell('document'))];
+  if (isNegative && cell('document') && !isNamedCredit)
+    return t('只有红字发票的金额可以为负。', 'Only a credit note can be negative.');
+  return {
+    number,
+    customer,
+    month,
+    issuer: upperCell(cell('issuer')),
+    sale: cell('sale'),
+    currency: upperCell(cell('currency')).replace(/RMB|人民币/, 'CNY'),
+    total: total.replace(/^-/, ''),
+    isCredit: isNegative || isNamedCredit,
+  };
+}
+
+export function readInvoices(sheets: Sheet[]) {
+  const found = { invoices: [] as TypedInvoice[], faults: [] as string[], cancelled: 0 };
+  for (const table of tablesIn(sheets)) {
+    for (const row of table.rows) {
+      const written = cellAt(table, row, 'number') || cellAt(table, row, 'paper');
+      if (/^(|[合总小] ?计.*|total:?|备?注.*)$/i.test(written) || written === cellAt(table, table.header, 'number'))
+        continue;
+      const place = t(`${table.name} 第 ${row.number} 行：`, `${table.name}, row ${row.number}: `);
+      const read = readRow(table, row, written);
+      if (/^(void|cancelled|已?作废)$/i.test(cellAt(table, row, 'status'))) found.cancelled++;
+      else if (typeof read === 'string') found.faults.push(place + read);
+      else found.invoices.push({ ...read, place });
+    }
+  }
+  return found;
+}

@@ -1,0 +1,63 @@
+// The questions about VAT, for a new listing, for one that is on sale, and for an organisation's other income.
+import { vatOperation, type Vat } from '@sanquan/client';
+import { get, hasRules4, t } from '../../frame';
+import { action, basisPoints, type Answers, type Field } from '../forms/form';
+import type { About } from './offers';
+
+const RATE_BASIS_POINTS_MAX = 5000;
+
+const rateOf = (written: string) => basisPoints(written.normalize('NFKC').replace(/%$/, ''));
+
+export const rateField = (initial?: number): Field => ({
+  name: 'vat',
+  kind: 'number',
+  label: t('增值税税率（%）', 'VAT rate (%)'),
+  initial: initial === undefined ? '' : String(initial / 100),
+  check: (answer) =>
+    !(rateOf(answer) <= RATE_BASIS_POINTS_MAX) &&
+    t('请输入 0 至 50 的百分数，例如 6。', 'Enter a percentage from 0 to 50, such as 6.'),
+  warn: (answer) =>
+    rateOf(answer) > 0 && rateOf(answer) < 50 && t('税率 6% 请填 6，而非 0.06。', 'For 6%, enter 6 and not 0.06.'),
+});
+
+const basisField = (included = true): Field => ({
+  name: 'vat_basis',
+  label: t('是否含税', 'The VAT is'),
+  choices: [
+    { value: 'included', label: t('价格含税', 'Included in the price') },
+    { value: 'added', label: t('价格不含税', 'On top of the price') },
+  ],
+  initial: included ? 'included' : 'added',
+  warn: (answer) =>
+    answer === 'added' &&
+    t(
+      '账本只结算价款，税款须由贵方另行向买方收取。',
+      'The ledger moves only the price. You collect the VAT from each buyer yourself.',
+    ),
+});
+
+/** For a new listing, which need not state any. */
+export function vatFields(initial?: Vat): Field[] {
+  if (!hasRules4()) return [];
+  const hint = t('留空则适用“账务”中的默认税率（如有）。', 'Without one, any usual rate that you set in Books holds.');
+  return [
+    { ...rateField(initial?.rate), optional: true, hint },
+    { ...basisField(initial?.included), asked: ({ vat }) => Boolean(vat.trim()) },
+  ];
+}
+
+export const vatOf = ({ vat, vat_basis }: Answers): Vat => ({ rate: rateOf(vat), included: vat_basis !== 'added' });
+export const statedVat = (answers: Answers) => (answers.vat ? vatOf(answers) : undefined);
+
+export const setVat = (listing: string) =>
+  action(t('设置增值税', 'Set the VAT'), async () => {
+    const { vat } = (await get<{ about: About }>(`/v1/market/listings/${listing}`)).about;
+    return {
+      note: t(
+        '适用于此后的订单，无须交易中心重新核准。',
+        'It holds for orders from now on, and needs no new approval.',
+      ),
+      fields: [rateField(vat?.rate_basis_points), basisField(vat?.included)],
+      operations: (answers) => [vatOperation(vatOf(answers), listing)],
+    };
+  });

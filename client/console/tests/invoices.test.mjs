@@ -1,0 +1,77 @@
+// Goal: a list of invoices gives the right operations or names its wrong rows, and a workbook keeps users' text.
+// Method: the modules run without a browser, on a made-up answer of the node.
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { openModules } from './modules.mjs';
+
+// The real formatting of money is under test too, and it asks the page for its language.
+globalThis.document = { documentElement: {}, createElement: () => ({}) };
+const modules = await openModules(`export { money, parseMoney } from './format';
+export const t = (_, en) => en, text = (both) => both.en;`);
+after(modules.close);
+const { readSheets } = await modules.load('shared/sheets/file');
+const { readInvoices } = await modules.load('pages/books/invoices/file');
+const { planInvoices } = await modules.load('pages/books/invoices/plan');
+const { workbookOf } = await modules.load('pages/books/files/workbook');
+
+const USUAL = { month: '2026-10', document: 'invoice', issuer: 'X-MILL', customer: 'X-INN', currency: 'CNY' };
+const table = (name, ...rows) => ({ name, rows: rows.map((row) => ({ ...USUAL, ...row })) });
+const BOOK = {
+  names: { 'X-INN': { zh: '湖滨（昆明）客栈', en: 'Lake Inn' } },
+  tables: [
+    table(
+      'to_issue',
+      { missing: '150000' },
+      { month: '2026-11', missing: '700' },
+      { document: 'credit-note', missing: '900' },
+    ),
+    table('items', { sale: 'O-1', order_reference: 'PO-1', missing: '100000' }, { sale: 'O-2', missing: '50000' }),
+    table('recorded', { number: 'A9', total: '500', status: 'valid' }, { number: 'A1', total: '1', status: 'void' }),
+  ],
+};
+
+async function outcomeOf(lines) {
+  const read = readInvoices((await readSheets(new File([lines.replaceAll('|', '\n')], 'list.csv'))).sheets);
+  const { fresh, known, faults } = planInvoices(read.invoices, BOOK);
+  const said = ({ number, month, total, credit_note, sales }) =>
+    [number, month, (credit_note ? '-' : '') + total.amount, ...sales].join(' ');
+  return [...read.faults, ...faults].join() || fresh.map(said).join() || `${known} known`;
+}
+
+const PLAIN = 'Invoice number,Customer,Month,Total|';
+for (const [lines, expected] of [
+  [`${PLAIN}No. ａ1,lake inn,Oct-26,"¥1,200.50"|A2,X-INN,2026年10月,|,X-INN,,`, /^A1 2026-10 120050,A2 2026-10 29950$/],
+  [`${PLAIN}A1,X-INN,202610,1|A1,X-INN,2026/11/1,`, /^A1 2026-10 100,A1 2026-11 700$/],
+  [`${PLAIN}A1,X-INN,2026-10,(¥9.00)`, /^A1 2026-10 -900$/],
+  ['Invoice,Order|A1,PO-1|A1,O-2', /^A1 2026-10 150000 O-1 O-2$/],
+  [
+    '发票清单|发票号码,数电票号码,购方名称,金额,价税合计,发票状态|00000012,--,湖滨(昆明)客栈,-8.49,-9,正常|,A3,某店,1,1,已作废|合计,,,,-9,',
+    /^00000012 2026-10 -900$/,
+  ],
+  [`${PLAIN}A9,X-INN,2026-10,5`, /^1 known$/],
+  [`${PLAIN}A9,X-INN,2026-10,6`, /row 2: This number is recorded otherwise/],
+  [`${PLAIN}A1,X-INN,2026-10,1|A1,X-INN,2026-10,1`, /row 3: .* earlier row/],
+  [`${PLAIN}A1,X-INN,2026-11,7.01`, /Only ¥7\.00 is left/],
+  [`${PLAIN}A1,X-INN,,1`, /several sums/],
+  [`${PLAIN}A1,X-OTHER,2026-10,1`, /nothing to invoice/],
+  [`${PLAIN}2.6532E+19,X-INN,2026-10,1`, /lost digits/],
+  [`${PLAIN}A1,X-INN,2026.1,1`, /Write the month/],
+  [`${PLAIN}A1,X-INN,2026-10,"12,50"`, /Write the total/],
+  [`${PLAIN}A1,X-INN,2026-10,1,200`, /more cells/],
+  ['发票号码,客户,月份,金额（万元）|A1,X-INN,2026-10,0.1', /in yuan/],
+]) {
+  test(lines, async () => assert.match(await outcomeOf(lines), expected));
+}
+
+test('texts and long sums come back from a workbook as they went in', async () => {
+  const texts = ['=1+1', '@A1', '007', '26532000000012345671', '<b>&amp;', '_x0041_', 'constructor', '__proto__'];
+  const cells = [...texts.map((text) => ({ text })), { text: '12,345,678,901,234,567.89', kind: 'money' }];
+  const workbook = await workbookOf([
+    { title: 'Texts', columns: cells.map(() => ({ heading: 'Text' })), rows: [{ cells }] },
+  ]);
+  const { sheets } = await readSheets(new File([workbook], 'texts.xlsx'));
+  assert.deepEqual(
+    sheets[0].rows[1].cells,
+    cells.map(({ text }) => text),
+  );
+});
