@@ -1,0 +1,26 @@
+// The words with which banks say what kind of line this is.
+#pragma once
+
+#include <string_view>
+#include <vector>
+
+#include "client/bank/statements/draft.h"
+
+namespace sanquan::bank::statements {
+
+// 1 for money that comes in, -1 for money that goes out, and 0 for any other word.
+int side_of(std::string_view word);
+
+Posting posting_of(std::string_view status);
+
+// Whether a column such as 冲账标志 is set.
+bool is_flag_set(std::string_view flag);
+
+bool says_pending(std::string_view text);
+bool says_reversal(std::string_view text);
+LineMark mark_of(const StatementLine& line, std::string_view status);
+
+// Gives each reversal the earlier line that it undoes, unless different lines fit equally well.
+void link_reversals(std::vector<StatementLine>& lines);
+
+}  // namespace sanquan::bank::statements
