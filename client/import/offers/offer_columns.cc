@@ -52,6 +52,9 @@ std::string further_offer_field(const std::string& heading) {
     if (is("updates|update frequency|更新频率|更新周期", "")) {
         return "updates";
     }
+    if (is("vat|vat rate|增值税率|增值税税率", "")) {
+        return "vat";
+    }
     if (is("history|历史版次", "")) {
         return "history";
     }
