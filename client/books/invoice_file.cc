@@ -197,6 +197,17 @@ void add_invoice_columns(std::vector<ReportSheet>& sheets, const Language& langu
     }
 }
 
+bool is_filled_in(const imports::Sheet& sheet) {
+    if (!has_column_to_fill(sheet)) {
+        return false;
+    }
+    const auto table =
+        imports::find_table({sheet}, "", invoice_fields(), {}, {.prefers_earlier_heading = true});
+    return !table || std::ranges::any_of(table->rows, [&](const imports::SheetRow& row) {
+        return !table->cell(row, "number").text.empty();
+    });
+}
+
 Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
                                       const std::string& sheet_name,
                                       const std::vector<std::string>& columns,

@@ -14,6 +14,9 @@ namespace sanquan::books {
 // Puts empty columns for a number and a total before the sheets of customers and of sales.
 void add_invoice_columns(std::vector<ReportSheet>& sheets, const Language& language);
 
+// Whether somebody has typed anything into the column for numbers.
+bool is_filled_in(const imports::Sheet& sheet);
+
 struct InvoiceFile {
     std::vector<TypedInvoice> invoices;
     std::size_t cancelled = 0;  // rows that the file itself calls void

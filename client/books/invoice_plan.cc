@@ -76,9 +76,15 @@ class InvoicePlanner {
         }
         SANQUAN_TRY_ASSIGN(InvoiceRow* const row, find_row(typed));
         SANQUAN_TRY_ASSIGN(const Amount total, total_of(typed, *row));
+        if (total.is_zero() && !row->left.is_zero()) {
+            return refuse(language_.say("the total is zero", "价税合计为零"));
+        }
         if (total.is_zero()) {
-            return refuse(language_.say("nothing is left to invoice; see `sanquan invoices`",
-                                        "已无待开票金额；见 `sanquan invoices`"));
+            return refuse(
+                language_.say("nothing is left to invoice; `sanquan invoices` shows the recorded "
+                              "numbers, and `sanquan invoices void` takes a wrong one back",
+                              "已无待开票金额；可用 `sanquan invoices` 查看已登记的号码，用 "
+                              "`sanquan invoices void` 作废有误的登记"));
         }
         SANQUAN_TRY(add(typed, *row, total));
         SANQUAN_TRY(use_up(*row, total));

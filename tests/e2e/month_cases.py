@@ -47,14 +47,18 @@ def record_invoices(trade: Trade, month: str) -> None:
     file = trade.home(SELLER) / "invoices.xlsx"
     trade.run(SELLER, "invoices", "--month", month, "-o", file, "--lang", "zh")
     due = open_workbook(file, float(INVOICE))["应开发票"]
-    expect(f"each sale has its own rate: {due}", columns(due, "增值税额", "价税合计") == [(158.3, 1630), (3, 53)])
+    expect(f"each sale has its own rate: {due}", columns(due, "增值税额", "价税合计") == [(158.3, 1630), (-3, -53)])
     expect("a rounded number is refused", "lost digits" in trade.refused("BAD_REQUEST", SELLER, "invoices", "record", "--file", file))
     open_workbook(file, INVOICE)
     for counts in ((1, 0), (0, 1)):
         done = trade.answer(SELLER, "invoices", "record", "--file", file)
         expect(f"the workbook is recorded once: {done}", (done["recorded"], done["recorded_before"]) == counts)
-    trade.run(SELLER, "invoices", "record", "00123465", "--credit-note", "--customer", BUYER)
-    trade.run(SELLER, "invoices", "void", "00123465")
+    for _ in range(2):
+        trade.run(SELLER, "invoices", "-o", file)
+    expect("only a filled-in workbook is kept", [one.name for one in file.parent.glob("invoices-*")] == ["invoices-filled-1.xlsx"])
+    short = trade.run(SELLER, "invoices", "record", "0012345", "--credit-note", "--customer", BUYER)
+    expect(f"a short number is questioned: {short}", "Check 0012345" in short.stderr)
+    trade.run(SELLER, "invoices", "void", "0012345")
     trade.run(SELLER, "invoices", "record", CREDIT_NOTE, "--credit-note", "--customer", BUYER, "--total", "53.00:CNY")
 
 

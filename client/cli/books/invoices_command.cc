@@ -1,6 +1,7 @@
 // `sanquan invoices`: what a company must invoice, and which invoices it waits for.
 #include <algorithm>
 #include <boost/json/array.hpp>
+#include <filesystem>
 #include <memory>
 
 #include "client/books/invoice_file.h"
@@ -9,6 +10,7 @@
 #include "client/cli/books/commands.h"
 #include "client/cli/desk/table_screen.h"
 #include "client/support/answer.h"
+#include "client/support/read_file.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
 #include "client/support/write_file.h"
@@ -79,6 +81,24 @@ std::string invoices_advice(const Context& context, const boost::json::object& a
                       shell_word(flags.out), as);
 }
 
+// Typed numbers may not be recorded yet, so a new workbook must not wipe them out.
+Status keep_filled_workbook(const Context& context, const std::filesystem::path& file) {
+    const Bytes bytes = read_whole_file(file, imports::kSheetFileBytesMax).value_or(Bytes());
+    const auto sheets = imports::read_workbook(bytes, context);
+    if (!sheets || std::ranges::none_of(*sheets, books::is_filled_in)) {
+        return {};
+    }
+    std::filesystem::path copy = file;
+    std::error_code absent;
+    for (int count = 1; std::filesystem::exists(copy, absent); ++count) {
+        copy.replace_filename(fmt::format("{}-filled-{}.xlsx", file.stem().string(), count));
+    }
+    SANQUAN_TRY(replace_file(copy, bytes));
+    context.warn(context.say("The earlier workbook had numbers in it, and is kept as {0}",
+                             "原工作簿中已填有发票号码，已另存为 {0}", copy.string()));
+    return {};
+}
+
 Status list_invoices(Context& context, InvoicesFlags flags) {
     if (!flags.out.empty() && !flags.out.ends_with(".xlsx")) {
         return fail(Code::kBadRequest,
@@ -106,6 +126,7 @@ Status list_invoices(Context& context, InvoicesFlags flags) {
         auto sheets = books::make_sheets(answer, context, Zone());
         books::add_invoice_columns(sheets, context);
         SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(sheets));
+        SANQUAN_TRY(keep_filled_workbook(context, flags.out));
         SANQUAN_TRY(replace_file(flags.out, workbook));
         text += context.say("Saved {0}\n", "已保存 {0}\n", flags.out);
     }

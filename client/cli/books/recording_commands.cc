@@ -144,6 +144,16 @@ void show_invoice_plan(Context& context, const books::InvoicePlan& plan, bool is
          context.say("month", "所属月份"), context.say("customer", "购买方"),
          context.say("total", "价税合计")}};
     for (const wire::RecordInvoice& invoice : plan.fresh) {
+        if (const std::string& number = invoice.number();
+            (number.size() != 8 && number.size() != 20) ||
+            number.find_first_not_of("0123456789") != std::string::npos) {
+            context.warn(
+                context.say("Check {0}: the tax system's numbers are 20 or 8 digits. `sanquan "
+                            "invoices void` takes a wrong one back.",
+                            "请核对 {0}：税务系统的发票号码为 20 位或 8 位数字。如登记有误，可用 "
+                            "`sanquan invoices void` 作废。",
+                            number));
+        }
         fresh.emplace_back(to_json(invoice));
         rows.push_back({invoice.number(),
                         invoice.credit_note() ? context.say("credit note", "红字发票")
