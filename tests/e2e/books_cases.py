@@ -56,7 +56,7 @@ def books(bin_dir: pathlib.Path) -> None:
         check_invoice(play, read, maker, supplier, buyer)
         listing = read.rows("/v1/journal?kind=listing")[0]["subject"]
         play.do(maker, "set_vat", listing=listing, rate_basis_points=1_300, not_included=True)
-        vat = json.loads(read.ask(f"/v1/listings/{listing}", buyer).body)["about"]["vat"]
+        vat = json.loads(read.ask(f"/v1/market/listings/{listing}", buyer).body)["about"]["vat"]
         expect(f"the listing says what a buyer bears: {vat}", (vat["included"], vat["total"]) == (False, "11300"))
 
 

@@ -30,6 +30,9 @@ journal::Row own_side_of(journal::Row row, const Payment& payment, const std::st
         row.seller = payment.seller;
         row.buyer = payment.buyer;
     }
+    if (payment.entry == Entry::kCorrection) {
+        row.sender = payment.seller;
+    }
     if (is_claim(row)) {
         row.detail.clear();  // the calls have a column of their own
     }
@@ -99,7 +102,7 @@ Status AccountBook::add(const journal::Row& row, const Details& details, const I
         kept.add_claim(row, details);
     }
     if (item != nullptr) {
-        kept.items.insert(item);
+        kept.items.emplace(item->serial, item);
     }
     return {};
 }
@@ -158,7 +161,7 @@ Status AccountBook::write_statement(Table& table, bool with_invoices) const {
         append(cells, std::move(details));
         if (with_invoices) {
             Tally tally;
-            for (const Item* item : line.items) {
+            for (const auto& [serial, item] : line.items) {
                 tally.add(*item);
             }
             append(cells, {tally.invoices_cell(), tally.status_cell()});

@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <map>
-#include <set>
 #include <string>
 #include <tuple>
 #include <vector>
@@ -50,7 +49,7 @@ class AccountBook {
     struct Line {
         journal::Row row;
         Details details;
-        std::set<const Item*> items = {};
+        std::map<std::size_t, const Item*> items = {};  // by serial
 
         void add_claim(const journal::Row& claim, const Details& more);
     };

@@ -98,7 +98,7 @@ Table bills_table(const Source& source, const Invoicing& invoicing, bool issues,
         const Tally tally = (heading.issuer == source.party) == issues ? tally_of(bill) : Tally();
         if ((tally.total != 0 || tally.invoiced != 0) && page.takes(count++)) {
             table.rows.push_back(headed_cells(heading, {Cell(tally.items)}));
-            append(table.rows.back(), tally.cells());
+            append(table.rows.back(), tally.cells(heading));
         }
     }
     return table;
@@ -130,7 +130,7 @@ Result<Table> items_table(const Source& source, const Invoicing& invoicing, Page
                           sum_cell(item.calls, item.calls != 0), basis_cell(item.basis)}));
             Tally tally;
             tally.add(item);
-            append(table.rows.back(), tally.cells());
+            append(table.rows.back(), tally.cells(heading));
         }
     }
     return table;
@@ -207,13 +207,14 @@ std::vector<Column> Tally::columns() {
             {"corrects", "对应蓝字发票", Type::kList}};
 }
 
-std::vector<Cell> Tally::cells() const {
-    return {sum_cell(paid),
+std::vector<Cell> Tally::cells(const Heading& heading) const {
+    const Sum sign = heading.is_credit_note ? -1 : 1;
+    return {sum_cell(sign * paid),
             lacks_rate ? Cell() : rates_cell(rates),
-            sum_cell(total - vat, !lacks_rate),
-            sum_cell(vat, !lacks_rate),
-            sum_cell(total),
-            sum_cell(total - paid, total != paid),
+            sum_cell(sign * (total - vat), !lacks_rate),
+            sum_cell(sign * vat, !lacks_rate),
+            sum_cell(sign * total),
+            sum_cell(sign * (total - paid), total != paid),
             sum_cell(invoiced),
             sum_cell(total - invoiced),
             status_cell(),

@@ -27,7 +27,8 @@ struct Tally {
     [[nodiscard]] journal::Cell invoices_cell() const;
 
     static std::vector<journal::Column> columns();
-    [[nodiscard]] std::vector<journal::Cell> cells() const;
+    // A credit note's amounts are negative, as on paper. What is invoiced and missing is positive, as it is recorded.
+    [[nodiscard]] std::vector<journal::Cell> cells(const Heading& heading) const;
 };
 
 // The tables to_issue, to_receive, items and recorded.

@@ -114,6 +114,7 @@ Result<const Item*> Invoicing::add(const Payment& payment, const journal::Row& r
             return;
         }
         Item item;
+        item.serial = items_;
         item.sale = sale_of(payment, row);
         item.entry = part.entry;
         item.time = row.time;

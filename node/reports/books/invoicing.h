@@ -28,6 +28,7 @@ struct Heading {
 
 // The payments of one sale under one heading, at one rate. Its sums are positive for refunds too.
 struct Item {
+    std::size_t serial = 0;
     std::string sale;  // the order, else the licence, else the row
     Entry entry = Entry::kOther;
     VatBasis basis = VatBasis::kNotStated;

@@ -88,7 +88,8 @@ Details details_of(const Payment& payment, const journal::Row& shown, const std:
         details.calls = payment.calls;
         details.order = payment.order ? payment.order->id() : "";
         details.licence = payment.licence;
-        details.reference = payment.order || payment.gross == 0 ? "" : shown.reference;
+        details.reference =
+            payment.order || payment.gross == 0 ? payment.bank_reference : shown.reference;
     }
     return details;
 }

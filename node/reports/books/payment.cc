@@ -11,10 +11,13 @@
 #include "contracts/market/plans.h"
 #include "contracts/rights/shares.h"
 #include "ledger/base/number.h"
+#include "ledger/codec/bank.pb.h"
 #include "ledger/codec/split.pb.h"
+#include "ledger/model/bank_keys.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/split_keys.h"
+#include "node/reports/journal/bank_rows.h"
 #include "node/reports/journal/row_table.h"
 
 namespace sanquan::accounting {
@@ -72,6 +75,20 @@ Entry entry_of_bank(const journal::Row& row) {
         return Entry::kPayout;
     }
     return row.detail.starts_with("PAYOUT") ? Entry::kPayoutReturned : Entry::kDeposit;
+}
+
+void read_transfer(const ReadView& state, const journal::Row& row, Payment& payment) {
+    if (payment.entry == Entry::kCorrection) {
+        // An office that overrules a correction sends the row, but the money is the bank's.
+        payment.seller =
+            or_blank(peek<wire::CorrectionRecord>(state, keys::correction(row.subject)))->bank();
+    }
+    if (row.subject.starts_with("bank-line/")) {
+        payment.bank_reference = journal::bank_date(
+            or_blank(peek<wire::BankLineRecord>(state, row.subject))->entry().day());
+    } else {
+        payment.bank_reference = row.detail.empty() ? row.reference : row.subject;
+    }
 }
 
 Entry entry_of(const ReadView& state, const journal::Row& row, const Payment& payment) {
@@ -234,6 +251,9 @@ Result<Payment> payment_of(const ReadView& state, const journal::Row& row) {
     if (payment.entry == Entry::kCalls) {
         payment.calls =
             parse_whole<std::uint64_t>(row.detail.substr(0, row.detail.find(' '))).value_or(0);
+    }
+    if (row.kind == Kind::kIssue || row.kind == Kind::kRedemption) {
+        read_transfer(state, row, payment);
     }
     if (payment.entry >= Entry::kOther) {
         return payment;

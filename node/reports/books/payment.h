@@ -33,6 +33,7 @@ struct Payment {
     std::string asset;
     Shared<wire::OrderRecord> order;  // null if there was none
     std::string licence;
+    std::string bank_reference;  // what finds the transfer in the company's own bank book
     std::uint64_t calls = 0;
     // What reached the payees, or minus what they gave back. Money that only enters or leaves escrow is 0.
     Sum gross = 0;
