@@ -62,14 +62,17 @@ std::string joining_steps_text(const Context& context, const ApplicantStanding& 
             "将申请文件交给交易中心，由其吸收为会员：\n  sanquan approve {0} --as data-exchange\n",
             typed);
     }
-    return text + context.say(
-                      "A buyer then pays a deposit to the settlement bank, which credits it:\n"
-                      "  sanquan org issue-money --to {0} --money AMOUNT:CNY --reference "
-                      "PAYMENT --as settlement-bank\n",
-                      "买方还须向结算银行存入资金，由其记入账本：\n"
-                      "  sanquan org issue-money --to {0} --money 金额:CNY --reference "
-                      "流水号 --as settlement-bank\n",
-                      id);
+    return text +
+           context.say(
+               "A buyer then pays a deposit to the settlement bank, which credits it:\n"
+               "  sanquan org issue-money --to {0} --money AMOUNT:CNY --reference "
+               "PAYMENT --as settlement-bank\n"
+               "If the bank has a custody account, use instead: sanquan bank deposit --as {0}\n",
+               "买方还须向结算银行存入资金，由其记入账本：\n"
+               "  sanquan org issue-money --to {0} --money 金额:CNY --reference "
+               "流水号 --as settlement-bank\n"
+               "如银行已登记存管账户，请改用：sanquan bank deposit --as {0}\n",
+               id);
 }
 
 }  // namespace sanquan::cli
