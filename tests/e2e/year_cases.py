@@ -2,6 +2,7 @@
 
 Two sellers publish every four weeks, and three buyers subscribe. The seed orders the year's events and picks whom they
 concern. The test fails if advice does not do what it says, if a buyer lacks what it paid for, or if the books are wrong.
+Money comes and goes through the bank of year_bank.py.
 SANQUAN_YEAR_SEED plays another year, and SANQUAN_LONG several.
 """
 
@@ -13,13 +14,16 @@ from collections.abc import Callable
 
 from fast_clock import HOUR, fast_clock
 from network import LONG, Failure, expect
+from simulated_bank import days_ago
 from trade_fixture import BUYER, SELLER, Trade
+from year_bank import YearBank
 from year_model import Plan, Product, Subscription
-from year_players import BANK, EXCHANGE, LEADER, SECRECY, SECTOR, Market, money
+from year_players import EXCHANGE, LEADER, SECRECY, SECTOR, Market, money
 
 # No term is a multiple of a turn, so no deadline is near the moment of a command, however slow the machine is.
 TURN_DAYS, TURNS = 28, 13
 LAST_DAYS = 400  # after the year, so that every licence ends
+ALL_DAYS = TURNS * TURN_DAYS + LAST_DAYS
 SELLERS, BUYERS = (SELLER, "lake-port"), (BUYER, "hill-farm", "city-buses")
 FUNDS = 100_000_000  # fen, of each buyer
 FEE_BASIS_POINTS = 300
@@ -32,6 +36,7 @@ EXPECTED_ADVICE = {"approve", "holding-ends", "trial-ends", "private-offer", "pu
 class Year:
     def __init__(self, trade: Trade, seed: int) -> None:
         self.trade, self.market, self.dice = trade, Market(trade), random.Random(seed)
+        self.bank = YearBank(self.market, seed, days_ago(ALL_DAYS))
         self.pauses: dict[str, int] = {}  # by seller: the day on which it is back
 
     def begin(self) -> None:
@@ -39,7 +44,7 @@ class Year:
         trade.join(SELLERS[1])
         for buyer in BUYERS[1:]:
             trade.join(buyer)
-            trade.run(BANK, "org", "issue-money", "--to", buyer, "--money", money(FUNDS), "--reference", buyer)
+        self.bank.open(BUYERS, FUNDS)
         for seller in SELLERS:
             product = Product(seller, plans={"short": Plan("short", 120, 30_000 + self.dice.randrange(100))})
             product.add(0, market.write(product))
@@ -198,7 +203,7 @@ class Year:
             product.has_left = True
         for player in (*SELLERS, *BUYERS):
             market.follow(player)
-        due = dict.fromkeys((*SELLERS, EXCHANGE), 0) | dict.fromkeys(BUYERS, FUNDS)
+        due = dict.fromkeys((*SELLERS, EXCHANGE), 0) | dict(self.bank.paid_in)
         for one in market.subscriptions:
             for order in one.orders:
                 shown = trade.answer(one.buyer, "trade", "show", order)
@@ -226,8 +231,8 @@ class Year:
         def wait(days: int) -> None:
             advance(days * 24 * HOUR)
             market.day += days
-            # Lists are made as of the last block, and an idle ledger makes few.
-            self.trade.run(BANK, "org", "issue-money", "--to", BANK, "--money", "0.01:CNY", "--reference", f"day-{market.day}")
+            # This also makes a block. Lists are made as of the last one, and an idle ledger makes few.
+            self.bank.catch_up()
 
         self.begin()
         first, second = market.subscriptions[:len(BUYERS)], market.subscriptions[len(BUYERS):]
@@ -239,13 +244,15 @@ class Year:
         for turn in range(1, TURNS + 1):
             wait(TURN_DAYS)
             self.play_turn(calendar[turn])
-        wait(LAST_DAYS)
+        for _ in range(2):  # one reconciliation signs at most a year of quiet days
+            wait(LAST_DAYS // 2)
         self.close_books()
+        self.bank.check_days()
 
 
 def play_year(bin_dir: str, seed: int) -> set[str]:
     """The kinds of advice that the players followed."""
-    with fast_clock(bin_dir, hours=(TURNS * TURN_DAYS + LAST_DAYS) * 24) as advance, Trade(bin_dir) as trade:
+    with fast_clock(bin_dir, hours=ALL_DAYS * 24) as advance, Trade(bin_dir) as trade:
         year = Year(trade, seed)
         try:
             year.play(advance)

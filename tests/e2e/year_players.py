@@ -17,11 +17,11 @@ EXCHANGE, SECRECY, SECTOR, LEADER, BANK = "data-exchange", "secrecy-authority", 
 PLACEHOLDERS = {"REASON": "as the list advises", "DIGEST": "ab" * 32, "TIME": "+400d"}
 # These only inform, so their rows stay.
 NEWS = {"listing-replaced", "listing-gone", "holding-lapses", "edition-stopped", "complained", "deposit-ends", "grant-ends",
-        "listing-ends", "review-ends", "certificate-ends", "step", "corrected"}
+        "listing-ends", "review-ends", "certificate-ends", "step", "corrected", "payout-failed"}
 # A running `serve` does these too, and may be the quicker.
 RACED = {"months-due", "settle-deposit", "settle"}
 # Nobody has to appeal or refer.
-OPTIONAL = {"ruling", "refer"}
+OPTIONAL = {"ruling", "refer", "credit-corrected"}
 PURCHASES = {"holding-ends", "trial-ends", "private-offer"}
 
 
