@@ -20,8 +20,8 @@ TEST_CASE("The asset contracts answer as their tables say", "[contracts][asset]"
         seen.merge(run_table(table));
     }
     for (std::uint32_t number = 4000; number < 4800; ++number) {
-        // Sealed orders, meters and the five rules have their tables among the guarantees.
-        const bool is_elsewhere = number >= 4500 && number < 4720;
+        // Sealed orders, meters, the bank and the five rules have their tables among the guarantees.
+        const bool is_elsewhere = number >= 4500 && number < 4770;
         if (const auto code = code_from_number(number); code && !is_elsewhere) {
             INFO(text(*code) << " is expected by no line of the tables");
             CHECK(seen.contains(std::string(text(*code))));
