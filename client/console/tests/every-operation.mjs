@@ -4,7 +4,7 @@ import { ENUMS, MESSAGES } from '../../typescript/dist/generated/tables.js';
 const DAY_MS = 86_400_000;
 const CHOICES = ['change', 'message', 'channel'];
 const PARTIES =
-  /^(id|organisation|owner|objector|holder|member|bank|host|lead|winner|to|from|broker|seller|buyer|exchange|accused|signers|bodies|addressees|responsible_officer)$/;
+  /^(id|organisation|owner|objector|holder|member|bank|customer|host|lead|winner|to|from|broker|seller|buyer|exchange|accused|signers|bodies|addressees|responsible_officer)$/;
 
 function valueOf({ name, type }, known) {
   if (type in ENUMS) return ENUMS[type][1][0];
@@ -32,7 +32,7 @@ function variantsOf(type, example) {
   const actions = type === 'SubmitProposal' ? MESSAGES[type].filter((field) => field.type in MESSAGES) : [];
   const bare = { ...example, ...Object.fromEntries(actions.map(({ name }) => [name, undefined])) };
   if (actions.length) return actions.map(({ name }) => ({ ...bare, [name]: example[name] }));
-  const choice = MESSAGES[type].find(({ name }) => CHOICES.includes(name));
+  const choice = MESSAGES[type].find((field) => CHOICES.includes(field.name) && field.type in ENUMS);
   return choice ? ENUMS[choice.type].slice(1).map(([value]) => ({ ...example, [choice.name]: value })) : [example];
 }
 

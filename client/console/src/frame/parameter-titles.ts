@@ -80,4 +80,5 @@ export const PARAMETER_TITLES = new Map<string, [string, string]>([
   ['bank.account_wait_ms', ['变更收款账户的等待期', 'Wait before a new account for payouts counts']],
   ['bank.correction_ms', ['更正误入账的期限', 'Time to correct a mistaken credit']],
   ['bank.payout_periods', ['银行办理出金的期限', 'Time for the bank to make a payout']],
+  ['history.first_block', ['归档节点须保存的首个区块', 'First block that archive nodes must keep']],
 ]);

@@ -5,16 +5,16 @@ import { t } from '../../frame';
 
 const options = defineModel<Record<string, string>>({ required: true });
 defineEmits<{ apply: [] }>();
-const questions = computed<{ name: string; label: string; example?: string; choices?: Record<string, string> }[]>(
-  () => [
-    { name: 'columns', label: t('各列的含义', 'What the columns mean'), example: 'amount=#3, balance=#4' },
-    { name: 'sheet', label: t('工作表', 'Sheet') },
-    { name: 'encoding', label: t('文字编码', 'Encoding'), example: 'GB18030' },
-    { name: 'opening', label: t('首行之前的余额', 'Balance before the first line') },
-    { name: 'date-order', label: t('日期写法', 'Dates'), choices: { dmy: '31/12/2026', mdy: '12/31/2026' } },
-    { name: 'decimal', label: t('金额写法', 'Amounts'), choices: { point: '1,234.56', comma: '1.234,56' } },
-  ],
-);
+const questions = computed<
+  { name: string; label: string; example?: string; choices?: Record<string, string | undefined> }[]
+>(() => [
+  { name: 'columns', label: t('各列的含义', 'What the columns mean'), example: 'amount=#3, balance=#4' },
+  { name: 'sheet', label: t('工作表', 'Sheet') },
+  { name: 'encoding', label: t('文字编码', 'Encoding'), example: 'GB18030' },
+  { name: 'opening', label: t('首行之前的余额', 'Balance before the first line') },
+  { name: 'date-order', label: t('日期写法', 'Dates'), choices: { dmy: '31/12/2026', mdy: '12/31/2026' } },
+  { name: 'decimal', label: t('金额写法', 'Amounts'), choices: { point: '1,234.56', comma: '1.234,56' } },
+]);
 </script>
 
 <template>

@@ -82,11 +82,15 @@ export async function runJob<T>(name: string, currency: string, given: object = 
   throw silence();
 }
 
+/** As in ledger/model/operations.def. Only lines and signed days come in numbers. */
+const weightOf = ({ book_line }: wire.Operation) =>
+  book_line ? 2 + 2 * (book_line.meaning?.payouts?.length ?? 0) : 32;
+
 function batchesOf(operations: wire.Operation[]): wire.Operation[][] {
   const batches: wire.Operation[][] = [];
   let room = 0;
   for (const operation of operations) {
-    const weight = 2 + 2 * (operation.book_line?.meaning?.payouts?.length ?? 0);
+    const weight = weightOf(operation);
     if (weight > room || batches.at(-1)?.length === OPERATIONS_MAX) {
       batches.push([]);
       room = WEIGHT_MAX;
