@@ -14,7 +14,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              publish_and_serve corrected_file
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
-             edition_desk batch_quotas market_year
+             edition_desk batch_quotas market_year bank_days bank_kills bank_guide books_routes month_end accountant_guide
              sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder
              portal_serves_members host_for_sellers notices tariff employee_powers employees_trade team_guide
              sell sell_series sell_variations sell_many busy_node sm_trade sm_features
@@ -36,7 +36,7 @@ foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_em
              vote_key_in_token tls_key_in_token publish_and_serve corrected_file
              quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
              approve approve_faults approve_many approve_every_proposal
-             edition_desk batch_quotas market_year
+             edition_desk batch_quotas market_year bank_days bank_kills bank_guide books_routes month_end accountant_guide
              sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder
              portal_serves_members host_for_sellers notices tariff employee_powers employees_trade team_guide
              open_trades_upgrade sell sell_series sell_variations sell_many sm_trade sm_features whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
@@ -56,7 +56,7 @@ if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
 endif()
 
 # ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
-set(everyday portal_serves_members sell_openapi buy_through_web_proxy sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve edition_desk serve_delivers publish_and_serve agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
+set(everyday bank_guide month_end portal_serves_members sell_openapi buy_through_web_proxy sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve edition_desk serve_delivers publish_and_serve agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
              catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
              restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
 list(TRANSFORM everyday PREPEND e2e_)

@@ -1,63 +1,141 @@
-"""The books that a running node computes, and who may read them."""
+"""Closing the books: one voucher for one trade, references that find settlements, and a member's own events."""
 
 import json
-import pathlib
+from dataclasses import dataclass
+from pathlib import Path
 
-from guarantees.play import BANK, EX, Play, cny
-from journal_cases import Reader, trade
+from guarantees.play import AUDITOR, BANK, DAY, EX, KA, Play, cny, digest, facts, later
+from journal_cases import Reader
 from network import Network, expect
 
-
-def table(read: Reader, target: str, who: str, *columns: str) -> list[tuple[object, ...]]:
-    return [tuple(row.get(name) for name in columns) for row in read.rows(target, who)]
+REFERENCE = "PO-2026/17&=" + "x" * 80  # longer than a term of the index
 
 
-def check_statement(read: Reader, maker: str, supplier: str, buyer: str) -> None:
-    plain, detailed = (read.rows(f"/v1/statement?limit=2{more}", buyer) for more in ("", "&details=true"))
-    expect(f"details only add columns: {detailed}", all(old.items() <= new.items() for old, new in zip(plain, detailed, strict=True)))
-    sold = table(read, "/v1/books/statement?limit=2", maker, "entry", "gross", "shares", "net")
-    expect(f"the seller sees the parts: {sold}", sold[1] == ("licence", "10000", "5000", "5000") and sold[2][:2] == ("ownership", "1001"))
-    share = read.rows("/v1/books/statement?limit=9", supplier)[2]
-    expect(f"another payee sees only its own: {share}", share["gross"] == share["credit"] and "SECRET" not in str(share))
-    _, _, ordered, settled, *_ = read.rows("/v1/books/statement?limit=9", buyer)
-    later = f"/v1/books/statement?from={settled['height']}"
-    expect("an order's reference is found before the period", read.rows(later, buyer)[1]["order_reference"] == ordered["reference"])
-    expect("it stays hidden from the seller", "order_reference" in read.rows(later, maker)[1]["hidden"])
+@dataclass
+class Books:
+    play: Play
+    read: Reader
+    folder: Path
+    genesis: str
+
+    def prove(self, who, *trade, name="trade"):
+        """What the voucher says offline, and its bytes."""
+        file = self.folder / f"{name}.voucher"
+        self.play.cli("prove", "trade", *trade, "--as", who, "-o", str(file))
+        return json.loads(self.verify(file, "--json").stdout)["trade"], file.read_bytes()
+
+    def verify(self, file, *flags):
+        return self.play.network.cli(*flags, "verify", str(file), "--genesis-digest", self.genesis, profile=False, check=False)
+
+    def refusal(self, who, *trade):
+        done = self.play.cli("prove", "trade", *trade, "--as", who, "-o", str(self.folder / "none"), check=False)
+        expect(f"{who} gets no voucher of {trade}", done.returncode != 0 and not (self.folder / "none").exists())
+        return done.stderr
+
+    def events(self, who, *flags):
+        lines = self.play.cli("--json", "watch", "--as", who, "--once", *flags).stdout.splitlines()
+        return [json.loads(line) for line in lines]
 
 
-def check_invoice(play: Play, read: Reader, maker: str, supplier: str, buyer: str) -> None:
-    items = "/v1/books/invoices?months=2&table=items"
-    [sale] = [row for row in read.rows(items, maker) if row["entry"] == "licence"]
-    expect(f"the usual rate holds: {sale}", (sale["vat"], sale["status"]) == ("566", "missing"))
-    expect("a private share is not listed", table(read, items, maker, "issuer").count((supplier,)) == 1)
-    expect("a rate can be assumed", ("assumed", "283") in table(read, f"{items}&vat=600", supplier, "vat_basis", "vat"))
-    play.do(maker, "record_invoice", number="NO-77", customer=buyer, month=sale["month"], total=cny(10_000))
-    month = f"/v1/books/month?month={sale['month']}"
-    lines = f"{month}&table=statement&party={buyer}"
-    expect("the buyer's month names the invoice", ("licence", ["NO-77"]) in table(read, lines, buyer, "entry", "invoices"))
-    expect("pages of CSV join", len({read.file(f"{lines}&limit={limit}").split(b"\r\n\r\n")[1] for limit in (2, 99)}) == 1)
-    for who in (buyer, supplier, EX, BANK):
-        seen = b"".join(read.ask(path, who).body for path in ("/v1/records?key=invoice/", "/v1/records?key=invoice-number/", "/v1/journal"))
-        expect(f"only a party sees the number: {who}", (b"NO-77" in seen) == (who == buyer))
-    expect("the books are private", read.ask(f"{month}&party={maker}", buyer).status == 403)
-    for wrong in ("month=2026-13", "months=25", "vat=6.0", "cursor=1_x_2", "limit=0", "table=none", "currency=ABC"):
-        expect(f"{wrong} is refused", read.ask(f"/v1/books/invoices?{wrong}", maker).status == 400)
+def payments_of(trade):
+    return {payment["payee"]["id"]: int(payment["money"]["amount"]) for payment in trade["payments"]}
 
 
-def books(bin_dir: pathlib.Path) -> None:
-    """Each side of a sale gets its own figures and invoices, page by page, and nobody else's."""
-    with Network(bin_dir, kind="demo", validators=1) as network:
+def licence(books, owner, asset, buyer):
+    play, seller = books.play, books.play.member("seller")
+    order = play.order(buyer, play.listing(owner, asset, seller, play.operate(owner, asset, seller)), client_reference=REFERENCE)
+    expect("an open order has no voucher", "ORDER_STATUS" in books.refusal(buyer, order))
+    play.do(seller, "deliver", order=order, delivered=digest("rain"))
+    play.do(buyer, "accept_delivery", order=order, received=digest("rain"))
+    settled = play.attempt(EX, "settle_order", order=order)
+    expect(f"facts carry money: {settled}", {"name": "price", "value": "CNY 10000", "money": cny(10_000)} in settled["facts"])
+    for party in (buyer, seller, owner):
+        trade, _ = books.prove(party, order, name="licence")
+        expect(f"{party} proves the licence: {trade}", (trade["id"], trade["price"]) == (order, cny(10_000)) and
+               payments_of(trade) == {seller: 5_000, owner: 5_000} and
+               f"({buyer}) bought a licence to “rain” from {seller} ({seller}) for CNY 100.00 on" in trade["sentence"])
+    expect("a stranger gets none", "FORBIDDEN" in books.refusal(BANK, order))
+
+    def found(who):
+        return json.loads(play.cli("--json", "trades", "--reference", REFERENCE, "--as", who).stdout)["tables"][0]["rows"]
+    [row] = found(buyer)
+    expect(f"the reference finds the unchanged row: {row}", [row] == found(owner) == books.read.rows("/v1/journal?kind=settlement", buyer))
+    expect("the seller, who does not see the reference, cannot confirm a guess", not found(seller))
+    for words in (["--reference", REFERENCE], [row["id"]], [row["transaction"]]):
+        expect(f"{words} names the same trade", books.prove(buyer, *words)[0]["id"] == order)
+    refused = play.cli("prove", "receipt", row["transaction"], "--as", buyer, "-o", str(books.folder / "none"), check=False)
+    expect(f"the receipt's refusal names this voucher: {refused.stderr}", f"sanquan prove trade {row['transaction']}" in refused.stderr)
+
+    heard = books.events(seller, "--orders", "--payments")
+    expect(f"the seller hears of all that happened between polls: {heard}",
+           [event["data"]["kind"] for event in heard] == ["order", "delivery", "acceptance", "settlement", "settlement"] and
+           heard[-1]["id"] == f"payment/{row['id']}" and heard[-1]["text"].startswith("You received CNY 50.00"))
+    expect("and of nothing twice", not books.events(seller, "--orders", "--payments"))
+    waiting = [item["kind"] for item in play.get("/v1/waiting", buyer)["tables"][0]["rows"]]
+    expect("a new licence is listed, but brings no warning", waiting == ["grant-ends"] and not books.events(buyer, "--waiting"))
+
+
+def paid_use(books, owner, asset, user):
+    play = books.play
+    price = {"left_operand": "payAmount", "operator": "eq", "right_operand": ["300"], "unit": "CNY"}
+    grant = play.do(owner, "grant_right", asset=asset, holder=user, right="USAGE", actions=["USE"], constraints=[price],
+                    valid_from_ms=later(-60_000), valid_until_ms=later(DAY))
+    expect("a first run can skip the past", not books.events(owner, "--payments", "--skip-past"))
+    play.do(user, "record_use", grant=grant, action="USE", count="1", paid=cny(300), reference="use-1")
+    trade, _ = books.prove(user, "--reference", "use-1", name="use")
+    expect(f"the user proves its use: {trade}", (trade["kind"], trade["price"], trade["grant"]) == ("paid-use", cny(300), grant))
+    [event] = books.events(owner, "--payments", "--skip-past")
+    expect("the owner proves the payment that it heard of", payments_of(books.prove(owner, event["data"]["id"])[0]) == {owner: 300})
+
+
+def batch(books, owner, partner, plain, shared, buyer):
+    """The exchange sends four sales, of which the ledger refuses the first. One asset is sold twice."""
+    play, other = books.play, books.play.member("other", 9_000)
+    sales = [(plain, other, buyer, 1), (plain, owner, other, 7_777), (shared, owner, buyer, 1_000), (plain, other, buyer, 4_242)]
+    operations = [{"trade_ownership": {"asset": asset, "seller": seller, "buyer": to, "price": cny(fen), "client_reference": f"row-{fen}"}}
+                  for asset, seller, to, fen in sales]
+    play.result("submit", "--file", "-", stdin=json.dumps(
+        {"as": EX, "also": [owner, other, buyer], "mode": "INDEPENDENT", "operations": operations}))
+    first, second, third = books.read.rows("/v1/journal?kind=sale")
+    trade, file = books.prove(buyer, third["id"], name="sale")
+    expect(f"the buyer proves its sale: {trade}", f"ownership of “plain” from {other} ({other}) for CNY 42.42" in trade["sentence"])
+    expect("with one price, and no reference of the batch", file.count(b"\x03CNY\x12") == 1 and b"row-" not in file)
+    expect("an earlier sale in the block is provable too", books.prove(owner, "--reference", "row-7777")[0]["price"] == cny(7_777))
+    expect("another party's sale is not", "NOT_FOUND" in books.refusal(other, second["id"]))
+    expect("a batch names no single trade", "several trades match" in books.refusal(buyer, first["transaction"]))
+    for who, payments in ((buyer, {}), (owner, {owner: 999}), (AUDITOR, {owner: 999, partner: 1})):
+        trade, _ = books.prove(who, second["id"], name="shared")
+        expect(f"{who} sees its part of the split: {trade}", payments_of(trade) == payments and trade["price"] == cny(1_000))
+    trade, file = books.prove(partner, second["id"], name="payee")
+    expect(f"a mere payee proves only its payment: {trade}",
+           payments_of(trade) == {partner: 1} and "price" not in trade and buyer.encode() not in file)
+    (books.folder / "changed").write_bytes(file.replace(partner.encode(), partner.lower().encode()))
+    expect("a changed name is refused", books.verify(books.folder / "changed").returncode == 3)
+
+    back = {"asset": plain, "seller": buyer, "buyer": other, "price": cny(70), "client_reference": "back"}
+    draft = play.refused("OK", buyer, "submit_draft", reference="draft", signers=[other], expires_ms=later(DAY),
+                         operations=[{"trade_ownership": back}])
+    play.do(other, "sign_draft", draft=draft["subject"], content=facts(draft)["content"])
+    expect("a drafted sale is provable", books.prove(other, "--reference", "back")[0]["id"].endswith(".0.1"))
+
+
+def books(bin_dir):
+    """Each party proves its own licence, sale or paid use, finds it by reference, and hears of its payments."""
+    with Network(bin_dir, validators=1, kind="demo") as network:
         network.start()
-        play, read = Play(network), Reader(network)
-        maker, supplier, buyer = play.member("maker"), play.member("supplier"), play.member("buyer", 20_000)
-        play.do(maker, "set_vat", rate_basis_points=600)
-        trade(play, maker, supplier, buyer)
-        check_statement(read, maker, supplier, buyer)
-        check_invoice(play, read, maker, supplier, buyer)
-        listing = read.rows("/v1/journal?kind=listing")[0]["subject"]
-        play.do(maker, "set_vat", listing=listing, rate_basis_points=1_300, not_included=True)
-        vat = json.loads(read.ask(f"/v1/market/listings/{listing}", buyer).body)["about"]["vat"]
-        expect(f"the listing says what a buyer bears: {vat}", (vat["included"], vat["total"]) == (False, "11300"))
+        play = Play(network)
+        closing = Books(play, Reader(network), network.root, play.get("/v1/status")["chain_id"])
+        owner, partner, buyer = play.member("owner"), play.member("partner"), play.member("buyer", 20_000)
+        owners = [{"organisation": owner, "basis_points": 9_990}, {"organisation": partner, "basis_points": 10}]
+        rain, plain = (play.do(owner, "register_asset", **play.registration(owner, name)) for name in ("rain", "plain"))
+        shared = play.do([owner, partner], "register_asset", **play.registration(owner, "shared", owners=owners))
+        for asset in (rain, plain, shared):
+            play.certify(asset)
+        for asset in (plain, shared):
+            play.do(KA, "record_review", asset=asset, kind="SECRECY", passed=True, evidence=digest("review"), valid_until_ms=later(DAY))
+        licence(closing, owner, rain, buyer)
+        paid_use(closing, owner, rain, buyer)
+        batch(closing, owner, partner, plain, shared, buyer)
 
 
 CASES = [books]
