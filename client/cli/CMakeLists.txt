@@ -32,11 +32,11 @@ sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CL
 sanquan_library(
   cli
   FOLDERS shell+policy+bench+mirror queries+operations+operations/table+desk founding+processes+health+proofs network+watch+import+console
-          sell+serve+approve+buy+call+.
+          sell+serve+approve+buy+call+. books+bank
   EXCEPT main.cc shell/subcommand.cc
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
-  DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt
+  DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_bank sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt
   PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
   HEADERS commands)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)
