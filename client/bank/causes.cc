@@ -15,6 +15,9 @@ struct WaitingCause {
 constexpr auto kWaitingCauses = std::to_array<WaitingCause>({
     {"unidentified", "It has neither a valid reference nor a registered account.",
      "转账附言无效或缺失，付款账户也未登记。"},
+    {"account_file_missing",
+     "It has no valid reference, and the folder lacked the member's account file.",
+     "转账附言无效或缺失，且导入时本地目录缺少该机构的收款账户文件。"},
     {"name_differs", "The payer's name is not the member's.", "付款户名与成员机构名称不符。"},
     {"name_missing", "The statement does not name the payer.", "对账单未提供付款户名。"},
     {"several_members", "It points to more than one member.", "转账附言或账户指向多家成员机构。"},
@@ -31,6 +34,12 @@ constexpr auto kWaitingCauses = std::to_array<WaitingCause>({
      "附言所指的出金此前已支付或已终止。"},
     {"unknown_debit", "No filed payout fits this debit.", "没有与该笔支出对应的出金。"},
     {"corrected", "Its credit was corrected.", "原入账已被更正。"},
+    {"open_to_appeal",
+     "Its credit was corrected, but an appeal can still restore it. If the money has moved on by "
+     "then, the bank bears the loss.",
+     "原入账已被更正，但仍可能因申诉而恢复；届时如款项已转出，损失由银行承担。"},
+    {"sent_back_in_vain", "It was sent back before, and that transfer failed.",
+     "此前曾原路退回，但转账未成功。"},
     {"note_missing", "The folder lacks its details; import that day's statement again.",
      "本地目录缺少该笔明细，请重新导入当日对账单。"},
 });

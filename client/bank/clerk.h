@@ -44,6 +44,10 @@ std::filesystem::path default_folder(const Session& session, const std::string& 
 // The clerk's account. kCustodyUnknown, or kBadRequest if several fit.
 Result<wire::CustodyRecord> load_custody(const Clerk& clerk);
 
+// Adds what the ledger knows about the account. The result refers to `clerk`.
+StatementOptions options_for_account(const Clerk& clerk, const wire::CustodyRecord& head,
+                                     StatementOptions options = {});
+
 struct ImportChoice {
     bool dry_run = false;  // writes nothing to the folder
 };

@@ -1,4 +1,4 @@
-// Plans the import of a statement, and the signing of the days that it covers.
+// Plans the import of a statement.
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <map>
@@ -6,14 +6,15 @@
 #include <span>
 
 #include "client/bank/alignment.h"
+#include "client/bank/causes.h"
 #include "client/bank/clerk.h"
+#include "client/bank/day_signing.h"
 #include "client/bank/ledger_reads.h"
 #include "client/bank/lines.h"
 #include "client/bank/matcher.h"
 #include "client/bank/values.h"
 #include "client/support/answer.h"
 #include "client/support/progress.h"
-#include "client/support/time_source.h"
 #include "ledger/crypto/random.h"
 #include "ledger/model/payment_reference.h"
 
@@ -21,11 +22,6 @@ namespace sanquan::bank {
 namespace {
 
 constexpr std::uint32_t kUndoingDays = 30;
-constexpr std::uint32_t kQuietDaysMax = 366;
-
-std::string import_memo(const wire::CustodyRecord& head) {
-    return "import-" + head.terms().currency();
-}
 
 bool seems_to_undo(const StatementLine& line) {
     return line.mark == LineMark::kReversal || line.mark == LineMark::kReturn;
@@ -51,6 +47,14 @@ std::set<std::size_t> void_lines(const std::vector<StatementLine>& lines) {
         }
     }
     return found;
+}
+
+boost::json::object count_kinds(const boost::json::array& rows) {
+    std::map<std::string, std::uint64_t> counts;
+    for (const auto& row : rows) {
+        ++counts[member_text(row.as_object(), "kind")];
+    }
+    return boost::json::object(counts.begin(), counts.end());
 }
 
 class StatementImport {
@@ -86,6 +90,7 @@ class StatementImport {
                 "Lines left out because they precede the account's opening balance: {0}.",
                 "有 {0} 笔流水早于存管账户的期初余额，未予入账。", place_.before));
         }
+        boost::json::object counts = count_kinds(rows_);
         plan_.report = {
             {"currency", currency()},
             {"already_booked", place_.known},
@@ -93,7 +98,7 @@ class StatementImport {
             {"skipped", statement_.skipped.size()},
             {"balance", std::to_string(plan_.operations.empty() ? head_.balance()
                                                                 : statement_.lines.back().balance)},
-            {"counts", std::move(counts_)},
+            {"counts", std::move(counts)},
             {"notes", std::move(notes)},
             {"lines", std::move(rows_)}};
         return std::move(plan_);
@@ -119,12 +124,13 @@ class StatementImport {
         if (index < first_new()) {
             row["kind"] = "earlier";
         } else if (!note.cause.empty()) {
-            row["kind"] =
-                note.cause == "reversed" ? "reversal" : "waiting";  // as the ledger will leave it
+            row["kind"] = "waiting";  // the ledger makes the reversal of a deposit wait
+        } else if (entry.meaning().reverses() > head_.lines()) {
+            auto& undone = rows_[index - (entry.line() - entry.meaning().reverses())].as_object();
+            undone["kind"] = "reversal";
+            undone["cause"] = "reversed";
+            undone["why"] = waiting_reason("reversed", clerk_.session);
         }
-        const std::string kind = member_text(row, "kind");
-        const std::uint64_t count = member_number(counts_, kind);
-        counts_[kind] = count + 1;
         rows_.push_back(std::move(row));
     }
 
@@ -178,6 +184,8 @@ class StatementImport {
             if (const auto file = folder_.load_account(customer.account);
                 file && file->member == id) {
                 matcher_.add_account(id, file->account);
+            } else if (!customer.account.empty()) {
+                matcher_.add_missing_account(id);
             }
         }
         SANQUAN_TRY_ASSIGN(const auto credits, load_hand_credits(clerk_));
@@ -263,7 +271,6 @@ class StatementImport {
     std::set<std::int64_t> undone_sums_;
     Plan plan_;
     boost::json::array rows_;
-    boost::json::object counts_;
 };
 
 }  // namespace
@@ -281,54 +288,15 @@ Result<Plan> plan_import(const Clerk& clerk, const Statement& statement,
     SANQUAN_TRY_ASSIGN(auto folder,
                        PrivateFolder::open(clerk.folder, clerk.suite, !choice.dry_run));
     SANQUAN_TRY_ASSIGN(Plan plan, StatementImport(clerk, statement, head, folder).make_plan());
+    sign_passed_days(plan, head, clerk.session);
     if (choice.dry_run) {
         return plan;
     }
     SANQUAN_TRY(folder.save_notes());
     if (day_from_text(statement.last_day) >= head.day()) {
         SANQUAN_TRY(folder.save_memo(
-            import_memo(head),
-            {{"day", statement.last_day}, {"lines", head.lines() + plan.operations.size()}}));
-    }
-    return plan;
-}
-
-Result<Plan> plan_reconciliation(const Clerk& clerk, const std::string& day) {
-    SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
-    std::uint32_t last = day_from_text(day);
-    if (day.empty()) {
-        SANQUAN_TRY_ASSIGN(const auto folder,
-                           PrivateFolder::open(clerk.folder, clerk.suite, /*is_written=*/false));
-        const boost::json::object memo = folder.load_memo(import_memo(head));
-        if (member_number(memo, "lines") > head.lines()) {
-            return fail(Code::kLineOutOfTurn,
-                        clerk.session.say(
-                            "the import of the statement up to {0} was not finished; run `sanquan "
-                            "bank import` on it again",
-                            "截至 {0} 的对账单尚未导入完毕，请对其重新执行 `sanquan bank import`",
-                            member_text(memo, "day")));
-        }
-        const std::uint32_t today = day_at(machine_time().wall());
-        last = std::max({head.day(), head.closed_day(),
-                         std::min(today, day_from_text(member_text(memo, "day")))});
-        last = last == 0 ? today : last;
-    }
-    // The balance has not moved since the last line, so the quiet days before this one are signed with it.
-    const std::uint32_t unsigned_from = std::max(head.day(), head.closed_day() + 1);
-    const std::uint32_t first =
-        unsigned_from + kQuietDaysMax < last ? last : std::min(unsigned_from, last);
-    Plan plan{{},
-              {{"currency", head.terms().currency()},
-               {"day", text_of_day(last)},
-               {"first_day", text_of_day(first)},
-               {"lines", head.lines()},
-               {"balance", std::to_string(head.balance())}}};
-    for (std::uint32_t one = first; one <= last; ++one) {
-        wire::CloseBankDay& close = *plan.operations.emplace_back().mutable_close_bank_day();
-        close.set_currency(head.terms().currency());
-        close.set_day(one);
-        close.set_lines(head.lines());
-        close.set_balance(head.balance());
+            import_memo(head), {{"day", statement.last_day},
+                                {"lines", head.lines() + member_number(plan.report, "booked")}}));
     }
     return plan;
 }

@@ -89,6 +89,19 @@ Result<wire::CustodyRecord> load_custody(const Clerk& clerk) {
     return std::move(accounts.begin()->second);
 }
 
+StatementOptions options_for_account(const Clerk& clerk, const wire::CustodyRecord& head,
+                                     StatementOptions options) {
+    options.currency = head.terms().currency();
+    options.account = head.terms().account_number();
+    options.exponent = clerk.session.directory().exponent(options.currency).value_or(2);
+    options.load_opening = [&clerk, head](const std::string& day) -> Result<std::int64_t> {
+        SANQUAN_TRY_ASSIGN(const auto lines, load_lines_from(clerk, head, day_from_text(day)));
+        return lines.empty() ? head.balance()
+                             : lines.front().entry().balance() - lines.front().entry().change();
+    };
+    return options;
+}
+
 Result<Customers> load_customers(const Clerk& clerk, const std::string& currency,
                                  const std::string& member) {
     SANQUAN_TRY_ASSIGN(

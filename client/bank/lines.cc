@@ -6,6 +6,7 @@
 #include "client/bank/causes.h"
 #include "client/bank/ledger_reads.h"
 #include "client/bank/values.h"
+#include "client/support/answer.h"
 
 namespace sanquan::bank {
 namespace {
@@ -26,6 +27,7 @@ Result<boost::json::object> lines_report(const Clerk& clerk, const std::string& 
                                          const BookedLines& booked) {
     SANQUAN_TRY_ASSIGN(auto folder,
                        PrivateFolder::open(clerk.folder, clerk.suite, /*is_written=*/false));
+    SANQUAN_TRY_ASSIGN(const auto cautions, load_cautions(clerk, currency));
     boost::json::array lines;
     for (const wire::BankLineRecord& record : booked) {
         const LineNote* found = folder.load_note(record.entry());
@@ -36,8 +38,13 @@ Result<boost::json::object> lines_report(const Clerk& clerk, const std::string& 
         } else if (!record.credit().correction().empty()) {
             note.cause = "corrected";
             line.set_change(record.open());
+        } else if (line.meaning().reverses() != 0 && line.change() < 0) {
+            note.cause = "reversed_deposit";
         } else if (found == nullptr) {
             note.cause = "note_missing";
+        }
+        if (line.meaning().kind() == wire::LINE_WAITING && cautions.contains(line.line())) {
+            note.cause = cautions.at(line.line());
         }
         lines.push_back(line_report(line, note, clerk.session));
     }
@@ -66,6 +73,29 @@ boost::json::object line_report(const wire::BookLine& line, const LineNote& note
         report["reverses"] = meaning.reverses();
     }
     return report;
+}
+
+Result<std::map<std::uint64_t, std::string>> load_cautions(const Clerk& clerk,
+                                                           const std::string& currency) {
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       clerk.ask("/v1/reports/custody?top=1000&currency=" + currency));
+    std::map<std::uint64_t, std::string> cautions;
+    for (const auto& row : report_rows(answer, "payouts")) {
+        const std::string status = member_text(row, "status");
+        if (member_text(row, "bank") == clerk.bank &&
+            (status == "failed" || status == "returned")) {
+            cautions[member_number(row, "sends_back")] = "sent_back_in_vain";
+        }
+    }
+    for (const auto& row : report_rows(answer, "corrections")) {
+        if (member_text(row, "bank") == clerk.bank &&
+            (member_text(row, "status") == "appealed" ||
+             member_number(row, "appeal_before") > member_number(answer, "time_ms"))) {
+            cautions[member_number(row, "line")] = "open_to_appeal";
+        }
+    }
+    cautions.erase(0);  // rows that concern no line
+    return cautions;
 }
 
 Result<boost::json::object> load_booked(const Clerk& clerk, std::uint32_t day) {

@@ -117,7 +117,9 @@ Verdict Matcher::judge_deposit(const StatementLine& line) {
     members.insert(holders.begin(), holders.end());
     if (members.empty()) {
         const Ids& namesakes = by_name_[name];
-        return waits_because("unidentified", namesakes.size() == 1 ? *namesakes.begin() : "");
+        const std::string likely = namesakes.size() == 1 ? *namesakes.begin() : "";
+        return waits_because(
+            without_file_.contains(likely) ? "account_file_missing" : "unidentified", likely);
     }
     if (members.size() > 1) {
         return waits_because("several_members");

@@ -35,6 +35,8 @@ class Matcher {
   public:
     void add_member(const std::string& id, const wire::Text& names);
     void add_account(const std::string& member, const std::string& account);
+    // The member has registered an account whose file the folder lacks.
+    void add_missing_account(const std::string& member) { without_file_.insert(member); }
     void add_payout(const std::string& id, const KnownPayout& payout);
     void add_hand_credit(const std::string& reference, const wire::CreditRecord& credit);
     // A line that a later one may undo.
@@ -57,6 +59,7 @@ class Matcher {
     std::map<std::string, Ids> by_reference_;
     std::map<std::string, Ids> by_account_;
     std::map<std::string, Ids> by_name_;
+    Ids without_file_;
     std::map<std::string, KnownPayout> payouts_;
     std::map<SumAndText, std::set<std::pair<std::uint64_t, std::string>>>
         filed_;                                                    // by account, and by name

@@ -63,6 +63,8 @@ TEST_CASE_METHOD(MatchedMarket, "a deposit needs an identity and the name", "[ba
     CHECK(judged(5, "", "", "", LineMark::kInterest) == "LINE_OWN");
     tea[4] = tea[4] == '0' ? '1' : '0';
     CHECK(judged(5, "Hill Tea Co., Ltd.", "", tea) == "unidentified");
+    matcher.add_missing_account("X-TEA");
+    CHECK(judged(5, "Hill Tea Co., Ltd.", "111111", "") == "account_file_missing");
 }
 
 TEST_CASE_METHOD(MatchedMarket, "a payout is confirmed once and returned once", "[bank]") {
