@@ -1,6 +1,8 @@
 // The list of commands. It stands above the folders, because it is the only file that knows them all.
 #include "client/cli/approve/commands.h"
+#include "client/cli/bank/commands.h"
 #include "client/cli/bench/commands.h"
+#include "client/cli/books/commands.h"
 #include "client/cli/buy/commands.h"
 #include "client/cli/call/commands.h"
 #include "client/cli/desk/commands.h"
@@ -34,6 +36,8 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_doctor_command(app, context);
     add_explain_command(app, context);
     add_operation_commands(app, context);
+    add_bank_commands(app, context);
+    add_books_commands(app, context);
     add_query_commands(app, context);
     add_node_commands(app, context);
     add_renew_command(app, context);

@@ -13,7 +13,7 @@ namespace {
 constexpr std::string_view kPlaceholders[] = {
     "AGREEMENT-ID", "CONTENT",      "DRAFT",     "GRANT",  "KEY-ID",     "LISTING",
     "MANDATE",      "METER",        "SIGNATURE", "ORDER",  "POSSESSION", "PROPOSAL",
-    "PUBLIC-KEY",   "SECOND-GRANT", "STATEMENT", "TENDER", "TLS-PIN"};
+    "PUBLIC-KEY",   "SECOND-GRANT", "STATEMENT", "TENDER", "TLS-PIN",    "PAYOUT"};
 
 // The field at the dotted path; nullptr when there is none.
 const google::protobuf::FieldDescriptor* field_at(const OperationCommand& command,
@@ -37,7 +37,7 @@ const std::vector<OperationGroup>& operation_groups() {
         groups::org(),    groups::govern(), groups::node(),      groups::draft(),
         groups::tender(), groups::asset(),  groups::edition(),   groups::right(),
         groups::market(), groups::trade(),  groups::agreement(), groups::statements(),
-        groups::stops()};
+        groups::stops(),  groups::bank()};
     return kAll;
 }
 

@@ -60,11 +60,18 @@ std::string price_lines(const Context& context, const wire::Operation& operation
     std::string text = total_line(context, operation.issue_money().money()) +
                        total_line(context, operation.make_counter_entry().money()) +
                        total_line(context, operation.redeem_money().money()) +
-                       total_line(context, operation.refund_order().money());
+                       total_line(context, operation.refund_order().money()) +
+                       total_line(context, operation.request_payout().money()) +
+                       total_line(context, operation.correct_credit().money());
     for (const wire::Money* price :
          {&operation.create_listing().price(), &operation.negotiate().price(),
           &operation.reveal_bid().price(), &operation.make_private_offer().price()}) {
         text += total_line(context, *price, "price: ", "价格：");
+    }
+    if (const wire::OpenCustody& custody = operation.open_custody(); custody.opening() != 0) {
+        text += term_line(
+            context.say("opening balance: ", "期初余额："),
+            context.directory().money(std::to_string(custody.opening()), custody.currency()));
     }
     const wire::GrantRight& grant = operation.grant_right();
     if (grant.has_call_price_min()) {

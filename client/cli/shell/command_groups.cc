@@ -14,6 +14,7 @@ std::vector<CommandGroup> command_groups() {
          "成员机构",
          {"join", "org", "team", "key", "agreement", "tender", "bid-commitment", "draft", "sign",
           "cosign"}},
+        {"For banks and accountants", "银行与财务人员", {"bank", "invoices", "month"}},
         {"For data stewards", "数据管理员", {"import", "catalogue", "export"}},
         {"For authorities and assessors",
          "主管部门与评估机构",

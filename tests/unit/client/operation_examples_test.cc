@@ -332,10 +332,14 @@ TEST_CASE("operations without a command in the table have a document", "[cli][ex
             without.insert(sample.operation);
         }
     }
-    CHECK(without == std::set<std::string_view>{
-                         "add_team_key", "change_team_key", "aggregate_assets", "change_edition",
-                         "change_series", "make_private_offer", "refund_order", "report_delivery",
-                         "make_statement", "process_asset", "restart_ledger"});
+    CHECK(without ==
+          std::set<std::string_view>{
+              "add_team_key",   "change_team_key",    "aggregate_assets", "change_edition",
+              "change_series",  "make_private_offer", "refund_order",     "report_delivery",
+              "make_statement", "process_asset",      "restart_ledger",   "open_custody",
+              "book_line",      "resolve_line",       "register_account", "request_payout",
+              "file_payouts",   "end_payout",         "close_bank_day",   "correct_credit",
+              "set_vat",        "record_invoice",     "void_invoice"});
     CHECK_FALSE(example_document("no_such_operation"));
 }
 

@@ -23,6 +23,7 @@ OperationGroup trade();
 OperationGroup agreement();
 OperationGroup statements();
 OperationGroup stops();
+OperationGroup bank();
 
 using K = FieldKind;
 

@@ -1,0 +1,195 @@
+// `sanquan bank account`: a member shows, registers or changes the account that its payouts go to.
+//
+// The member's own folder keeps every account file, because the salt in it cannot be recovered from the ledger.
+#include <memory>
+
+#include "client/bank/private_folder.h"
+#include "client/bank/values.h"
+#include "client/cli/bank/commands.h"
+#include "client/cli/bank/counter.h"
+#include "client/cli/bank/own_custody.h"
+#include "client/support/aliases.h"
+#include "client/support/answer.h"
+#include "client/support/shell_word.h"
+#include "client/support/visible.h"
+#include "ledger/crypto/random.h"
+
+namespace sanquan::cli {
+namespace {
+
+struct BankAccountFlags : BankFlags {
+    std::string number;
+    std::string holder;
+    std::string branch;
+    std::string paying_bank;
+    std::filesystem::path output;
+    bool cancel_change = false;
+};
+
+std::optional<bank::AccountFile> kept_account(const bank::PrivateFolder& folder,
+                                              const OwnCustody& own, const char* column) {
+    return folder.load_account(from_hex(member_text(own.registered, column)).value_or(""));
+}
+
+std::string hand_over_text(const Context& context, const std::filesystem::path& file) {
+    return context.say("Give {0} to the bank, which cannot pay without it.\n",
+                       "请将 {0} 交给结算银行，否则银行无法付款。\n", visible(file.string()));
+}
+
+Status show_bank_account(const Context& context, const BankAccountFlags& flags,
+                         const bank::PrivateFolder& folder, const OwnCustody& own) {
+    const std::string as =
+        flag_with("as", flags.sending.as) + flag_with("currency", flags.currency);
+    const auto words = [&](const char* column) -> std::string {
+        const auto file = kept_account(folder, own, column);
+        return file ? visible(context.say("{0} ({1}, {2})", "{0}（{1}，{2}）", file->account,
+                                          file->holder, file->branch))
+                    : context.say("an account that was not registered from this folder",
+                                  "在别处登记的账户");
+    };
+    boost::json::object shown = own.registered;
+    std::string text =
+        shown.contains("account")
+            ? context.say("Payouts go to {0}.\n", "出金转入：{0}。\n", words("account"))
+            : context.say(
+                  "You have no account yet: sanquan bank account --number NUMBER --branch "
+                  "BRANCH{0}\n",
+                  "尚未登记收款账户：sanquan bank account --number 账号 --branch 开户行{0}\n", as);
+    const bool is_changing = shown.contains("next_account");
+    if (is_changing) {
+        text += context.say(
+            "From {0} they go to {1}.\nTo stop that: sanquan bank account --cancel-change{2}\n",
+            "自 {0} 起改为：{1}。\n撤销变更：sanquan bank account --cancel-change{2}\n",
+            time_text({member_number(shown, "next_from")}, context.zone), words("next_account"),
+            as);
+    }
+    if (!flags.output.empty()) {
+        const auto file = kept_account(folder, own, is_changing ? "next_account" : "account");
+        if (!file) {
+            return fail(
+                Code::kAccountUnregistered,
+                context.say("this folder has no file of your account; register it anew with "
+                            "--number and --branch",
+                            "本地目录中没有该账户的文件；请用 --number 和 --branch 重新登记"));
+        }
+        SANQUAN_TRY(bank::replace_private_file(flags.output, bank::account_file_text(*file)));
+        shown["file"] = flags.output.string();
+        text += hand_over_text(context, flags.output);
+    }
+    show(context, shown, text);
+    return {};
+}
+
+Result<bank::AccountFile> typed_account(Context& context, const BankAccountFlags& flags,
+                                        const OwnCustody& own) {
+    wire::Text names;
+    SANQUAN_TRY(read_record(own.names, names));
+    const std::string& name = names.zh().empty() ? names.en() : names.zh();
+    bank::AccountFile file{member_text(own.registered, "member"),
+                           member_text(own.accounts.front(), "bank"),
+                           member_text(own.registered, "currency"),
+                           flags.holder.empty() ? name : flags.holder,
+                           bank::plain_account(flags.number),
+                           flags.branch,
+                           ""};
+    if (!flags.paying_bank.empty()) {
+        SANQUAN_TRY_ASSIGN(file.bank, organisation_named(context, flags.paying_bank));
+    } else if (own.accounts.size() > 1) {
+        return fail(Code::kBadRequest,
+                    context.say("choose the bank that pays you, as with --bank {0}",
+                                "请指定付款的结算银行，如 --bank {0}", file.bank));
+    }
+    // Dropping these signs would turn a masked or rounded number into somebody else's.
+    if (flags.number.find_first_of("*.+?") != std::string::npos ||
+        flags.number.find("＊") != std::string::npos) {
+        return fail(Code::kBadText,
+                    context.say("type the whole account number", "请填写完整的账号"));
+    }
+    SANQUAN_TRY(bank::check_account(file, context));
+    if (!bank::is_named(names, file.holder)) {
+        return fail(Code::kBadText,
+                    context.say("the bank pays only to an account in your registered name, {0}",
+                                "银行只向与登记名称“{0}”同名的账户付款", name));
+    }
+    return file;
+}
+
+Status run_bank_account(Context& context, const BankAccountFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto member, open_clerk(context, flags));
+    SANQUAN_TRY_ASSIGN(const auto own, load_own_custody(member));
+    wire::Operation operation;
+    wire::RegisterAccount& terms = *operation.mutable_register_account();
+    SANQUAN_TRY_ASSIGN(*terms.mutable_currency(), own.only_currency(context));
+    if (flags.cancel_change) {
+        return send_operation(context, operation, flags.sending);
+    }
+    SANQUAN_TRY_ASSIGN(const auto folder, bank::PrivateFolder::open(member.folder, member.suite,
+                                                                    !flags.number.empty()));
+    if (flags.number.empty()) {
+        return show_bank_account(context, flags, folder, own);
+    }
+    SANQUAN_TRY_ASSIGN(bank::AccountFile file, typed_account(context, flags, own));
+    file.salt = to_hex(random_bytes(bank::kSaltBytes));
+    // The same account keeps its salt, so that repeating the command starts no waiting period.
+    for (const char* column : {"next_account", "account"}) {
+        if (const auto kept = kept_account(folder, own, column);
+            kept && kept->account == file.account && kept->holder == file.holder &&
+            kept->branch == file.branch) {
+            file.salt = kept->salt;
+        }
+    }
+    const std::filesystem::path output =
+        flags.output.empty() ? std::filesystem::path("account-" + file.member + ".json")
+                             : flags.output;
+    SANQUAN_TRY(folder.save_account(file));
+    SANQUAN_TRY(bank::replace_private_file(output, bank::account_file_text(file)));
+    terms.set_bank(file.bank);
+    terms.set_account(bank::account_digest(file, member.suite));
+    const bool is_change = own.registered.contains("account") &&
+                           member_text(own.registered, "account") != to_hex(terms.account());
+    SendOptions sending = flags.sending;
+    sending.remark = [&](const std::string& /*subject*/) {
+        const std::string effect =
+            is_change
+                ? context.say("After the waiting period, payouts go to {0} ({1}).\n",
+                              "等待期届满后，出金转入 {0}（{1}）。\n", file.account, file.holder)
+                : context.say("Payouts go to {0} ({1}).\n", "出金转入 {0}（{1}）。\n", file.account,
+                              file.holder);
+        return Remark{{{"file", output.string()}, {"is_change", is_change}},
+                      effect + hand_over_text(context, output)};
+    };
+    return send_operation(context, operation, sending);
+}
+
+}  // namespace
+
+void add_bank_account_command(Subcommand& group, Context& context) {
+    const auto flags = std::make_shared<BankAccountFlags>();
+    auto* command = group.add_command(
+        "account", "Member: show, register or change the account for your payouts",
+        "成员机构：查看、登记或变更收款账户",
+        "sanquan bank account --number 6222000011112222 --branch 'Harbour Branch' -o account.json "
+        "--as platform-company");
+    command->add_note(
+        "Registering needs an administrator's key, and a change has a waiting period.\nThe ledger "
+        "gets only a salted digest. You give the file to the bank.\n",
+        "登记须使用管理员密钥，变更须经过等待期。\n账本只记录加盐指纹，文件由本方交给银行。\n");
+    command->add_options({
+        {"--number", &flags->number, "The account's number", "账号"},
+        {"--branch", &flags->branch, "The bank and branch that keep it", "开户行",
+         only_with("--number")},
+        {"--holder", &flags->holder, "The account's name (default: your registered name)",
+         "户名（默认为登记名称）", only_with("--number")},
+        {"--bank", &flags->paying_bank, "The settlement bank that pays, if there are several",
+         "付款的结算银行（有多家时）", only_with("--number")},
+        {"-o,--output", &flags->output, "The file for the bank", "交给银行的文件"},
+        {"--cancel-change", &flags->cancel_change, "Withdraw the change that waits",
+         "撤销尚未生效的变更", not_with("--number")},
+    });
+    command->get_option("--number")->needs("--branch");
+    add_bank_flags(command, *flags);
+    add_send_flags(command, flags->sending);
+    on_call(command, context, [&context, flags] { return run_bank_account(context, *flags); });
+}
+
+}  // namespace sanquan::cli
