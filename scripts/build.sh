@@ -42,8 +42,18 @@ progress() {
     done
 }
 
+# Some systems keep a newer gcc beside a default that is too old. packages.txt accepts the same names.
+choose_compiler() {
+    local version
+    version=$(c++ -dumpversion 2>/dev/null) || version=0
+    [[ -z ${CXX:-} && ${version%%.*} -lt 12 ]] || return 0
+    CXX=$(command -v g++-12 || command -v g++-13 || command -v g++-14) || return 0
+    export CXX
+}
+
 build() {
     if [[ ! -f $folder/build.ninja ]] || ((${#options[@]} > 0)); then
+        choose_compiler
         cmake --preset "$preset" "${options[@]}" || return
     fi
     NINJA_STATUS='[%f/%t] ' cmake --build "$folder" --target "${targets[@]}" -j "${SANQUAN_JOBS:-$(nproc)}" -- -k 20
