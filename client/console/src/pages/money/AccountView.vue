@@ -15,7 +15,7 @@ import { isOpen, loadRequests } from '../../shared/accounts/requests';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { myId } from '../../shared/records/records';
 import { hasRequests } from '../../shared/records/statements';
-import { deposit, withdraw } from './account';
+import { claimMoney, deposit, withdraw } from './account';
 import CustodyCard from './CustodyCard.vue';
 import MandateList from './MandateList.vue';
 import PayoutAccount from './PayoutAccount.vue';
@@ -43,12 +43,13 @@ const custody = computed(() => account.data?.custody);
 const actions = computed(() => {
   if (!custody.value) return [];
   const { accounts, registrations } = custody.value;
-  // Requests to the bank are in yuan, and serve only until yuan have a custody account.
+  // Requests to the bank are in yuan, and serve only for claims once yuan have a custody account.
   const asks = hasRequests.value && !accounts.some(({ currency }) => currency === 'CNY');
   return [
     ...(asks && (may('spend') || may('payout')) ? [deposit(route.query.amount)] : []),
     ...(asks && may('payout') ? [withdraw()] : []),
     ...registrations.filter((one) => one.account && may('payout')).map(requestPayout),
+    ...(hasRequests.value && !asks && (may('spend') || may('payout')) ? [claimMoney()] : []),
   ];
 });
 // An answer of the bank may bring a payout to confirm. Drafts cost much, so only a waiting withdrawal reads them at each block.

@@ -29,6 +29,19 @@ export const deposit = (yuan = '') =>
     ),
   }));
 
+/** Under a custody account, the notice of a deposit serves to claim money that went astray. */
+export const claimMoney = () =>
+  action(t('款项未到账？', 'Money is missing?'), () =>
+    requestForm(
+      'deposit-notice',
+      t(
+        '如入金一直未记入余额，或显示已汇出的出金并未到账，请填写金额，由银行核查并答复。',
+        'If a deposit was never credited, or a payout that shows as paid never arrived, enter its sum. The bank looks into it and answers.',
+      ),
+      amountField(),
+    ),
+  );
+
 export const withdraw = () =>
   action(t('出金', 'Withdraw'), async () => {
     const { CNY: held = '0' } = await loadBalances(myId());
