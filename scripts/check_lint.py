@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """Gate: new files pass clang-tidy, ruff and ESLint. New files other than tests also pass mypy and tsc.
-Prettier decides the layout of the console and the TypeScript client.
+The Python client passes mypy for Windows and macOS too. Prettier decides the layout of the console and the TypeScript client.
 
 A file is new unless scripts/lint/exempt.txt lists it.
 """
@@ -23,6 +23,7 @@ PYTHON = (".py", ".pyi")
 JAVASCRIPT = (".js", ".mjs", ".cjs", ".ts", ".mts", ".cts", ".vue")
 UNTYPED = re.compile(r"(^|/)tests/|eslint\.config\.cjs$")
 FORMATTED = ("client/console/", "client/typescript/")
+PORTABLE = "client/python/sanquan/"
 
 Tool = Callable[[argparse.Namespace, list[str]], list[str]]
 
@@ -45,7 +46,17 @@ def ruff(options: argparse.Namespace, names: list[str]) -> list[str]:
 def mypy(options: argparse.Namespace, names: list[str]) -> list[str]:
     """Checks one folder at a time, because scripts in different folders may share a module name."""
     command = [f"{python_programs()}/mypy", "--cache-dir=build/mypy"]
-    return [finding for folder in by_folder(names) for finding in complaints(command + folder, options.root)]
+    findings = [finding for folder in by_folder(names) for finding in complaints(command + folder, options.root)]
+    portable = [name for name in names if name.startswith(PORTABLE)]
+    return findings + (other_platforms(options, portable) if portable else [])
+
+
+def other_platforms(options: argparse.Namespace, names: list[str]) -> list[str]:
+    """Only the standard library differs between platforms, so these runs save the time of reading other packages."""
+    command = [f"{python_programs()}/mypy", "--no-site-packages", "--ignore-missing-imports", "--disable-error-code=import-untyped",
+               "--no-warn-return-any", "--no-warn-unused-ignores", "--allow-subclassing-any", *names]
+    return [f"On {platform}:\n{finding}" for platform in ("win32", "darwin")
+            for finding in complaints([*command, f"--platform={platform}", f"--cache-dir=build/mypy/{platform}"], options.root)]
 
 
 def eslint(options: argparse.Namespace, names: list[str]) -> list[str]:

@@ -56,7 +56,8 @@ class Lint(unittest.TestCase):
         self.write("client/new.py", "import old\nold.f(1)\n")
         self.lint("mypy")
         self.write("client/new.py", "x: int = ''\ndef f(x): return x\n")
-        self.lint("mypy", finds=["client/new.py:1", "[assignment]", "[no-untyped-def]"])
+        self.write("client/python/sanquan/linux.py", "import os\nos.sched_getaffinity(0)\n")
+        self.lint("mypy", finds=["client/new.py:1", "[assignment]", "[no-untyped-def]", "On win32", "On darwin", "linux.py:2"])
 
     def test_eslint(self):
         self.write("tests/a.js", "missing();\n")

@@ -1,5 +1,6 @@
 """The client.toml that this package shares with `sanquan`: the chain, its nodes, and where your keys are."""
 
+import codecs
 import os
 import re
 from collections.abc import Mapping, Sequence
@@ -12,6 +13,18 @@ from .chain import Chain
 from .base_error import SanquanError, require
 from .config_file import parse_config
 from .keys import PrivateKey, load_secret
+
+
+def _load_key(file: Path, passphrase_file: Path) -> PrivateKey:
+    """The command line takes the first line as it is. An editor on Windows may have added a byte order mark or a carriage return since."""
+    line = load_secret(passphrase_file).partition(b"\n")[0]
+    typed = line.removeprefix(codecs.BOM_UTF8).removesuffix(b"\r")
+    try:
+        return PrivateKey.load(file, line)
+    except SanquanError:
+        if typed == line:
+            raise
+    return PrivateKey.load(file, typed)
 
 
 @dataclass(frozen=True)
@@ -83,5 +96,4 @@ class Profile:
     def _open(self, pattern: str) -> list[PrivateKey]:
         if not self.keys_dir or not self.passphrase_file:
             return []
-        return [PrivateKey.load(file, load_secret(self.passphrase_file).partition(b"\n")[0])
-                for file in sorted(self.keys_dir.glob(pattern))]
+        return [_load_key(file, self.passphrase_file) for file in sorted(self.keys_dir.glob(pattern))]

@@ -18,7 +18,8 @@ from .signatures import SM2_SIGNER_ID
 _POINT_BYTES = 65
 _SIGNATURE_BYTES_MAX = 72
 # Each name has a version, because macOS ends a process that loads its unversioned libcrypto.
-_LIBRARIES = ("libcrypto.so.3", "libcrypto.3.dylib", "libcrypto-3.dll")
+_LIBRARIES = ("libcrypto.so.3", "libcrypto.3.dylib", "/opt/homebrew/lib/libcrypto.3.dylib", "/usr/local/lib/libcrypto.3.dylib",
+              "libcrypto-3.dll", "libcrypto-3-x64.dll", "libcrypto-3-arm64.dll")
 _FUNCTIONS = {  # the result, then the arguments
     "BIO_new_mem_buf": (c_void_p, c_char_p, c_int),
     "BIO_free": (c_int, c_void_p),
@@ -39,7 +40,7 @@ _FUNCTIONS = {  # the result, then the arguments
     "EVP_DigestSignInit_ex": (c_int, c_void_p, c_void_p, c_char_p, c_void_p, c_char_p, c_void_p, c_void_p),
     "EVP_DigestSign": (c_int, c_void_p, c_void_p, c_void_p, c_char_p, c_size_t),
 }
-_UNAVAILABLE = "SM2 keys need OpenSSL 3 with SM2; install it (on Debian, libssl3), or pass your own Signer"
+_UNAVAILABLE = "SM2 keys need OpenSSL 3 with SM2; install it (on Debian, libssl3; with Homebrew, openssl@3), or pass your own Signer"
 
 
 @cache

@@ -57,10 +57,17 @@ function loadSecret(file: string): string {
   return text;
 }
 
+/** The command line takes the first line as it is. An editor on Windows may have added a byte order mark or a carriage return since. */
+function loadKey(file: string, passphraseFile: string): ReturnType<typeof openKeyFile> {
+  const [pem, line] = [loadSecret(file), loadSecret(passphraseFile).split("\n")[0]];
+  const typed = line.replace(/^\ufeff|\r$/g, "");
+  return openKeyFile(pem, line).catch((error) => (typed === line ? Promise.reject(error) : openKeyFile(pem, typed)));
+}
+
 /** The keys in ID.pem, ID.2.pem and so on, and the one that a wallet derives. */
 async function loadKeys(chain: Chain, folder: string, passphraseFile: string, id: string): Promise<Signer[]> {
   check(/^[\w-]+$/.test(id), "BAD_TEXT", `"${id}" is not an organisation's id or alias`);
-  const open = (file: string) => openKeyFile(loadSecret(file), loadSecret(passphraseFile).split("\n")[0]);
+  const open = (file: string) => loadKey(file, passphraseFile);
   const keys = [];
   for (let file = join(folder, `${id}.pem`); existsSync(file); file = join(folder, `${id}.${keys.length + 1}.pem`)) {
     keys.push(await open(file));

@@ -3,6 +3,7 @@
 Method: we start a network and run the *.test.mjs files against it. With --long, we change every byte of its
 vouchers, add a network with SM3 and four validators, and put the cases of tests/vectors to the package.
 With --trade, we also sell and buy through a real `sanquan serve`, with killed buyers, wrong bytes, paid calls and a series.
+SANQUAN_AS=win32 or darwin runs the files under that system's simulated restrictions.
 """
 
 import json
@@ -29,7 +30,8 @@ long_only = unittest.skipUnless(LONG, "needs --long")
 
 def run(name, **settings):
     env = {**os.environ, "SANQUAN_BIN": str(BIN), "SANQUAN_LONG": "1" if LONG else "", **settings}
-    subprocess.run(["node", HERE / f"{name}.test.mjs"], env=env, check=True, timeout=900)
+    simulation = ["--require", HERE / "other_systems.cjs"] if env.get("SANQUAN_AS") else []
+    subprocess.run(["node", *simulation, HERE / f"{name}.test.mjs"], env=env, check=True, timeout=900)
 
 
 def run_on_network(validators, hashes, **settings):
@@ -67,6 +69,11 @@ class Package(unittest.TestCase):
 
     def test_editions(self):
         run("editions")
+
+    def test_systems(self):
+        for system in ("", "win32", "darwin"):
+            run("systems", SANQUAN_AS=system)
+        run("editions", SANQUAN_AS="win32")
 
     def test_names(self):
         run("names")

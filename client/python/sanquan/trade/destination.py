@@ -8,7 +8,6 @@ import json
 import os
 import re
 import shutil
-import sys
 from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 from io import FileIO
@@ -17,10 +16,8 @@ from typing import BinaryIO, Self
 
 from ..chain import Chain
 from ..errors import SanquanError, WrongContent, require
+from .disk import check_file_name, flush_descriptor, move_file, remove_locked, try_lock
 from .values import fingerprint
-
-if sys.platform != "win32":
-    import fcntl
 
 _NOTE_BYTES = 512  # one sector, so that a single write replaces all of it
 _LOCK_POLL_SECONDS = 0.1
@@ -45,21 +42,15 @@ def replace_file(path: Path, content: bytes, mode: int = 0o666) -> None:
         with open(draft, "xb", opener=lambda name, flags: os.open(name, flags, mode)) as file:
             file.write(content)
             file.flush()
-            os.fsync(file.fileno())
-        draft.replace(path)
+            flush_descriptor(file.fileno())
+        move_file(draft, path)
 
 
 async def lock_file(path: Path) -> FileIO:
     """Opens or creates a file, and waits until no other process holds it."""
-    while True:
-        file = FileIO(path, "r+", opener=lambda name, flags: os.open(name, flags | os.O_CREAT | getattr(os, "O_NOFOLLOW", 0), 0o666))
-        with suppress(BlockingIOError):
-            if sys.platform != "win32":
-                fcntl.flock(file, fcntl.LOCK_EX | fcntl.LOCK_NB)
-            if os.fstat(file.fileno()).st_nlink > 0:  # the last holder may have removed it meanwhile
-                return file
-        file.close()
+    while not (file := try_lock(path)):
         await asyncio.sleep(_LOCK_POLL_SECONDS)
+    return file
 
 
 class Destination:
@@ -68,6 +59,7 @@ class Destination:
     def __init__(self, file: str | Path, chain: Chain, *, overwrite: bool, max_size: int | None) -> None:
         self.file, self._chain, self._overwrite, self._max_size = Path(file), chain, overwrite, max_size
         self.note: dict[str, str] = {}
+        check_file_name(self.file)
         require(not names_folder(file) and (self.file.is_file() or not self.file.exists()), "BAD_REQUEST", f"{file} is not a file")
 
     async def __aenter__(self) -> Self:
@@ -83,7 +75,7 @@ class Destination:
             if not part.exists() or part.stat().st_size == 0:
                 part.unlink(missing_ok=True)
                 if not self.note.get("use"):
-                    self.beside("part.json").unlink()
+                    remove_locked(self._note_file, self.beside("part.json"))
 
     def beside(self, suffix: str) -> Path:
         return self.file.with_name(f"{self.file.name}.{suffix}")
@@ -93,7 +85,7 @@ class Destination:
         with file_errors():
             self._note_file.seek(0)
             self._note_file.write(json.dumps(self.note).ljust(_NOTE_BYTES).encode())
-            os.fsync(self._note_file.fileno())
+            flush_descriptor(self._note_file.fileno())
 
     @property
     def size(self) -> int | None:
@@ -127,18 +119,18 @@ class Destination:
                     self.note = {name: self.note.get(name, "") for name in ("grant", "use")} | {"content": content}
                     received = await self._fill(part, complete)
             if received != content:
-                raise WrongContent(content, received, self.beside("part").replace(self.beside("rejected")), order)
+                raise WrongContent(content, received, move_file(self.beside("part"), self.beside("rejected")), order)
             if self.note["salt"]:
                 replace_file(self.beside("salt"), f"{self.note['salt']}\n".encode())
             else:
                 self.beside("salt").unlink(missing_ok=True)
-            self.beside("part").replace(self.file)
+            move_file(self.beside("part"), self.file)
         self.note.clear()
 
     async def _fill(self, part: BinaryIO, complete: Callable[[BinaryIO], Awaitable[None]]) -> str:
         await complete(part)
         part.flush()
-        await asyncio.to_thread(os.fsync, part.fileno())
+        await asyncio.to_thread(flush_descriptor, part.fileno())
         return await self._fingerprint(part.name, self.note["salt"])
 
     async def _fingerprint(self, file: str | Path, salt: str) -> str:

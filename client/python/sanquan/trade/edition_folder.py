@@ -13,6 +13,7 @@ from typing import Self
 from ..codec import Json
 from ..errors import SanquanError, require
 from .destination import file_errors, lock_file, replace_file
+from .disk import move_file
 from .series import Edition
 
 _STATE_FILE = ".sanquan-editions.json"
@@ -132,6 +133,6 @@ class EditionFolder:
         with file_errors():
             target.parent.mkdir(exist_ok=True)
             if (salt := Path(f"{source}.salt")).exists():
-                salt.replace(f"{target}.salt")
-            source.replace(target)
+                move_file(salt, f"{target}.salt")
+            move_file(source, target)
         return True

@@ -1,15 +1,14 @@
 """The copies from which `sanquan serve` delivers editions, even after the original has changed (docs/DELIVERY.md)."""
 
-import os
 import secrets
 import shutil
-import sys
 from dataclasses import dataclass
 from pathlib import Path
 
 from ..chain import Chain
 from ..errors import require
 from .destination import file_errors, replace_file
+from .disk import flush_path, move_file
 from .served_files import ServedFiles
 from .values import fingerprint
 
@@ -27,15 +26,6 @@ class KeptCopy:
                 path.unlink(missing_ok=True)
 
 
-def _flush(path: Path) -> None:
-    if sys.platform != "win32":
-        descriptor = os.open(path, os.O_RDONLY)
-        try:
-            os.fsync(descriptor)
-        finally:
-            os.close(descriptor)
-
-
 def keep_edition(served: ServedFiles, chain: Chain, asset: str, file: Path) -> KeptCopy:
     """The fingerprint is that of the copy, so it holds even if the file changes afterwards."""
     editions, salt = served.folder / "editions", served.salt_of(asset)
@@ -50,14 +40,14 @@ def keep_edition(served: ServedFiles, chain: Chain, asset: str, file: Path) -> K
             after = file.stat()
             require((before.st_size, before.st_mtime_ns) == (after.st_size, after.st_mtime_ns), "FILE_CHANGED",
                     f"{file} is still being written")
-            _flush(draft)
+            flush_path(draft)
             content = fingerprint(draft, bytes.fromhex(salt), chain=chain)
             path = editions / asset / content
             copy = KeptCopy(path, content, after.st_size, not path.exists())
             if salt:
                 replace_file(path.with_suffix(".salt"), f"{salt}\n".encode(), 0o600)
-            draft.replace(path)
-            _flush(path.parent)
+            move_file(draft, path)
+            flush_path(path.parent)
             return copy
         finally:
             draft.unlink(missing_ok=True)

@@ -1,10 +1,11 @@
 // Where a download goes. FILE appears only once its fingerprint is right.
 // The files beside it are those of the command line, so that each continues the other's downloads.
 import { constants, existsSync, statSync } from "node:fs";
-import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import { type FileHandle, open, rm } from "node:fs/promises";
 import type { Chain } from "../crypto/digest.js";
 import { attempt, check, WrongContent } from "../error.js";
-import { fingerprint, loadOptional, replaceFile, withFiles } from "./disk.js";
+import { checkFileName, fingerprint, loadOptional, moveFile, replaceFile, withFiles } from "./disk.js";
+import { namesFolder } from "./edition_folder.js";
 
 export interface DownloadOptions {
   /** The file to write, or the folder of a series. Run only one download to it at a time, because Node.js cannot lock files. */
@@ -21,7 +22,7 @@ type Complete = (part: FileHandle) => Promise<void>;
 
 // One sector, so that a single write replaces all of it.
 const NOTE_BYTES = 512;
-const OPEN_FLAGS = constants.O_RDWR | constants.O_CREAT | constants.O_NOFOLLOW;
+const OPEN_FLAGS = constants.O_RDWR | constants.O_CREAT | (constants.O_NOFOLLOW ?? 0); // Windows lacks the last
 
 export class Destination {
   /** FILE.part.json says what FILE.part is the beginning of, and which use of a licence paid for it. */
@@ -37,10 +38,11 @@ export class Destination {
     return withFiles(async () => {
       const { to } = options;
       check(
-        to && !to.endsWith("/") && (statSync(to, { throwIfNoEntry: false })?.isFile() ?? true),
+        to && !namesFolder(to) && (statSync(to, { throwIfNoEntry: false })?.isFile() ?? true),
         "BAD_REQUEST",
         "`to` must name a file",
       );
+      checkFileName(to);
       const destination = new Destination(chain, options, await open(`${to}.part.json`, OPEN_FLAGS));
       try {
         const text = await destination.noteFile.readFile("utf8");
@@ -94,12 +96,12 @@ export class Destination {
     const part = await open(this.beside("part"), OPEN_FLAGS);
     const received = await this.download(part, content, complete).finally(() => part.close());
     if (received !== content) {
-      await rename(this.beside("part"), this.beside("rejected"));
+      await moveFile(this.beside("part"), this.beside("rejected"));
       throw new WrongContent(content, received, this.beside("rejected"), order);
     }
     const { salt } = this.note;
     await (salt ? replaceFile(this.beside("salt"), `${salt}\n`) : rm(this.beside("salt"), { force: true }));
-    await rename(this.beside("part"), this.file);
+    await moveFile(this.beside("part"), this.file);
     this.note = {};
   }
 

@@ -1,8 +1,14 @@
-// Reading and writing local files, with stable codes for what fails.
+// Reading and writing local files, with stable codes for what fails. What Windows does differently is handled here.
 import { createHash, randomUUID } from "node:crypto";
-import { open, readFile, rename } from "node:fs/promises";
+import { chmod, open, readFile, rename } from "node:fs/promises";
+import { basename } from "node:path";
+import { setTimeout as pause } from "node:timers/promises";
 import { type Chain, contentHash } from "../crypto/digest.js";
-import { SanquanError } from "../error.js";
+import { check, SanquanError } from "../error.js";
+
+const IS_WINDOWS = process.platform === "win32";
+const BUSY_PAUSES_MS = [10, 50, 200, 700];
+const NOT_FOR_WINDOWS = /[\p{Cc}<>:"|?*]|[. ]$|^(CON|PRN|AUX|NUL|(COM|LPT)[1-9]) *(\.|$)/iu;
 
 export async function withFiles<T>(work: () => Promise<T>): Promise<T> {
   try {
@@ -50,6 +56,50 @@ export function replaceFile(path: string, content: Uint8Array | string): Promise
     } finally {
       await file.close();
     }
-    await rename(draft, path);
+    await moveFile(draft, path);
   });
+}
+
+/** Windows denies access to a file for as long as a virus scanner or an indexer has it open. */
+async function patiently<T>(step: () => Promise<T>): Promise<T> {
+  for (const ms of IS_WINDOWS ? BUSY_PAUSES_MS : []) {
+    try {
+      return await step();
+    } catch (error) {
+      if (!["EPERM", "EACCES", "EBUSY"].includes((error as NodeJS.ErrnoException).code ?? "")) throw error;
+    }
+    await pause(ms);
+  }
+  return step();
+}
+
+/** Replaces `to`. The caller must have closed both files. */
+export function moveFile(from: string, to: string): Promise<void> {
+  return patiently(() => rename(from, to));
+}
+
+async function flush(path: string, flags: string): Promise<void> {
+  const handle = await patiently(() => open(path, flags));
+  await handle.sync().finally(() => handle.close());
+}
+
+/** Windows flushes only what is open for writing, and the copy of a read-only file is read-only too. */
+export async function flushCopy(file: string): Promise<void> {
+  if (IS_WINDOWS) await chmod(file, 0o600);
+  await flush(file, IS_WINDOWS ? "r+" : "r");
+}
+
+/** Windows cannot flush a folder. */
+export async function flushFolder(folder: string): Promise<void> {
+  if (!IS_WINDOWS) await flush(folder, "r");
+}
+
+/** Windows takes some names for a device or a hidden stream, so a download to them would be paid for and lost. */
+export function checkFileName(path: string): void {
+  const name = basename(path);
+  check(
+    !(IS_WINDOWS && NOT_FOR_WINDOWS.test(name)),
+    "BAD_REQUEST",
+    `Windows does not allow the file name "${name}"; choose another`,
+  );
 }

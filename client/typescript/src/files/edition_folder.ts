@@ -1,11 +1,11 @@
 // A buyer's folder of editions, in the layout of the command line (docs/DELIVERY.md), so that each continues the other's.
 // Its top level holds the files to use. Nothing in it is ever deleted.
 import { existsSync, statSync } from "node:fs";
-import { mkdir, rename } from "node:fs/promises";
+import { mkdir } from "node:fs/promises";
 import { dirname, join, sep } from "node:path";
 import { attempt, check } from "../error.js";
 import type { Edition } from "../trade/series.js";
-import { loadOptional, replaceFile, withFiles } from "./disk.js";
+import { loadOptional, moveFile, replaceFile, withFiles } from "./disk.js";
 
 type Range = [first: number, last: number];
 type Shelf = "" | "replaced" | "stopped";
@@ -149,8 +149,8 @@ export class EditionFolder {
       let to = wanted;
       for (let copy = 1; existsSync(to); copy++) to = `${wanted}.${copy}`;
       await mkdir(dirname(to), { recursive: true });
-      if (existsSync(`${from}.salt`)) await rename(`${from}.salt`, `${to}.salt`);
-      await rename(from, to);
+      if (existsSync(`${from}.salt`)) await moveFile(`${from}.salt`, `${to}.salt`);
+      await moveFile(from, to);
       return true;
     });
   }

@@ -1,11 +1,11 @@
 // The copies from which `sanquan serve` delivers editions, even after the original has changed (docs/DELIVERY.md).
 import { randomUUID } from "node:crypto";
 import { constants, existsSync } from "node:fs";
-import { copyFile, mkdir, open, rename, rm, stat } from "node:fs/promises";
+import { copyFile, mkdir, rm, stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { Chain } from "../crypto/digest.js";
 import { check } from "../error.js";
-import { fingerprint, replaceFile, withFiles } from "./disk.js";
+import { fingerprint, flushCopy, flushFolder, moveFile, replaceFile, withFiles } from "./disk.js";
 
 export interface KeptCopy {
   path: string;
@@ -13,11 +13,6 @@ export interface KeptCopy {
   size: number;
   /** False if the service had it already. */
   isNew: boolean;
-}
-
-async function flush(path: string, flags: string): Promise<void> {
-  const handle = await open(path, flags);
-  await handle.sync().finally(() => handle.close());
 }
 
 /** The fingerprint is that of the copy, so it holds even if the file changes afterwards. */
@@ -37,13 +32,13 @@ export function keepEdition(
       await copyFile(file, draft, constants.COPYFILE_FICLONE);
       const { size, mtimeMs } = await stat(file);
       check(size === before.size && mtimeMs === before.mtimeMs, "FILE_CHANGED", `${file} is still being written`);
-      await flush(draft, "r");
+      await flushCopy(draft);
       const content = await fingerprint(draft, salt, chain);
       const path = join(folder, content);
       const isNew = !existsSync(path);
       if (salt) await replaceFile(`${path}.salt`, `${salt}\n`);
-      await rename(draft, path);
-      await flush(folder, "r");
+      await moveFile(draft, path);
+      await flushFolder(folder);
       return { path, content, size, isNew };
     } finally {
       await rm(draft, { force: true });

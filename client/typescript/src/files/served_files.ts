@@ -1,7 +1,7 @@
 // The list that tells `sanquan serve` which local file is which asset (docs/DELIVERY.md).
 import { existsSync } from "node:fs";
 import { appendFile, mkdir, readdir, readFile } from "node:fs/promises";
-import { join, resolve } from "node:path";
+import { join, relative, resolve } from "node:path";
 import { stringify } from "smol-toml";
 import { check } from "../error.js";
 import { parseConfig } from "./config_file.js";
@@ -19,9 +19,9 @@ export class ServedFiles {
     this.list = join(this.folder, "files.toml");
   }
 
-  /** The newest entry of a file. */
+  /** The newest entry of a file. On Windows, `relative` ignores case. */
   async find(file: string): Promise<Entry | undefined> {
-    return (await this.newestFirst()).find(({ path }) => path && resolve(this.folder, path) === resolve(file));
+    return (await this.newestFirst()).find(({ path }) => path && relative(resolve(this.folder, path), file) === "");
   }
 
   /** The editions of an asset share its salt, so that a repeat has the same fingerprint. */
