@@ -43,6 +43,15 @@ class History(ScriptedCase):
         self.assertEqual(self.with_archive(PARTIAL, HANG_UP, 80).get(STATEMENT)["history_from"], "9")
         self.assertEqual(next(self.with_archive(PRUNED, blocks(1), 80).events(after=0)).height, 1)
 
+    def test_a_recorded_loss_is_named_unless_somebody_knows_better(self):
+        lost = 503, PRUNED[1] | {"history_lost": {"first_block": "60"}, "detail": "HISTORY_LOST: blocks 1 to 59"}
+        for answers in ((lost, PRUNED), (PRUNED, lost)):
+            reader = self.with_archive(*answers, 80)
+            for error in (error_of(reader.get, STATEMENT), error_of(next, reader.events(after=0))):
+                self.assertEqual(str(error), "HISTORY_LOST: blocks 1 to 59")
+        self.assertEqual(self.with_archive(lost, WHOLE, 80).get(STATEMENT), WHOLE[1])
+        self.assertEqual(error_of(self.with_archive(lost, DENIAL, 80).get, PAYMENT).code, "NOT_FOUND")
+
     def test_an_archive_that_lags_is_not_believed(self):
         errors = [error_of(self.with_archive(PRUNED, SHORT, 79).get, STATEMENT), error_of(self.with_archive(GAP, DENIAL, 79).get, PAYMENT),
                   error_of(next, self.with_archive(PRUNED, blocks(1), 79).events(after=0)),

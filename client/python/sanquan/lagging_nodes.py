@@ -6,7 +6,7 @@ Refusals carry no height, and a table's stamp is the end of its period. So we re
 import asyncio
 import re
 import time
-from collections.abc import Awaitable, Callable
+from collections.abc import Awaitable, Callable, Iterable
 from contextlib import suppress
 
 from .base_error import SanquanError
@@ -21,6 +21,16 @@ _BLOCKS_BEHIND_MAX = 64
 def is_open_table(target: str) -> bool:
     """Whether the answer may be a table that simply ends at the node's last block."""
     return bool(re.match(r"/v1/(journal|statement|books|reports|alerts|waiting)\b(?!.*[?&](to|at)=[0-9]+(&|$))", target))
+
+
+def name_loss(final: SanquanError, heard: Iterable[SanquanError]) -> SanquanError:
+    """Turns HISTORY_PRUNED into HISTORY_LOST if a node has said so. Nodes keep the older code for released clients."""
+    problem = next((error.problem for error in heard if "history_lost" in error.problem), None)
+    if final.code != "HISTORY_PRUNED" or problem is None:
+        return final
+    lost = SanquanError("HISTORY_LOST", str(problem["detail"]).removeprefix("HISTORY_LOST: "), 410)
+    lost.problem = problem
+    return lost
 
 
 class LagGuard:

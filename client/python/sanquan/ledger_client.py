@@ -15,7 +15,7 @@ from .codec import Json
 from .errors import Refused, SanquanError, require
 from .events import Event, Position, read_events
 from .keys import Signer
-from .lagging_nodes import LagGuard
+from .lagging_nodes import LagGuard, name_loss
 from .profile import Profile
 from .proof.voucher import verify
 from .references import UseReferences
@@ -186,6 +186,7 @@ class LedgerClient:
         """
         own = Position.parse((await self.get("/v1/status"))["height"] if after is None else after, "BAD_REQUEST")
         failures: list[float] = []
+        heard: list[SanquanError] = []
         archives = self._transport.archives[:0]  # to be asked next
         guard = LagGuard(self._transport.load_status)
         while True:
@@ -204,15 +205,17 @@ class LedgerClient:
                             own = own if event.height is None else Position.parse(event.position)
                             yield event
                         failures.clear()
+                        heard.clear()
                         guard.disarm()
                 raise SanquanError("UNREACHABLE", f"{node.address} closed the event stream; resume with after={own.height}")
             except SanquanError as error:
                 failures.append(time.monotonic())
+                heard.append(error)
                 if error.code == "HISTORY_PRUNED" and node in self._transport.nodes and len(failures) <= len(self._transport.nodes):
                     archives = list(self._transport.archives)
                 may_recover = bool(archives) or (is_transient(error) and failures[-1] - failures[0] < self._transport.timeout)
                 if not is_node_specific(error) or (len(failures) >= len(self._transport.nodes) and not may_recover):
-                    raise
+                    raise name_loss(error, heard) from error.__cause__
                 if error.code == "HISTORY_PRUNED" and error.problem:
                     await guard.note_pruned(node)
             self._transport.demote(node)

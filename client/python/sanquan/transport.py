@@ -18,7 +18,7 @@ from .codec import Json
 from .base_error import SanquanError, require
 from .connections import Connections, NotConnected, Outgoing
 from .keys import Signer
-from .lagging_nodes import LagGuard, is_open_table
+from .lagging_nodes import LagGuard, is_open_table, name_loss
 from .profile import Node, Profile
 from .units import from_now
 
@@ -200,7 +200,7 @@ class Transport:
                     await guard.note_pruned(node)
             elif errors[node].status not in (404, 409):
                 self.demote(node)
-        return partial or max(errors.values(), key=_weight)  # a partial answer says itself what it lacks
+        return partial or name_loss(max(errors.values(), key=_weight), errors.values())  # a partial answer says itself what it lacks
 
     async def _ask_current(self, node: Node, request: Request, seconds: float, guard: LagGuard) -> bytes:
         if is_open_table(request.target):

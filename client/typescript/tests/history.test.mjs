@@ -45,6 +45,17 @@ test("an archive that lags is neither believed nor preferred", async () => {
   assert.equal((await reader([PARTIAL, [80]], [SHORT, [79]]).get(STATEMENT)).history_from, "9");
 });
 
+test("a recorded loss is named, unless somebody knows better", async () => {
+  const lost = json({ code: "HISTORY_PRUNED", history_lost: { first_block: "60" }, detail: "blocks 1 to 59" }, 503);
+  const named = { code: "HISTORY_LOST", message: /blocks 1 to 59/ };
+  for (const client of [reader([lost, [80]], [PRUNED, [80]]), reader([PRUNED, [80]], [lost, [80]])]) {
+    await assert.rejects(client.get(STATEMENT), named);
+    await assert.rejects(client.events({ after: 0 }).next(), named);
+  }
+  assert.equal((await reader([lost, [80]], [WHOLE, [80]]).get(STATEMENT)).rows, 2);
+  await assert.rejects(reader([lost, [80]], [DENIAL, [80]]).get(PAYMENT), { code: "NOT_FOUND" });
+});
+
 test("without both heights, nobody is believed", async () => {
   await assert.rejects(reader([PRUNED, []], [SHORT, [80]]).get(STATEMENT), { code: "HISTORY_PRUNED" });
   await assert.rejects(reader([PRUNED, [80]], [SHORT, []]).get(STATEMENT), { code: "HISTORY_PRUNED" });

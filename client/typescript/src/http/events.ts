@@ -1,6 +1,7 @@
 // Follows /v1/events across lost connections and nodes. EventSource cannot sign its request, and Node.js lacks it.
-import { check } from "../error.js";
+import { check, type SanquanError } from "../error.js";
 import type { LedgerEvent } from "./answers.js";
+import { nameLoss } from "./lagging_nodes.js";
 import { ANSWER_BYTES_MAX, backOff, type Call, isTransient, type Nodes, parseJson } from "./nodes.js";
 
 // A node sends a comment every 15 seconds.
@@ -54,7 +55,7 @@ export async function* follow(
   after: string | number | bigint,
   onRetry?: (error: Error) => void,
 ): AsyncGenerator<LedgerEvent> {
-  const pruned = new Set<string>();
+  const pruned = new Map<string, SanquanError>();
   const headers: Call["headers"] = async (method, target) => ({
     ...(await call.headers?.(method, target)),
     Accept: "text/event-stream; positions=1",
@@ -86,8 +87,9 @@ export async function* follow(
       }
     } catch (error) {
       if (call.signal?.aborted) return;
-      if (!isTransient(error) || (error.code === "HISTORY_PRUNED" && pruned.add(node).size === nodes.addresses.length))
-        throw error;
+      if (!isTransient(error)) throw error;
+      if (error.code === "HISTORY_PRUNED" && pruned.set(node, error).size === nodes.addresses.length)
+        throw nameLoss(error, pruned.values());
       if (error.code === "HISTORY_PRUNED" && error.problem) await guard.notePruned(node);
       onRetry?.(error);
     }

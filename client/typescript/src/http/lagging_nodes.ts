@@ -57,3 +57,13 @@ export class LagGuard {
     return Number(height);
   }
 }
+
+/** Turns HISTORY_PRUNED into HISTORY_LOST if a node has said so. Nodes keep the older code for released clients. */
+export function nameLoss(final: SanquanError, heard: Iterable<SanquanError>): SanquanError {
+  const problem = [...heard].find((error) => error.problem && "history_lost" in error.problem)?.problem;
+  if (final.code !== "HISTORY_PRUNED" || !problem) return final;
+  return new SanquanError("HISTORY_LOST", String(problem.detail).replace(/^HISTORY_LOST: /, ""), {
+    status: 410,
+    problem,
+  });
+}

@@ -2,7 +2,7 @@
 import { fromUtf8 } from "../bytes.js";
 import { attempt, check, SanquanError } from "../error.js";
 import type { Problem } from "./answers.js";
-import { isOpenTable, LagGuard } from "./lagging_nodes.js";
+import { isOpenTable, LagGuard, nameLoss } from "./lagging_nodes.js";
 
 export type Fetch = (url: string, init: RequestInit) => Promise<Response>;
 export type Query = Record<string, string | number | bigint | boolean | undefined>;
@@ -202,7 +202,8 @@ export class Nodes {
     for (let round = 0; ; round++) {
       const answer = await this.askEach(call);
       if (!Array.isArray(answer)) return answer;
-      if (round === RATE_LIMIT_RETRIES || !answer.some(({ status }) => status === 429)) throw mostTelling(answer);
+      if (round === RATE_LIMIT_RETRIES || !answer.some(({ status }) => status === 429))
+        throw nameLoss(mostTelling(answer), answer);
       await backOff(round);
     }
   }
