@@ -15,15 +15,15 @@ class AsyncBooks:
     def __init__(self, session: Session) -> None:
         self._session, self._client = session, session.client
 
-    async def statement(self, **query: object) -> Table:
+    async def statement(self, /, **query: object) -> Table:
         """Lines with gross, fee, tax, shares and net, for a `month` or from `from_` to `to`. Calls are summed by product and day."""
         return (await self._load("statement", **query))["statement"]
 
-    async def invoices(self, month: str | None = None, **query: object) -> Report:
+    async def invoices(self, /, month: str | None = None, **query: object) -> Report:
         """The tables `to_issue`, `to_receive`, `items` and `recorded`."""
         return await self._load("invoices", month=month, **query)
 
-    async def month(self, month: str | None = None, **query: object) -> Report:
+    async def month(self, /, month: str | None = None, **query: object) -> Report:
         """The tables `balances`, `summary` and `statement`, and those of `invoices`."""
         return await self._load("month", month=month, **query)
 
@@ -56,7 +56,7 @@ class AsyncBooks:
         """Returns the sum to your balance, unless the bank has put the payout into a file."""
         return await self._client.send({"end_payout": {"payout": payout}})
 
-    async def payouts(self, **query: object) -> Table:
+    async def payouts(self, /, **query: object) -> Table:
         """Your open payouts, and then the newest others."""
         return (await self._client.report("custody", **query))["payouts"]
 
