@@ -9,6 +9,7 @@
 
 #include "client/lib/web_proxy.h"
 #include "client/support/base64.h"
+#include "client/support/http/system_authorities.h"
 #include "ledger/base/host_name.h"
 #include "ledger/base/number.h"
 #include "ledger/crypto/digest.h"
@@ -64,6 +65,10 @@ struct CurlOptions {
 
 void choose_trust(CurlOptions& options, const CurlRequest& request) {
     const char* const none = nullptr;
+    const char* const authorities = system_authorities_file();
+    if (authorities != nullptr) {
+        options.set(CURLOPT_PROXY_CAINFO, authorities);
+    }
     if (request.pinned_key) {
         const std::string pin = "sha256//" + to_base64(*request.pinned_key);
         // libcurl checks the pin before it sends the request.
@@ -74,6 +79,8 @@ void choose_trust(CurlOptions& options, const CurlRequest& request) {
     } else if (!request.ca_file.empty()) {
         options.set(CURLOPT_CAINFO, request.ca_file.c_str());
         options.set(CURLOPT_CAPATH, none);
+    } else if (authorities != nullptr) {
+        options.set(CURLOPT_CAINFO, authorities);
     } else if (request.is_direct && curl_version_info(CURLVERSION_NOW)->capath != nullptr) {
         // Each connection would load the system's whole bundle. From its folder, it loads only the authority that it needs.
         options.set(CURLOPT_CAINFO, none);

@@ -13,6 +13,7 @@
 #include <optional>
 
 #include "client/support/http/connection.h"
+#include "client/support/http/system_authorities.h"
 
 namespace sanquan::inline support {
 
@@ -279,8 +280,9 @@ std::shared_ptr<boost::asio::ssl::context> make_origin_tls(const std::string& ca
     auto tls = std::make_shared<boost::asio::ssl::context>(boost::asio::ssl::context::tls_client);
     SSL_CTX* native = tls->native_handle();
     SSL_CTX_set_verify(native, SSL_VERIFY_PEER, nullptr);
-    const int loaded = ca_file.empty() ? SSL_CTX_set_default_verify_paths(native)
-                                       : SSL_CTX_load_verify_file(native, ca_file.c_str());
+    const char* const file = ca_file.empty() ? system_authorities_file() : ca_file.c_str();
+    const int loaded = file == nullptr ? SSL_CTX_set_default_verify_paths(native)
+                                       : SSL_CTX_load_verify_file(native, file);
     return loaded == 1 && SSL_CTX_set_min_proto_version(native, TLS1_2_VERSION) == 1 ? tls
                                                                                      : nullptr;
 }

@@ -4,6 +4,8 @@
 
 #include <memory>
 
+#include "client/support/http/system_authorities.h"
+
 namespace sanquan::inline support {
 namespace {
 
@@ -78,6 +80,8 @@ Status send_by_smtp(const SmtpServer& server, const std::string& sender,
     if (!server.ca_file.empty()) {
         set(CURLOPT_CAINFO, server.ca_file.c_str());
         set(CURLOPT_CAPATH, static_cast<const char*>(nullptr));
+    } else if (const char* authorities = system_authorities_file()) {
+        set(CURLOPT_CAINFO, authorities);
     }
     if (!server.user.empty()) {
         set(CURLOPT_USERNAME, server.user.c_str());
