@@ -1,36 +1,20 @@
 """The ways to obtain Sanquan. Usage: packages_test.py BUILD_DIR CASE. README.md describes the cases."""
 
 import gzip
+import hashlib
+import json
 import os
 import re
 import shutil
-import subprocess
 import sys
 import tempfile
 from pathlib import Path
 
-from links import broken_links, local_links
-
 sys.path.insert(0, str(Path(__file__).resolve().parent.parent / "e2e"))
-from manual import as_reader, block, blocks
-
-HERE = Path(__file__).resolve().parent
-SOURCE = HERE.parents[1]
-INSTALL = "operating/install.md"
-SKIPPED = 77
-PAYMENT = "sanquan --profile mine org issue-money --as settlement-bank --to data-exchange --money 1.00:CNY --reference"
-
-
-def run(*command, **options):
-    done = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, **options)
-    assert done.returncode == 0, f"{command}\nended with {done.returncode}:\n{done.stdout[-6000:]}"
-    return done.stdout
-
-
-def pack(build, folder, *options):
-    run("cpack", "--config", build / "CPackConfig.cmake", "-B", folder, *options, cwd=folder.parent)
-    shutil.rmtree(folder / "_CPack_Packages")
-    return {path.name.partition("_")[0]: path for path in folder.glob("*deb")}
+from links import broken_links, local_links
+from manual import block
+from shell import HERE, INSTALL, PAYMENT, SOURCE, pack, run, try_tarball
+from systems import container, debian_11, debian_12, debian_13
 
 
 def check_manual(manual):
@@ -44,8 +28,20 @@ def check_manual(manual):
             assert os.access(manual / script, os.X_OK), f"{page.name} tells its reader to run {script}, which is not installed"
 
 
+def check_sbom(usr):
+    """Every bundled library is listed with its hash, and each of Debian's has a known licence and its text."""
+    listed = {}
+    for component in json.loads((usr / "share/sanquan/sbom.cdx.json").read_bytes())["components"]:
+        assert "see-text" not in component["licenses"][0]["expression"], f"licences.toml lacks {component['purl']}"
+        texts = [usr / "share/sanquan" / link["url"] for link in component["externalReferences"] if link["type"] == "license"]
+        assert all(text.stat().st_size for text in texts) and (texts or "pkg:npm" in component["purl"]), component
+        listed |= {usr / file["name"]: file["hashes"][0]["content"] for file in component.get("components", [])}
+    bundled = [file for file in usr.glob("lib/sanquan/*/**/*") if file.is_file() and not file.is_symlink() and "sanquan" not in file.name]
+    assert listed == {file: hashlib.sha256(file.read_bytes()).hexdigest() for file in bundled}
+
+
 def unpacked(build, work):
-    packages = pack(build, work / "packages")
+    packages = pack(build, work / "packages", "--quick")
     assert set(packages) == {"sanquan", "sanquan-node", "libsanquan-dev", "sanquan-dbgsym", "sanquan-node-dbgsym"}, packages
     run("sh", "-c", "sha256sum --check *.sha256", cwd=work / "packages")
     files = [line for path in packages.values() for line in run("dpkg-deb", "-X", path, work).splitlines() if not line.endswith("/")]
@@ -53,10 +49,12 @@ def unpacked(build, work):
     usr = work / "usr"
     for name in ("sanquan", "sanquan-node"):
         needs = run("dpkg-deb", "--field", packages[name], "Depends")
-        assert "libssl3" in needs and "-dev" not in needs, needs
-        assert ".symtab" not in run("readelf", "--sections", usr / "bin" / name), f"{name} is not stripped"
-        for page in set(re.findall(rb"(?:docs|network-config)/[\w/-]+\.(?:md|yaml)", (usr / "bin" / name).read_bytes())):
+        assert "lib" not in needs, needs
+        assert ".symtab" not in run("readelf", "--sections", usr / "lib/sanquan" / name), f"{name} is not stripped"
+        for page in set(re.findall(rb"(?:docs|network-config)/[\w/-]+\.(?:md|yaml)", (usr / "lib/sanquan" / name).read_bytes())):
             assert (usr / "share/doc/sanquan" / page.decode()).exists(), f"{name} points to {page}, which is not installed"
+    assert len(list(usr.glob("lib/debug/.build-id/*/*.debug"))) == 2
+    check_sbom(usr)
     check_manual(usr / "share/doc/sanquan")
     assert rb"\-\-validators" in gzip.decompress((usr / "share/man/man1/sanquan-network.1.gz").read_bytes())
     assert all((usr / f"lib/systemd/system/sanquan-{unit}@.service").exists() for unit in ("node", "serve"))
@@ -69,48 +67,10 @@ def unpacked(build, work):
         trap 'sanquan network stop --dir mine' EXIT
         sanquan network start --dir mine
         {PAYMENT} first""", cwd=work)
-
-
-def administer(root):
-    """Follows the manual from installation to removal. The processes end with their namespace."""
-    shutil.copy(HERE / "systemctl.sh", root / "systemctl")
-    (root / "etc/apt/apt.conf.d/lean").write_text('APT::Install-Recommends "false";\n')
-    install, list_libraries = blocks(INSTALL, "Install the packages")
-    hand_over, reload = block(INSTALL, "Run a node as a service"), block(INSTALL, "Change settings")
-    script = f"""systemctl() {{ /systemctl "$@"; }}
-        apt-get update; apt-get install -y jq
-        cd /first; {install} {list_libraries}
-        mkdir /practice; cd /practice
-        ({as_reader("".join(blocks("guides/owner.md")))})
-        cd /root
-        sanquan network create --validators 1 --kind demo --dir mine
-        sanquan network start --dir mine
-        {PAYMENT} before
-        for name in $(ls mine/nodes); do {hand_over} done
-        {reload}
-        until sanquan --profile mine status; do sleep 1; done
-        cd /second; {"".join(blocks(INSTALL, "Upgrade a node"))}
-        grep reloaded /var/log/NAME.log
-        test "$(dpkg-query -W -f '${{Version}}' sanquan-node | cut -d+ -f1)" = 99
-        cd /root; {PAYMENT} after
-        sanquan --profile mine journal --as data-exchange --csv | grep before
-        apt-get install -y --simulate /second/libsanquan-dev_*.deb
-        apt-get purge -y sanquan sanquan-node
-        test -f /var/lib/sanquan/nodes/NAME/data/identity"""
-    (root / "script").write_text(script.replace("NAME", "$name"))
-    return run("unshare", "--pid", "--kill-child", "--mount-proc", "--root", root, "/bin/bash", "-ex", "/script", timeout=1800,
-               env={**os.environ, "PATH": "/usr/sbin:/usr/bin", "TMPDIR": "/tmp", "LC_ALL": "C.UTF-8"})
-
-
-def clean_root(build, work):
-    if os.geteuid() != 0 or subprocess.run(["unshare", "--pid", "--fork", "--mount-proc", "true"], check=False).returncode != 0:
-        print("skipped: this case needs root and the right to create namespaces")
-        sys.exit(SKIPPED)
-    work.chmod(0o755)
-    run("debootstrap", "--variant=minbase", "bookworm", work)
-    pack(build, work / "first")
-    pack(build, work / "second", "-R", "99")
-    administer(work)
+    try_tarball(work / "packages", work / "empty")
+    [folder] = work.glob("empty/opt/*")
+    differences = run("sh", "-c", 'diff -rq "$0" usr | grep -v "^Only in" || true', folder, cwd=work, env={**os.environ, "LC_ALL": "C"})
+    assert not differences, differences
 
 
 def fetched(_build, work):
@@ -151,11 +111,12 @@ def reproduced(_build, work):
     for checkout in (work / "one", work / "another/folder"):
         run("git", "clone", SOURCE, checkout)
         run("bash", "-ec", block(INSTALL, "Build the packages"), cwd=checkout)
-        checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.deb.sha256")))
+        checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.sha256") if ".ddeb" not in path.name))
     assert checksums[0] and checksums[0] == checksums[1], checksums
 
 
 if __name__ == "__main__":
-    cases = {case.__name__: case for case in (unpacked, clean_root, fetched, fetched_and_built, moved, reproduced)}
+    cases = {case.__name__: case for case in (unpacked, debian_11, debian_12, debian_13, container,
+                                              fetched, fetched_and_built, moved, reproduced)}
     with tempfile.TemporaryDirectory(prefix="sanquan-install-") as scratch:
         cases[sys.argv[2]](Path(sys.argv[1]).resolve(), Path(scratch))

@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # Runs units.sh under a real systemd. Usage: systemd_root.sh BIN_DIR. It needs root, and is skipped without namespaces.
+# With SYSTEM=ROOT, it runs tarball_units.sh under the systemd of that root, and BIN_DIR holds the tarball.
 #
 # That systemd has its own processes, network, control group and root folder. It sees the machine's /usr and kernel settings
 # read-only, and knows none of the machine's units.
 set -euo pipefail
 here=$(dirname "$(realpath "$0")")
 bin=$(realpath "$1")
+usr=${SYSTEM:-}/usr
 
 boot() {
     local root=$1/root layer=$1/layer packaging=$here/../../network-config/packaging
@@ -14,7 +16,7 @@ boot() {
     mount -t tmpfs -o mode=755 none "$root"
     mount -t tmpfs none "$layer"
     mkdir -p "$layer"/{upper,work} "$root"/{usr,etc/default,proc,sys,dev,run,tmp,var/tmp,var/lib,root,out,old}
-    mount -t overlay -o "lowerdir=/usr,upperdir=$layer/upper,workdir=$layer/work" none "$root/usr"
+    mount -t overlay -o "lowerdir=$usr,upperdir=$layer/upper,workdir=$layer/work" none "$root/usr"
     for name in bin sbin lib lib64; do ln -s "usr/$name" "$root/$name"; done
     for folder in "$units" "$units-generators" "$root/dev" "$root/sys"; do mount -t tmpfs -o mode=755 none "$folder"; done
     cp -a /dev/{null,zero,full,random,urandom,tty} "$root/dev/"
@@ -30,9 +32,15 @@ boot() {
     echo 'root:x:0:0::/root:/bin/sh' >"$root/etc/passwd"
     echo 'root:x:0:' >"$root/etc/group"
     echo '127.0.0.1 localhost seller.test' >"$root/etc/hosts"
-    install -t "$root/usr/bin" "$bin/sanquan" "$bin/sanquan-node"
+    if [ -n "${SYSTEM:-}" ]; then
+        cp "$bin"/*.tar.gz* "$root/root/"
+        cp "$here/tarball_units.sh" "$root/units.sh"
+    else
+        install -t "$root/usr/bin" "$bin/sanquan" "$bin/sanquan-node"
+        cp "$here/units.sh" "$root/"
+    fi
     cp -r "$packaging" "$root/packaging"
-    cp "$here/units.sh" "$packaging/../portal.example.toml" "$root/"
+    cp "$packaging/../portal.example.toml" "$root/"
     for target in sysinit basic multi-user; do echo '[Unit]' >"$units/$target.target"; done
     mkdir "$units/service.d"
     printf '[Service]\nStandardOutput=append:/out/log\n' >"$units/service.d/log.conf"
@@ -51,7 +59,7 @@ fi
 namespaces=(unshare --mount --pid --net --ipc --uts --cgroup --kill-child)
 hierarchy=$(findmnt --noheadings --first-only --types cgroup2 --output TARGET || true)
 group=$hierarchy$(sed -n 's/^0:://p' /proc/self/cgroup)/sanquan-units-$$
-if ! [ -x /usr/lib/systemd/systemd ] || [ -z "$hierarchy" ] || ! "${namespaces[@]}" true || ! mkdir "$group"; then
+if ! [ -x "$usr/lib/systemd/systemd" ] || [ -z "$hierarchy" ] || ! "${namespaces[@]}" true || ! mkdir "$group"; then
     echo "skipped: this case needs systemd's programs, root, namespaces and a control group of its own"
     exit 77
 fi
