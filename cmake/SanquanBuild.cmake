@@ -25,7 +25,12 @@ elseif(CMAKE_CXX_COMPILER_ID MATCHES "Clang")
   # clang 19 blames every caller of std::stable_sort for a deprecated function inside libstdc++ 12; gcc covers this.
   list(APPEND SANQUAN_WARNINGS -Wthread-safety -Wno-deprecated-declarations)
 endif()
-if(SANQUAN_WERROR)
+# The code is kept free of the warnings of gcc 12 and clang 19. What a later compiler adds must not stop somebody's ./demo.
+set(SANQUAN_FIRST_UNTRIED_GNU 13)
+set(SANQUAN_FIRST_UNTRIED_Clang 20)
+if(SANQUAN_WERROR AND CMAKE_CXX_COMPILER_VERSION VERSION_GREATER_EQUAL "${SANQUAN_FIRST_UNTRIED_${CMAKE_CXX_COMPILER_ID}}")
+  message(STATUS "This compiler's warnings do not stop the build, unless you set CMAKE_COMPILE_WARNING_AS_ERROR")
+elseif(SANQUAN_WERROR)
   list(APPEND SANQUAN_WARNINGS -Werror)
 endif()
 

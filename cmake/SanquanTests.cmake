@@ -1,3 +1,10 @@
+# The tests are written for Catch2 2, which is one header. Where the system has version 3, a header of that name leads to it.
+find_package(Catch2 3 QUIET)
+if(Catch2_FOUND)
+  configure_file(${CMAKE_CURRENT_LIST_DIR}/catch.hpp.in ${PROJECT_BINARY_DIR}/catch3/catch2/catch.hpp COPYONLY)
+  include_directories(SYSTEM ${PROJECT_BINARY_DIR}/catch3 $<TARGET_PROPERTY:Catch2::Catch2,INTERFACE_INCLUDE_DIRECTORIES>)
+endif()
+
 # sanquan_test(NAME SOURCES... DEPENDS targets...): a Catch2 program `NAME_test`, registered with ctest under NAME.
 function(sanquan_test name)
   cmake_parse_arguments(ARG "" "TIMEOUT" "SOURCES;DEPENDS;LABELS" ${ARGN})

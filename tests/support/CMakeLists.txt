@@ -2,6 +2,9 @@
 add_library(sanquan_test_main STATIC catch_main.cc)
 target_include_directories(sanquan_test_main PUBLIC ${PROJECT_SOURCE_DIR})
 sanquan_unoptimised(sanquan_test_main)
+if(Catch2_FOUND) # version 3 is a compiled library
+  target_link_libraries(sanquan_test_main PUBLIC Catch2::Catch2WithMain)
+endif()
 add_library(sanquan_virtual_disk STATIC virtual_disk.cc)
 target_compile_options(sanquan_virtual_disk PRIVATE ${SANQUAN_WARNINGS})
 target_link_libraries(sanquan_virtual_disk PUBLIC sanquan_store)
