@@ -81,7 +81,7 @@ def judge(event, arguments):
             refuse(errno.ENOENT, path)
         if system != "win32":
             continue
-        if re.search(r'[<>:"|?*\\]|[. ]$|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)', path.name.lower()):
+        if re.search(r'[<>:"|?*\\]|[. ]$|^(con|prn|aux|nul|com\d|lpt\d)(\.|$)', path.name.lower()) and not path.exists():
             refuse(errno.EINVAL, path)
         if path.is_dir() if event == "open" else event != "os.mkdir" and is_open(path):
             refuse(errno.EACCES, path)
