@@ -212,7 +212,9 @@ Status put_parameters(const Genesis& genesis, Writer& writer) {
         if (!which || *which == Parameter::kGovernanceQuorum) {
             return fail(Code::kParameterUnknown, entry.name());
         }
-        if (entry.value() < info(*which).least || entry.value() > info(*which).most) {
+        // A new ledger has no blocks to lose.
+        const std::uint64_t most = *which == Parameter::kHistoryFirstBlock ? 0 : info(*which).most;
+        if (entry.value() < info(*which).least || entry.value() > most) {
             return fail(Code::kParameterOutOfBounds, entry.name());
         }
     }

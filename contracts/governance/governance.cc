@@ -62,9 +62,12 @@ Verdict check_parameter(const wire::SetRuleParameter& change, const ReadView& vi
         return check_withdrawal(change, view, context);
     }
     const ParameterInfo& bounds = info(*which);
-    if (change.value() < bounds.least || change.value() > bounds.most) {
+    // A block that has not been made cannot be lost.
+    const std::uint64_t most =
+        *which == Parameter::kHistoryFirstBlock ? context.height.value : bounds.most;
+    if (change.value() < bounds.least || change.value() > most) {
         return refuse(Code::kParameterOutOfBounds, {fact("value", change.value())},
-                      {fact("at_least", bounds.least), fact("at_most", bounds.most)});
+                      {fact("at_least", bounds.least), fact("at_most", most)});
     }
     const std::uint64_t delay = parameter(view, context, Parameter::kActivationDelayBlocks);
     const std::uint64_t begins = activation_of(change, view, context).value;
