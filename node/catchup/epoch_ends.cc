@@ -21,7 +21,11 @@ Bytes epoch_end_key(std::uint64_t epoch) {
 
 Result<SetChange> load_epoch_end(const Chain& chain, const BlockStore& blocks,
                                  const ValidatorSet& next, Height first) {
-    SANQUAN_TRY_ASSIGN(const auto kept, blocks.extra(epoch_end_key(next.epoch.value - 1)));
+    // A store with every block keeps no ends, and damage among other records must not hide its blocks.
+    std::optional<Bytes> kept;
+    if (blocks.first_height() != Height{} || !blocks.is_damaged()) {
+        SANQUAN_TRY_ASSIGN(kept, blocks.extra(epoch_end_key(next.epoch.value - 1)));
+    }
     if (kept) {
         SANQUAN_TRY_ASSIGN(const auto end, decode<wire::SetChange>(*kept, kTrustBytesMax));
         return SetChange{end.header(), encode(end.certificate()), end.validator_set(),

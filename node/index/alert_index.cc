@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "contracts/bank/custody.h"
+#include "node/index/lost_blocks.h"
 
 namespace sanquan::node {
 namespace {
@@ -51,10 +52,16 @@ Status AlertIndex::start_over() {
 }
 
 Result<Height> AlertIndex::reach(Height wanted) {
+    const HistoryStatus kept = ledger_.history();
     std::unique_lock lock(mutex_);
     if (!is_started_) {
         SANQUAN_TRY(start_over());
         is_started_ = true;
+    }
+    // Otherwise a loss would end the market's supervision for ever.
+    if (lacks_only_lost_blocks(kept) && complete_ < kept.whole_from && first_ <= kept.whole_from) {
+        first_ = kept.whole_from.next();
+        failure_.reset();
     }
     wanted_ = std::max(wanted_, wanted);
     follower_.wake(*this);
@@ -63,6 +70,15 @@ Result<Height> AlertIndex::reach(Height wanted) {
         return fail(failure_->code, "alerts need the whole journal: " + failure_->context);
     }
     return std::min(complete_, wanted);
+}
+
+Status AlertIndex::check_kept(Height from) const {
+    const std::lock_guard lock(mutex_);
+    if (from < first_) {
+        return fail(Code::kHistoryPruned,
+                    "this node's alerts begin at height " + std::to_string(first_.value));
+    }
+    return {};
 }
 
 Status AlertIndex::walk(const alerts::AlertId& after, Height to,
@@ -103,7 +119,7 @@ Status AlertIndex::scan(KvRange range, Height to,
 Follower::Clock::duration AlertIndex::take_turn() {
     std::unique_lock lock(mutex_);
     const Status usable = store_.is_damaged() ? start_over() : Status();
-    const Height from = complete_.next();
+    const Height from = std::max(complete_.next(), first_);
     // Work through what the journal has before waiting for the rest.
     const Height indexed = history_.indexed();
     const Height to = indexed >= from ? indexed : wanted_;

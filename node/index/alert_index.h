@@ -26,6 +26,8 @@ class AlertIndex final : public Follower::Index {
     // Waits briefly for the alerts up to `wanted`, and returns the height up to which they are complete.
     // kHistoryPruned, kIo, kCorrupt.
     Result<Height> reach(Height wanted);
+    // kHistoryPruned if the alerts begin after `from`, because earlier blocks are lost. Ask after reach().
+    [[nodiscard]] Status check_kept(Height from) const;
     // Visits the alerts after `after` until `visit` returns false. `to` must have been reached. kIo; kTimeout while
     // damaged alerts are rebuilt.
     Status walk(const alerts::AlertId& after, Height to,
@@ -60,6 +62,7 @@ class AlertIndex final : public Follower::Index {
     std::condition_variable changed_;
     Height wanted_;
     Height complete_;
+    Height first_;  // with alerts, if lost blocks were passed over
     std::optional<Error> failure_;
     bool is_started_ = false;
 };

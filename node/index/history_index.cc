@@ -5,6 +5,7 @@
 #include "ledger/state/read_meter.h"
 #include "node/index/index_keys.h"
 #include "node/index/index_walk.h"
+#include "node/index/lost_blocks.h"
 #include "node/index/state_range.h"
 #include "node/index/subjects.h"
 
@@ -146,7 +147,7 @@ Status HistoryIndex::follow(Clock::duration time) {
 
 Height HistoryIndex::pruned_to() const {
     const HistoryStatus history = ledger_.history();
-    return history.is_pruned ? history.first : Height{};
+    return history.is_pruned || lacks_only_lost_blocks(history) ? history.first : Height{};
 }
 
 // ORDER: it erases only what lies before the published extent, which is durable.

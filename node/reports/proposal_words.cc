@@ -97,6 +97,15 @@ class ProposalWording {
                                                           : duration_text(value, chinese_);
     }
 
+    [[nodiscard]] std::string loss_before(std::uint64_t first) const {
+        if (first <= 1) {
+            return say(", which records that no history is lost", "，即登记历史完整无缺");
+        }
+        return say(", which records blocks 1 to %0 as lost and lets validators drop their copies",
+                   "，即登记区块 1 至 %0 已丢失，并允许验证节点删除其副本",
+                   {std::to_string(first - 1)});
+    }
+
     [[nodiscard]] std::string of(const wire::SetRuleParameter& change, bool is_open) const {
         const std::string& name = change.name();
         const std::string value = figure(name, change.value());
@@ -110,8 +119,10 @@ class ProposalWording {
             known && is_open ? say(" (now %0)", "（现为 %0）",
                                    {figure(name, contracts::parameter(state_, now_, *known))})
                              : std::string();
-        return say("set the parameter %0 to %1%2%3", "将参数 %0 设为 %1%2%3",
-                   {name, value, present, from_block(change.activation_height())});
+        return say(
+            "set the parameter %0 to %1%2%3%4", "将参数 %0 设为 %1%2%3%4",
+            {name, value, present, from_block(change.activation_height()),
+             known == contracts::Parameter::kHistoryFirstBlock ? loss_before(change.value()) : ""});
     }
 
     [[nodiscard]] std::string of(const wire::GrantRole& grant) const {

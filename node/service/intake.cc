@@ -81,9 +81,9 @@ Result<IntakeAnswer> Intake::admit(const SharedTransaction& transaction, bool fr
     // SECURITY: told EXPIRED, a client that resumes after months would pay again. What is younger is in the kept blocks.
     if (from_client && until < head->time().value &&
         head->time().value - until > limits::kValidityWindowMsMax &&
-        parts_.blocks.pruned_to().value > 0) {
+        parts_.blocks.first_height() > Height{}) {
         return fail(Code::kHistoryPruned,
-                    "it has expired, and may be in a block that this node has pruned");
+                    "it has expired, and may be in a block that this node has pruned or lost");
     }
     // A flood beyond its sender's share must not buy signature checks.
     SANQUAN_TRY(parts_.pool.check_room(*transaction));

@@ -168,6 +168,7 @@ class CasePage {
 };
 
 Result<std::optional<alerts::Alert>> find_alert(const AlertIndex& index, alerts::AlertId id) {
+    SANQUAN_TRY(index.check_kept(id.place.height));
     std::optional<alerts::Alert> found;
     const alerts::AlertId above{id.place, static_cast<std::uint16_t>(id.number + 1)};
     SANQUAN_TRY(index.walk_back(above, [&](alerts::Alert& alert) {
@@ -205,7 +206,8 @@ Result<Answer> list_alert_cases(const RouteContext& context, const Call& call,
     const std::string& reader = viewer.organisation;
     std::vector<alerts::AlertId> referred;
     if (query.only_held || !viewer.sees_everything) {
-        SANQUAN_TRY_ASSIGN(referred, book.referred_to(reader, context.indexes->history()));
+        SANQUAN_TRY_ASSIGN(referred,
+                           book.referred_to(reader, context.indexes->history(), period.from));
     }
 
     CasePage page(book, query, viewer);
@@ -230,6 +232,7 @@ Result<Answer> list_alert_cases(const RouteContext& context, const Call& call,
         SANQUAN_TRY(walk_referred(index, referred, before, visit));
     } else {
         SANQUAN_TRY(require_alerts(index, period.to.height));
+        SANQUAN_TRY(index.check_kept(period.from));
         SANQUAN_TRY(index.walk_back(before, visit));
     }
     SANQUAN_TRY(passed);

@@ -99,6 +99,7 @@ Result<AlertId> read_alert_cursor(std::string_view text) {
 Result<AlertPage> load_alert_page(const AlertIndex& index, const Call& call,
                                   const AlertQuery& query, const Period& period, AlertId after) {
     after = std::max(after, AlertId{{period.from}});
+    SANQUAN_TRY(index.check_kept(after.place.height));
     AlertPage page{{}, std::max(after, AlertId{{period.to.height.next()}})};
     Height block = after.place.height;
     std::size_t cited_bytes = 0;

@@ -4,6 +4,7 @@
 #include "ledger/base/number.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/books_page.h"
+#include "node/gateway/views/history_gap.h"
 #include "node/gateway/views/journal_page.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/referenced_journal.h"
@@ -16,7 +17,7 @@ namespace {
 Answer journal_answer(const RouteContext& context, const Call& call, const VisibleJournal& rows,
                       const Result<Sheet>& sheet) {
     Answer answer = sheet ? table_answer(call, *context.ledger.state().view, *sheet)
-                          : problem(sheet.error(), call.language);
+                          : read_problem(context.ledger, call, sheet.error());
     answer.work = rows.work();
     return answer;
 }

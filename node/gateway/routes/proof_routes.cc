@@ -5,6 +5,7 @@
 #include "ledger/proof/voucher.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/history_entry.h"
+#include "node/gateway/views/history_gap.h"
 #include "node/gateway/views/proof_access.h"
 #include "node/gateway/views/record_access.h"
 #include "node/gateway/views/trade_prover.h"
@@ -98,7 +99,7 @@ Answer prove_trade(const RouteContext& context, const Call& call, const Viewer& 
     TradeProver prover(context.ledger, context.indexes->history(), viewer);
     auto file = trade_voucher(prover, call);
     Answer answer = file ? attachment(*std::move(file), "application/vnd.sanquan.trade-voucher")
-                         : problem(file.error(), call.language);
+                         : read_problem(context.ledger, call, file.error());
     answer.work = prover.work();
     return answer;
 }

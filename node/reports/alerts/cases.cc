@@ -147,21 +147,23 @@ bool CaseBook::may_close(const std::string& organisation, const Case& found) con
 }
 
 Result<std::vector<AlertId>> CaseBook::referred_to(const std::string& organisation,
-                                                   const journal::Journal& rows) const {
+                                                   const journal::Journal& rows,
+                                                   Height from) const {
     std::set<AlertId> ids;
     const auto collect = [&](const journal::Row& row) {
         const auto referral = row.detail == kReferralForm
                                   ? contracts::find_statement(state_, row.subject)
                                   : std::nullopt;
         if (referral && std::ranges::count(addressees_of(*referral), organisation) > 0) {
-            if (const auto id = parse_alert_id(referral->key())) {
+            if (const auto id = parse_alert_id(referral->key()); id && id->place.height >= from) {
                 ids.insert(*id);
             }
         }
         return ids.size() < kReferralsMax;
     };
     if (has_forms_) {
-        SANQUAN_TRY(rows.walk({.to = height_,
+        SANQUAN_TRY(rows.walk({.from = from,
+                               .to = height_,
                                .kinds = {journal::Kind::kAttestation},
                                .party = organisation,
                                .descending = true},

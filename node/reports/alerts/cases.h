@@ -53,7 +53,8 @@ class CaseBook {
 
     // The alerts that the newest referrals to `organisation` name, newest first. Ask has_received about each.
     [[nodiscard]] Result<std::vector<AlertId>> referred_to(const std::string& organisation,
-                                                           const journal::Journal& rows) const;
+                                                           const journal::Journal& rows,
+                                                           Height from = {}) const;
 
   private:
     [[nodiscard]] std::vector<wire::StatementRecord> in_force(std::string_view form,
