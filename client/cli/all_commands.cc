@@ -42,6 +42,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_node_commands(app, context);
     add_renew_command(app, context);
     add_upgrade_command(app, context);
+    add_loss_command(app, context);
     add_attest_commands(app, context);
     add_statement_queries(app, context);
     add_stop_queries(app, context);

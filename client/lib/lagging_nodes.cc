@@ -11,6 +11,7 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
+#include "client/lib/lost_history.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
 
@@ -174,6 +175,10 @@ Result<HistoryAnswer> ask_for_history(HttpClient& pruned, HttpResponse partial,
             auto response = node->request(request, timeout);
             if (response && lacks_history(*response)) {
                 needed = std::max(needed, height->reached);
+                // A node that names the loss has all that is left, so it knows more than one that has pruned.
+                if (names_loss(*response) && !names_loss(partial)) {
+                    partial = *std::move(response);
+                }
             } else if (response && response->status == 503) {
                 lag = awaits_lagging_node(problem_error(*response))
                           ? problem_error(*response).context
@@ -185,7 +190,7 @@ Result<HistoryAnswer> ask_for_history(HttpClient& pruned, HttpResponse partial,
         }
         if (others.empty() || std::chrono::steady_clock::now() >= end) {
             // A part of an answer names what it lacks, and says more than a refusal.
-            return HistoryAnswer{lag.empty() || partial.status == 200
+            return HistoryAnswer{lag.empty() || partial.status == 200 || names_loss(partial)
                                      ? std::move(partial)
                                      : make_lag_refusal(Code::kHistoryPruned, lag)};
         }

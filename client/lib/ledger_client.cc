@@ -8,6 +8,7 @@
 #include "client/lib/event_parser.h"
 #include "client/lib/lagging_nodes.h"
 #include "client/lib/ledger_position.h"
+#include "client/lib/lost_history.h"
 #include "client/lib/submit_doubt.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
@@ -93,6 +94,11 @@ Error problem_error(const HttpResponse& response) {
     std::string detail = text_of(*body, "detail");
     if (const std::string id = text_of(*body, "transaction_id"); !id.empty()) {
         detail += (detail.empty() ? "transaction " : "; transaction ") + id;
+    }
+    if (body->contains("history_lost")) {
+        constexpr std::string_view kName = "HISTORY_LOST: ";
+        return Error{Code::kHistoryLost,
+                     detail.substr(detail.starts_with(kName) ? kName.size() : 0)};
     }
     if (code == Code::kNotFound && body->contains("history_from")) {
         return Error{Code::kHistoryPruned, std::move(detail)};
@@ -200,6 +206,9 @@ Result<HttpResponse> LedgerClient::send(HttpRequest request, std::chrono::millis
         return first;
     }
     auto other = send_to_any(std::move(request), timeout);
+    if (first && names_loss(*first) && other && lacks_history(*other)) {
+        return first;
+    }
     if (other && other->status == 200 && on_fallback_) {
         on_fallback_();
     }
@@ -365,6 +374,7 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
     Status same_history;
     std::size_t failures = 0;
     bool is_pruned = false;
+    Status loss;
     while (failures < nodes_.size()) {
         HttpRequest request;
         request.target = "/v1/events";
@@ -382,6 +392,7 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
                     wanted = wanted && same_history;
                     if (event.type != "position") {
                         failures = 0;
+                        loss = {};
                         wanted = wanted && on_event(event);
                     }
                 }
@@ -396,6 +407,9 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
         ++failures;
         current_ = (current_ + 1) % nodes_.size();
         is_pruned = is_pruned || (ended && lacks_history(*ended));
+        if (ended && names_loss(*ended)) {
+            loss = tl::unexpected(problem_error(*ended));
+        }
         if (failures == nodes_.size() && is_pruned) {
             LedgerClient archive(chain_, {});
             for (HttpClient& one : archives_) {
@@ -407,6 +421,9 @@ Status LedgerClient::follow(std::optional<std::uint64_t> after,
             if (!archive.nodes_.empty()) {
                 return archive.follow(parse_whole<std::uint64_t>(cursor), on_event);
             }
+        }
+        if (failures == nodes_.size() && !loss) {
+            return loss;
         }
         if (failures == nodes_.size() && !ended) {
             return tl::unexpected(ended.error());

@@ -3,6 +3,7 @@
 #include <chrono>
 #include <thread>
 
+#include "client/lib/lost_history.h"
 #include "ledger/base/number.h"
 
 namespace sanquan::client {
@@ -93,7 +94,7 @@ Result<std::uint64_t> check_position(LedgerClient& ledger, const LedgerPosition&
         return own.height;
     }
     const auto seen = load_position(ledger, own.height);
-    if (!seen && seen.error().code == Code::kHistoryPruned) {
+    if (!seen && is_history_missing(seen.error())) {
         return own.height;  // nobody can tell; a request that needs the old blocks fails by itself
     }
     SANQUAN_TRY(seen);

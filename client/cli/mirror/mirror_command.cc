@@ -13,6 +13,7 @@
 #include "client/cli/mirror/store.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/lagging_nodes.h"
+#include "client/lib/lost_history.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
@@ -83,6 +84,13 @@ class Follower {
             goal = feed.head();
         }
         SANQUAN_TRY(goal);
+        if (options_.rebuild) {
+            // If no node has the first blocks, the rows that a rebuild erases may be their last trace.
+            const auto first = ledger_.get("/v1/changes?from=1&limit=1&own=true");
+            if (!first && first.error().code != Code::kBadRequest) {  // earlier nodes lack `own`
+                return tl::unexpected(first.error());
+            }
+        }
         SANQUAN_TRY_ASSIGN(auto store, mirror::Store::open(context_, options_));
         has_started_ = true;
         options_.rebuild = false;
@@ -160,8 +168,9 @@ class Follower {
         for (const std::string name : kKeptReports) {
             auto answer =
                 ledger_.get("/v1/reports/" + name + "?at=" + std::to_string(store.cursor()));
-            if (!answer && answer.error().code == Code::kTooLong) {
-                // The ledger has moved on, and a large state can be read whole only at its newest block.
+            if (!answer && (answer.error().code == Code::kTooLong ||
+                            client::is_history_missing(answer.error()))) {
+                // The ledger has moved on. A state that is large, or lacks its history, can be read whole only at its newest block.
                 answer = ledger_.get("/v1/reports/" + name);
             }
             const Status kept = answer ? store.keep_report(name, *std::move(answer))

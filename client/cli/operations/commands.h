@@ -10,6 +10,7 @@ void add_key_commands(Subcommand& app, Context& context);
 void add_raw_commands(Subcommand& app, Context& context);
 void add_sign_commands(Subcommand& app, Context& context);
 void add_operation_commands(Subcommand& app, Context& context);
+void add_loss_command(Subcommand& app, Context& context);
 void add_upgrade_command(Subcommand& app, Context& context);
 
 // add_operation_commands calls these, which are not built from its table.

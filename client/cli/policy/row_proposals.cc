@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "client/cli/operations/operation_fields.h"
-#include "client/cli/operations/send_transaction.h"
+#include "client/cli/operations/proposal_flags.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/notation.h"
 #include "client/cli/policy/rows.h"
@@ -18,14 +18,11 @@
 #include "client/support/reader.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/strict_json.h"
-#include "ledger/crypto/random.h"
 
 namespace sanquan::cli {
 namespace {
 
-constexpr std::size_t kReferenceBytes = 8;
-
-struct RowFlags {
+struct RowFlags : ProposalOptions {
     wire::RuleRow row;  // the fields that need no conversion
     std::string sector;
     std::vector<std::string> gates;
@@ -36,30 +33,15 @@ struct RowFlags {
     std::string amount;
     std::uint32_t exponent = 0;
     bool retire = false;
-    std::uint64_t height = 0;
-    std::string reason;
-    std::string reference;
-    std::string voting_ends;
-    SendOptions sending;
 };
 using SharedRowFlags = std::shared_ptr<RowFlags>;
 
 Status send_proposal(Context& context, const RowFlags& flags, wire::Operation operation) {
-    SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    const char* usual_end = profile->chain.profile == ChainProfile::kDemo ? "+30m" : "+7d";
-    SANQUAN_TRY_ASSIGN(
-        const auto ends_ms,
-        parse_time_ms(context, flags.voting_ends.empty() ? usual_end : flags.voting_ends));
     const wire::RuleRow& row = flags.row;
     const std::string usual_reason =
         flags.retire ? context.say("Retire {0} {1}", "停用 {0} {1}", row.table(), row.key())
                      : context.say("Adopt {0} {1}", "采用 {0} {1}", row.table(), row.key());
-    auto& proposal = *operation.mutable_submit_proposal();
-    proposal.set_reference(flags.reference.empty() ? "rule-" + to_hex(random_bytes(kReferenceBytes))
-                                                   : flags.reference);
-    proposal.set_reason(flags.reason.empty() ? usual_reason : flags.reason);
-    proposal.set_voting_ends_ms(ends_ms);
-    return send_operation(context, std::move(operation), flags.sending);
+    return propose_action(context, flags, usual_reason, std::move(operation));
 }
 
 // The file holds a row, bare or as `forms show --json` prints it.
@@ -148,24 +130,10 @@ Status propose_policy(Context& context, const RowFlags& flags) {
     return send_proposal(context, flags, std::move(operation));
 }
 
-void add_proposal_flags(Subcommand* command, const Context& context, RowFlags& flags) {
+void add_rule_proposal_flags(Subcommand* command, const Context& context, RowFlags& flags) {
     command->add_options(
         {{"--retire", &flags.retire, "Propose to end it instead", "改为提议停用"}});
-    command
-        ->add_option(
-            "--at-height", flags.height,
-            context.say("Activation height (default: as soon after the vote as the rules allow)",
-                        "生效高度（默认：表决通过后尽早生效）"))
-        ->not_negative();
-    command->add_options({
-        {"--voting-ends", &flags.voting_ends,
-         "End of voting (default: +7d, or +30m on a demo network)",
-         "表决截止时间（默认 +7d，演示网络为 +30m）"},
-        {"--reason", &flags.reason, "Reason for the proposal", "提案理由"},
-        {"--reference", &flags.reference, "Your own unique reference (default: generated)",
-         "本机构内唯一的编号（默认自动生成）"},
-    });
-    add_send_flags(command, flags.sending);
+    add_proposal_flags(command, context, flags);
 }
 
 void add_row_flags(Subcommand* command, Context& context, const SharedRowFlags& flags) {
@@ -182,7 +150,7 @@ void add_row_flags(Subcommand* command, Context& context, const SharedRowFlags& 
         {"--title-en", title.mutable_en(), "Title in English", "英文标题"},
         {"--title-zh", title.mutable_zh(), "Title in Chinese", "中文标题"},
     });
-    add_proposal_flags(command, context, *flags);
+    add_rule_proposal_flags(command, context, *flags);
     on_call(command, context, [&context, flags] { return propose_row(context, *flags); });
 }
 
@@ -242,7 +210,7 @@ void add_threshold(Subcommand& govern, Context& context) {
                            "The amount that counts as 100,000 yuan; the other thresholds and fee "
                            "ceilings follow in proportion",
                            "视同 10 万元的金额；其他门槛和收费上限按同一比例折算", mandatory()}});
-    add_proposal_flags(command, context, *flags);
+    add_rule_proposal_flags(command, context, *flags);
     on_call(command, context, [&context, flags] { return propose_threshold(context, *flags); });
 }
 
@@ -268,7 +236,7 @@ void add_policy(Subcommand& govern, Context& context) {
           "ownership, and batches for collection summaries",
           "要求集名称；evidence 在 yunnan 之上另要求：高价所有权转让须经评估，采集日报须有批次记录",
           mandatory(), one_of_words({"yunnan", "evidence"})}});
-    add_proposal_flags(command, context, *flags);
+    add_rule_proposal_flags(command, context, *flags);
     on_call(command, context, [&context, flags] { return propose_policy(context, *flags); });
 }
 

@@ -3,6 +3,7 @@
 #include <cstdint>
 #include <set>
 
+#include "client/lib/lost_history.h"
 #include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -80,8 +81,8 @@ Result<BookedSales> load_booked_sales(Session& session, client::LedgerClient& le
     Progress progress(session, session.say("Finding earlier sales", "查找已入账的交易"));
     BookedSalesReader reader{ledger, sender, assets, progress, {}};
     if (const Status read = reader.read(); !read) {
-        const Code code = read.error().code;
-        if (code != Code::kHistoryPruned && code != Code::kNoSuchResource) {
+        if (!client::is_history_missing(read.error()) &&
+            read.error().code != Code::kNoSuchResource) {
             return tl::unexpected(read.error());
         }
         reader.booked.is_complete = false;

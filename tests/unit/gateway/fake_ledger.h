@@ -117,6 +117,15 @@ class FakeLedger final : public LedgerService {
     }
     // As a node that began with a snapshot: the blocks below are not there.
     void begin_at(std::uint64_t height) { first_ = height; }
+    void record_loss(std::uint64_t first_block) { lost_before_ = first_block; }
+    [[nodiscard]] HistoryStatus history() const override {
+        HistoryStatus history;
+        history.lost_before = Height{lost_before_};
+        if (lost_before_ > 0) {
+            history.first = history.whole_from = Height{first_};
+        }
+        return history;
+    }
     void fall_behind(std::uint64_t blocks) { behind_ = blocks; }
     [[nodiscard]] NodeHealth health() const override {
         NodeHealth health;
@@ -406,6 +415,7 @@ class FakeLedger final : public LedgerService {
     std::atomic<std::uint64_t> height_ = 1;
     std::atomic<bool> repeats_ = false;
     std::atomic<std::uint64_t> first_ = 0;
+    std::atomic<std::uint64_t> lost_before_ = 0;
     std::atomic<std::uint64_t> behind_ = 0;
     std::optional<Bytes> voucher_;
     std::string divergence_;

@@ -49,6 +49,31 @@ TEST_CASE_METHOD(PrunedAndLagging, "history is missing until the node that keeps
     CHECK(client.get("/v1/headers/50"));
 }
 
+TEST_CASE_METHOD(PrunedAndLagging, "lost blocks are refused by name, unless a node has them",
+                 "[gateway][client][lag]") {
+    Server late;
+    late.ledger.grow_to(200);
+    late.ledger.begin_at(60);
+    late.ledger.record_loss(60);
+    pruned.ledger.record_loss(60);
+    CHECK(pruned.client().get("/v1/headers/70").error().code == Code::kHistoryPruned);
+    std::vector nodes{pruned.address, late.address};
+    if (GENERATE(false, true)) {
+        std::swap(nodes[0], nodes[1]);
+    }
+    client::LedgerClient client(pruned.ledger.chain(), nodes);
+    const Error lost = client.get("/v1/headers/59").error();
+    CHECK(lost.code == Code::kHistoryLost);
+    CHECK(lost.context.starts_with("blocks 1 to 59, made before "));
+    CHECK(client.follow(20, [](const auto&) { return false; }).error().code == Code::kHistoryLost);
+    CHECK(client.get("/v1/transactions/" + std::string(64, 'a')).error().code ==
+          Code::kHistoryLost);
+    CHECK(client.get("/v1/headers/60"));
+    CHECK(client.get("/v1/headers/201").error().code == Code::kNotFound);
+    client.read_history_from({lagging.address});
+    CHECK(client.get("/v1/headers/5"));
+}
+
 TEST_CASE_METHOD(PrunedAndLagging, "a second archive answers for one that lags",
                  "[gateway][client][lag]") {
     Server level;
