@@ -11,6 +11,10 @@ async function lagsAlone(stage) {
   await page.getByText('This node is behind the ledger').waitFor();
   await page.evaluate((hash) => (location.hash = hash), `#/record/transaction/${'ab'.repeat(32)}`);
   assert.match(await page.getByRole('main').getByRole('alert').innerText(), /behind/);
+  const json = { code: 'HISTORY_PRUNED', history_lost: { first_block: '270', time_ms: '1800000000000' } };
+  await page.route('**/v1/transactions/*', (route) => route.fulfill({ status: 503, json }));
+  await page.evaluate((hash) => (location.hash = hash), `#/record/transaction/${'cd'.repeat(32)}`);
+  await page.getByText(/before 2027-01-15 .* \(blocks 1 to 269\) is recorded as lost/).waitFor();
   await page.close();
 }
 
@@ -29,7 +33,10 @@ test('Network', async (t) => {
   const troubles = [
     { device_fault: 'DEVICE_LOCKED', abstaining: 'the token is locked', history: { first_height: '12000' } },
     { data_check: { damaged: [{ file: 'blocks/000012.ldb', reason: '' }] } },
-    { health: { table_alarm: 'a table refused a good signature' } },
+    {
+      health: { table_alarm: 'a table refused a good signature' },
+      history: { first_height: '270', lost_before: '270' },
+    },
   ];
   await page.route('**/v1/status', async (route) => {
     const trouble = troubles[others.indexOf(route.request().headers()['x-sanquan-node'])];
@@ -38,6 +45,7 @@ test('Network', async (t) => {
   for (const [place, words] of ['Key device fails', 'Repairing damaged data', 'Signature checks differed'].entries())
     await sees(`${others[place]} · ${words}`);
   await sees('From height 12,000');
+  await sees('From height 270; earlier blocks are lost');
   await sees('The ledger stops if one more validator fails');
   await stage.shot(page, 'network-own-troubles');
   await page.unrouteAll({ behavior: 'wait' });

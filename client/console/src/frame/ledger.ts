@@ -2,6 +2,7 @@
 import { isCatchingUp } from './agreement';
 import { noteBlock } from './clock';
 import { download } from './download';
+import { count, dateTime } from './format';
 import { explain, language, t } from './language';
 import { queryText, type Query } from './route';
 import { credentials, rebuffs } from './session';
@@ -23,6 +24,22 @@ export class Problem extends Error {
   ) {
     super(message);
   }
+}
+
+export const lacksHistory = (error: unknown) =>
+  error instanceof Problem && ['HISTORY_PRUNED', 'HISTORY_LOST'].includes(error.code);
+
+export interface Loss {
+  first_block: string;
+  time_ms: string;
+}
+
+export function lossText(loss: Loss): string {
+  const [last, time] = [count(Number(loss.first_block) - 1), dateTime(loss.time_ms)];
+  return t(
+    `${time} 之前的历史（区块 1 至 ${last}）已登记为丢失，只能查询此后的记录。`,
+    `The history before ${time} (blocks 1 to ${last}) is recorded as lost. Only later records can be found.`,
+  );
 }
 
 /** `as` signs in place of the reader. */
@@ -51,7 +68,7 @@ export async function request(
     );
   });
   if (answer.ok) return answer;
-  const { code = `HTTP ${answer.status}`, detail } = await answer.json().catch(() => ({}));
+  const { code = `HTTP ${answer.status}`, detail, history_lost } = await answer.json().catch(() => ({}));
   if (code === 'AUTHENTICATION_FAILED') rebuffs.value++;
   // A node answers so while it builds an index, and until the next block makes a result provable.
   if (['TIMEOUT', 'NOT_SEALED'].includes(code) && method === 'GET' && Date.now() < deadline) {
@@ -68,6 +85,7 @@ export async function request(
         'This node is behind the ledger, and cannot tell whether the record exists. Try again later.',
       ),
     );
+  if (history_lost) throw new Problem(answer.status, 'HISTORY_LOST', lossText(history_lost), detail);
   throw new Problem(answer.status, code, explain(code), detail);
 }
 

@@ -24,7 +24,7 @@ export interface NodeStatus {
   health?: { table_alarm?: string; blocks_behind?: string };
   /** A `reason` says why the node cannot repair the file, and is empty while it tries. */
   data_check?: { damaged: { file: string; reason: string }[] };
-  history?: { first_height: string; archive: boolean };
+  history?: { first_height: string; archive: boolean; lost_before?: string };
 }
 
 export interface Genesis {

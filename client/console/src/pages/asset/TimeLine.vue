@@ -1,7 +1,7 @@
 <script setup lang="ts">
 // What happened to an asset, oldest first. Anybody can add refusals to a history, so they appear only on request.
 import { computed, ref } from 'vue';
-import { PartyName, dateTime, explain, link, t } from '../../frame';
+import { type Loss, PartyName, dateTime, explain, link, lossText, t } from '../../frame';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import type { HistoryEntry, Trade } from '../../shared/records/assets';
@@ -12,9 +12,14 @@ const withRefusals = ref(false);
 const history = usePages(
   props.path,
   () => ({ only: withRefusals.value ? '' : 'done' }),
-  (answer: { entries: HistoryEntry[] }) => answer.entries,
+  (answer: { entries: HistoryEntry[]; history_from?: string; history_lost?: Loss }) => answer.entries,
   40,
 );
+const gap = computed(() => {
+  const answer = history.load.data?.first;
+  if (answer?.history_lost) return lossText(answer.history_lost);
+  return answer?.history_from && explain('HISTORY_PRUNED');
+});
 const events = computed(() =>
   history.items.map((entry) => {
     const id = [entry.height, entry.index, entry.operation, 0].join('.');
@@ -35,6 +40,7 @@ const events = computed(() =>
         ><input v-model="withRefusals" type="checkbox" /> {{ t('包含被拒绝的操作', 'Include refusals') }}</label
       >
     </div>
+    <p v-if="gap" class="muted">{{ gap }}</p>
     <PagedList :of="history" :empty="t('本节点没有该资产的历史记录。', 'This node holds no history of the asset.')">
       <ol>
         <li v-for="{ id, entry, sentence, reason } in events" :key="id" :class="{ refused: !isDone(entry) }">

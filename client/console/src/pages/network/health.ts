@@ -51,6 +51,8 @@ export function conditionOf(report?: { verdict: Verdict; status?: NodeStatus }):
 export function kept(history: NodeStatus['history']): string {
   if (!history) return '–';
   const first = count(history.first_height);
+  if (Number(history.first_height) > 1 && Number(history.first_height) <= Number(history.lost_before))
+    return t(`自高度 ${first} 起，此前的已丢失`, `From height ${first}; earlier blocks are lost`);
   if (Number(history.first_height) > 1) return t(`自高度 ${first} 起`, `From height ${first}`);
   return history.archive ? t('全部（归档节点）', 'All, as an archive') : t('全部', 'All');
 }

@@ -1,6 +1,6 @@
 // What has happened to a listing, and what happens next.
 import type { decoded } from '@sanquan/client';
-import { type Beat, date, explain, get, Problem, t } from '../../frame';
+import { type Beat, date, explain, get, lacksHistory, t } from '../../frame';
 import { isStopped, type Listing } from '../../shared/records/records';
 import { type JournalRow, rowsOf, type Sheet } from '../../shared/records/tables';
 
@@ -52,7 +52,7 @@ function nextOf(listing: Listing): Beat[] {
 export async function loadChanges({ id, terms }: Listing): Promise<Change[]> {
   const query = { asset: terms.asset, kind: 'listing', order: 'desc', limit: 500 };
   const sheet = await get<Sheet>('/v1/journal', query).catch((error) =>
-    error instanceof Problem && error.code === 'HISTORY_PRUNED' ? undefined : Promise.reject(error),
+    lacksHistory(error) ? undefined : Promise.reject(error),
   );
   const rows = rowsOf<JournalRow>(sheet, 'journal').filter(
     ({ subject, operation }) => subject === id && operation === 'change_listing',

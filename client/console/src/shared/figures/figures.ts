@@ -1,5 +1,5 @@
 // The figures of a period and of the one before, in one currency, because currencies are never added together.
-import { count, get, locale, money, t } from '../../frame';
+import { count, get, lacksHistory, locale, money, t } from '../../frame';
 import { type Sheet, rowsOf } from '../records/tables';
 import { type Period, periodBefore, periodQuery } from './period';
 
@@ -47,7 +47,7 @@ export async function loadFigures(period: Period, sector = '', wanted = ''): Pro
       get<Sheet>(REPORT_PATH, { ...periodQuery(earlier), sector, top: 0 }).then(
         (found) => ({ period: earlier, report: found }),
         // A node that joined from a snapshot may lack the earlier blocks.
-        (error) => (error.code === 'HISTORY_PRUNED' ? undefined : Promise.reject(error)),
+        (error) => (lacksHistory(error) ? undefined : Promise.reject(error)),
       ),
   ]);
   return { currency, report, steps: rowsOf<Step>(trend, 'trend'), before };

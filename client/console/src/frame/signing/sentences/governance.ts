@@ -13,10 +13,20 @@ import { rowNotes } from './rows';
 const fromBlock = (height: string) =>
   Number(height) ? t(`，最早自第 ${count(height)} 个区块起生效`, `, from block ${count(height)} at the earliest`) : '';
 
+function lossBefore(firstBlock: number): string {
+  if (firstBlock <= 1) return t('登记历史完整无缺', 'record that no history is lost');
+  const last = count(firstBlock - 1);
+  return t(
+    `登记区块 1 至 ${last} 已丢失，并允许验证节点删除其副本`,
+    `record blocks 1 to ${last} as lost, and let validators drop their copies`,
+  );
+}
+
 function parameterChange({ name, value, withdraw, activation_height }: decoded.SetRuleParameter): string {
   const [title, figure] = [parameterTitle(name), parameterValue(name, value)];
   if (withdraw)
     return t(`撤回将“${title}”改为 ${figure} 的既定变更`, `withdraw the planned change of “${title}” to ${figure}`);
+  if (name === 'history.first_block') return lossBefore(Number(value)) + fromBlock(activation_height);
   const policy = Number(value)
     ? t('启用政策规定的各项要求', 'switch the policy’s requirements on')
     : t('停用政策规定的各项要求', 'switch the policy’s requirements off');
