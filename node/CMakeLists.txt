@@ -3,7 +3,7 @@ sanquan_library(node_log SOURCES base/log.cc DEPENDS sanquan_base PRIVATE_DEPEND
 # Peers' and clients' listeners alike.
 sanquan_library(address_count SOURCES net/address_count.cc DEPENDS sanquan_base PRIVATE_DEPENDS Threads::Threads)
 sanquan_library(handler_loop SOURCES net/handler_loop.cc DEPENDS sanquan_node_log PRIVATE_DEPENDS Threads::Threads)
-sanquan_library(node_net SOURCES net/announced_rules.cc net/framing.cc net/name_lookup.cc net/tls.cc net/penalty_box.cc net/peer_session.cc net/stream_opener.cc net/peer_network.cc net/peer_message.cc net/snapshot_wire.cc
+sanquan_library(node_net SOURCES net/announced_rules.cc net/framing.cc net/name_lookup.cc net/silent_link.cc net/tls.cc net/penalty_box.cc net/peer_session.cc net/stream_opener.cc net/peer_network.cc net/peer_message.cc net/snapshot_wire.cc
                 DEPENDS sanquan_address_count sanquan_handler_loop sanquan_node_config sanquan_node_log sanquan_consensus sanquan_model OpenSSL::SSL Threads::Threads
                 HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.
@@ -21,7 +21,7 @@ configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 sanquan_library(node
                 FOLDERS runtime+base+executor+mempool+service+finality_check.cc+frames.cc+membership.cc+node.cc
-                COLD catchup+prune+scrub+.
+                COLD catchup+prune+scrub+. repair
                 EXCEPT vectors.cc base/config.cc base/log.cc
                 SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher

@@ -42,6 +42,7 @@ constexpr auto kDialHeadStart = 200ms;
 constexpr auto kTurnOfTheOther = 3s;
 constexpr auto kUnlistedLimit = 60s;  // then the node's other address has its turn
 constexpr auto kLookAgain = 1s;       // at a node that is connected, or whose turn it is
+constexpr auto kLookAtLinks = 500ms;
 // Two connections of one pair that began so close together were dialled by both at once. Less than kTurnOfTheOther:
 // whoever dials after it has lost the earlier connection, whatever this side believes.
 constexpr auto kMeeting = 2s;
@@ -82,6 +83,7 @@ class PeerNetwork::Core : public std::enable_shared_from_this<PeerNetwork::Core>
         for (const PinnedPeer& peer : options_.peers) {
             start_dialling(peer);
         }
+        spawn(watch_links());
         thread_ = std::thread([this] { run_handlers(io_, "network_handler_failed"); });
         pthread_setname_np(thread_.native_handle(), "peers");
     }
@@ -161,6 +163,7 @@ class PeerNetwork::Core : public std::enable_shared_from_this<PeerNetwork::Core>
         for (const auto& session : all_sessions()) {
             result.push_back(session->info());
             result.back().received = session->received();
+            result.back().is_silent = session->is_silent();
         }
         return result;
     }
@@ -219,6 +222,15 @@ class PeerNetwork::Core : public std::enable_shared_from_this<PeerNetwork::Core>
                 }
             }
         });
+    }
+
+    asio::awaitable<void> watch_links() {
+        while (!opener_->is_stopping()) {
+            for (const auto& session : sessions_) {
+                session->look_at_link();
+            }
+            co_await opener_->sleep(kLookAtLinks);
+        }
     }
 
     asio::awaitable<void> accept_loop() {

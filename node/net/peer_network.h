@@ -43,6 +43,7 @@ struct PeerInfo {
     bool is_dialled = false;           // by this node
     std::uint64_t received = 0;        // bytes so far, in what connected() answers
     RulesVersion rules = kFirstRules;  // the newest version that both programs know
+    bool is_silent = false;            // in what connected() answers: see silent_link.h
 };
 
 class PeerEvents {

@@ -11,6 +11,7 @@
 #include "node/base/log.h"
 #include "node/net/announced_rules.h"
 #include "node/net/await.h"
+#include "node/net/silent_link.h"
 
 namespace sanquan::node {
 namespace asio = boost::asio;
@@ -64,6 +65,10 @@ bool PeerSession::has_room(Lane lane) const {
     const std::lock_guard lock(mutex_);
     const auto index = static_cast<std::size_t>(lane);
     return !closed_ && queues_[index].bytes <= kLaneBytesMax[index] / 2;
+}
+
+void PeerSession::look_at_link() {
+    is_silent_ = closed_ || is_link_silent(stream_.lowest_layer().native_handle());
 }
 
 void PeerSession::close() {

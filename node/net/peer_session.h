@@ -51,6 +51,10 @@ class PeerSession : public std::enable_shared_from_this<PeerSession> {
     [[nodiscard]] const PeerInfo& info() const { return info_; }
     // Bytes of the connection so far; any thread.
     [[nodiscard]] std::uint64_t received() const { return received_; }
+    // Renews is_silent(); from the network thread.
+    void look_at_link();
+    // The peer's machine has stopped answering; any thread.
+    [[nodiscard]] bool is_silent() const { return is_silent_; }
 
   private:
     struct Queue {
@@ -83,6 +87,7 @@ class PeerSession : public std::enable_shared_from_this<PeerSession> {
     std::uint64_t watchdog_generation_ = 0;
     bool timed_out_ = false;
     std::atomic<bool> closed_{false};
+    std::atomic<bool> is_silent_{false};
     std::atomic<std::uint64_t> received_{0};
 
     mutable std::mutex mutex_;  // guards queues_ and writer_waiting_

@@ -15,8 +15,9 @@ void tune_socket(asio::ip::tcp::socket& socket) {
     using KeepIdle = asio::detail::socket_option::integer<IPPROTO_TCP, TCP_KEEPIDLE>;
     using KeepInterval = asio::detail::socket_option::integer<IPPROTO_TCP, TCP_KEEPINTVL>;
     using UserTimeout = asio::detail::socket_option::integer<IPPROTO_TCP, TCP_USER_TIMEOUT>;
-    socket.set_option(KeepIdle(10), ignored);
-    socket.set_option(KeepInterval(5), ignored);
+    // The probes are this frequent for is_link_silent(). The user timeout alone decides when the connection ends.
+    socket.set_option(KeepIdle(1), ignored);
+    socket.set_option(KeepInterval(1), ignored);
     socket.set_option(UserTimeout(20'000), ignored);
 }
 

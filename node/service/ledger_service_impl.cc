@@ -56,7 +56,8 @@ NodeStatus LedgerServiceImpl::status() const {
     status.state_root = head->state->root();
     status.role = parts_.role;
     status.name = parts_.name;
-    status.peers_connected = parts_.network.connected().size();
+    status.peers_connected = static_cast<std::size_t>(
+        std::ranges::count(parts_.network.connected(), false, &PeerInfo::is_silent));
     status.pool_transactions = parts_.pool.size();
     status.build = parts_.build;
     status.divergence = divergence_.text();
@@ -101,7 +102,7 @@ Vitals LedgerServiceImpl::vitals() const {
         now.has_listed_key |= parts_.vote_key != nullptr && one.vote_key == *parts_.vote_key;
     }
     for (const PeerInfo& peer : parts_.network.connected()) {
-        if (peer.pinned) {
+        if (peer.pinned && !peer.is_silent) {
             now.connected.insert(peer.name);
         }
     }

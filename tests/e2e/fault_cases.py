@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import time
 
+from health_cases import becomes, says
 from network import TLS, Network, expect, heights_of, on_ledger, wait_for
 from proxy import Mesh
 
@@ -175,6 +176,23 @@ def clocks_corrected(bin_dir):
             expect(f"{node.name} refused no proposal for its time", "time lies ahead" not in node.log())
 
 
+def lost_packets_show(network, mesh, left, right):
+    """Validators that only send nothing still count. Once their machines do not answer, they go missing before a connection ends."""
+    node = left[0]
+    expect(f"all count: {node.status()}", node.metric("sanquan_validators_connected") == 4)
+    ended = node.log().count("peer_disconnected")
+    try:
+        mesh.lose_packets(left, right)
+    except PermissionError:
+        print("  skipped the loss of packets: no right to filter a socket")
+        return
+    becomes(node, "no_quorum")
+    expect("it did not wait for a connection to end", node.log().count("peer_disconnected") == ended)
+    told = says(network, "status", "no quorum: 2 of 4 connected")
+    expect(told, "well" not in told)
+    mesh.lose_packets(left, right, lose=False)
+
+
 def split_in_half(bin_dir):
     """A silent 2|2 split stops finality without a fork; healed, the ledger goes on with what waited."""
     with Network(bin_dir) as network:
@@ -183,6 +201,7 @@ def split_in_half(bin_dir):
         network.start()
         final = network.submit(10)
         network.agreed(max(heights_of(final)))
+        wait_for("all have met", lambda: all(node.status()["peers_connected"] == 4 for node in network.nodes))
         mesh.silence(left, right)
         waiting = [network.load(2, node=left[0], timeout_ms=4_000), network.load(2, node=right[0], timeout_ms=4_000)]
         # What was certified before the split may still arrive at a height or two; then both sides stand.
@@ -190,6 +209,7 @@ def split_in_half(bin_dir):
         stand = [network.height(left), network.height(right)]
         expect(f"no half finalizes new transactions: {answers}", not heights_of(answers))
         expect(f"both halves stand: {stand}", abs(stand[0] - stand[1]) <= 2)
+        lost_packets_show(network, mesh, left, right)
         mesh.heal()
         began = time.monotonic()
         final += network.submit(5)
@@ -199,6 +219,7 @@ def split_in_half(bin_dir):
         for answer in answers:
             wait_for(f"what waited in the split becomes final: {answer}",
                      lambda answer=answer: network.validators[0].get(f"/v1/transactions/{answer['id']}"))
+        becomes(left[0], "ready")
         for node in network.nodes:
             expect(f"{node.name} saw no equivocation", node.metric("sanquan_evidence_total") == 0)
 

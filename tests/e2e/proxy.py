@@ -1,13 +1,18 @@
-"""TCP proxies between the nodes, so that a test can partition them without root: no privileges, no packet filters.
+"""TCP proxies between the nodes, so that a test can partition them without root and without a firewall.
 
 Each ordered pair (who dials, who is dialled) has a link of its own. A link passes everything on, holds everything back
 (a silent network: connections stay open, bytes wait), or cuts (connections end, new ones are refused).
 """
 
 import asyncio
+import ctypes
+import socket
+import struct
 import threading
 
 CHUNK = 65536
+SO_ATTACH_FILTER = 26
+BPF_RETURN = 6
 
 
 class Link:
@@ -83,6 +88,21 @@ class Mesh:
         async def work():
             for link in self._between(left, right):
                 link.open.clear()
+        self._run(work())
+
+    def lose_packets(self, left, right, lose=True):
+        """The open connections between the two sides lose every packet, so that not even the kernel answers.
+
+        PermissionError where the kernel reserves socket filters for root.
+        """
+        keep = ctypes.create_string_buffer(struct.pack("HBBI", BPF_RETURN, 0, 0, 0 if lose else 0xFFFFFFFF))
+        program = struct.pack("HP", 1, ctypes.addressof(keep))
+
+        async def work():
+            for link in self._between(left, right):
+                for writer in link.writers:
+                    if not writer.is_closing():
+                        writer.get_extra_info("socket").setsockopt(socket.SOL_SOCKET, SO_ATTACH_FILTER, program)
         self._run(work())
 
     def cut(self, left, right):
