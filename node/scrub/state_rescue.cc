@@ -1,12 +1,15 @@
 #include "node/scrub/state_rescue.h"
 
+#include <fcntl.h>
 #include <unistd.h>
 
 #include <atomic>
+#include <filesystem>
 #include <fstream>
 #include <mutex>
 #include <vector>
 
+#include "ledger/base/number.h"
 #include "ledger/store/file_check.h"
 #include "node/base/log.h"
 #include "node/scrub/findings.h"
@@ -62,6 +65,19 @@ bool repair_before_opening(const RepairParts& parts) {
     return repaired.value_or(false);
 }
 
+// Other threads still use them, so they are only marked. close_range() can do that only from Linux 5.11 on.
+bool close_descriptors_at_exec() {
+    std::error_code error;
+    for (std::filesystem::directory_iterator entry("/proc/self/fd", error), end;
+         !error && entry != end; entry.increment(error)) {
+        const int descriptor = parse_whole<int>(entry->path().filename().string()).value_or(0);
+        if (descriptor > STDERR_FILENO) {
+            ::fcntl(descriptor, F_SETFD, FD_CLOEXEC);
+        }
+    }
+    return !error;
+}
+
 }  // namespace
 
 Result<std::unique_ptr<StateStore>> open_repaired_state(const RepairParts& parts,
@@ -107,7 +123,7 @@ void restart_for_repair(const std::string& directory) {
     // By its own path, so that the process keeps its name. Sockets and locks must not stay open.
     std::error_code error;
     const std::filesystem::path program = std::filesystem::read_symlink("/proc/self/exe", error);
-    if (!error && ::close_range(STDERR_FILENO + 1, ~0U, CLOSE_RANGE_CLOEXEC) == 0) {
+    if (!error && close_descriptors_at_exec()) {
         ::execv(program.c_str(), arguments.data());
     }
 }
