@@ -105,6 +105,12 @@ def tls_key_in_token(bin_dir: str) -> None:
         tokens[node].unplug()
         told = network.cli("status", check=False).stdout
         expect(f"status promises no margin that it cannot know: {told}", "no answer from 1" in told and "survives" not in told)
+        expect(f"without the node's log, the code is the general one: {told}", "DEVICE_FAILED" in told and "down" not in told)
+        (node.folder / "node.log").unlink()
+        (node.folder / "node.log").symlink_to(node.log_file)
+        says(network, "status", "DEVICE_ABSENT", "Connect it")
+        says(network, "--lang zh status", "DEVICE_ABSENT", "请接入设备")
+        says(network, f"--json network status --dir {network.root}", '"device_fault":"DEVICE_ABSENT"')
         network.validators[1].stop()
         network.start([network.validators[1]])
         wait_for("the log says why nobody can connect", lambda: "tls_device_failed" in node.log())

@@ -14,6 +14,7 @@ from devices import Token, write_secret
 from manual import block
 from network import expect, wait_for
 from plan_cases import terminal
+from ports import free_ports
 
 NAME = "informatisation-authority"
 FOLDER = f"mine/nodes/{NAME}"
@@ -28,6 +29,17 @@ def advice(run: Shell, cause: str, profile: str = "mine") -> str:
     actions = [str(finding["action_en"]) for finding in findings if cause in finding["en"]]
     expect(f"doctor says {cause!r}: {findings}", actions)
     return actions[0]
+
+
+def start_says(root: Path, run: Shell, cause: str, settings: str = "") -> None:
+    """`network start` names a cause that may pass, while it goes on waiting."""
+    said = root / "said"
+    said.write_text("")
+    pid = int(run(f"{settings}{START} --timeout 100 &> said & echo $!"))
+    try:
+        wait_for(lambda: f"the start says {cause}: {said.read_text()}", lambda: cause in said.read_text())
+    finally:
+        os.kill(pid, signal.SIGKILL)
 
 
 def client_address(root: Path) -> tuple[str, int]:
@@ -69,21 +81,24 @@ def renewal(bin_dir: str) -> None:
         shell(STOP)
         write_secret(token.pin_file, "wrong")
         shell(settings + renew, refused="DEVICE_LOCKED")
-        shell(f"{settings}sanquan-node --config {FOLDER}/node.toml &> locked.log & echo $! > locked.pid")
-        try:
-            wait_for("doctor names the device", lambda: "device is locked" in shell("sanquan --profile mine doctor || true"))
-            check = advice(shell, "device is locked").partition("the key: ")[2]
-            write_secret(token.pin_file, token.pin)
-            shell(settings + check)
-            wait_for("the node resumes", lambda: "problems: 0" in shell("sanquan --profile mine doctor || true"))
-        finally:
-            os.kill(int((root / "locked.pid").read_text()), signal.SIGKILL)
+        shell(settings + START, refused=f"DEVICE_LOCKED: {NAME} is running but")
+        check = advice(shell, "DEVICE_LOCKED").partition("the key: ")[2]
+        write_secret(token.pin_file, token.pin)
+        shell(settings + check)
+        wait_for("the node resumes", lambda: "problems: 0" in shell("sanquan --profile mine doctor || true"))
+
+        shell(STOP)
+        token.unplug()
+        start_says(root, shell, "DEVICE_ABSENT", settings)
+        token.plug_in()
+        shell(START)
 
 
 def node_down(bin_dir: str) -> None:
     """`doctor` tells a stop from a kill, a port in use, a locked key and a wrong setting, and forgets an old cause."""
     with terminal(bin_dir) as (root, run):
-        run(f"sanquan network create --validators 1 --kind demo --dir mine; {START}")
+        run(f"sanquan network create --validators 1 --kind demo --dir mine; flock lock {START}")
+        expect("the node keeps no descriptor of its caller", "free" in run("flock --nonblock lock echo free || true"))
         os.kill(int((root / FOLDER / "node.pid").read_text()), signal.SIGKILL)
         wait_for("the node is gone", lambda: "killed" in run("sanquan --profile mine doctor || true"))
         expect("a killed node is started", advice(run, "was killed").endswith(START))
@@ -98,6 +113,13 @@ def node_down(bin_dir: str) -> None:
             run(START, refused="has exited")
             expect(f"the remedy names {remedy}", remedy in advice(run, cause))
             (root / FOLDER / file).write_text(text)
+        text, port = (root / FOLDER / "node.toml").read_text(), client_address(root)[1]
+        for address, cause in [(f"192.0.2.1:{port}", "waits for the address 192.0.2.1"),
+                               (f"127.0.0.1:{free_ports(1)[0]}", f"does not listen on port {port}")]:
+            (root / FOLDER / "node.toml").write_text(text.replace(f"127.0.0.1:{port}", address))
+            start_says(root, run, cause)
+            run(STOP)
+        (root / FOLDER / "node.toml").write_text(text)
         run(f"{START}; {STOP}")
         expect("a stopped node is only started", advice(run, "is not running") == START)
 

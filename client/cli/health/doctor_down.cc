@@ -8,8 +8,9 @@
 #include <cstring>
 #include <optional>
 
+#include "client/cli/health/block_holders.h"
+#include "client/cli/health/device_silence.h"
 #include "client/cli/health/doctor.h"
-#include "client/cli/health/history_report.h"
 #include "client/cli/processes/last_run.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/host_port.h"
@@ -35,9 +36,10 @@ struct SilentNode {
     fs::path configuration;
     NodeCommands commands;
     LastRun run;
+    std::string asked_port;
     std::string silence;   // what asking it led to
     bool others_go_on;     // a quorum without it
-    bool others_hold_all;  // one of them has every block from genesis on
+    bool others_hold_all;  // they have every block from genesis on
 
     [[nodiscard]] bool failed_with(Code code) const {
         return run.failure && run.failure->code == code;
@@ -64,21 +66,35 @@ std::optional<Cause> still_running(const SilentNode& node) {
             {"compare `ip address` with the `listen` lines in its node.toml",
              "请核对 `ip address` 的输出与其 node.toml 中的 `listen`"}};
     }
-    if (node.silence.find("alert internal error") != std::string::npos &&
-        !node.settings.tls.empty()) {
+    const Bilingual watch_log = bilingual("wait, and watch its log: {0}", "请稍候并查看其日志：{0}",
+                                          node.commands.read_log());
+    if (node.run.checks_state) {
+        return Cause{{"has met damage, and checks its whole state before it answers",
+                      "发现数据损坏，检查完全部状态后才会应答"},
+                     watch_log};
+    }
+    if (const auto device = device_behind(node.silence, node.run);
+        device && !node.settings.tls.empty()) {
         const std::string check = node.commands.as_its_user(
             "sanquan key check " + shell_word(node.settings.tls.back().key.string()));
         return Cause{
-            {"is running but cannot use its TLS key: the key's device is locked or gone",
-             "正在运行，但无法使用 TLS 密钥：密钥所在的设备已锁定或未连接"},
+            bilingual("is running but cannot use its TLS key: {0}",
+                      "正在运行，但无法使用 TLS 密钥：{0}", text(*device)),
             bilingual(
                 "check the device and its PIN file, and the node resumes; to test the key: {0}",
                 "请检查设备及 PIN 文件，节点会自行恢复；测试密钥：{0}", check)};
     }
+    if (node.run.has_started && !node.settings.serves_port(node.asked_port)) {
+        return Cause{
+            bilingual("is running, but does not listen on port {0}, which client.toml names",
+                      "正在运行，但未监听 client.toml 所写的端口 {0}", node.asked_port),
+            {"compare client.toml with [client] in its node.toml, and check any proxy "
+             "between them",
+             "请核对 client.toml 与其 node.toml 的 [client]；若经代理转发，请检查代理"}};
+    }
     return Cause{{"is running but does not answer: it is still opening its data, or it is stuck",
                   "正在运行但未响应：仍在打开数据，或已停滞"},
-                 bilingual("wait, and watch its log: {0}", "请稍候并查看其日志：{0}",
-                           node.commands.read_log())};
+                 watch_log};
 }
 
 std::optional<Cause> taken_port(const SilentNode& node) {
@@ -150,25 +166,21 @@ std::optional<Cause> damaged_data(const SilentNode& node) {
                std::string::npos;
     };
     const bool is_vote_log = node.failed_with(Code::kVoteLogMissing) || names("votes");
+    const std::string verify = node.commands.as_its_user(
+        "sanquan-node verify-data " + shell_word(node.settings.data_dir.string()));
+    if (!node.others_hold_all && !is_vote_log && !names("identity")) {
+        const std::string repair =
+            "sanquan-node repair --config " + shell_word(node.configuration.string());
+        return Cause{what, then(repair_advice(/*is_held_elsewhere=*/false,
+                                              node.commands.as_its_user(repair)),
+                                bilingual("To check it and change nothing: {0}",
+                                          "如只检查、不作改动：{0}", verify))};
+    }
     // SECURITY: a validator that drops data needs a quorum of the others before it may vote again.
     if (!node.others_go_on || !node.run.failure || names("identity")) {
         return Cause{
-            what,
-            bilingual("keep its folder, and see docs/operating/recover.md; to check it: {0}",
-                      "请保留其目录并参阅 docs/operating/recover.md；检查数据：{0}",
-                      node.commands.as_its_user("sanquan-node verify-data " +
-                                                shell_word(node.settings.data_dir.string())))};
-    }
-    if (!node.others_hold_all && !is_vote_log) {
-        return Cause{
-            what,
-            bilingual(
-                "keep its folder: the others have pruned, so it may hold the only copy of old "
-                "blocks. Restore a backup (docs/operating/recover.md), or go on with the damage: "
-                "{0}",
-                "请保留其目录：其他节点已裁剪，旧区块可能仅存于此。请恢复备份（见 "
-                "docs/operating/recover.md），或带着损坏继续运行：{0}",
-                node.commands.start())};
+            what, bilingual("keep its folder, and see docs/operating/recover.md; to check it: {0}",
+                            "请保留其目录并参阅 docs/operating/recover.md；检查数据：{0}", verify)};
     }
     std::string command;
     // ORDER: the mark comes first, so that no start finds the stores gone without it.
@@ -257,9 +269,10 @@ Finding explain_silence(const fs::path& directory, const std::string& name, cons
                           directory / "nodes" / name / "node.toml",
                           NodeCommands(directory, name),
                           last_run_of(directory, name, node),
+                          silent.address.port,
                           silent.failure,
                           std::ranges::count(states, "ready", &NodeState::readiness) != 0,
-                          is_history_held(states, 0)};
+                          is_history_held(states, 1)};
     for (const auto explain : {still_running, taken_port, missing_directory, full_disk,
                                damaged_data, locked_key, other_failure}) {
         if (auto cause = explain(down)) {

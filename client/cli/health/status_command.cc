@@ -10,6 +10,7 @@
 
 #include "client/cli/health/alarm_watch.h"
 #include "client/cli/health/commands.h"
+#include "client/cli/health/device_silence.h"
 #include "client/cli/health/history_report.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/queries/node_status.h"
@@ -143,12 +144,29 @@ std::string survey_text(const Context& context, const Survey& survey) {
                 context.say("{0}: {1}\n", "{0}：{1}\n", finding.subject, finding.what.in(context));
         }
     }
+    for (const Finding& warning : survey.warnings) {
+        text += paint(context, 'y', context.say("Warning: ", "警告：")) +
+                context.say("{0}: {1}\n    {2}\n", "{0}：{1}\n    {2}\n", warning.subject,
+                            warning.what.in(context), warning.action.in(context));
+    }
     if (!survey.unasked.empty()) {
         text += context.say(
             "The ledger lists nodes that this profile lacks: run sanquan network refresh\n",
             "账本上有本配置未列出的节点：请运行 sanquan network refresh\n");
     }
     return text;
+}
+
+json::array warnings_json(const Findings& warnings) {
+    json::array list;
+    for (const Finding& one : warnings) {
+        list.push_back({{"subject", one.subject},
+                        {"en", one.what.english},
+                        {"zh", one.what.chinese},
+                        {"action_en", one.action.english},
+                        {"action_zh", one.action.chinese}});
+    }
+    return list;
 }
 
 json::value quorum_json(const std::optional<Quorum>& quorum) {
@@ -166,6 +184,7 @@ json::value quorum_json(const std::optional<Quorum>& quorum) {
 Status status(Context& context, bool audit_only) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
     auto states = ask_settled_nodes(nodes);
+    name_failing_devices(context, context.profile_dir, states);
     Survey survey = make_survey(states);
     json::array disagreements;
     std::set<std::string> dissenters;
@@ -211,6 +230,7 @@ Status status(Context& context, bool audit_only) {
           {"all_well", well},
           {"quorum", quorum_json(survey.quorum)},
           {"problems", std::move(problems)},
+          {"warnings", warnings_json(survey.warnings)},
           {"disagreements", std::move(disagreements)}},
          states.empty()
              ? context.say("the profile names no audit node: nothing was checked",
@@ -281,11 +301,14 @@ Status events(Context& context, const EventFlags& flags) {
         show(context, {{"type", event.type}, {"cursor", event.id}, {"data", event.data}},
              event_text(context, event));
     };
+    client::LedgerClient ledger(profile->chain, nodes);
+    if (context.node.empty()) {
+        ledger.read_history_from(others);
+    }
     const AlarmWatch watch(std::move(others),
                            [&](const std::string& node, const std::string& alarm) {
                                print({"alarm", "", {{"alarm", alarm}, {"node", node}}});
                            });
-    client::LedgerClient ledger(profile->chain, nodes);
     const auto after = client::parse_position(flags.after);
     if (after && after->height > 0) {
         warn_if_ahead(context, ledger, after->height);

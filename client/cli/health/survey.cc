@@ -5,7 +5,6 @@
 #include <tuple>
 
 #include "client/cli/health/history_report.h"
-#include "client/support/patience.h"
 
 namespace sanquan::cli {
 namespace {
@@ -105,7 +104,8 @@ void add_table_alarm(const NodeState& state, Symptoms& symptoms) {
            "verify-data，并报告此问题（见 docs/operating/monitor.md）"}}});
 }
 
-void add_own_report(const NodeState& state, Symptoms& symptoms) {
+void add_own_report(const NodeState& state, const std::vector<NodeState>& states,
+                    Symptoms& symptoms) {
     add_table_alarm(state, symptoms);
     const std::string& name = state.address.name;
     if (state.wrong_vote_key && state.readiness != "catching_up") {
@@ -122,20 +122,7 @@ void add_own_report(const NodeState& state, Symptoms& symptoms) {
                "docs/operating/keys.md 的“Replace a vote key”一节）；"
                "若刚执行过 node recover，等待下一纪元即可"}}});
     }
-    add_stored_data(state, symptoms);
-    for (const std::string& store : state.damaged_stores) {
-        const bool mends_itself = store.starts_with("index");
-        symptoms.push_back(
-            {{"damaged", "数据损坏"},
-             {!mends_itself,
-              name,
-              bilingual("has met damage or disk errors in its store {0}",
-                        "存储 {0} 出现数据损坏或磁盘错误", store),
-              {"look for storage_fault in its log, and see docs/operating/recover.md, "
-               "\"The node reports a storage fault\"",
-               "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md 的"
-               "“The node reports a storage fault”一节"}}});
-    }
+    add_stored_data(state, states, symptoms);
 }
 
 // What the others see of a node. `asked` is null if the profile does not know it.
@@ -225,18 +212,6 @@ Bilingual Quorum::text() const {
                      chinese, margin(), margin() == 1 ? "failure" : "failures");
 }
 
-std::vector<NodeState> ask_settled_nodes(const std::vector<client::NodeAddress>& nodes) {
-    constexpr auto kPatience = std::chrono::seconds(3);
-    for (const Poll poll(kPatience, std::chrono::milliseconds(200));;) {
-        auto states = ask_nodes(nodes, kPatience);
-        const bool may_settle = std::ranges::all_of(states, &NodeState::answered) &&
-                                std::ranges::any_of(states, &NodeState::is_starting);
-        if (!may_settle || make_survey(states).symptoms.empty() || !poll.again()) {
-            return states;
-        }
-    }
-}
-
 Survey make_survey(const std::vector<NodeState>& states) {
     Survey survey;
     if (states.empty()) {
@@ -251,10 +226,11 @@ Survey make_survey(const std::vector<NodeState>& states) {
     if (!listed.empty()) {
         survey.quorum = quorum_of(listed, witness.votes_needed);
     }
+    survey.warnings = history_warnings(states);
     add_accusations(states, survey.symptoms);
     for (const NodeState& state : states) {
-        add_own_report(state, survey.symptoms);
-        add_history_symptom(state, survey.symptoms);
+        add_own_report(state, states, survey.symptoms);
+        add_history_symptom(state, states, survey.symptoms);
         if (state.answered && !listed.empty() && find_seen(listed, state.name) == nullptr) {
             survey.symptoms.push_back(
                 {{"not listed", "未登记"},
@@ -263,8 +239,9 @@ Survey make_survey(const std::vector<NodeState>& states) {
                   {"is not listed on the ledger: it was removed, or has not been admitted yet",
                    "未在账本登记：已被移除，或尚未获准加入"},
                   {"sanquan node list", "sanquan node list"}}});
+        } else if (const auto gap = find_gap_symptom(state, states); gap && state.is_well()) {
+            survey.symptoms.push_back(*gap);
         } else if (state.is_well()) {
-            add_gap_symptom(state, states, survey.symptoms);
             add_progress(state, newest, survey.symptoms);
         }
     }

@@ -34,6 +34,7 @@ struct Survey {
     std::vector<SeenNode> unasked;  // in the register, but not in the profile
     std::optional<Quorum> quorum;   // none if no node reports on its health
     std::vector<Symptom> symptoms;  // of each node, the gravest first
+    Findings warnings;              // about the copies of pruned history
 
     // Whether a node only says what the line about the quorum says already.
     [[nodiscard]] bool repeats_quorum(const Finding& finding) const {
@@ -41,7 +42,7 @@ struct Survey {
     }
 };
 
-// Like ask_nodes(), but gives nodes that have just started a moment to meet.
+// Like ask_nodes(), but gives nodes that have just started a moment to meet, and the others time to notice a partition.
 std::vector<NodeState> ask_settled_nodes(const std::vector<client::NodeAddress>& nodes);
 
 Survey make_survey(const std::vector<NodeState>& states);
@@ -49,8 +50,9 @@ Survey make_survey(const std::vector<NodeState>& states);
 // The margin in one line; empty if it is unknown.
 std::string quorum_line(const Context& context, const Survey& survey);
 
-// One symptom for each damaged file, and a note if no pass has ended for a long time.
-void add_stored_data(const NodeState& state, std::vector<Symptom>& symptoms);
+// One symptom for each damaged file or store, and a note if no pass has ended for a long time.
+void add_stored_data(const NodeState& state, const std::vector<NodeState>& states,
+                     std::vector<Symptom>& symptoms);
 
 // A line with the oldest of the nodes' last passes; empty if no node checks its data.
 std::string last_pass_line(const Context& context, const std::vector<NodeState>& states);

@@ -8,7 +8,9 @@
 #include "client/cli/founding/network_files.h"
 #include "client/cli/founding/protections.h"
 #include "client/cli/founding/suite_choice.h"
+#include "client/cli/health/device_silence.h"
 #include "client/cli/network/commands.h"
+#include "client/cli/network/start_wait.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
@@ -85,7 +87,8 @@ Result<client::Profile> profile_in(const fs::path& directory) {
 Status show_network(Context& context, const fs::path& directory, bool judge_all) {
     SANQUAN_TRY_ASSIGN(const auto profile, profile_in(directory));
     const auto here = nodes_of(directory);
-    const auto states = ask_nodes(profile.nodes, std::chrono::milliseconds(2'000));
+    auto states = ask_nodes(profile.nodes, std::chrono::milliseconds(2'000));
+    name_failing_devices(context, directory, states);
     json::array list;
     std::vector<std::vector<std::string>> rows = {
         {context.say("node", "节点"), context.say("role", "角色"), "pid",
@@ -106,6 +109,7 @@ Status show_network(Context& context, const fs::path& directory, bool judge_all)
                         {"divergence", state.divergence},
                         {"halted", state.halted},
                         {"abstaining", state.abstaining},
+                        {"device_fault", state.device_fault},
                         {"role", state.role},
                         {"height", std::to_string(state.height)},
                         {"state_root", state.state_root},
@@ -149,11 +153,13 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
     for (const auto& name : names) {
         SANQUAN_TRY(start_node(directory, name));
     }
-    Progress progress(context, context.say("Waiting for the nodes", "等待节点"));
-    SANQUAN_TRY(wait_until_all_answer(
-        directory, profile, earlier, deadline, [&](std::size_t answering, std::size_t expected) {
-            progress.update(fmt::format("{}/{}", answering, expected));
-        }));
+    const auto states = wait_until_all_answer(context, directory, profile, earlier, deadline);
+    if (!states) {
+        report(context, states.error());
+        context.exit =
+            ExitCode::kFailed;  // also for a refused PIN: scripts know one code for a failed start
+        return {};
+    }
     if (only.empty()) {
         SANQUAN_TRY(show_network(context, directory, /*judge_all=*/false));
         show_console_address(context, directory, profile);
@@ -172,6 +178,7 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
                 directory.string());
         }
     }
+    text += reasons(context, *states);
     text += context.say("Next: sanquan network status --dir {0}",
                         "下一步：sanquan network status --dir {0}", directory.string());
     show(context, {{"running", json::array(names.begin(), names.end())}}, text);

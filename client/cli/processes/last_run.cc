@@ -58,7 +58,13 @@ void read_last_lines(const std::string& log, LastRun& run) {
     for (std::string line; std::getline(lines, line);) {
         const std::string event = event_of(line);
         if (line.starts_with("Starting ") || event == "node_started") {
-            run = {};
+            run = {.has_started = event == "node_started"};
+        } else if (event == "tls_device_failed") {
+            run.tls_fault = find_code(text_after(line, " why=\"", ':'));
+        } else if (event == "checking_state_log") {
+            run = {.checks_state = true};
+        } else if (event == "address_arrived") {
+            run.awaited_address.clear();
         } else if (event == "waiting_for_address") {
             run.awaited_address = text_after(line, " address=", ' ');
         } else if (auto failure = failure_in(line)) {

@@ -12,11 +12,14 @@ namespace sanquan::cli {
 
 struct LastRun {
     bool is_alive = false;
-    std::string awaited_address = {};   // that this machine does not have yet
-    std::optional<Error> failure = {};  // that it printed as it ended
-    int exit_code = 0;                  // only systemd knows it
-    std::string crash = {};             // the failed assertion, or the signal
-    bool was_killed = false;            // it ended without a word
+    std::string awaited_address = {};  // that this machine does not have yet
+    bool checks_state = false;         // all of it, before it opens its ports
+    bool has_started = false;
+    std::optional<Code> tls_fault = {};  // with which its TLS key's device last failed
+    std::optional<Error> failure = {};   // that it printed as it ended
+    int exit_code = 0;                   // only systemd knows it
+    std::string crash = {};              // the failed assertion, or the signal
+    bool was_killed = false;             // it ended without a word
     bool ran_out_of_memory = false;
 };
 

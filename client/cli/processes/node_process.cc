@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/core.h>
+#include <spawn.h>
 #include <sys/mman.h>
 #include <sys/wait.h>
 #include <unistd.h>
@@ -14,8 +15,6 @@
 #include <fstream>
 #include <sstream>
 
-#include "client/cli/processes/node_toml.h"
-#include "client/cli/queries/node_status.h"
 #include "client/support/patience.h"
 #include "client/support/wait_notice.h"
 
@@ -67,45 +66,26 @@ Result<pid_t> launch(const std::vector<std::string>& arguments, const fs::path& 
         raw.push_back(const_cast<char*>(argument.c_str()));
     }
     raw.push_back(nullptr);
-    // Closed by a successful exec; else the child writes why it failed.
-    int report[2] = {-1, -1};
-    if (::pipe2(report, O_CLOEXEC) != 0) {
-        ::close(output);
-        return fail(Code::kIo, std::string("cannot start a process: ") + std::strerror(errno));
-    }
-    const pid_t child = ::fork();
-    if (child == 0) {
-        ::setsid();
-        const int input = ::open("/dev/null", O_RDONLY);
-        ::dup2(input, STDIN_FILENO);
-        ::dup2(output, STDOUT_FILENO);
-        ::dup2(output, STDERR_FILENO);
-        ::execvp(raw[0], raw.data());
-        const int why = errno;
-        [[maybe_unused]] const ssize_t told = ::write(report[1], &why, sizeof why);
-        ::_exit(127);
-    }
-    const int fork_error = errno;
+    ::posix_spawn_file_actions_t actions;
+    ::posix_spawn_file_actions_init(&actions);
+    ::posix_spawn_file_actions_adddup2(&actions, output, STDOUT_FILENO);
+    ::posix_spawn_file_actions_adddup2(&actions, output, STDERR_FILENO);
+    ::posix_spawn_file_actions_addopen(&actions, STDIN_FILENO, "/dev/null", O_RDONLY, 0);
+    // A pipe or a lock of the caller would otherwise stay open for as long as the node runs.
+    ::posix_spawn_file_actions_addclosefrom_np(&actions, STDERR_FILENO + 1);
+    ::posix_spawnattr_t attributes;
+    ::posix_spawnattr_init(&attributes);
+    ::posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETSID);
+    pid_t child = 0;
+    const int why = ::posix_spawnp(&child, raw[0], &actions, &attributes, raw.data(), environ);
+    ::posix_spawnattr_destroy(&attributes);
+    ::posix_spawn_file_actions_destroy(&actions);
     ::close(output);
-    ::close(report[1]);
-    int why = child < 0 ? fork_error : 0;
-    [[maybe_unused]] const ssize_t heard = ::read(report[0], &why, sizeof why);
-    ::close(report[0]);
     if (why != 0) {
         return fail(Code::kIo,
                     fmt::format("cannot run {}: {}", arguments.front(), std::strerror(why)));
     }
     return child;
-}
-
-// Whether the node is up with the certificate of its node.toml, which the profile does not pin yet.
-bool answers_with_new_key(const fs::path& directory, client::NodeAddress address) {
-    const auto node = read_node_toml(folder_of(directory, address.name) / "node.toml");
-    if (!node || node->client_pin.empty() || node->client_pin == address.tls_pin) {
-        return false;
-    }
-    address.tls_pin = node->client_pin;
-    return ask_nodes({address}, std::chrono::milliseconds(2'000)).front().answered;
 }
 
 // Tools such as `sanquan-node backup` take --config too, but begin with their name.
@@ -237,6 +217,10 @@ Status start_node(const fs::path& directory, const std::string& name) {
         const pid_t pid,
         launch({node_program(), "--config", (folder / "node.toml").string()}, folder / "node.log"));
     std::ofstream(folder / "node.pid", std::ios::trunc) << pid << '\n';
+    // The kernel shows a new program's command line a moment late, and until then the node would seem to have exited.
+    const Poll poll(std::chrono::seconds(5), std::chrono::milliseconds(2));
+    while (!running_pid(directory, name) && !has_ended(pid) && poll.again()) {
+    }
     return {};
 }
 
@@ -250,41 +234,13 @@ LogSizes log_sizes(const fs::path& directory, const std::vector<std::string>& na
     return sizes;
 }
 
-Status wait_until_all_answer(const fs::path& directory, const client::Profile& profile,
-                             const LogSizes& started, std::chrono::seconds deadline,
-                             const std::function<void(std::size_t, std::size_t)>& on_progress) {
-    std::vector<client::NodeAddress> expected;
-    for (const auto& node : profile.nodes) {
-        if (started.contains(node.name)) {
-            expected.push_back(node);
-        }
+Status check_not_exited(const fs::path& directory, const std::string& name, std::size_t log_size) {
+    if (running_pid(directory, name)) {
+        return {};
     }
-    for (const Poll poll(deadline, kPollInterval);;) {
-        std::string silent;
-        std::size_t answering = 0;
-        for (const auto& state : ask_nodes(expected, std::chrono::milliseconds(2'000))) {
-            if (state.answered || answers_with_new_key(directory, state.address)) {
-                ++answering;
-                continue;
-            }
-            silent += fmt::format("{}{} ({})", silent.empty() ? "" : ", ", state.address.name,
-                                  state.failure);
-            if (!running_pid(directory, state.address.name)) {
-                const auto log = folder_of(directory, state.address.name) / "node.log";
-                return fail(Code::kIo, fmt::format("{} has exited; the end of {}:\n{}",
-                                                   state.address.name, log.string(),
-                                                   log_tail(log, started.at(state.address.name))));
-            }
-        }
-        on_progress(answering, expected.size());
-        if (silent.empty()) {
-            return {};
-        }
-        if (!poll.again()) {
-            return fail(Code::kTimeout,
-                        fmt::format("no answer from {}; see their node.log", silent));
-        }
-    }
+    const auto log = folder_of(directory, name) / "node.log";
+    return fail(Code::kIo, fmt::format("{} has exited; the end of {}:\n{}", name, log.string(),
+                                       log_tail(log, log_size)));
 }
 
 Result<std::size_t> stop_nodes(const fs::path& directory, const std::vector<std::string>& names,

@@ -6,7 +6,6 @@
 
 #include <chrono>
 #include <filesystem>
-#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -51,11 +50,8 @@ Status start_node(const fs::path& directory, const std::string& name);
 using LogSizes = std::map<std::string, std::size_t>;
 LogSizes log_sizes(const fs::path& directory, const std::vector<std::string>& names);
 
-// Waits until every started node answers; kTimeout, or kIo with the end of the log of one that has
-// ended.
-Status wait_until_all_answer(const fs::path& directory, const client::Profile& profile,
-                             const LogSizes& started, std::chrono::seconds deadline,
-                             const std::function<void(std::size_t, std::size_t)>& on_progress);
+// kIo if the node has ended, with the end of what its log holds beyond `log_size`.
+Status check_not_exited(const fs::path& directory, const std::string& name, std::size_t log_size);
 
 // Sends SIGTERM and waits; the number of nodes that ended. kTimeout names those that did not.
 Result<std::size_t> stop_nodes(const fs::path& directory, const std::vector<std::string>& names,

@@ -13,6 +13,8 @@
 
 namespace sanquan::cli {
 
+inline constexpr int kArchiveConfirmationsMax = 16;  // as the node allows
+
 struct NodePeer {
     std::string name;
     std::string address;  // HOST:PORT of its peer port
@@ -25,6 +27,7 @@ struct NodeSettings {
     std::uint16_t peer_port = 0;
     std::uint16_t client_port = 0;
     std::vector<NodePeer> peers;
+    int confirmations = 1;  // archive nodes, before it may prune a block
 };
 
 // What a node binds to so that others reach it as `host`: the address itself, loopback for localhost, and every
@@ -58,6 +61,11 @@ struct LocalNode {
     std::string client_listen;
     std::string client_pin;  // of the certificate on its client port; empty if unreadable
     std::vector<NodePeer> peers;
+
+    [[nodiscard]] bool serves_port(const std::string& port) const {
+        return client_listen.ends_with(':' + port);
+    }
+    int confirmations = 1;
 };
 
 // kIo, kBadConfig (not TOML).

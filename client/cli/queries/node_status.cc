@@ -21,6 +21,7 @@ void read_health(const json::object& body, TimeMs asked, NodeState& state) {
     const json::object& health = member_object(body, "health");
     state.readiness = member_text(health, "state");
     state.wrong_vote_key = member_is_true(health, "wrong_vote_key");
+    state.awaits_snapshot = member_is_true(health, "awaits_snapshot");
     state.table_alarm = visible(member_text(health, "table_alarm"));
     state.votes_needed = member_number(health, "needed");
     state.blocks_behind = member_number(health, "blocks_behind");
@@ -53,6 +54,28 @@ void read_health(const json::object& body, TimeMs asked, NodeState& state) {
     }
 }
 
+void read_kept_history(const json::object& history, NodeState& state) {
+    state.first_height = member_number(history, "first_height");
+    state.whole_from = std::max(state.first_height, member_number(history, "whole_from"));
+    state.lost_before = member_number(history, "lost_before");
+    state.keep_hours = member_number(history, "keep_hours");
+    state.unconfirmed_blocks = member_number(history, "unconfirmed_blocks");
+    state.is_archive = member_is_true(history, "archive");
+    state.history_problem = visible(member_text(history, "problem"));
+    state.confirmations = std::max<std::uint64_t>(member_number(history, "confirmations"), 1);
+    for (const std::string& name : member_texts(history, "confirming")) {
+        state.confirming.push_back(visible(name));
+    }
+    // Released nodes name only one.
+    if (const auto one = member_text(history, "confirmed_by");
+        state.confirming.empty() && !one.empty()) {
+        state.confirming.push_back(visible(one));
+    }
+    if (history.contains("last_backup_ms")) {
+        state.last_backup_ms = member_number(history, "last_backup_ms");
+    }
+}
+
 NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout) {
     NodeState state;
     state.address = node;
@@ -75,12 +98,7 @@ NodeState ask(const client::NodeAddress& node, std::chrono::milliseconds timeout
     state.answered = true;
     read_health(*body, asked, state);
     state.name = visible(member_text(*body, "name"));
-    const json::object& history = member_object(*body, "history");
-    state.first_height = member_number(history, "first_height");
-    state.keep_hours = member_number(history, "keep_hours");
-    state.unconfirmed_blocks = member_number(history, "unconfirmed_blocks");
-    state.is_archive = member_is_true(history, "archive");
-    state.history_problem = visible(member_text(history, "problem"));
+    read_kept_history(member_object(*body, "history"), state);
     state.epoch = member_number(*body, "epoch");
     state.role = member_text(*body, "role");
     state.build = member_text(*body, "build");
@@ -120,6 +138,9 @@ std::vector<NodeState> ask_nodes(const std::vector<client::NodeAddress>& nodes,
 }
 
 std::string state_word(const Context& context, const NodeState& state, const char* well) {
+    if (!state.answered && !state.device_fault.empty()) {
+        return paint(context, 'r', state.device_fault);
+    }
     return !state.answered            ? paint(context, 'r', context.say("down", "未响应"))
            : state.diverged           ? paint(context, 'r', context.say("diverged", "分歧"))
            : !state.halted.empty()    ? paint(context, 'r', context.say("halted", "停止签名"))

@@ -58,13 +58,19 @@ struct NodeState {
     // The first release reports none of these.
     std::string readiness;  // as /readyz says
     bool wrong_vote_key = false;
-    std::string device_fault;        // the code with which its vote key's device fails
+    std::string device_fault;        // the code with which a key's device fails
     std::string table_alarm;         // how one of its signature tables was found wrong
     std::uint64_t first_height = 0;  // of the blocks that it keeps
     std::uint64_t keep_hours = 0;
     std::uint64_t unconfirmed_blocks = 0;
     bool is_archive = false;
-    std::string history_problem;  // why it cannot prune, or be an archive
+    std::string history_problem;          // why it cannot prune, or be an archive
+    std::uint64_t whole_from = 0;         // as first_height, but without a snapshot's bare blocks
+    std::uint64_t lost_before = 0;        // the ledger records the earlier blocks as lost
+    std::uint64_t confirmations = 1;      // that it needs before it prunes a block
+    std::vector<std::string> confirming;  // the archive nodes that it hears from
+    std::optional<std::uint64_t> last_backup_ms;  // if an archive node tells; 0: it has none
+    bool awaits_snapshot = false;
     std::uint64_t votes_needed = 0;
     std::uint64_t blocks_behind = 0;
     std::uint64_t quiet_ms = 0;
@@ -86,7 +92,7 @@ struct NodeState {
 std::vector<NodeState> ask_nodes(const std::vector<client::NodeAddress>& nodes,
                                  std::chrono::milliseconds timeout);
 
-// "down", "diverged", "halted", "abstaining" or `well`, in its colour.
+// "down" or the device's code, "diverged", "halted", "abstaining" or `well`, in its colour.
 std::string state_word(const Context& context, const NodeState& state, const char* well);
 
 // A line for each node that diverged, halted or abstains: which and why.
