@@ -402,6 +402,7 @@ paths:
                   indexed_to: {$ref: "#/components/schemas/Number64"}
                   indexed_from: {$ref: "#/components/schemas/Number64"}
                   history_from: {$ref: "#/components/schemas/HistoryFrom"}
+                  history_lost: {$ref: "#/components/schemas/HistoryLost"}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -547,6 +548,7 @@ paths:
                   descendants: {type: array, items: {$ref: "#/components/schemas/ProvenanceNode"}, description: "Up to 256 products made from the asset, nearest first, with `code`, `asset`, `title`, `derivation`, `effective_status` and `trades` as in `nodes`"}
                   descendants_left_off: {type: boolean, description: "There are more, or this node's journal is pruned or still being built"}
                   history_from: {$ref: "#/components/schemas/HistoryFrom"}
+                  history_lost: {$ref: "#/components/schemas/HistoryLost"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -2769,7 +2771,12 @@ paths:
                       keep_hours: {type: integer, description: "0: it does not prune"}
                       archive: {type: boolean, description: it keeps every block for the others}
                       confirmed_by: {type: string, description: the archive node that it relies on now}
-                      unconfirmed_blocks: {type: string, description: old blocks that stay because no archive node has confirmed them}
+                      confirmations: {type: integer, description: how many archive nodes must confirm a block before it is pruned}
+                      confirming: {type: array, items: {type: string}, description: "the archive nodes that confirm now, if it prunes"}
+                      whole_from: {type: string, description: "as first_height, but without a snapshot's blocks, which have no receipts"}
+                      lost_before: {type: string, description: the ledger records the blocks below this height as lost}
+                      last_backup_ms: {type: string, description: "only of an archive node; 0 if no backup is recorded"}
+                      unconfirmed_blocks: {type: string, description: old blocks that stay because too few archive nodes have confirmed them}
                       problem: {type: string, description: why it cannot prune or be an archive; normally empty}
                   storage_faults:
                     type: object
@@ -3286,9 +3293,16 @@ components:
         detail: {type: string}
         transaction_id: {$ref: "#/components/schemas/Hex32"}
         history_from: {$ref: "#/components/schemas/HistoryFrom"}
+        history_lost: {$ref: "#/components/schemas/HistoryLost"}
     HistoryFrom:
       type: string
       description: The node lacks the blocks below this height, so an archive node may know more. With NOT_FOUND, treat it as HISTORY_PRUNED
+    HistoryLost:
+      type: object
+      description: The operators have recorded that the blocks before this one are lost. If no other node answers, treat it as HISTORY_LOST
+      properties:
+        first_block: {$ref: "#/components/schemas/Number64"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
     Readiness:
       type: object
       required: [status, reason, stamp]
@@ -3303,6 +3317,7 @@ components:
         reason: {type: string}
         votes: {type: boolean}
         wrong_vote_key: {type: boolean, description: this epoch lists the node as a validator with another key}
+        awaits_snapshot: {type: boolean, description: "the node is about to begin with a snapshot, so it needs no old blocks"}
         signature_tables: {type: boolean, description: the node checks frequent signers with its own Ed25519 tables now}
         table_alarm: {type: string, description: how a table was found wrong; empty if none was}
         validators: {type: integer}

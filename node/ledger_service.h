@@ -75,6 +75,7 @@ struct NodeHealth {
     std::string reason;           // empty when ready
     bool votes = false;
     bool wrong_vote_key = false;
+    bool awaits_snapshot = false;
     std::size_t validators = 0;
     std::size_t connected = 0;  // validators, including this node
     std::size_t voting = 0;
@@ -100,6 +101,11 @@ struct HistoryStatus {
     std::uint64_t unconfirmed =
         0;                // blocks that are due, and stay because no archive confirmed them
     std::string problem;  // why it does not prune, or is no archive; empty when well
+    Height whole_from;    // as `first`, but without a snapshot's blocks, which have no receipts
+    Height lost_before;   // the ledger records the earlier blocks as lost; 0: none
+    std::uint32_t confirmations = 1;      // archive nodes that must confirm a block before it goes
+    std::vector<std::string> confirming;  // the archive nodes that hold all that it has pruned
+    std::optional<TimeMs> last_backup;    // only of a node that should be an archive; 0: none
 };
 
 // The first proof of one kind against one validator.

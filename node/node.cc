@@ -14,6 +14,7 @@
 #include "node/base/wall_clock.h"
 #include "node/directory_setup.h"
 #include "node/membership.h"
+#include "node/scrub/rebuilt_stores.h"
 #include "node/scrub/scrubber.h"
 #include "node/scrub/staged_repair.h"
 #include "node/scrub/state_rescue.h"
@@ -199,9 +200,10 @@ Status Node::open_stores(const NodeConfig& config) {
                    : tl::unexpected(error);
     }
     directory_ = std::move(*directory);
+    SANQUAN_TRY(resume_exchange(directory_->path()));
     SANQUAN_TRY(install_snapshot(env, directory_->path()));
     SANQUAN_TRY(install_repairs(directory_->path()));
-    SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(directory_->file("blocks")));
+    SANQUAN_TRY_ASSIGN(auto kv, open_salvaging_leveldb(directory_->file("blocks")));
     SANQUAN_TRY(restore_version_record(*kv, genesis_.chain.hash));
     SANQUAN_TRY_ASSIGN(blocks_, BlockStore::open(std::move(kv), genesis_.chain.hash));
     StateOptions options;
@@ -217,8 +219,8 @@ Status Node::open_stores(const NodeConfig& config) {
                     : open_repaired_state({directory_->path(), genesis_, *blocks_}, options));
     if (blocks_->pruned_to().value > 0 && state_->height().value == 0) {
         return fail(Code::kCorrupt,
-                    "state/ was lost, and the blocks that made it are pruned; remove blocks/ too, "
-                    "and the node takes a new snapshot");
+                    "state/ was lost, and the blocks that made it are pruned. Keep blocks/, "
+                    "which may be the only copy, and run `sanquan-node repair --config node.toml`");
     }
     if (config.role == NodeRole::kValidator) {
         SANQUAN_TRY_ASSIGN(recorder_,
@@ -430,8 +432,8 @@ void Node::make_service(const NodeConfig& config) {
                      vote_key_ ? &vote_key_->public_key() : nullptr,
                      stall_after(config, genesis_)});
     pruner_ = std::make_unique<Pruner>(
-        PrunerParts{genesis_, config.history, *blocks_, *state_, *executor_, *network_,
-                    [this](const Error& error) { fail_for_good(error); }});
+        PrunerParts{genesis_, config.history, config.data_dir, *blocks_, *state_, *executor_,
+                    *network_, [this](const Error& error) { fail_for_good(error); }});
     service_->set_history([this] { return pruner_->status(); });
 }
 

@@ -60,6 +60,16 @@ groups:
         for: 1h
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} cannot prune, or cannot be an archive node; run sanquan doctor"}
+      - alert: SanquanOneArchive
+        expr: sanquan_history_keep_seconds > 0 and (sanquan_history_confirmations_needed < 2 or sanquan_history_confirming_archives < 2)
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "Pruning on {{ $labels.instance }} rests on one archive node at most; run sanquan doctor"}
+      - alert: SanquanArchiveBackupOld
+        expr: time() - sanquan_history_backup_seconds > on (job) group_left min by (job) (sanquan_history_keep_seconds > 0)
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The archive node {{ $labels.instance }} has no backup within the kept period; run sanquan-node backup"}
       - alert: SanquanFileDamaged
         expr: sanquan_damaged_file == 1
         labels: {severity: critical}

@@ -369,6 +369,12 @@ Status read_history(Section section, NodeRole role, HistoryConfig& history) {
         return section.refuse("archive", "promises to keep every block; remove it, or keep_hours");
     }
     SANQUAN_TRY(section.text("confirmed_by", history.confirmed_by, /*required=*/false));
+    SANQUAN_TRY(section.number("confirmations", history.confirmations, 1, 16));
+    if (history.confirmations > 1 && !history.confirmed_by.empty()) {
+        return section.refuse("confirmations",
+                              "can never be reached, because confirmed_by lets only one archive "
+                              "node count; remove confirmed_by");
+    }
     SANQUAN_TRY(
         section.number("state_file_bytes", history.state_file_bytes, 64U << 10U, 256U << 20U));
     return section.finish();

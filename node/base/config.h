@@ -83,6 +83,7 @@ struct HistoryConfig {
     bool archive = false;          // promises the others to keep every block
     std::string confirmed_by;      // the one archive node whose word counts; empty: any listed one
     std::uint32_t state_file_bytes = 64U << 20U;  // the state log is pruned by whole files
+    std::uint32_t confirmations = 1;  // different archive nodes, before a block is pruned
 };
 
 struct LimitConfig {

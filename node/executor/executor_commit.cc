@@ -262,8 +262,8 @@ Status Executor::recover_genesis(const GenesisBlock& genesis) {
     if (parts_.state.height().value > 0) {
         return fail(Code::kCorrupt,
                     "the state is at height " + std::to_string(parts_.state.height().value) +
-                        " and no block is stored: blocks/ was lost; put it back, or remove the "
-                        "whole directory and begin anew (a validator: init --after-loss)");
+                        " and no block is stored: blocks/ was lost; put it back, or keep the "
+                        "directory and run `sanquan-node repair --config node.toml`");
     }
     SANQUAN_TRY(recover_genesis_state(genesis));
     FinalizedBlock stored;
@@ -289,7 +289,8 @@ Status Executor::recover_heights(const GenesisBlock& genesis) {
                     "the state is at height " + std::to_string(parts_.state.height().value) +
                         " and the blocks begin at " +
                         std::to_string(parts_.blocks.first_height()->value) +
-                        ": state/ was lost; remove blocks/ too, and the node takes a new snapshot");
+                        ": state/ was lost. Keep blocks/, which may be the only copy, and run "
+                        "`sanquan-node repair --config node.toml`");
     }
     // No crash leaves the state further ahead than the blocks of one batch.
     if (parts_.state.height().value > stored.value + limits::kUnfinalizedDepthMax + 1) {

@@ -1,8 +1,7 @@
 #include "node/prune/archive.h"
 
 #include <algorithm>
-
-#include "ledger/store/check_report.h"
+#include <functional>
 
 namespace sanquan::node {
 namespace {
@@ -11,37 +10,30 @@ constexpr auto kConfirmationLasts = std::chrono::seconds(5);
 
 }  // namespace
 
-std::string archive_fault(const BlockStore& blocks) {
-    if (const Height first = blocks.first_height().value_or(Height{}); first.value > 0) {
+std::string archive_fault(Height first, Height lost_before, bool is_damaged) {
+    if (first > lost_before) {
         return "this is no archive node: its blocks begin at " + std::to_string(first.value);
     }
-    return check_report().damaged.empty() ? ""
-                                          : "this is no archive node while its data is damaged";
+    return is_damaged ? "this is no archive node while its data is damaged" : "";
 }
 
-ArchivedMessage confirm_archived(const BlockStore& blocks, Height wanted) {
-    const Height height = std::min(wanted, blocks.height().value_or(Height{}));
-    const auto digest = blocks.digest(height);
-    return digest && archive_fault(blocks).empty() ? ArchivedMessage{height, *digest}
-                                                   : ArchivedMessage{};
-}
-
-void Confirmations::note(const std::string& archive, const ArchivedMessage& answer,
-                         const BlockStore& blocks, Clock::time_point now) {
-    if (answer.height.value > 0 && blocks.digest(answer.height) == answer.digest) {
-        entries_[archive] = {archive, answer.height, now};
+void Confirmations::note(const std::string& archive, Height height, Clock::time_point now) {
+    if (height.value > 0) {
+        entries_[archive] = {archive, height, now};
     } else {
         entries_.erase(archive);
     }
 }
 
-std::optional<Confirmations::Entry> Confirmations::best(Clock::time_point now) const {
-    std::optional<Entry> found;
+std::vector<Confirmations::Entry> Confirmations::reaching(Height least,
+                                                          Clock::time_point now) const {
+    std::vector<Entry> found;
     for (const auto& [name, entry] : entries_) {
-        if (now - entry.heard < kConfirmationLasts && (!found || entry.height > found->height)) {
-            found = entry;
+        if (now - entry.heard < kConfirmationLasts && entry.height >= least) {
+            found.push_back(entry);
         }
     }
+    std::ranges::sort(found, std::greater<>(), &Entry::height);
     return found;
 }
 

@@ -3,20 +3,18 @@
 
 #include <chrono>
 #include <map>
-#include <optional>
 #include <string>
+#include <vector>
 
-#include "ledger/store/block_store.h"
-#include "node/net/peer_message.h"
+#include "ledger/base/ids.h"
 
 namespace sanquan::node {
 
-// Why a node with these blocks cannot be an archive; empty if it can. Thread-safe, as the next one.
-std::string archive_fault(const BlockStore& blocks);
-// An archive's answer. It names only blocks that are synced to the disk.
-ArchivedMessage confirm_archived(const BlockStore& blocks, Height wanted);
+// Why a node whose history begins at `first` cannot be an archive; empty if it can.
+std::string archive_fault(Height first, Height lost_before, bool is_damaged);
 
-// The latest answer of each archive. One thread at a time.
+// The latest answer of each archive, by its name on the ledger, so that a second key or connection adds nothing.
+// One thread at a time.
 class Confirmations {
   public:
     using Clock = std::chrono::steady_clock;
@@ -26,11 +24,10 @@ class Confirmations {
         Clock::time_point heard;
     };
 
-    // An answer that does not name one of `blocks` takes the earlier one back.
-    void note(const std::string& archive, const ArchivedMessage& answer, const BlockStore& blocks,
-              Clock::time_point now);
-    // The highest of the recent ones: an archive that has fallen silent may have lost its disk.
-    [[nodiscard]] std::optional<Entry> best(Clock::time_point now) const;
+    // Height 0 takes the earlier answer back.
+    void note(const std::string& archive, Height height, Clock::time_point now);
+    // The recent ones that reach `least`, the highest first. An archive that has fallen silent may have lost its disk.
+    [[nodiscard]] std::vector<Entry> reaching(Height least, Clock::time_point now) const;
 
   private:
     std::map<std::string, Entry> entries_;

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <utility>
 
+#include "contracts/governance/lost_history.h"
 #include "ledger/base/limits.h"
 #include "ledger/store/check_report.h"
 #include "node/base/log.h"
 #include "node/base/wall_clock.h"
+#include "node/prune/last_backup.h"
 #include "node/prune/old_blocks.h"
 
 namespace sanquan::node {
@@ -20,6 +22,14 @@ constexpr int kPruneRestPerWork = 4;
 constexpr std::uint64_t kMsPerKeptHour = 3'600'000;
 // BOUND: a stop waits for a compaction.
 constexpr std::uint64_t kLooseRecordsMax = 200'000;
+
+bool has_damage(const BlockStore& blocks) {
+    return blocks.is_damaged() || !check_report().damaged.empty();
+}
+
+contracts::RecordedLoss loss_after(const SharedExecution& head) {
+    return contracts::recorded_loss(*head->state, head->height());
+}
 
 }  // namespace
 
@@ -37,16 +47,38 @@ HistoryStatus Pruner::status() const {
     status.is_pruned = parts_.blocks.pruned_to().value > 0;
     status.first = parts_.blocks.first_height().value_or(Height{});
     status.keep_hours = parts_.config.keep_hours;
+    status.confirmations = parts_.config.confirmations;
+    status.whole_from = whole_from();
+    status.lost_before = loss_after(parts_.executor.head()).first_block;
     if (parts_.config.archive) {
-        status.problem = archive_fault(parts_.blocks);
+        status.problem =
+            archive_fault(status.whole_from, status.lost_before, has_damage(parts_.blocks));
         status.is_archive = status.problem.empty();
+        status.last_backup = last_backup(parts_.data_dir, wall_clock());
     }
     return status;
 }
 
+Height Pruner::whole_from() const {
+    return std::max(parts_.blocks.first_height().value_or(Height{}), parts_.state.history_from());
+}
+
 ArchivedMessage Pruner::answer(const FetchArchivedMessage& question) const {
-    return parts_.config.archive ? confirm_archived(parts_.blocks, question.height)
-                                 : ArchivedMessage{};
+    const SharedExecution head = parts_.executor.head();
+    if (!parts_.config.archive ||
+        !archive_fault(whole_from(), loss_after(head).first_block, has_damage(parts_.blocks))
+             .empty()) {
+        return {};
+    }
+    const Height height =
+        std::min({question.height, head->height(), parts_.blocks.height().value_or(Height{})});
+    const auto digest = parts_.blocks.digest(height);
+    return digest ? ArchivedMessage{height, *digest} : ArchivedMessage{};
+}
+
+std::vector<Confirmations::Entry> Pruner::confirming(Clock::time_point now) const {
+    // An archive that has not reached the latest record of a loss may not know where its blocks must begin.
+    return confirmations_.reaching(loss_after(parts_.executor.head()).since, now);
 }
 
 bool Pruner::may_confirm(const PeerInfo& peer) const {
@@ -68,7 +100,8 @@ void Pruner::begin_round() {
     lock.unlock();
     // They answer the last round's question, however long ago a compaction has made that.
     for (const auto& [name, answer] : answers) {
-        confirmations_.note(name, answer, parts_.blocks, next_round_ - kPruneRound);
+        const bool is_ours = parts_.blocks.digest(answer.height) == answer.digest;
+        confirmations_.note(name, is_ours ? answer.height : Height{}, next_round_ - kPruneRound);
     }
     next_round_ = Clock::now() + kPruneRound;
     const SharedFrame question =
@@ -95,7 +128,7 @@ Status Pruner::find_due() {
 
 Result<bool> Pruner::drop_some(Height confirmed) {
     // A compaction that met the damage would stop all writes.
-    if (!check_report().damaged.empty()) {
+    if (has_damage(parts_.blocks)) {
         return fail(Code::kCorrupt, "this node's data must be repaired first");
     }
     SANQUAN_TRY_ASSIGN(const auto drop,
@@ -131,10 +164,12 @@ Pruner::Clock::time_point Pruner::take_turn() {
         outcome = parts_.state.forget_before(parts_.blocks.pruned_to());
         outcome = outcome ? find_due() : outcome;
     }
-    const auto confirmed = confirmations_.best(began);
-    const Result<bool> has_dropped =
-        outcome && confirmed ? drop_some(confirmed->height) : Result<bool>(false);
-    report(confirmed, has_dropped ? outcome : tl::unexpected(has_dropped.error()));
+    const auto archives = confirming(began);
+    const std::size_t needed = parts_.config.confirmations;
+    const Result<bool> has_dropped = outcome && archives.size() >= needed
+                                         ? drop_some(archives[needed - 1].height)
+                                         : Result<bool>(false);
+    report(archives, has_dropped ? outcome : tl::unexpected(has_dropped.error()));
     const auto now = Clock::now();
     next_turn_ = has_dropped.value_or(false)
                      ? std::min(now + (now - began) * kPruneRestPerWork, now + kPruneRound)
@@ -142,19 +177,29 @@ Pruner::Clock::time_point Pruner::take_turn() {
     return next_turn_;
 }
 
-void Pruner::report(const std::optional<Confirmations::Entry>& confirmed, const Status& outcome) {
+void Pruner::report(const std::vector<Confirmations::Entry>& archives, const Status& outcome) {
     HistoryStatus status;
     Height safe = parts_.blocks.first_height().value_or(Height{});
-    if (confirmed) {
-        status.archive = confirmed->archive;
-        safe = std::max(safe, confirmed->height);
+    for (const Confirmations::Entry& entry : archives) {
+        if (entry.height.next() >= safe) {
+            status.confirming.push_back(entry.archive);
+        }
+    }
+    std::ranges::sort(status.confirming);
+    const std::size_t needed = parts_.config.confirmations;
+    if (archives.size() >= needed) {
+        status.archive = archives.front().archive;
+        safe = std::max(safe, archives[needed - 1].height);
     }
     if (due_ <= safe) {
         last_confirmed_ = Clock::now();
     } else if (Clock::now() - last_confirmed_ > kArchivePatience) {
         status.unconfirmed = due_.value - safe.value;
         status.problem =
-            "old blocks stay, because no archive node has confirmed that it stores them";
+            needed == 1
+                ? "old blocks stay, because no archive node has confirmed that it stores them"
+                : "old blocks stay, because fewer than " + std::to_string(needed) +
+                      " archive nodes (history.confirmations) have confirmed them";
     }
     if (!outcome) {
         status.problem = "pruning has stopped: " + to_string(outcome.error());

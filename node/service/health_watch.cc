@@ -40,14 +40,26 @@ std::string quorum_figures(const NodeHealth& health) {
            std::to_string(health.needed) + " needed";
 }
 
+// The peers may have pruned what this node needs, and then waiting does not help.
+std::string missing_block(const Vitals& vitals, const NodeHealth& health) {
+    constexpr std::uint64_t kUnservedMs = 2'000;
+    return health.blocks_behind == 0 || vitals.awaits_snapshot || health.quiet_ms < kUnservedMs
+               ? ""
+               : "needs block " + std::to_string(vitals.status.height.value + 1) +
+                     ", which no peer has sent";
+}
+
 std::pair<std::string, std::string> readiness_of(const Vitals& vitals, const NodeHealth& health,
                                                  bool is_stalled) {
     if (!vitals.status.alarm().empty()) {
         return {vitals.status.diverged ? "diverged" : "halted", vitals.status.alarm()};
     }
+    const std::string missing = missing_block(vitals, health);
     // Before the quorum, because a node that is behind may count the validators of an old epoch.
     if (health.blocks_behind > kBehindBlocks && !is_stalled) {
-        return {"catching_up", "catching up, " + std::to_string(health.blocks_behind) + " to go"};
+        return {"catching_up",
+                missing.empty() ? "catching up, " + std::to_string(health.blocks_behind) + " to go"
+                                : missing};
     }
     if (health.voting < health.needed) {
         return {"no_quorum", "no quorum: " + quorum_figures(health)};
@@ -56,8 +68,8 @@ std::pair<std::string, std::string> readiness_of(const Vitals& vitals, const Nod
         return {"catching_up", "catching up, waiting for a snapshot"};
     }
     if (is_stalled) {
-        return {"stalled",
-                "stalled: no block for " + std::to_string(health.quiet_ms / 1'000) + " s"};
+        return {"stalled", "stalled: no block for " + std::to_string(health.quiet_ms / 1'000) +
+                               " s" + (missing.empty() ? "" : "; it " + missing)};
     }
     return {"ready", ""};
 }
@@ -131,6 +143,7 @@ NodeHealth HealthWatch::judge(const Vitals& vitals, Clock::time_point now) const
     NodeHealth health;
     health.wrong_vote_key = vitals.validators.contains(own.name) && !vitals.has_listed_key;
     health.votes = vitals.has_listed_key && own.abstaining.empty() && own.alarm().empty();
+    health.awaits_snapshot = vitals.awaits_snapshot;
     health.validators = vitals.validators.size();
     health.needed = votes_needed(vitals);
     health.blocks_behind = blocks_behind(vitals);

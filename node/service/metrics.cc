@@ -180,6 +180,23 @@ void add_history(Sheet& sheet, const HistoryStatus& history) {
     sheet.gauge("sanquan_history_problem",
                 "1 while this node cannot prune, or cannot be the archive that it should be.",
                 history.problem.empty() ? 0 : 1);
+    sheet.gauge("sanquan_history_keep_seconds",
+                "The period that this node keeps; 0 if it does not prune.",
+                number(history.keep_hours * std::uint64_t{3'600}));
+    sheet.gauge("sanquan_history_confirmations_needed",
+                "Archive nodes that must confirm a block before this node prunes it.",
+                number(history.confirmations));
+    sheet.gauge("sanquan_history_confirming_archives",
+                "Archive nodes that confirm blocks to this node, if it prunes.",
+                number(history.confirming.size()));
+    sheet.gauge("sanquan_history_lost_before",
+                "The ledger records the blocks before this one as lost.",
+                number(history.lost_before.value));
+    if (history.last_backup) {
+        sheet.gauge("sanquan_history_backup_seconds",
+                    "Unix time of this archive node's last backup; 0 if none is recorded.",
+                    number(history.last_backup->value / 1'000));
+    }
 }
 
 // An unreadable certificate counts as expired, so that it raises the same alert.

@@ -208,3 +208,39 @@ tests:
         exp_alerts:
           - exp_labels: {job: sanquan, severity: warning, instance: a}
             exp_annotations: {summary: "a repaired a damaged file; check its disk"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_history_keep_seconds{job="sanquan",instance="a"}', values: 0+0x20 7200+0x20}
+      - {series: 'sanquan_history_confirmations_needed{job="sanquan",instance="a"}', values: 1+0x40}
+      - {series: 'sanquan_history_confirming_archives{job="sanquan",instance="a"}', values: 2+0x40}
+      - {series: 'sanquan_history_keep_seconds{job="sanquan",instance="b"}', values: 7200+0x40}
+      - {series: 'sanquan_history_confirmations_needed{job="sanquan",instance="b"}', values: 2+0x40}
+      - {series: 'sanquan_history_confirming_archives{job="sanquan",instance="b"}', values: 2+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanOneArchive, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanOneArchive
+        eval_time: 40m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "Pruning on a rests on one archive node at most; run sanquan doctor"}
+          - exp_labels: {job: sanquan, severity: warning, instance: b}
+            exp_annotations: {summary: "Pruning on b rests on one archive node at most; run sanquan doctor"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_history_keep_seconds{job="sanquan",instance="v"}', values: 7200+0x140}
+      - {series: 'sanquan_history_keep_seconds{job="sanquan",instance="w"}', values: 72000+0x140}
+      - {series: 'sanquan_history_keep_seconds{job="sanquan",instance="a"}', values: 0+0x140}
+      - {series: 'sanquan_history_backup_seconds{job="sanquan",instance="a"}', values: 60+0x140}
+      - {series: 'sanquan_history_backup_seconds{job="sanquan",instance="b"}', values: 0+0x140}
+      - {series: 'sanquan_history_backup_seconds{job="sanquan",instance="fresh"}', values: 0+60x140}
+      - {series: 'sanquan_history_keep_seconds{job="sanquan-test",instance="c"}', values: 0+0x140}
+      - {series: 'sanquan_history_backup_seconds{job="sanquan-test",instance="c"}', values: 0+0x140}
+    alert_rule_test:
+      - {alertname: SanquanArchiveBackupOld, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanArchiveBackupOld
+        eval_time: 130m
+        exp_alerts:
+          - exp_labels: {job: sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "The archive node a has no backup within the kept period; run sanquan-node backup"}
+          - exp_labels: {job: sanquan, severity: warning, instance: b}
+            exp_annotations: {summary: "The archive node b has no backup within the kept period; run sanquan-node backup"}

@@ -40,6 +40,7 @@ json::object health_json(const NodeHealth& health) {
             {"reason", health.reason},
             {"votes", health.votes},
             {"wrong_vote_key", health.wrong_vote_key},
+            {"awaits_snapshot", health.awaits_snapshot},
             {"signature_tables", health.signature_tables},
             {"table_alarm", health.table_alarm},
             {"validators", health.validators},

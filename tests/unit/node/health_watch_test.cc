@@ -48,6 +48,10 @@ TEST_CASE_METHOD(WatchedNode, "one validator cannot tell a node that it is behin
     CHECK(health().is_ready());
     vitals.claims.push_back(Height{800});
     CHECK(health().reason == "catching up, 800 to go");
+    pass(3, 0, {});
+    CHECK(health().reason == "needs block 1, which no peer has sent");
+    pass(1, 100, {});
+    CHECK(health().reason == "catching up, 700 to go");
 }
 
 TEST_CASE_METHOD(WatchedNode, "a validator is silent only while the others vote",
