@@ -12,6 +12,7 @@
 #include "client/support/free_ports.h"
 #include "client/support/write_file.h"
 #include "ledger/base/assert.h"
+#include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/wire_keys.h"
@@ -130,19 +131,22 @@ Status place_nodes(const NetworkOptions& options, NetworkPlan& plan) {
 
 // node.toml of every node, and client.toml.
 Status write_network_files(const fs::path& directory, const std::vector<NodeIdentity>& nodes,
-                           const client::Profile& profile) {
+                           const client::Profile& profile, int confirmations) {
     for (const auto& identity : nodes) {
         const fs::path folder = directory / "nodes" / identity.node.name;
         std::error_code error;
         fs::create_directories(folder, error);
         std::vector<NodePeer> peers;
         for (const auto& other : nodes) {
-            if (other.node.validator && other.node.name != identity.node.name) {
+            // Archives know each other, because only they can send each other what validators have pruned.
+            if ((other.node.validator || !identity.node.validator) &&
+                other.node.name != identity.node.name) {
                 peers.push_back({other.node.name,
                                  client::host_port(other.host, std::to_string(other.peer_port))});
             }
         }
-        SANQUAN_TRY(write_file(folder / "node.toml", node_toml_of(identity, std::move(peers)),
+        SANQUAN_TRY(write_file(folder / "node.toml",
+                               node_toml_of(identity, std::move(peers), confirmations),
                                /*owner_only=*/false));
     }
     return write_file(directory / "client.toml", client::profile_toml(profile),
@@ -251,9 +255,12 @@ client::Profile network_profile(const Genesis& genesis, std::vector<client::Node
     return profile;
 }
 
-std::string node_toml_of(const NodeIdentity& identity, std::vector<NodePeer> peers) {
+std::string node_toml_of(const NodeIdentity& identity, std::vector<NodePeer> peers,
+                         int confirmations) {
+    peers.resize(
+        std::min<std::size_t>(peers.size(), limits::kValidatorsMax));  // a node takes no more
     return node_toml({identity.node.name, identity.node.validator, identity.listen,
-                      identity.peer_port, identity.client_port, std::move(peers)});
+                      identity.peer_port, identity.client_port, std::move(peers), confirmations});
 }
 
 Status write_scripts(const fs::path& directory) {
@@ -396,7 +403,7 @@ Result<client::Profile> finish_network(const fs::path& directory, wire::Genesis 
     }
     client::Profile profile = network_profile(checked, std::move(addresses));
     name_organisations(plan, profile);
-    SANQUAN_TRY(write_network_files(directory, nodes, profile));
+    SANQUAN_TRY(write_network_files(directory, nodes, profile, plan.archive_confirmations));
     return profile;
 }
 

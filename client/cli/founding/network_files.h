@@ -100,7 +100,8 @@ client::Profile network_profile(const Genesis& genesis, std::vector<client::Node
 client::NodeAddress client_address(const NodeIdentity& identity);
 
 // node.toml of the node, which knows `peers`.
-std::string node_toml_of(const NodeIdentity& identity, std::vector<NodePeer> peers);
+std::string node_toml_of(const NodeIdentity& identity, std::vector<NodePeer> peers,
+                         int confirmations = 1);
 
 // start.sh and stop.sh of a folder with nodes; kIo.
 Status write_scripts(const fs::path& directory);

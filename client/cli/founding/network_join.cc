@@ -121,23 +121,32 @@ Result<std::vector<NodeIdentity>> own_nodes(const JoinOptions& options) {
     return nodes;
 }
 
-// Where the validators are reached, by all that the folder says of them.
-Result<std::map<std::string, std::string>> peer_addresses(const fs::path& from,
-                                                          const client::Profile& profile) {
-    std::map<std::string, std::string> found;
+// What a new node takes over from the node.toml files of the shared folder.
+struct SharedSettings {
+    std::map<std::string, std::string> addresses;  // of the peer ports
+    std::set<std::string> archives;
+    int confirmations = 1;  // the highest, which can only keep more blocks
+};
+
+Result<SharedSettings> shared_settings(const fs::path& from, const client::Profile& profile) {
+    SharedSettings found;
     const auto add = [&](const std::string& name, const std::string& address) {
         if (is_node_name(name) && client::parse_host_port(address)) {
-            found.emplace(name, address);
+            found.addresses.emplace(name, address);
         }
     };
     for (const auto& name : nodes_of(from)) {
         SANQUAN_TRY_ASSIGN(const auto node, read_node_toml(from / "nodes" / name / "node.toml"));
+        found.confirmations = std::max(found.confirmations, node.confirmations);
+        if (!node.validator) {
+            found.archives.insert(node.name);
+        }
         for (const auto& peer : node.peers) {
             add(peer.name, peer.address);
         }
         const auto listen = client::parse_host_port(node.peer_listen);
         for (const auto& known : profile.nodes) {
-            if (node.validator && listen && known.name == node.name) {
+            if (listen && known.name == node.name) {
                 add(node.name, client::host_port(known.host, std::to_string(listen->port)));
             }
         }
@@ -183,14 +192,15 @@ Result<client::Profile> own_profile(const fs::path& directory, const Genesis& ge
 }
 
 Status configure_node(const JoinOptions& options, const NodeIdentity& node,
-                      const std::map<std::string, std::string>& addresses) {
+                      const SharedSettings& shared) {
     std::vector<NodePeer> peers;
-    for (const auto& [name, address] : addresses) {
-        if (name != node.node.name) {
+    for (const auto& [name, address] : shared.addresses) {
+        if (name != node.node.name && !(node.node.validator && shared.archives.contains(name))) {
             peers.push_back({name, address});
         }
     }
-    return write_file(node_toml_path(options, node), node_toml_of(node, std::move(peers)),
+    return write_file(node_toml_path(options, node),
+                      node_toml_of(node, std::move(peers), shared.confirmations),
                       /*owner_only=*/false);
 }
 
@@ -327,10 +337,12 @@ Result<Joined> join_network(const JoinOptions& options) {
     fs::create_directories(options.directory, ignored);  // a member that runs no node comes without
     SANQUAN_TRY_ASSIGN(const auto own, own_nodes(options));
     SANQUAN_TRY_ASSIGN(const auto offered, client::load_profile(options.from));
-    SANQUAN_TRY_ASSIGN(const auto addresses, peer_addresses(options.from, offered));
+    SANQUAN_TRY_ASSIGN(auto shared, shared_settings(options.from, offered));
     SANQUAN_TRY_ASSIGN(auto profile, own_profile(options.directory, genesis, offered));
     if (options.agreed && options.agreed->plan) {
         name_organisations(*options.agreed->plan, profile);
+        shared.confirmations =
+            std::max(shared.confirmations, options.agreed->plan->archive_confirmations);
     }
     Joined joined;
     joined.network = genesis.message.network();
@@ -354,7 +366,7 @@ Result<Joined> join_network(const JoinOptions& options) {
     SANQUAN_TRY(agree(options, genesis, own, joined));
     SANQUAN_TRY(check_listen_used(options, own, nodes));
     for (const auto& node : nodes) {
-        SANQUAN_TRY(configure_node(options, node, addresses));
+        SANQUAN_TRY(configure_node(options, node, shared));
         std::erase_if(profile.nodes,
                       [&](const auto& known) { return known.name == node.node.name; });
         profile.nodes.push_back(client_address(node));
@@ -389,10 +401,10 @@ Result<std::vector<std::string>> missing_signatures(const fs::path& directory,
 Status write_node_configuration(const fs::path& directory, const fs::path& from,
                                 const NodeIdentity& node) {
     SANQUAN_TRY_ASSIGN(const auto offered, client::load_profile(from));
-    SANQUAN_TRY_ASSIGN(const auto addresses, peer_addresses(from, offered));
+    SANQUAN_TRY_ASSIGN(const auto shared, shared_settings(from, offered));
     JoinOptions options;
     options.directory = directory;
-    return configure_node(options, node, addresses);
+    return configure_node(options, node, shared);
 }
 
 Status enter_in_profile(const fs::path& directory, const NodeIdentity& node) {

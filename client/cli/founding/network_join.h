@@ -1,8 +1,9 @@
 // Taking part in a network that others assembled or run: its genesis is checked against a digest and one's own keys, and
 // this machine's configuration is written from them.
 //
-// SECURITY: whoever hands out the folder is not trusted: of it only the genesis of that digest and the addresses of
-// nodes are taken, pins and organisations come from genesis, and a genesis that gives anybody more than the plan is refused.
+// SECURITY: whoever hands out the folder is not trusted: of it only the genesis of that digest, the addresses of
+// nodes and a higher number of archive confirmations are taken, pins and organisations come from genesis, and a genesis
+// that gives anybody more than the plan is refused.
 #pragma once
 
 #include <filesystem>

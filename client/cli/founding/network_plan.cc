@@ -64,6 +64,10 @@ std::string NetworkPlan::id_of(const std::string& alias_or_id) const {
     return found == organisations.end() ? alias_or_id : found->id;
 }
 
+int NetworkPlan::archives() const {
+    return static_cast<int>(std::ranges::count(nodes, false, &PlannedNode::validator));
+}
+
 Result<NetworkPlan> plan_network(std::size_t validators) {
     if (validators == 0 || validators == 2 || validators == 3 ||
         validators > limits::kValidatorsMax) {

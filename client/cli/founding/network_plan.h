@@ -49,7 +49,9 @@ struct NetworkPlan {
     std::optional<wire::Genesis> code_lists;  // sectors, regions and currencies of a written plan
     std::vector<std::string> calendar;        // as parameters of genesis (ledger/model/day_span.h)
     PlannedParameters parameters;             // rule parameters that genesis names
+    int archive_confirmations = 1;            // for node.toml; genesis does not hold it
 
+    [[nodiscard]] int archives() const;  // the audit nodes
     [[nodiscard]] std::string id_of(const std::string& alias_or_id) const;
 };
 

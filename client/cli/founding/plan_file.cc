@@ -29,7 +29,7 @@ class PlanReader {
         : root_(root,
                 {"name", "kind", "suite", "hash", "rules", "policy", "strict", "region", "quorum",
                  "holidays", "workdays", "codes", "sectors", "regions", "currencies",
-                 "organisations", "nodes", "parameters"},
+                 "organisations", "nodes", "parameters", "archive_confirmations"},
                 mistake_) {}
 
     Result<NetworkOptions> read(const fs::path& file) {
@@ -49,6 +49,7 @@ class PlanReader {
         }
         read_quorum();
         read_nodes();
+        read_confirmations();
         if (!mistake_.empty()) {
             return fail(Code::kBadConfig, file.string() + ":" + mistake_);
         }
@@ -285,6 +286,23 @@ class PlanReader {
                 "the plan has {} validators; list 4 to 128 to survive a fault, or one for a trial",
                 count));
         options_.validators = count;
+    }
+
+    void read_confirmations() {
+        const std::string key = "archive_confirmations";
+        const int most = std::max(plan_.archives(), 1);
+        if (root_.is_text(key)) {
+            root_.require(root_.text(key) == "auto", key,
+                          "write \"auto\", or a number without quotes");
+            plan_.archive_confirmations = std::min(most, 2);
+            return;
+        }
+        plan_.archive_confirmations = root_.number(key, 1, kArchiveConfirmationsMax, 1);
+        root_.require(
+            plan_.archive_confirmations <= most, key,
+            fmt::format("nothing could ever be pruned, because each archive node counts once and "
+                        "the plan has {}; add [[nodes]] with role = \"audit\", or write {}",
+                        plan_.archives(), most));
     }
 
     std::string mistake_;

@@ -19,4 +19,7 @@ Result<std::string> plan_template(std::size_t validators);
 // One sentence for each missing role, with its remedy.
 std::vector<std::string> plan_warnings(const Context& context, const NetworkPlan& plan);
 
+// A line on how many copies pruned history would have.
+std::string archives_text(const Context& context, const NetworkPlan& plan);
+
 }  // namespace sanquan::cli

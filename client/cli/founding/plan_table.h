@@ -64,6 +64,8 @@ class PlanTable {
 
     [[nodiscard]] bool has(const std::string& key) const { return table_.contains(key); }
 
+    [[nodiscard]] bool is_text(const std::string& key) const { return table_[key].is_string(); }
+
     [[nodiscard]] std::string text(const std::string& key) const {
         require(has(key), key, fmt::format("missing; add {} = \"...\"", key));
         return text(key, "");

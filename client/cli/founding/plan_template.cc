@@ -23,6 +23,10 @@ quorum = 2           # votes that the leading group needs: a majority, but not a
 )";
 
 constexpr const char* kPlanLists = R"(
+# How many archive nodes must hold a block before a validator may prune it (docs/operating/history.md).
+# Every audit node is an archive. Write a number, or "auto": two, or one if the plan has fewer.
+archive_confirmations = "auto"
+
 # Periods count Monday to Friday. Enter the State Council's dates; proposals add later years.
 holidays = []  # such as ["2027-01-01", "2027-10-01..2027-10-07"]
 workdays = []  # weekend days that are worked, such as ["2027-10-09"]
@@ -54,6 +58,7 @@ constexpr const char* kPlanOrganisations = R"(]
 
 constexpr const char* kPlanNodes = R"(
 # One entry for each node: at least four validators, or one for a trial. An audit node never votes.
+# If validators are to prune, list two audit nodes on different machines.
 # Fill in the address at which the others reach it, or give that to `sanquan network keys`.
 )";
 

@@ -1,4 +1,4 @@
-// What a valid plan's network could not do, because no founder holds a role that a trade needs.
+// What a valid plan's network could not do, because no founder holds a role that a trade needs, or archives are too few.
 
 #include <array>
 #include <set>
@@ -56,6 +56,24 @@ std::vector<std::string> plan_warnings(const Context& context, const NetworkPlan
             "下列行业没有主管部门，其资产无法确权：{0}。请将其加入某一机构的 `leads`。", unserved));
     }
     return warnings;
+}
+
+std::string archives_text(const Context& context, const NetworkPlan& plan) {
+    if (plan.archives() == 0) {
+        return context.say("It has no archive node, so validators keep all history.\n",
+                           "方案没有归档节点，验证节点将保留全部历史。\n");
+    }
+    if (plan.archive_confirmations > 1) {
+        return context.say("A block may be pruned once {0} of the {1} archive nodes hold it.\n",
+                           "{1} 个归档节点中有 {0} 个确认后，区块才可裁剪。\n",
+                           plan.archive_confirmations, plan.archives());
+    }
+    return context.say(
+        "Pruning would rest on one archive node. Before you prune, {0}write archive_confirmations "
+        "= 2.\n",
+        "裁剪将仅依赖一个归档节点。如需裁剪，请先{0}设置 archive_confirmations = 2。\n",
+        plan.archives() > 1 ? ""
+                            : context.say("add a second audit node and ", "增加一个审计节点，并"));
 }
 
 }  // namespace sanquan::cli

@@ -37,6 +37,7 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
         text += context.say("Working days from an asset's registration to its certificate: {0}\n",
                             "资产从登记到确权须经的工作日数：{0}\n", notice_periods(options));
     }
+    text += archives_text(context, plan);
     const auto warnings = plan_warnings(context, plan);
     for (const std::string& warning : warnings) {
         text += paint(context, 'y', context.say("Warning: ", "警告：")) + warning + '\n';
@@ -51,6 +52,7 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
     show(context,
          {{"organisations", plan.organisations.size()},
           {"validators", options.validators},
+          {"archive_confirmations", plan.archive_confirmations},
           {"parameters", parameters_json(options)},
           {"warnings", boost::json::array(warnings.begin(), warnings.end())}},
          text);

@@ -2,6 +2,7 @@
 
 #include <fmt/core.h>
 
+#include <algorithm>
 #include <sstream>
 
 #include "client/lib/toml_text.h"
@@ -68,6 +69,11 @@ std::string node_toml(const NodeSettings& settings) {
          << line("listen", endpoint(settings.listen, settings.client_port))
          << line("tls_certificate", "tls.crt") << line("tls_key", "tls.pem") << "\n[log]\n"
          << line("level", "info");
+    // The default is left out, because scripts append a [history] table and released nodes refuse the key.
+    if (settings.confirmations > 1) {
+        text << "\n[history]\nconfirmations = " << settings.confirmations
+             << "  # archive nodes that must hold a block before keep_hours prunes it\n";
+    }
     return text.str();
 }
 
@@ -100,6 +106,8 @@ Result<LocalNode> read_node_toml(const fs::path& file) {
             node.secrets.push_back(std::move(secret));
         }
     }
+    node.confirmations =
+        std::clamp(root["history"]["confirmations"].value_or(1), 1, kArchiveConfirmationsMax);
     node.peer_listen = text_at(root, "peer.listen");
     node.client_listen = text_at(root, "client.listen");
     if (const auto pem = read_whole_file(beside("client.tls_certificate"), kNodeTomlBytesMax)) {
