@@ -61,7 +61,7 @@ def waits_for_the_archive(network: Network, validator: Node, archived: int) -> N
     expect("a metric says so", validator.metric("sanquan_history_unconfirmed_blocks") > 0)
     for command in ("status", "doctor"):
         text = network.cli(command, check=False).stdout
-        expect(f"{command} says so: {text}", "no archive node has confirmed" in text)
+        expect(f"{command} says so: {text}", "no archive node has confirmed" in text and "rests on one archive node" in text)
 
 
 def old_questions(trade: Trade, sale: Json, transaction: str, signed: str) -> list[tuple[str, ...]]:
@@ -131,6 +131,8 @@ def refuses_a_lagging_archive(trade: Trade, early_data: pathlib.Path, transactio
     for words in (("statement", "--from", "2020-01-01"), ("get", f"/v1/transactions/{transaction}")):
         detail = trade.refused("HISTORY_PRUNED", "regulator", *words)
         expect(f"{words} names the archive that lags: {detail}", f"{archive.name} has only reached block" in detail)
+    advice = network.cli("doctor", check=False).stdout
+    expect(f"doctor names the gap at once: {advice}", "needs blocks" in advice and "catching up" not in advice)
     trade.run("regulator", "get", "/v1/blocks/2")
     wait_for("the archive knows that it lags", lambda: int(archive.status()["health"]["blocks_behind"]) > BLOCKS_KEPT)
     trade.refused("NODE_BEHIND", BUYER, "--node", archive.name, "statement")
@@ -242,7 +244,7 @@ def pruned_rejoin(bin_dir: str) -> None:
         archive.stop()
         shutil.rmtree(fresh.data / "state")
         code, output = fresh.run_to_end()
-        expect(f"a pruned node without its state names the remedy: {output}", code == 5 and "remove blocks/ too" in output)
+        expect(f"a pruned node without its state names the remedy: {output}", code == 5 and "sanquan-node repair" in output)
         start_from_snapshot(network, fresh)
         network.agreed(network.height())
 

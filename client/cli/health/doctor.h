@@ -29,6 +29,11 @@ Bilingual bilingual(fmt::format_string<const Values&...> english,
     return {fmt::format(english, values...), fmt::format(chinese, values...)};
 }
 
+// Two steps of one advice. Each has a line of its own, so that a command at its end can be copied.
+inline Bilingual then(const Bilingual& first, const Bilingual& second) {
+    return {first.english + "\n    " + second.english, first.chinese + "\n    " + second.chinese};
+}
+
 struct Finding {
     bool serious = true;  // else good to know: the exit code stays 0
     std::string subject;  // node or file

@@ -1,8 +1,10 @@
 // `sanquan doctor`: what is wrong with the profile and its nodes, and what to do about it.
 #include <boost/json/array.hpp>
 
+#include "client/cli/health/block_holders.h"
 #include "client/cli/health/commands.h"
 #include "client/cli/health/doctor.h"
+#include "client/cli/health/history_report.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/shell/command.h"
 
@@ -38,11 +40,16 @@ Status doctor(Context& context) {
         text += context.say("{0}  {1}: {2}\n    {3}\n", "{0}  {1}：{2}\n    {3}\n", mark,
                             one.subject, one.what.in(context), one.action.in(context));
     }
+    text += loss_line(context, states);
     text += last_pass_line(context, states);
     text += quorum_line(context, make_survey(states));
     text += context.say("nodes asked: {0}, problems: {1}\n", "已查询节点：{0}，问题：{1}\n",
                         states.size(), serious);
-    show(context, {{"well", serious == 0}, {"nodes", states.size()}, {"findings", std::move(list)}},
+    show(context,
+         {{"well", serious == 0},
+          {"nodes", states.size()},
+          {"first_kept_block", std::to_string(first_kept_block(states))},
+          {"findings", std::move(list)}},
          text);
     if (serious != 0) {
         context.exit = ExitCode::kFailed;
@@ -60,9 +67,11 @@ void add_doctor_command(Subcommand& app, Context& context) {
         "  sanquan --profile net doctor --json | jq '.findings[] | .en'");
     command->add_note(
         "Checks files and permissions, certificates, ports, disk space, clocks, releases, heights, "
-        "state roots, connections, votes, the quorum and the protections.\n"
+        "state roots, connections, votes, the quorum, archives, their backups and the "
+        "protections.\n"
         "Exits with 1 if there is a problem.\n",
-        "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票、法定数及各项保护。"
+        "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票、法定数、归档与备份"
+        "及各项保护。"
         "\n"
         "有问题时退出码为 1。\n");
     on_call(command, context, [&context] { return doctor(context); });

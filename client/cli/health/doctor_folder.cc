@@ -134,7 +134,9 @@ void check_disk(const LocalNode& node, Findings& findings) {
                         place.string(),
                         bilingual("{0} MiB are left on the disk; a node that cannot write stops",
                                   "磁盘仅剩 {0} MiB；节点无法写入时会停止", space.available >> 20U),
-                        {"free some disk space or move data_dir", "请腾出空间或迁移 data_dir"}});
+                        {"free some disk space or move data_dir, but delete neither its files nor "
+                         "an archive's backups",
+                         "请腾出空间或迁移 data_dir，但勿删除其中的文件或归档节点的备份"}});
 }
 
 void check_peers(const LocalNode& node, const std::set<std::string>& listed, Findings& findings) {

@@ -174,6 +174,7 @@ void check_survey(const Survey& survey, Findings& findings) {
             findings.push_back(symptom.finding);
         }
     }
+    findings.insert(findings.end(), survey.warnings.begin(), survey.warnings.end());
 }
 
 }  // namespace

@@ -2,7 +2,7 @@
 #pragma once
 
 #include <boost/json/object.hpp>
-#include <cstdint>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,16 +11,20 @@
 namespace sanquan::cli {
 
 // A node that cannot prune, or cannot be the archive that it should be. The ledger goes on, so it is only a warning.
-void add_history_symptom(const NodeState& state, std::vector<Symptom>& symptoms);
+void add_history_symptom(const NodeState& state, const std::vector<NodeState>& states,
+                         std::vector<Symptom>& symptoms);
 
-// Whether one of the nodes that answered can send every block after `height`.
-bool is_history_held(const std::vector<NodeState>& states, std::uint64_t height);
+// A node that cannot catch up, because the others have pruned the blocks that it needs.
+std::optional<Symptom> find_gap_symptom(const NodeState& state,
+                                        const std::vector<NodeState>& states);
 
-// A node that has stalled because the others have pruned the blocks that it needs.
-void add_gap_symptom(const NodeState& state, const std::vector<NodeState>& states,
-                     std::vector<Symptom>& symptoms);
+// Where one bad disk could cost history: too few archives, or old backups. None of them is serious.
+Findings history_warnings(const std::vector<NodeState>& states);
 
-// Who lacks old blocks and who keeps them all; empty while every node has all.
+// Empty unless the ledger records a loss.
+std::string loss_line(const Context& context, const std::vector<NodeState>& states);
+
+// Who lacks old blocks, who keeps them all, and which are lost; empty while every node has all.
 std::string history_text(const Context& context, const std::vector<NodeState>& states);
 
 boost::json::object history_json(const NodeState& state);

@@ -2,6 +2,7 @@
 
 #include <boost/json/array.hpp>
 
+#include "client/cli/health/block_holders.h"
 #include "client/cli/health/survey.h"
 #include "client/lib/transaction_builder.h"
 #include "ledger/display/time_text.h"
@@ -12,33 +13,50 @@ namespace {
 constexpr std::uint64_t kPassDaysMax = 30;
 constexpr std::uint64_t kPassDayMs = 86'400'000;
 
-Finding damaged_file_finding(const std::string& node, const DamagedFile& damaged) {
+Finding damaged_file_finding(const std::string& node, const DamagedFile& damaged,
+                             bool is_held_elsewhere) {
     if (damaged.reason.empty()) {
         return {
-            true,
-            node,
+            true, node,
             bilingual("is repairing its damaged file {0}", "正在修复损坏的文件 {0}", damaged.file),
-            {"wait for the repair, and check its disk", "请等待修复完成，并检查其磁盘"}};
+            is_held_elsewhere ? Bilingual{"wait for the repair, and check its disk",
+                                          "请等待修复完成，并检查其磁盘"}
+                              : then({"check its disk. If the repair does not end,",
+                                      "请检查其磁盘。若修复迟迟未完成，"},
+                                     repair_advice(is_held_elsewhere))};
     }
-    return {true,
-            node,
+    return {true, node,
             bilingual("cannot repair its damaged file {0}: {1}", "无法修复损坏的文件 {0}：{1}",
                       damaged.file, damaged.reason),
-            {"it keeps trying, so connect it to a node with the whole history; or stop it, move "
-             "its data directory aside and run "
-             "sanquan-node restore --config node.toml --from BACKUP (docs/operating/recover.md, "
-             "\"The background check\")",
-             "节点会继续尝试，可让其连接保有完整历史的节点；或停止节点，移走数据目录后运行 "
-             "sanquan-node restore --config node.toml --from 备份目录（见 "
-             "docs/operating/recover.md 的“The background check”一节）"}};
+            repair_advice(is_held_elsewhere)};
+}
+
+Finding storage_fault_finding(const std::string& node, const std::string& store,
+                              bool is_held_elsewhere) {
+    const Bilingual look{
+        "look for storage_fault in its log, and see docs/operating/recover.md, \"The node reports "
+        "a storage fault\"",
+        "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md 的“The node reports a "
+        "storage fault”一节"};
+    const bool mends_itself = store.starts_with("index");
+    return {!mends_itself, node,
+            bilingual("has met damage or disk errors in its store {0}",
+                      "存储 {0} 出现数据损坏或磁盘错误", store),
+            store == "blocks" || store == "state" ? then(look, repair_advice(is_held_elsewhere))
+                                                  : look};
 }
 
 }  // namespace
 
-void add_stored_data(const NodeState& state, std::vector<Symptom>& symptoms) {
+void add_stored_data(const NodeState& state, const std::vector<NodeState>& states,
+                     std::vector<Symptom>& symptoms) {
+    const bool is_held = is_history_held(states, state.whole_from);
+    const Bilingual word{"damaged", "数据损坏"};
     for (const DamagedFile& damaged : state.damaged_files) {
-        symptoms.push_back(
-            {{"damaged", "数据损坏"}, damaged_file_finding(state.address.name, damaged)});
+        symptoms.push_back({word, damaged_file_finding(state.address.name, damaged, is_held)});
+    }
+    for (const std::string& store : state.damaged_stores) {
+        symptoms.push_back({word, storage_fault_finding(state.address.name, store, is_held)});
     }
     const std::uint64_t now = client::now_ms().value;
     if (state.last_pass_ms != 0 && state.last_pass_ms < now - kPassDaysMax * kPassDayMs) {

@@ -126,7 +126,8 @@ Status recover_node(Context& context, const RecoverFlags& flags) {
     std::error_code error;
     if (fs::exists(folder, error) || error) {
         return fail(Code::kDirectoryExists,
-                    fmt::format("{} exists. If its keys are lost, move it away first. Keys that "
+                    fmt::format("{} exists. If its keys are lost, move it away first, and keep it, "
+                                "because it may hold the only copy of old blocks. Keys that "
                                 "you still have can be rotated; see `sanquan node new-key --help`",
                                 folder.string()));
     }

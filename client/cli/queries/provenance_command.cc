@@ -144,7 +144,13 @@ Status show_provenance(Context& context, const std::string& subject, const std::
         const auto answer,
         get_page(ledger, "/v1/assets/" + client::percent_encode(code) + "/provenance"));
     SANQUAN_TRY_ASSIGN(const auto graph, make_provenance_graph(answer));
-    if (answer.contains("history_from")) {
+    if (answer.contains("history_lost")) {
+        context.warn(
+            context.say("warning: HISTORY_LOST: payments before block {0} are missing, because "
+                        "those blocks are lost",
+                        "警告：HISTORY_LOST：区块 {0} 之前的历史已丢失，其中的付款未列出",
+                        member_number(answer, "history_from")));
+    } else if (answer.contains("history_from")) {
         context.warn(context.say(
             "warning: payments before block {0} are missing, because no archive node could answer; "
             "see `sanquan status`",

@@ -120,8 +120,11 @@ Status ask_pages(Context& context, const QueryFlags& flags, const std::string& t
     SANQUAN_TRY(walked);
     if (!walk.indexed_from.empty()) {
         std::cerr << context.say(
-            "this node has no records from blocks below {0}; ask another with --node\n",
-            "该节点没有高度 {0} 之前的记录；请用 --node 询问其他节点\n", walk.indexed_from);
+            "this node has no records from blocks below {0}; `sanquan status` shows whom to ask "
+            "with --node, or that they are lost\n",
+            "该节点没有高度 {0} 之前的记录；请用 `sanquan status` 查看是否已丢失，或用 --node "
+            "询问其他节点\n",
+            walk.indexed_from);
     }
     if (!context.json && walk.found == 0) {
         std::cerr << (flags.as.empty() ? context.say("nothing to show without --as ORG\n",

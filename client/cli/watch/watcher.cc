@@ -10,6 +10,7 @@
 #include "client/cli/watch/restored_ledger.h"
 #include "client/cli/watch/sources.h"
 #include "client/lib/lagging_nodes.h"
+#include "client/lib/lost_history.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
@@ -28,7 +29,7 @@ constexpr unsigned kAttemptsOnce = 3;
 // Whether the nodes may answer later without anybody changing the command.
 bool is_temporary(const Error& error) {
     return error.code == Code::kRateLimited || client::awaits_lagging_node(error) ||
-           (info(error.code).group == CodeGroup::kOperating && error.code != Code::kHistoryPruned &&
+           (info(error.code).group == CodeGroup::kOperating && !client::is_history_missing(error) &&
             error.code != Code::kHistoryChanged);
 }
 
