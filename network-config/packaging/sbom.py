@@ -3,7 +3,9 @@
 import hashlib
 import json
 import platform
+import re
 import shutil
+import subprocess
 import sys
 import tomllib
 from pathlib import Path
@@ -23,11 +25,10 @@ Component = dict[str, Any]
 
 
 def owners(files: list[Path]) -> dict[Path, str]:
-    """The package of each file. dpkg may know a file of /usr/lib under /lib."""
-    patterns = {"*" + str(file).removeprefix("/usr") for file in files if "gconv" not in file.parts}
-    if converter := next((file for file in files if file.parent.name == "gconv"), None):
-        patterns.add(f"{converter.parent}/*")  # each pattern takes a pass over all packages
-    lines = (line.split(": ", 1) for line in run("dpkg-query", "--search", *patterns).splitlines() if not line.startswith("diversion"))
+    """The package of each file. dpkg knows a file either under /lib or under /usr/lib, and complains of the other name."""
+    names = {top + str(file).removeprefix("/usr") for file in files for top in ("", "/usr")}
+    found = subprocess.run(["dpkg-query", "--search", *names], capture_output=True, encoding="utf-8", check=False).stdout
+    lines = re.findall(r"^(\S+): (/.*)$", found, re.MULTILINE)
     return {Path(path).resolve(): package for package, path in lines}
 
 
