@@ -60,7 +60,8 @@ class Files(unittest.IsolatedAsyncioTestCase):
     async def test_a_download_excludes_another_and_the_command_line(self):
         async with self.destination() as first:
             second = asyncio.create_task(self.download(BYTES))
-            await asyncio.sleep(0)
+            _, waiting = await asyncio.wait([second], timeout=0)
+            self.assertEqual(waiting, {second})
             self.assertIsNone(try_lock(first.beside("part.json")))
             self.assertFalse(first.beside("part").exists())
             with first.beside("part.json").open("rb") as note, self.assertRaises(BlockingIOError):

@@ -8,7 +8,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              whole_trade subscription buy_choices bought_once licence_kinds cheating_seller killed_trade
              sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file sealed_kills
              whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
-             backup_restore zeroed_sectors pruning pruned_rejoin snapshot_after_epochs all_validators_lost
+             backup_restore zeroed_sectors pruning two_archives damaged_archive lost_history pruned_rejoin snapshot_after_epochs all_validators_lost
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store serve_calls serve_call_package
              publish_and_serve corrected_file
