@@ -36,8 +36,10 @@ Status BlockImport::add(const std::vector<PastBlock>& blocks, const MerkleFronti
     KvBatch batch;
     for (const PastBlock& past : blocks) {
         put_block(batch, past.block);
-        batch.put(number_key('r', past.block.height.value),
-                  encode_receipts_root(past.receipts_root));
+        if (!past.has_receipts) {
+            batch.put(number_key('r', past.block.height.value),
+                      encode_receipts_root(past.receipts_root));
+        }
     }
     StoredHeights here{blocks.front().block.height, here_ ? here_->last : last, before};
     batch.put("J", encode_heights(here));

@@ -11,8 +11,9 @@
 namespace sanquan {
 
 struct PastBlock {
-    FinalizedBlock block;      // without receipts, perhaps without certificate
+    FinalizedBlock block;      // perhaps without certificate
     MerkleRoot receipts_root;  // as the next header has it
+    bool has_receipts = false;
 };
 
 class BlockImport {

@@ -159,6 +159,11 @@ Result<Bytes> BlockStore::value(const Bytes& key) const {
 
 Result<Bytes> BlockStore::part(char letter, Height height) const {
     Result<Bytes> found = value(number_key(letter, height.value));
+    // Damage cannot have taken a block that the store does not keep.
+    if (!found && found.error().code == Code::kCorrupt && height.value > 0 &&
+        (height < first_height() || height > this->height())) {
+        found = no_such_record();
+    }
     if (!found && found.error().code == Code::kNotFound && height < first_height()) {
         return fail(Code::kHistoryPruned,
                     "the blocks of this node begin at " + std::to_string(first_height()->value));

@@ -74,6 +74,7 @@ class BlockStore {
     void compact();
     // The first height if blocks were ever dropped here, else 0.
     [[nodiscard]] Height pruned_to() const;
+    [[nodiscard]] bool is_damaged() const { return kv_->is_damaged(); }
 
     // kNotFound, kHistoryPruned, kCorrupt, kIo for all getters.
     [[nodiscard]] Result<Bytes> block(Height height) const;

@@ -6,7 +6,7 @@
 #include "ledger/base/checksum.h"
 #include "ledger/base/number.h"
 #include "ledger/state/record_format.h"
-#include "ledger/store/leveldb_tables.h"
+#include "ledger/store/leveldb_losses.h"
 #include "ledger/store/state_checkpoint.h"
 
 namespace sanquan {
@@ -44,7 +44,7 @@ Result<std::vector<StoredFile>> list_state_files(const std::string& directory) {
 
 Result<std::vector<StoredFile>> list_database_files(const std::string& directory,
                                                     const std::string& folder) {
-    const auto tables = list_tables(directory + "/" + folder);
+    auto tables = list_tables(directory + "/" + folder);
     std::vector<StoredFile> files;
     if (!tables && tables.error().code == Code::kCorrupt) {
         SANQUAN_TRY_ASSIGN(const std::string manifest, find_manifest(directory + "/" + folder));
@@ -52,16 +52,27 @@ Result<std::vector<StoredFile>> list_database_files(const std::string& directory
         return files;
     }
     SANQUAN_TRY(tables);
+    SANQUAN_TRY_ASSIGN(const auto notes, load_loss_notes(directory + "/" + folder));
+    for (const auto& [name, note] : notes) {
+        tables->try_emplace(name);
+    }
     for (const auto& [name, bytes] : *tables) {
-        files.push_back({folder, name, bytes});
+        files.push_back({folder, name, bytes, /*is_growing=*/false, notes.contains(name)});
     }
     std::ranges::sort(files, is_earlier_name, &StoredFile::name);
     return files;
 }
 
+Status lost_records_of(const std::string& table) {
+    return fail(Code::kCorrupt, table + " was damaged, and its lost records are not yet repaired");
+}
+
 Status check_file_contents(const std::string& directory, const StoredFile& file,
                            const ReadPace& pace) {
     const std::string path = directory + "/" + file.path();
+    if (file.is_set_aside) {
+        return lost_records_of(path);
+    }
     if (file.is_table()) {
         return check_table(path, file.bytes, pace);
     }
@@ -98,6 +109,11 @@ Result<std::vector<StoredFile>> list_stored_files(const std::string& directory,
 Status check_stored_file(const std::string& directory, const StoredFile& file,
                          const ReadPace& pace) {
     Status status = check_file_contents(directory, file, pace);
+    // The table may have been set aside since it was listed, and then looks sound.
+    if (status && file.is_table() &&
+        posix_env().exists(directory + "/" + loss_note_of(file.path()))) {
+        status = lost_records_of(directory + "/" + file.path());
+    }
     if (status ||
         (status.error().code != Code::kCorrupt && status.error().code != Code::kNotFound)) {
         return status;
@@ -105,12 +121,21 @@ Status check_stored_file(const std::string& directory, const StoredFile& file,
     // The store may have dropped the file, and an index that began anew uses the same names again.
     SANQUAN_TRY_ASSIGN(const auto files, list_stored_files(directory, file.folder));
     const auto listed = std::ranges::find(files, file.name, &StoredFile::name);
-    if (listed == files.end() || (file.is_table() && listed->bytes != file.bytes)) {
+    if (listed == files.end() ||
+        (file.is_table() && !listed->is_set_aside && listed->bytes != file.bytes)) {
         return {};
     }
     return status.error().code == Code::kNotFound
                ? fail(Code::kCorrupt, directory + "/" + file.path() + " is missing")
                : status;
+}
+
+Status check_stored_files(const std::string& directory, std::string_view folder) {
+    SANQUAN_TRY_ASSIGN(const auto files, list_stored_files(directory, folder));
+    for (const StoredFile& file : files) {
+        SANQUAN_TRY(check_stored_file(directory, file, unpaced));
+    }
+    return {};
 }
 
 Result<std::optional<std::uint64_t>> find_segment_damage(const std::string& directory,

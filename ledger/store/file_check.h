@@ -24,6 +24,8 @@ struct StoredFile {
     std::string name;
     std::uint64_t bytes = 0;  // that it must have
     bool is_growing = false;  // the last segment of the state log
+    bool is_set_aside =
+        false;  // a table with a note of lost records (leveldb_losses.h); it may be gone
 
     [[nodiscard]] std::string path() const { return folder + "/" + name; }
     [[nodiscard]] bool is_segment() const {
@@ -43,6 +45,9 @@ Result<std::vector<StoredFile>> list_stored_files(const std::string& directory,
 // kCorrupt names the file. One that its store has dropped meanwhile is not damaged. kIo, and what `pace` answers.
 Status check_stored_file(const std::string& directory, const StoredFile& file,
                          const ReadPace& pace);
+
+// The same for a whole store at full speed, up to its first damaged file.
+Status check_stored_files(const std::string& directory, std::string_view folder);
 
 // Where in the segment its first damaged record begins, if it has one; kNotFound, kIo.
 Result<std::optional<std::uint64_t>> find_segment_damage(const std::string& directory,

@@ -55,10 +55,17 @@ class KvStore {
     virtual Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const = 0;
     // Gives back the room of what was erased between the two keys. It may take long, and may run beside the writer.
     virtual void compact(ByteView /*first*/, ByteView /*last*/) {}
+    // Whether it is known to have lost records, or has met damage since it was opened.
+    [[nodiscard]] virtual bool is_damaged() const { return false; }
 };
 
 // Opens a LevelDB database with paranoid checks, or creates one where nothing is; a torn tail is cut
 // off (leveldb_tail.h), and nothing else ever repaired. kCorrupt, kIo, kDirectoryLocked.
 Result<std::unique_ptr<KvStore>> open_leveldb(const std::string& directory);
+
+// For data that cannot be derived again. It goes on taking writes after a compaction has met a damaged table, and a key
+// that may have been lost there reads as kCorrupt, never as absent (leveldb_losses.h). An earlier value of a lost key may
+// come back, so a key must either keep its value or be part of every batch.
+Result<std::unique_ptr<KvStore>> open_salvaging_leveldb(const std::string& directory);
 
 }  // namespace sanquan

@@ -24,6 +24,15 @@ leveldb::Status failed_read(const Error& error) {
                                    : leveldb::Status::IOError(error.context);
 }
 
+// Set on a database's background thread, because LevelDB does not say in which table a compaction has failed.
+thread_local std::set<std::string>* tables_of_compaction = nullptr;
+
+void note_table_read(const std::string& path) {
+    if (tables_of_compaction != nullptr) {
+        tables_of_compaction->insert(path);
+    }
+}
+
 // Reads with pread. LevelDB would map the table into memory, where an unreadable page is a SIGBUS.
 class TableFile final : public leveldb::RandomAccessFile {
   public:
@@ -32,6 +41,7 @@ class TableFile final : public leveldb::RandomAccessFile {
 
     leveldb::Status Read(std::uint64_t offset, std::size_t length, leveldb::Slice* result,
                          char* scratch) const override {
+        note_table_read(path_);
         const Result<Bytes> bytes = file_->read(offset, length);
         if (!bytes) {
             return failed_read(bytes.error());
@@ -77,10 +87,12 @@ class WitnessedLog final : public leveldb::WritableFile {
 
 class DatabaseEnv final : public leveldb::EnvWrapper {
   public:
-    DatabaseEnv() : EnvWrapper(leveldb::Env::Default()) {}
+    explicit DatabaseEnv(std::set<std::string>& compacted)
+        : EnvWrapper(leveldb::Env::Default()), compacted_(compacted) {}
 
     leveldb::Status NewRandomAccessFile(const std::string& path,
                                         leveldb::RandomAccessFile** file) override {
+        note_table_read(path);
         auto opened = posix_env().open_random(path);
         *file = nullptr;
         if (!opened) {
@@ -132,16 +144,19 @@ class DatabaseEnv final : public leveldb::EnvWrapper {
     }
 
     void work(const std::stop_token& stop) {
+        tables_of_compaction = &compacted_;
         std::unique_lock lock(mutex_);
         while (scheduled_.wait(lock, stop, [this] { return !tasks_.empty(); })) {
             const auto [function, argument] = tasks_.front();
             tasks_.pop_front();
             lock.unlock();
+            compacted_.clear();
             function(argument);
             lock.lock();
         }
     }
 
+    std::set<std::string>& compacted_;
     std::mutex mutex_;  // guards what follows
     std::condition_variable_any scheduled_;
     std::deque<std::pair<void (*)(void*), void*>> tasks_;
@@ -150,7 +165,9 @@ class DatabaseEnv final : public leveldb::EnvWrapper {
 
 }  // namespace
 
-std::unique_ptr<leveldb::Env> make_leveldb_env() { return std::make_unique<DatabaseEnv>(); }
+std::unique_ptr<leveldb::Env> make_leveldb_env(std::set<std::string>& compacted) {
+    return std::make_unique<DatabaseEnv>(compacted);
+}
 
 bool means_lost_bytes(const Error& error) {
     return error.code == Code::kNotFound || error.context.ends_with(std::strerror(EIO));

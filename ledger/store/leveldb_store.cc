@@ -20,6 +20,7 @@
 
 #include "ledger/store/kv_store.h"
 #include "ledger/store/leveldb_env.h"
+#include "ledger/store/leveldb_losses.h"
 #include "ledger/store/leveldb_tail.h"
 #include "ledger/store/leveldb_witness.h"
 #include "ledger/store/storage_faults.h"
@@ -83,7 +84,8 @@ Result<Bytes> check_before_opening(const std::string& directory) {
 
 class LevelDbStore final : public KvStore {
   public:
-    explicit LevelDbStore(std::string directory) : directory_(std::move(directory)) {}
+    LevelDbStore(std::string directory, bool salvages)
+        : directory_(std::move(directory)), salvages_(salvages) {}
     // Keeps the database open for one operation. It reopens it after a failed write, because LevelDB would then either
     // refuse all writes or append records that it cannot read back.
     Result<std::shared_lock<std::shared_mutex>> hold() const;
@@ -91,16 +93,29 @@ class LevelDbStore final : public KvStore {
     Status write(const KvBatch& batch, bool sync) override;
     Result<std::vector<std::pair<Bytes, Bytes>>> scan(const KvRange& range) const override;
     void compact(ByteView first, ByteView last) override;
+    bool is_damaged() const override { return is_damaged_; }
 
   private:
     Status open() const;
+    Status salvage() const;
+    Status write_once(const KvBatch& batch, bool sync);
     tl::unexpected<Error> failure(const leveldb::Status& status) const {
+        if (status.IsCorruption()) {
+            is_damaged_ = true;
+        }
         return storage_fault(directory_, error_of(directory_, status));
+    }
+    tl::unexpected<Error> loss() const {
+        return failure(leveldb::Status::Corruption("a damaged table has lost records"));
     }
 
     std::string directory_;
+    const bool salvages_;
     bool was_synced_ = false;  // the write before
-    std::unique_ptr<leveldb::Env> env_ = make_leveldb_env();
+    mutable std::atomic<bool> is_damaged_ = false;
+    mutable std::atomic<std::uint64_t> tables_set_aside_ = 0;
+    std::set<std::string> compacted_;
+    std::unique_ptr<leveldb::Env> env_ = make_leveldb_env(compacted_);
     std::unique_ptr<leveldb::Cache> cache_{leveldb::NewLRUCache(kCacheBytes)};
     std::unique_ptr<const leveldb::FilterPolicy> filter_{
         leveldb::NewBloomFilterPolicy(kBloomBitsPerKey)};
@@ -108,6 +123,7 @@ class LevelDbStore final : public KvStore {
     mutable std::shared_mutex mutex_;  // guards what follows
     mutable bool was_open_ = false;
     mutable Bytes salt_;
+    mutable LostSpans lost_;
     mutable std::unique_ptr<leveldb::DB> db_;  // after what it uses, so that it goes first
 };
 
@@ -131,8 +147,32 @@ Result<std::shared_lock<std::shared_mutex>> LevelDbStore::hold() const {
     }
 }
 
+// Sets aside what has made the last compaction fail, and learns which keys may be lost.
+Status LevelDbStore::salvage() const {
+    if (!compacted_.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto tables, list_tables(directory_));
+        for (const auto& [name, bytes] : tables) {
+            const std::string path = directory_ + "/" + name;
+            const Status sound =
+                compacted_.contains(path) ? check_table(path, bytes, unpaced) : Status();
+            if (!sound && sound.error().code != Code::kIo) {
+                SANQUAN_TRY(set_table_aside(directory_, name, bytes));
+                ++tables_set_aside_;
+            }
+        }
+    }
+    SANQUAN_TRY_ASSIGN(const auto notes, load_loss_notes(directory_));
+    lost_ = {};
+    for (const auto& [table, note] : notes) {
+        lost_.add_note(note);
+        loss();
+    }
+    return {};
+}
+
 Status LevelDbStore::open() const {
     db_.reset();
+    SANQUAN_TRY(salvages_ ? salvage() : Status());
     leveldb::Options options;
     options.env = env_.get();
     options.create_if_missing = !was_open_;
@@ -170,6 +210,9 @@ Result<std::optional<Bytes>> LevelDbStore::get(ByteView key) const {
     SANQUAN_TRY_ASSIGN(const auto held, hold());
     Bytes value;
     const leveldb::Status status = db_->Get(checked_reads(), slice(key), &value);
+    if (status.IsNotFound() && lost_.touch(key)) {
+        return loss();
+    }
     if (status.IsNotFound()) {
         return std::optional<Bytes>();
     }
@@ -180,6 +223,23 @@ Result<std::optional<Bytes>> LevelDbStore::get(ByteView key) const {
 }
 
 Status LevelDbStore::write(const KvBatch& batch, bool sync) {
+    // BOUND: a disk that damages each new table must stop its node.
+    constexpr int kAttemptsMax = 64;
+    for (int attempt = 1;; ++attempt) {
+        const std::uint64_t before = tables_set_aside_;
+        Status status = write_once(batch, sync);
+        if (status || !salvages_ || status.error().code != Code::kCorrupt ||
+            attempt == kAttemptsMax) {
+            return status;
+        }
+        SANQUAN_TRY(hold());
+        if (tables_set_aside_ == before) {
+            return status;
+        }
+    }
+}
+
+Status LevelDbStore::write_once(const KvBatch& batch, bool sync) {
     SANQUAN_TRY_ASSIGN(const auto held, hold());
     leveldb::WriteBatch updates;
     if (sync || was_synced_) {
@@ -248,6 +308,9 @@ void seek_forward(leveldb::Iterator& at, const KvRange& range) {
 
 Result<std::vector<std::pair<Bytes, Bytes>>> LevelDbStore::scan(const KvRange& range) const {
     SANQUAN_TRY_ASSIGN(const auto held, hold());
+    if (lost_.touch(range.prefix)) {
+        return loss();
+    }
     std::vector<std::pair<Bytes, Bytes>> found;
     const std::unique_ptr<leveldb::Iterator> at(db_->NewIterator(checked_reads()));
     if (range.backward) {
@@ -269,13 +332,21 @@ Result<std::vector<std::pair<Bytes, Bytes>>> LevelDbStore::scan(const KvRange& r
     return found;
 }
 
+Result<std::unique_ptr<KvStore>> open_database(const std::string& directory, bool salvages) {
+    SANQUAN_TRY(posix_env().make_directory(directory));
+    auto store = std::make_unique<LevelDbStore>(directory, salvages);
+    SANQUAN_TRY(store->hold());
+    return std::unique_ptr<KvStore>(std::move(store));
+}
+
 }  // namespace
 
 Result<std::unique_ptr<KvStore>> open_leveldb(const std::string& directory) {
-    SANQUAN_TRY(posix_env().make_directory(directory));
-    auto store = std::make_unique<LevelDbStore>(directory);
-    SANQUAN_TRY(store->hold());
-    return std::unique_ptr<KvStore>(std::move(store));
+    return open_database(directory, /*salvages=*/false);
+}
+
+Result<std::unique_ptr<KvStore>> open_salvaging_leveldb(const std::string& directory) {
+    return open_database(directory, /*salvages=*/true);
 }
 
 }  // namespace sanquan

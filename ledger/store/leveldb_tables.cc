@@ -10,11 +10,12 @@
 #include <leveldb/table_builder.h>
 
 #include <algorithm>
-#include <bit>
 #include <sstream>
 #include <utility>
 
 #include "ledger/base/checksum.h"
+#include "ledger/store/leveldb_remains.h"
+#include "ledger/store/leveldb_tail.h"
 
 namespace sanquan {
 namespace {
@@ -23,7 +24,6 @@ namespace {
 constexpr std::size_t kTableFooterBytes = 48;
 constexpr std::size_t kTableChecksumBytes = 4;
 constexpr std::size_t kTableKeyTagBytes = 8;  // sequence and kind, after the user's key
-constexpr std::uint32_t kTableChecksumMask = 0xa282ead8U;
 constexpr std::size_t kTableNameDigits = 6;
 
 constexpr std::uint64_t kCurrentFileBytesMax = 64;
@@ -104,7 +104,7 @@ class WatchedTable final : public leveldb::RandomAccessFile {
   private:
     static bool is_intact(ByteView block) {
         const std::size_t checked = block.size() - std::min(block.size(), kTableChecksumBytes);
-        return std::rotr(crc32c(block.substr(0, checked)), 15) + kTableChecksumMask ==
+        return masked_checksum(crc32c(block.substr(0, checked))) ==
                load_little_endian(block.substr(checked));
     }
 
@@ -112,39 +112,54 @@ class WatchedTable final : public leveldb::RandomAccessFile {
     std::uint64_t bytes_;
 };
 
+class TableInMemory final : public RandomFile {
+  public:
+    explicit TableInMemory(ByteView bytes) : bytes_(bytes) {}
+
+    [[nodiscard]] Result<Bytes> read(std::uint64_t offset, std::size_t length) const override {
+        return Bytes(bytes_.substr(std::min<std::size_t>(offset, bytes_.size()), length));
+    }
+
+  private:
+    ByteView bytes_;
+};
+
 struct TableWalk {
     std::optional<std::uint64_t> first_damage;  // an offset
     std::vector<KeySpan> lost;
+    bool has_index = true;
+    Bytes last_key;
 };
 
-// Passes every readable entry to `builder`, if there is one.
-Result<TableWalk> walk_table(const std::string& path, std::uint64_t bytes, const ReadPace& pace,
-                             leveldb::TableBuilder* builder) {
-    SANQUAN_TRY_ASSIGN(const auto file, open_disk_file(path, pace));
-    WatchedTable watched(*file, bytes);
+using EntryVisitor = std::function<void(const leveldb::Slice& key, const leveldb::Slice& value)>;
+
+// Passes every readable entry to `visit`, if there is one.
+Result<TableWalk> walk_table(const RandomFile& file, std::uint64_t bytes,
+                             const EntryVisitor& visit) {
+    WatchedTable watched(file, bytes);
     const std::unique_ptr<const leveldb::FilterPolicy> filter(leveldb::NewBloomFilterPolicy(1));
     const TableOrder order;
     leveldb::Options options;
     options.comparator = &order;
-    options.filter_policy = filter.get();  // so that the filter is read too
+    options.filter_policy = visit ? nullptr : filter.get();  // a check reads the filter too
     leveldb::Table* opened = nullptr;
     const leveldb::Status status = leveldb::Table::Open(options, &watched, bytes, &opened);
     const std::unique_ptr<leveldb::Table> table(opened);
     TableWalk walk;
     if (!status.ok()) {
         watched.bad_offsets.push_back(bytes - std::min(bytes, std::uint64_t{kTableFooterBytes}));
-        walk.lost.emplace_back();
+        walk.has_index = false;
     } else {
         std::size_t seen = watched.bad_offsets.size();
-        Bytes before;
+        Bytes& before = walk.last_key;
         const std::unique_ptr<leveldb::Iterator> at(table->NewIterator({}));
         for (at->SeekToFirst(); at->Valid(); at->Next()) {
             if (std::exchange(seen, watched.bad_offsets.size()) != watched.bad_offsets.size()) {
                 walk.lost.push_back({before, Bytes(user_key_of(at->key()))});
             }
-            if (builder != nullptr) {
+            if (visit) {
                 before = user_key_of(at->key());
-                builder->Add(at->key(), at->value());
+                visit(at->key(), at->value());
             }
         }
         if (seen != watched.bad_offsets.size()) {
@@ -156,6 +171,21 @@ Result<TableWalk> walk_table(const std::string& path, std::uint64_t bytes, const
     }
     if (!watched.bad_offsets.empty()) {
         walk.first_damage = watched.bad_offsets.front();
+    }
+    return walk;
+}
+
+Result<TableWalk> walk_remains(const std::string& path, std::uint64_t bytes, const ReadPace& pace,
+                               const EntryVisitor& visit) {
+    SANQUAN_TRY_ASSIGN(const auto file, open_disk_file(path, pace));
+    if (auto walk = walk_table(*file, bytes, visit); !walk || walk->has_index) {
+        return walk;
+    }
+    SANQUAN_TRY_ASSIGN(const ReindexedTable table, reindex_table(path, pace));
+    SANQUAN_TRY_ASSIGN(TableWalk walk,
+                       walk_table(TableInMemory(table.file), table.file.size(), visit));
+    if (!table.is_whole || !walk.has_index) {
+        walk.lost.push_back({walk.last_key, std::nullopt});
     }
     return walk;
 }
@@ -200,7 +230,8 @@ Result<std::map<std::string, std::uint64_t>> list_tables(const std::string& data
 }
 
 Status check_table(const std::string& path, std::uint64_t bytes, const ReadPace& pace) {
-    SANQUAN_TRY_ASSIGN(const TableWalk walk, walk_table(path, bytes, pace, nullptr));
+    SANQUAN_TRY_ASSIGN(const auto file, open_disk_file(path, pace));
+    SANQUAN_TRY_ASSIGN(const TableWalk walk, walk_table(*file, bytes, nullptr));
     return walk.first_damage ? fail(Code::kCorrupt, path + " is damaged at offset " +
                                                         std::to_string(*walk.first_damage))
                              : Status();
@@ -214,10 +245,11 @@ Result<SalvagedTable> salvage_table(const std::string& path, std::uint64_t bytes
     options.block_size = kSalvagedBlockBytes;
     CollectedFile out;
     leveldb::TableBuilder builder(options, &out);
-    Result<TableWalk> walk = walk_table(path, bytes, pace, &builder);
+    Result<TableWalk> walk =
+        walk_remains(path, bytes, pace, std::bind_front(&leveldb::TableBuilder::Add, &builder));
     const bool is_built = builder.Finish().ok();
     if (!walk && walk.error().code == Code::kNotFound) {
-        walk = TableWalk{0, {KeySpan()}};
+        walk = TableWalk{0, {KeySpan()}, false, {}};
     }
     SANQUAN_TRY(walk);
     if (!is_built || out.bytes.size() > bytes) {
@@ -226,6 +258,17 @@ Result<SalvagedTable> salvage_table(const std::string& path, std::uint64_t bytes
     // LevelDB finds the footer at the end, and everything else from the footer.
     out.bytes.insert(out.bytes.size() - kTableFooterBytes, bytes - out.bytes.size(), '\0');
     return SalvagedTable{std::move(out.bytes), std::move(walk->lost)};
+}
+
+Status visit_table(const std::string& path, const PutVisitor& visit) {
+    SANQUAN_TRY_ASSIGN(const std::uint64_t bytes, posix_env().file_size(path));
+    const auto visit_if_put = [&](const leveldb::Slice& key, const leveldb::Slice& value) {
+        if (key.size() >= kTableKeyTagBytes && key[key.size() - kTableKeyTagBytes] == 1) {
+            visit(user_key_of(key), {value.data(), value.size()});
+        }
+    };
+    SANQUAN_TRY(walk_remains(path, bytes, unpaced, visit_if_put));
+    return {};
 }
 
 }  // namespace sanquan

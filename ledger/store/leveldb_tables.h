@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <optional>
 #include <string>
@@ -35,5 +36,10 @@ struct SalvagedTable {
 // A table with all the entries that can still be read; kIo, kTooLong.
 Result<SalvagedTable> salvage_table(const std::string& path, std::uint64_t bytes,
                                     const ReadPace& pace);
+
+using PutVisitor = std::function<void(ByteView key, ByteView value)>;
+
+// Visits the puts among those entries; kNotFound, kIo, kTooLong.
+Status visit_table(const std::string& path, const PutVisitor& visit);
 
 }  // namespace sanquan

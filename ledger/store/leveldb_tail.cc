@@ -36,10 +36,6 @@ std::uint32_t little_endian(ByteView bytes) {
     return value;
 }
 
-std::uint32_t masked(std::uint32_t checksum) {
-    return ((checksum >> 15U) | (checksum << 17U)) + 0xA282EAD8U;
-}
-
 // The intact fragment at `at`, if there is one.
 std::optional<Fragment> fragment_at(ByteView log, std::size_t at) {
     const ByteView room = log.substr(at, kBlockBytes - at % kBlockBytes);
@@ -49,7 +45,7 @@ std::optional<Fragment> fragment_at(ByteView log, std::size_t at) {
     const std::size_t length = little_endian(room.substr(4, 2));
     const auto type = static_cast<Type>(room[6]);
     if (type < Type::kFull || type > Type::kLast || length > room.size() - kHeaderBytes ||
-        masked(crc32c(room.substr(6, 1 + length))) != little_endian(room.substr(0, 4))) {
+        masked_checksum(crc32c(room.substr(6, 1 + length))) != little_endian(room.substr(0, 4))) {
         return std::nullopt;
     }
     return Fragment{type, room.substr(kHeaderBytes, length), at + kHeaderBytes + length};
@@ -111,6 +107,31 @@ bool begins_after(ByteView log, std::size_t from, ByteView salt) {
 }
 
 }  // namespace
+
+std::uint32_t masked_checksum(std::uint32_t checksum) {
+    return ((checksum >> 15U) | (checksum << 17U)) + 0xA282EAD8U;
+}
+
+std::vector<Bytes> intact_records(ByteView log) {
+    std::vector<Bytes> records;
+    Bytes record;
+    bool is_inside = false;
+    for (std::size_t at = 0; at < log.size();) {
+        const auto fragment = fragment_at(log, at);
+        at = fragment ? next_after(fragment->end) : at + 1;
+        is_inside = fragment && (is_inside || fragment->begins());
+        if (!is_inside) {
+            continue;
+        }
+        record.resize(fragment->begins() ? 0 : record.size());
+        record.append(fragment->data);
+        if (fragment->ends()) {
+            records.push_back(record);
+            is_inside = false;
+        }
+    }
+    return records;
+}
 
 Result<Bytes> read_salt(Env& env, const std::string& directory) {
     const std::string path = directory + "/" + std::string(kSaltFile);

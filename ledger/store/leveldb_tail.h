@@ -16,6 +16,7 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "ledger/store/env.h"
 
@@ -34,6 +35,12 @@ std::optional<std::size_t> before_torn_tail(ByteView log, ByteView salt);
 
 // Where the whole records of `log` end, if that is before its `confirmed` bytes or before a marked write.
 std::optional<std::size_t> find_loss(ByteView log, ByteView salt, std::uint64_t confirmed);
+
+// Every whole record of `log`, also those behind damage.
+std::vector<Bytes> intact_records(ByteView log);
+
+// A CRC-32C as LevelDB stores it.
+std::uint32_t masked_checksum(std::uint32_t checksum);
 
 // Cuts a torn tail off the newest log and the list of files (MANIFEST) of a database; whether there was one. A file behind
 // a link stays as it is. kIo.

@@ -11,6 +11,8 @@
 
 #include "ledger/state/record_format.h"
 #include "ledger/store/kv_store.h"
+#include "ledger/store/leveldb_losses.h"
+#include "ledger/store/leveldb_remains.h"
 #include "ledger/store/leveldb_tail.h"
 #include "ledger/store/storage_faults.h"
 #include "ledger/store/vote_log.h"
@@ -342,6 +344,60 @@ TEST_CASE("a table that cannot be read is a counted error that names it", "[stor
     CHECK(value.error().context.find(table.string()) != std::string::npos);
     CHECK_FALSE(store->scan({{}, {}, 9}).has_value());
     CHECK(storage_faults()[name] == before + 2);
+}
+
+TEST_CASE("a compaction over a damaged table costs neither writes nor readable records",
+          "[store][leveldb]") {
+    const Database database;
+    fill(database, std::vector<std::size_t>(5, 9'000));
+    REQUIRE(database.open());
+    const fs::path table = database.find(".ldb");
+    Bytes damaged = read(table);
+    std::string lost;
+    SECTION("a record") {
+        damaged = without_sector(damaged, 22'000 / kSector);
+        lost = "3";
+    }
+    SECTION("the footer") { damaged.replace(damaged.size() - 48, 48, 48, '\0'); }
+    SECTION("the last records and the index") {
+        damaged.resize(30'000);
+        lost = "45";
+    }
+    write(table, damaged);
+    for (int start = 0; start < 2; ++start) {
+        const auto store = open_salvaging_leveldb(table.parent_path()).value();
+        store->compact("0", "9");
+        KvBatch batch;
+        batch.put("31", "new");
+        REQUIRE(store->write(batch, /*sync=*/true));
+        CHECK(store->is_damaged());
+        CHECK(store->get("31").value() == "new");
+        for (const std::string key : {"1", "2", "3", "4", "5"}) {
+            const auto value = store->get(key);
+            CHECK(value.has_value() == (lost.find(key) == std::string::npos));
+            CHECK((value ? value->has_value() : value.error().code == Code::kCorrupt));
+        }
+    }
+    CHECK(read(database.find(".damaged")) == damaged);
+    REQUIRE(forget_loss(table.parent_path(), table.filename()));
+    CHECK_FALSE(open_salvaging_leveldb(table.parent_path()).value()->is_damaged());
+}
+
+TEST_CASE("after a damaged note any key may be lost", "[store][leveldb]") {
+    LostSpans lost;
+    lost.add_note("x62 x63\nx74 -\n");
+    CHECK((lost.touch("b1") && lost.touch("z") && !lost.touch("d")));
+    lost.add_note(Bytes(8, '\0'));
+    CHECK(lost.touch("d"));
+}
+
+TEST_CASE("the writes on both sides of a hole in a log can be read", "[store][leveldb]") {
+    const Database database;
+    const auto ends = fill(database, {100, 70'000, 100, 70'000});
+    write(database.log(), without_sector(read(database.log()), (ends[1] + 40'000) / kSector));
+    std::string keys;
+    REQUIRE(visit_remains(database.log(), [&](ByteView key, ByteView) { keys.append(key); }));
+    CHECK(keys == "134");
 }
 
 Status write_without_room(KvStore& store, const KvBatch& batch) {
