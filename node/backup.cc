@@ -6,7 +6,9 @@
 
 #include "ledger/store/file_check.h"
 #include "ledger/store/state_trim.h"
+#include "node/base/wall_clock.h"
 #include "node/node.h"
+#include "node/prune/last_backup.h"
 #include "node/store_copy.h"
 #include "node/verify_data.h"
 
@@ -44,7 +46,8 @@ Status check_copy_target(const fs::path& target, const char* remedy) {
     for (fs::directory_iterator at(target, error); !error && at != fs::directory_iterator();
          at.increment(error)) {
         const fs::path name = at->path().filename();
-        if (name != "lock" && name != "lost+found" && name != kUnfinishedFolder) {
+        if (name != "lock" && name != "last-backup" && name != "lost+found" &&
+            name != kUnfinishedFolder) {
             return fail(Code::kDirectoryExists, target.string() + " is not empty; " + remedy);
         }
     }
@@ -60,14 +63,11 @@ Status remove_unfinished_copy(const fs::path& target) {
 // The error names the file as it is called in the source, which is where the damage lies.
 Status check_copied_files(const fs::path& copy) {
     for (const std::string_view folder : {kStateFolder, kBlocksFolder}) {
-        SANQUAN_TRY_ASSIGN(const auto files, list_stored_files(copy, folder));
-        for (const StoredFile& file : files) {
-            Status status = check_stored_file(copy, file, unpaced);
-            if (!status && status.error().code == Code::kCorrupt) {
-                status.error().context.erase(0, copy.native().size() + 1);
-            }
-            SANQUAN_TRY(status);
+        Status status = check_stored_files(copy, folder);
+        if (!status && status.error().code == Code::kCorrupt) {
+            status.error().context.erase(0, copy.native().size() + 1);
         }
+        SANQUAN_TRY(status);
     }
     return {};
 }
@@ -76,6 +76,11 @@ Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fil
                                 const BackupOptions& options) {
     Env& env = posix_env();
     const fs::path copy = target / kUnfinishedFolder / "data";
+    if (options.before_copy) {
+        const fs::path scratch = target / kUnfinishedFolder / "before";
+        SANQUAN_TRY(env.make_directory(scratch));
+        SANQUAN_TRY(options.before_copy(scratch));
+    }
     options.on_step("copying blocks and state to " + target.string());
     const Result<Height> filled = fill(copy);
     if (!filled) {
@@ -152,7 +157,14 @@ Result<Height> make_backup(const NodeConfig& config, const fs::path& backup,
         SANQUAN_TRY(write_file_atomically(posix_env(), copy, "identity", identity));
         return height;
     };
-    return write_directory(backup, "give each backup a new folder", fill, options);
+    const TimeMs began = wall_clock();
+    SANQUAN_TRY_ASSIGN(const Height height,
+                       write_directory(backup, "give each backup a new folder", fill, options));
+    if (const Status noted = note_backup(config.data_dir, began); !noted) {
+        options.on_step("warning: `sanquan status` will not know of this backup: " +
+                        to_string(noted.error()));
+    }
+    return height;
 }
 
 Result<Height> restore_backup(const NodeConfig& config, const fs::path& backup,
@@ -165,9 +177,11 @@ Result<Height> restore_backup(const NodeConfig& config, const fs::path& backup,
         SANQUAN_TRY(initialise(staged, Beginning::kAfterLoss));
         return copy_stores(backup, copy);
     };
-    return write_directory(config.data_dir,
-                           "stop the node, move that folder aside and run restore again", fill,
-                           options);
+    return write_directory(
+        config.data_dir,
+        "it may hold the last copy of some blocks. Stop the node and run sanquan-node repair with "
+        "the same options, or rename that folder, keep it, and run restore again",
+        fill, options);
 }
 
 }  // namespace sanquan::node

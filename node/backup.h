@@ -16,6 +16,8 @@ namespace sanquan::node {
 struct BackupOptions {
     bool verify = true;  // check the copy as verify-data does
     std::function<void(const std::string&)> on_step;
+    // Runs under the target's lock, and may refuse. It gets an empty folder for its own files.
+    std::function<Status(const std::filesystem::path&)> before_copy;
 };
 
 // Writes a backup into `backup`, which must be absent or empty, and answers its last block. kDirectoryMissing,

@@ -80,6 +80,19 @@ class FirstBlockPoll final : private PeerEvents {
 
 }  // namespace
 
+Result<PeerNetworkOptions> asking_options(const NodeConfig& config, const Chain& chain) {
+    PeerNetworkOptions options;
+    options.chain = chain.id;
+    options.name = config.name;
+    options.build = build_id();
+    SANQUAN_TRY_ASSIGN(options.key, open_tls_key(config, config.keys.tls_key));
+    SANQUAN_TRY_ASSIGN(options.certificate_pem,
+                       read_whole_file(posix_env(), config.keys.tls_certificate.string(),
+                                       kOwnCertificateBytesMax));
+    options.follower = true;
+    return options;
+}
+
 Status check_first_start(const NodeConfig& config) {
     // The node of an existing directory may be running, and a second connection with its key would displace it.
     if (config.role != NodeRole::kValidator ||
@@ -93,15 +106,7 @@ Status check_first_start(const NodeConfig& config) {
                      [&](const Validator& one) { return one.vote_key == vote_key.public_key(); })) {
         return {};  // initialise() refuses it, with the advice that fits
     }
-    PeerNetworkOptions options;
-    options.chain = genesis.chain.id;
-    options.name = config.name;
-    options.build = build_id();
-    SANQUAN_TRY_ASSIGN(options.key, open_tls_key(config, config.keys.tls_key));
-    SANQUAN_TRY_ASSIGN(options.certificate_pem,
-                       read_whole_file(posix_env(), config.keys.tls_certificate.string(),
-                                       kOwnCertificateBytesMax));
-    options.follower = true;
+    SANQUAN_TRY_ASSIGN(PeerNetworkOptions options, asking_options(config, genesis.chain));
     for (const PeerConfig& peer : config.peers) {
         if (peer.name != config.name) {
             // No pin: the peer's key may have changed since genesis, and its answer can only cause a refusal.

@@ -64,6 +64,7 @@ Status copy_missing_files(Env& env, const fs::path& from, const fs::path& to,
     return env.sync_directory(to);
 }
 
+bool is_loss_note(std::string_view name) { return name.ends_with(".lost"); }
 bool is_log_file(std::string_view name) { return name.ends_with(".log"); }
 bool is_checkpoint_file(std::string_view name) { return name.ends_with(".ckpt"); }
 
@@ -101,7 +102,8 @@ Status copy_database(Env& env, const fs::path& from, const fs::path& to,
         SANQUAN_TRY(copy_missing_files(env, from, to, is_database_file, copy));
         SANQUAN_TRY_ASSIGN(const auto after, load_manifest_stamp(env, from));
         if (before == after) {
-            return {};
+            // ORDER: after the tables, because one that was set aside looks sound without its note.
+            return copy_missing_files(env, from, to, is_loss_note);
         }
     }
     return fail(Code::kIo,
@@ -123,7 +125,7 @@ Result<Height> copy_stores(const fs::path& from, const fs::path& to) {
     SANQUAN_TRY(copy_database(env, from / "blocks", to / "blocks"));
     SANQUAN_TRY(copy_missing_files(env, from / "state", state, is_log_file));
 
-    SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(to / "blocks"));
+    SANQUAN_TRY_ASSIGN(auto kv, open_salvaging_leveldb(to / "blocks"));
     SANQUAN_TRY_ASSIGN(const auto blocks, BlockStore::open_recorded(std::move(kv)));
     const Height last = blocks->height().value_or(Height{});
     SANQUAN_TRY_ASSIGN(const auto state_log,

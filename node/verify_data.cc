@@ -4,7 +4,6 @@
 
 #include "contracts/admission.h"
 #include "contracts/apply_block.h"
-#include "contracts/genesis_state.h"
 #include "contracts/governance/epochs.h"
 #include "contracts/governance/restart.h"
 #include "contracts/invariants/whole_state.h"
@@ -16,7 +15,6 @@
 #include "ledger/store/block_store.h"
 #include "ledger/store/data_directory.h"
 #include "ledger/store/file_check.h"
-#include "ledger/store/state_import.h"
 #include "ledger/store/state_store.h"
 #include "ledger/store/tombstone_store.h"
 #include "ledger/store/verify_data.h"
@@ -24,13 +22,13 @@
 #include "node/catchup/epoch_ends.h"
 #include "node/executor/epoch_plan.h"
 #include "node/finality_check.h"
+#include "node/first_state.h"
 #include "node/snapshot_guard.h"
 
 namespace sanquan::node {
 namespace {
 
 constexpr std::size_t kScanKeys = 1'000;
-constexpr std::size_t kChunkBytes = 4U << 20U;
 
 Error at_block(Height height, const Error& error) {
     return {error.code, "block " + std::to_string(height.value) + ": " + error.context};
@@ -57,25 +55,12 @@ class Scratch {
 };
 
 // The state that the node began with, made again in `directory`: genesis, or the oldest state in its own log.
-Result<std::unique_ptr<StateStore>> first_state(Env& env, const std::string& directory,
+Result<std::unique_ptr<StateStore>> first_state(const std::string& directory,
                                                 const Genesis& genesis, const StateStore& stored,
                                                 const StateOptions& options) {
-    if (stored.history_from().value == 0) {
-        SANQUAN_TRY_ASSIGN(auto state, StateStore::open(env, directory, options));
-        SANQUAN_TRY_ASSIGN(const auto writes, contracts::genesis_state(genesis));
-        SANQUAN_TRY_ASSIGN(const auto first, state->extend(state->head(), Height{0}, writes));
-        SANQUAN_TRY(state->commit(first));
-        return state;
-    }
-    SANQUAN_TRY_ASSIGN(const StateOutline outline,
-                       stored.outline_at(stored.history_from(), UINT64_MAX));
-    SANQUAN_TRY_ASSIGN(const auto import, StateImport::open(env, directory, options.hash, outline));
-    while (const auto next = import->next()) {
-        SANQUAN_TRY_ASSIGN(const StateChunk chunk, stored.chunk(outline, *next, kChunkBytes));
-        SANQUAN_TRY(import->add(chunk));
-    }
-    SANQUAN_TRY(import->finish());
-    return StateStore::open(env, directory, options);
+    return stored.history_from().value == 0
+               ? make_genesis_state(directory, genesis, options)
+               : copy_state_at(directory, stored, stored.history_from(), options);
 }
 
 // Walks the chain from the first block that is here, executing again from the state that `again` holds.
@@ -94,7 +79,7 @@ class Checker {
               return load_trust_file(genesis_, blocks_, *again_.head(), epoch);
           }) {}
 
-    Status run(DataReport& report) {
+    Status run(DataReport& report, const BlockProgress& progress) {
         SANQUAN_TRY(verify_kept_epoch_ends(genesis_, blocks_, *again_.head()));
         epochs_ = EpochPlan::read(genesis_.chain, *again_.head());
         const Height last = blocks_.height().value_or(Height{});
@@ -105,6 +90,9 @@ class Checker {
         }
         for (Height height = std::max(Height{1}, blocks_.first_height().value_or(Height{}));
              height <= last; height = height.next()) {
+            if (progress) {
+                progress(height, last);
+            }
             if (const Status status = check_block(height, report); !status) {
                 return tl::unexpected(at_block(height, status.error()));
             }
@@ -330,14 +318,6 @@ Status read_history_index(Env& env, const std::string& directory) {
     }
 }
 
-StateOptions state_options(const Genesis& genesis, const BlockStore& blocks) {
-    StateOptions options;
-    options.hash = genesis.chain.hash;
-    options.reappends_per_entry = genesis.message.state_reappends_per_entry();
-    options.history_from = blocks.pruned_to();
-    return options;
-}
-
 // While no certified block proves the state, its snapshot is to blame for a broken invariant, and no rule.
 Error blame_breach(const DataReport& report, Height last, const Error& breach) {
     return report.is_start_proven
@@ -348,13 +328,13 @@ Error blame_breach(const DataReport& report, Height last, const Error& breach) {
 
 // `held` stands in for `directory`, whose files it links.
 Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowDirectory& held,
-                                 const Scratch& scratch) {
+                                 const Scratch& scratch, const BlockProgress& progress) {
     Env& env = held.env();
     DataReport report;
     SANQUAN_TRY_ASSIGN(const auto identity, DataDirectory::read_identity(env, directory.string()));
     report.chain = identity.chain;
     SANQUAN_TRY(verify_votes_if_any(env, held.file("votes")));
-    SANQUAN_TRY_ASSIGN(auto kv, open_leveldb(held.file("blocks")));
+    SANQUAN_TRY_ASSIGN(auto kv, open_salvaging_leveldb(held.file("blocks")));
     SANQUAN_TRY_ASSIGN(const auto blocks, BlockStore::open_recorded(std::move(kv)));
     SANQUAN_TRY_ASSIGN(const Bytes file, blocks->block(Height{0}));
     SANQUAN_TRY_ASSIGN(const Genesis genesis, decode_genesis(file));
@@ -362,7 +342,7 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
         return fail(Code::kCorrupt, "the stored genesis is not the directory's");
     }
     SANQUAN_TRY(blocks->verify());
-    const StateOptions options = state_options(genesis, *blocks);
+    const StateOptions options = state_options(genesis, blocks->pruned_to());
     const std::string state = held.file("state");
     const Height last = blocks->height().value_or(Height{});
     std::optional<StateRoot> root_at_last;
@@ -380,10 +360,9 @@ Result<DataReport> verify_shadow(const std::filesystem::path& directory, ShadowD
         SANQUAN_TRY(verify_state(env, state, StateCheck{options.hash, tombstones.get(), on_root}));
     }
     SANQUAN_TRY_ASSIGN(const auto stored, StateStore::open(env, state, options));
-    SANQUAN_TRY_ASSIGN(const auto again,
-                       first_state(env, scratch.state(), genesis, *stored, options));
+    SANQUAN_TRY_ASSIGN(const auto again, first_state(scratch.state(), genesis, *stored, options));
     SANQUAN_TRY(suspect_snapshot(*again));
-    SANQUAN_TRY(Checker(genesis, *blocks, *again).run(report));
+    SANQUAN_TRY(Checker(genesis, *blocks, *again).run(report, progress));
     // A crash between the two writes of what became final at once leaves the state ahead; the next start cuts it back.
     if (stored->height() < last ||
         stored->height().value - last.value > limits::kUnfinalizedDepthMax + 1) {
@@ -442,13 +421,14 @@ std::vector<std::string> unproven_parts(const DataReport& report) {
 }
 
 Result<DataReport> verify_data(const std::filesystem::path& directory,
-                               const std::filesystem::path& scratch_path) {
+                               const std::filesystem::path& scratch_path,
+                               const BlockProgress& progress) {
     SANQUAN_TRY(self_test_ed25519_library());
     const Scratch scratch(scratch_path);
     SANQUAN_TRY_ASSIGN(const auto held, ShadowDirectory::make(directory, scratch.shadow()));
     DataReport report;
     const Status status = guard_against_snapshot([&]() -> Status {
-        SANQUAN_TRY_ASSIGN(report, verify_shadow(directory, *held, scratch));
+        SANQUAN_TRY_ASSIGN(report, verify_shadow(directory, *held, scratch, progress));
         return {};
     });
     if (!status) {

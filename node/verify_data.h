@@ -10,6 +10,7 @@
 
 #include <cstdint>
 #include <filesystem>
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -32,6 +33,8 @@ struct DataReport {
     std::uint64_t signatures = 0;
 };
 
+using BlockProgress = std::function<void(Height block, Height last)>;
+
 // One sentence for each thing that the directory cannot prove, although an honest node may have left it so.
 std::vector<std::string> unproven_parts(const DataReport& report);
 
@@ -39,6 +42,7 @@ std::vector<std::string> unproven_parts(const DataReport& report);
 // context names the block and what differs. kInvariantBreach: the data is what the chain's rules give, but the rules
 // failed; the context names the invariant and the key. `scratch` is created for the repeated execution and removed afterwards.
 Result<DataReport> verify_data(const std::filesystem::path& directory,
-                               const std::filesystem::path& scratch);
+                               const std::filesystem::path& scratch,
+                               const BlockProgress& progress = {});
 
 }  // namespace sanquan::node

@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <cerrno>
+#include <cstdlib>
 #include <cstring>
 
 namespace sanquan::node {
@@ -21,23 +22,6 @@ class ReadOnlyLock final : public FileLock {
   private:
     int descriptor_;
 };
-
-// Nothing when there is no lock file: no node has run here, so none holds it.
-Result<std::unique_ptr<FileLock>> lock_for_reading(const std::string& path) {
-    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
-    if (descriptor < 0 && errno == ENOENT) {
-        return std::unique_ptr<FileLock>();
-    }
-    if (descriptor < 0) {
-        return fail(Code::kIo, "cannot open " + path + ": " + std::strerror(errno));
-    }
-    auto lock = std::make_unique<ReadOnlyLock>(descriptor);
-    // NFS grants a reader only a shared lock. Where there are no locks at all, no node can run either.
-    if (::flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
-        return fail(Code::kDirectoryLocked, path + " is locked; stop the node first");
-    }
-    return std::unique_ptr<FileLock>(std::move(lock));
-}
 
 // The operating system's files, but no write goes through a link.
 class ShadowEnv final : public Env {
@@ -104,6 +88,30 @@ bool is_left_out(const fs::path& name) {
 }
 
 }  // namespace
+
+Result<std::unique_ptr<FileLock>> lock_for_reading(const std::string& path) {
+    const int descriptor = ::open(path.c_str(), O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0 && errno == ENOENT) {
+        return std::unique_ptr<FileLock>();
+    }
+    if (descriptor < 0) {
+        return fail(Code::kIo, "cannot open " + path + ": " + std::strerror(errno));
+    }
+    auto lock = std::make_unique<ReadOnlyLock>(descriptor);
+    // NFS grants a reader only a shared lock. Where there are no locks at all, no node can run either.
+    if (::flock(descriptor, LOCK_SH | LOCK_NB) != 0 && errno == EWOULDBLOCK) {
+        return fail(Code::kDirectoryLocked, path + " is locked; stop the node first");
+    }
+    return std::unique_ptr<FileLock>(std::move(lock));
+}
+
+Result<fs::path> make_scratch_folder() {
+    std::string scratch = (fs::temp_directory_path() / "sanquan-verify-XXXXXX").string();
+    if (::mkdtemp(scratch.data()) == nullptr) {
+        return fail(Code::kIo, scratch + ": cannot be created; set TMPDIR to a writable folder");
+    }
+    return scratch;
+}
 
 ShadowDirectory::ShadowDirectory(fs::path shadow)
     : shadow_(std::move(shadow)), env_(std::make_unique<ShadowEnv>()) {}

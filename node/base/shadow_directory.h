@@ -13,6 +13,13 @@
 
 namespace sanquan::node {
 
+// Shares a data directory's lock file with other readers; kDirectoryLocked, kIo. Nothing when there is no lock file: no
+// node has run here, so none holds it.
+Result<std::unique_ptr<FileLock>> lock_for_reading(const std::string& path);
+
+// A folder under TMPDIR whose name nobody can have taken before us, because what is written there is trusted. kIo.
+Result<std::filesystem::path> make_scratch_folder();
+
 class ShadowDirectory {
   public:
     // Links what stands in `real` under `shadow`, which is made, and keeps a node from starting on `real` meanwhile.

@@ -7,6 +7,7 @@
 #include <string>
 
 #include "node/commands/command.h"
+#include "node/commands/restore_gap.h"
 
 namespace sanquan::node {
 namespace {
@@ -22,16 +23,20 @@ constexpr const char* kHelpOfRestore = R"(Examples:
   sanquan-node restore --config net/nodes/NAME/node.toml --from backups/monday
 
 The data directory must be absent or empty. A backup of any node of the same ledger will do. Votes are never restored: a
-validator abstains until the others have shown that it cannot vote twice. See docs/operating/recover.md.
+validator abstains until the others have shown that it cannot vote twice.
+
+First it asks the other nodes for the blocks after the backup. If they lack some, it warns, and at a terminal it asks
+whether to go on. `sanquan-node repair` can fill such a gap from old folders. See docs/operating/recover.md.
 )";
 
 struct BackupFlags {
     std::string config;
     std::string folder;
     bool no_verify = false;
+    bool allow_gap = false;
 
     [[nodiscard]] BackupOptions options() const {
-        return {!no_verify, [](const std::string& step) { std::cerr << step << '\n'; }};
+        return {!no_verify, [](const std::string& step) { std::cerr << step << '\n'; }, {}};
     }
 };
 
@@ -41,8 +46,8 @@ int refuse_copy(const Error& error, const std::string& source) {
     std::cerr << "sanquan-node: " << to_string(error) << '\n';
     if (code == kExitDamaged) {
         std::cerr << "  The copy of " << source
-                  << " is damaged and was discarded. Use another source, and check this one with "
-                     "`sanquan-node verify-data`.\n";
+                  << " is damaged and was discarded. Keep the source: `sanquan-node repair` can "
+                     "use what is left of it.\n";
     }
     return code;
 }
@@ -68,7 +73,10 @@ int run_restore(const BackupFlags& flags) {
     if (!config) {
         return refuse(config.error());
     }
-    const auto height = restore_backup(*config, flags.folder, flags.options());
+    BackupOptions options = flags.options();
+    options.before_copy = std::bind_front(check_restore_gap, *config,
+                                          GapCheck{flags.config, flags.folder, flags.allow_gap});
+    const auto height = restore_backup(*config, flags.folder, options);
     if (!height) {
         return refuse_copy(height.error(), flags.folder);
     }
@@ -106,6 +114,8 @@ Command add_restore_command(CLI::App& app) {
     command->footer(kHelpOfRestore);
     const auto flags =
         add_backup_flags(*command, "--from", "Folder that `sanquan-node backup` wrote");
+    command->add_flag("--allow-gap", flags->allow_gap,
+                      "Do not ask, even if no node has the blocks after the backup");
     return {command, [flags] { return run_restore(*flags); }};
 }
 

@@ -1,5 +1,7 @@
 #include "node/commands/command.h"
 
+#include <boost/json/object.hpp>
+#include <boost/json/serialize.hpp>
 #include <cerrno>
 #include <cstring>
 #include <fstream>
@@ -34,7 +36,8 @@ std::string_view file_advice(const Error& error) {
                "data was lost, see docs/operating/recover.md.";
     }
     if (error.code == Code::kCorrupt) {
-        return "Stored data is damaged. Keep the directory, and see docs/operating/recover.md.";
+        return "Stored data is damaged. Keep the directory, and run sanquan-node repair --config "
+               "FILE; see docs/operating/recover.md.";
     }
     return info(error.code).english;
 }
@@ -42,6 +45,21 @@ std::string_view file_advice(const Error& error) {
 int refuse(const Error& error, bool running) {
     std::cerr << "sanquan-node: " << to_string(error) << '\n' << "  " << file_advice(error) << '\n';
     return exit_code_of(error, running);
+}
+
+int refuse_with(const Error& error, std::string_view advice, bool json) {
+    if (!json) {
+        std::cerr << "sanquan-node: " << to_string(error) << "\n  " << advice << '\n';
+        return exit_code_of(error, /*running=*/false);
+    }
+    std::cout << boost::json::serialize(boost::json::object{
+                     {"error",
+                      boost::json::object{{"code", std::string(text(error.code))},
+                                          {"number", static_cast<std::uint32_t>(error.code)},
+                                          {"en", std::string(advice)},
+                                          {"detail", error.context}}}})
+              << '\n';
+    return exit_code_of(error, /*running=*/false);
 }
 
 Result<Bytes> read_text(const std::filesystem::path& path) {

@@ -25,6 +25,7 @@ enum ExitCode : int {
     kExitAddress = 6,
     kExitStorage = 7,
     kExitDiverged = 8,
+    kExitUndecided = 9,
 };
 
 struct Command {
@@ -38,6 +39,7 @@ Command add_init_command(CLI::App& app);
 Command add_verify_data_command(CLI::App& app);
 Command add_backup_command(CLI::App& app);
 Command add_restore_command(CLI::App& app);
+Command add_repair_command(CLI::App& app);
 Command add_restart_command(CLI::App& app);
 Command add_vectors_command(CLI::App& app);
 
@@ -45,6 +47,8 @@ Command add_vectors_command(CLI::App& app);
 int exit_code_of(const Error& error, bool running);
 // Shows the failure on standard error and answers its exit code.
 int refuse(const Error& error, bool running = false);
+// The same with advice of the command's own, or as one JSON object on standard output.
+int refuse_with(const Error& error, std::string_view advice, bool json);
 
 // The whole file, at most 4 MiB; kIo.
 Result<Bytes> read_text(const std::filesystem::path& path);

@@ -17,9 +17,10 @@ int dispatch(int argc, char** argv) {
     app.set_version_flag("--version", build_id());
     app.require_subcommand(0, 1);
     const Command run_node = add_run_command(app);
-    const std::array tools{add_init_command(app),    add_verify_data_command(app),
-                           add_backup_command(app),  add_restore_command(app),
-                           add_restart_command(app), add_vectors_command(app)};
+    const std::array tools{add_init_command(app),   add_verify_data_command(app),
+                           add_backup_command(app), add_restore_command(app),
+                           add_repair_command(app), add_restart_command(app),
+                           add_vectors_command(app)};
     try {
         app.parse(argc, argv);
     } catch (const CLI::ParseError& error) {

@@ -45,11 +45,12 @@ Exit codes:
   2  invalid command line
   3  configuration, genesis or keys: the message names the file
   4  data directory: missing, locked by a running node, another node's, or without its vote log
-  5  damaged data: keep a copy, then fetch the blocks again from the other nodes
+  5  damaged data: keep the directory, and run sanquan-node repair
   6  the address is in use (one that the machine does not have yet is waited for)
   7  storage failed while running: free some disk space and restart
   8  started with a restart order that its state contradicts: keep the directory, ask the other operators
      (a node whose state diverges keeps running and reports it: `sanquan status`, /metrics, the log)
+  9  repair has not heard a source that may have the missing blocks
 
 Every key of node.toml: docs/operating/configuration.md. The log goes to standard error or to log.file.
 SIGHUP reopens the log, and reloads [log], [limits] and the certificates of [client].

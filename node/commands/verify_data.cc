@@ -4,12 +4,12 @@
 #include <CLI/CLI.hpp>
 #include <boost/json/object.hpp>
 #include <boost/json/serialize.hpp>
-#include <cstdlib>
 #include <iostream>
 #include <memory>
 #include <string>
 #include <string_view>
 
+#include "node/base/shadow_directory.h"
 #include "node/commands/command.h"
 
 namespace sanquan::node {
@@ -46,21 +46,6 @@ std::string_view advice(const Error& error) {
                : file_advice(error);
 }
 
-int refuse_data(const Error& error, bool json) {
-    if (!json) {
-        std::cerr << "sanquan-node: " << to_string(error) << "\n  " << advice(error) << '\n';
-        return exit_code_of(error, /*running=*/false);
-    }
-    std::cout << boost::json::serialize(boost::json::object{
-                     {"error",
-                      boost::json::object{{"code", std::string(text(error.code))},
-                                          {"number", static_cast<std::uint32_t>(error.code)},
-                                          {"en", std::string(advice(error))},
-                                          {"detail", error.context}}}})
-              << '\n';
-    return exit_code_of(error, /*running=*/false);
-}
-
 void print(const DataReport& report, bool json) {
     if (json) {
         std::cout << boost::json::serialize(
@@ -94,16 +79,11 @@ void print(const DataReport& report, bool json) {
 }
 
 int verify(const std::filesystem::path& directory, bool json) {
-    // A name that nobody can have taken before us: what is written there is trusted.
-    std::string scratch =
-        (std::filesystem::temp_directory_path() / "sanquan-verify-XXXXXX").string();
-    if (::mkdtemp(scratch.data()) == nullptr) {
-        return refuse_data(
-            {Code::kIo, scratch + ": cannot be created; set TMPDIR to a writable folder"}, json);
-    }
-    const auto report = verify_data(directory, scratch);
+    const auto scratch = make_scratch_folder();
+    const Result<DataReport> report =
+        scratch ? verify_data(directory, *scratch) : tl::unexpected(scratch.error());
     if (!report) {
-        return refuse_data(report.error(), json);
+        return refuse_with(report.error(), advice(report.error()), json);
     }
     print(*report, json);
     return kExitOk;

@@ -183,8 +183,12 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
         return refuse(to_string(known.error()));
     }
     const Stopwatch watch(counters_.check_us);
-    auto transactions = validate(block, parent);
+    auto transactions = validate(block, parent, /*is_certified=*/false);
     if (!transactions) {
+        // It cannot vouch for the block, but follows if a quorum certifies it. The store has reported the fault.
+        if (transactions.error().code == Code::kCorrupt && parts_.blocks.is_damaged()) {
+            return false;
+        }
         if (is_operating_failure(transactions.error())) {
             fail_for_good(transactions.error());
             return false;
@@ -205,16 +209,20 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
 }
 
 Result<std::vector<SharedTransaction>> Executor::validate(const Block& block,
-                                                          const ExecutedBlock& parent) const {
+                                                          const ExecutedBlock& parent,
+                                                          bool is_certified) const {
     SANQUAN_TRY(check_header(parts_.chain, block.header, parent));
+    const auto is_final = [&](const TransactionId& id) -> Result<bool> {
+        const auto place = parts_.blocks.find_transaction(id);
+        // Where the index is damaged, a quorum's word that the transaction is new must do.
+        if (place || place.error().code == Code::kNotFound ||
+            (is_certified && place.error().code == Code::kCorrupt)) {
+            return place.has_value();
+        }
+        return tl::unexpected(place.error());
+    };
     const TransactionRules rules{parts_.chain, parts_.pool, parts_.workers, parts_.signature_check,
-                                 [this](const TransactionId& id) -> Result<bool> {
-                                     const auto place = parts_.blocks.find_transaction(id);
-                                     if (place || place.error().code == Code::kNotFound) {
-                                         return place.has_value();
-                                     }
-                                     return tl::unexpected(place.error());
-                                 }};
+                                 is_final};
     return check_transactions(rules, block, parent,
                               [&](const TransactionId& id) { return in_ancestors(id, parent); });
 }
@@ -287,7 +295,7 @@ Result<bool> Executor::execute_now(const Block& block, const ExecutedBlock& pare
     if (const auto checked = checked_.find(block.digest); checked != checked_.end()) {
         transactions = checked->second.transactions;
     } else {
-        auto validated = validate(block, parent);
+        auto validated = validate(block, parent, /*is_certified=*/true);
         if (!validated && is_operating_failure(validated.error())) {
             // No verdict on the block, which others may well execute.
             fail_for_good(validated.error());

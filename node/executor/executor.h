@@ -138,8 +138,8 @@ class Executor {
 
     [[nodiscard]] SharedExecution find(const BlockDigest& digest) const;
     void with_parent(const BlockDigest& parent, Height height, Resume resume);
-    Result<std::vector<SharedTransaction>> validate(const Block& block,
-                                                    const ExecutedBlock& parent) const;
+    Result<std::vector<SharedTransaction>> validate(const Block& block, const ExecutedBlock& parent,
+                                                    bool is_certified) const;
     consensus::TimeVerdict judge(const consensus::Proposal& proposal, const Block& block,
                                  const ExecutedBlock& parent, TimeMs arrived);
     bool check_now(const consensus::Proposal& proposal, const Block& block,

@@ -221,13 +221,6 @@ class RecordRestorer {
 
 }  // namespace
 
-bool LostSpans::touch(ByteView prefix) const {
-    return std::ranges::any_of(spans, [&](const KeySpan& span) {
-        return ByteView(span.first).substr(0, prefix.size()) <= prefix &&
-               (!span.last || prefix <= *span.last);
-    });
-}
-
 Result<std::vector<RecordChange>> restore_block_records(const RepairParts& parts,
                                                         std::unique_ptr<KvStore> copy,
                                                         const LostSpans& lost, Height first,

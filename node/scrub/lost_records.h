@@ -7,18 +7,11 @@
 #include <memory>
 #include <vector>
 
-#include "ledger/store/leveldb_tables.h"
+#include "ledger/store/leveldb_losses.h"
 #include "node/scrub/repair_parts.h"
 #include "node/scrub/staged_repair.h"
 
 namespace sanquan::node {
-
-struct LostSpans {
-    std::vector<KeySpan> spans;
-
-    // Whether a key that begins with `prefix` may be lost.
-    [[nodiscard]] bool touch(ByteView prefix) const;
-};
 
 // `copy` is a private copy of the block store with the salvaged tables, and it receives the changes too. It was taken
 // after the node's store held the blocks from `first` to `last`. An error says what cannot be made again.

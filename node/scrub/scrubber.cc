@@ -7,6 +7,7 @@
 #include <span>
 #include <utility>
 
+#include "ledger/store/leveldb_losses.h"
 #include "ledger/store/storage_faults.h"
 #include "node/base/log.h"
 #include "node/base/wall_clock.h"
@@ -203,6 +204,16 @@ Result<bool> Scrubber::repair() {
 }
 
 Status Scrubber::repair_if_due() {
+    // The block store knows of the tables that it has set aside long before a pass reaches them.
+    if (findings_.damaged().empty() && parts_.repair.blocks.is_damaged()) {
+        const std::string folder(kBlocksFolder);
+        SANQUAN_TRY_ASSIGN(const auto notes,
+                           load_loss_notes(parts_.repair.directory + "/" + folder));
+        for (const auto& [table, note] : notes) {
+            findings_.note_damage(StoredFile{folder, table}.path(),
+                                  {Code::kCorrupt, "it has lost records"});
+        }
+    }
     if (findings_.damaged().empty() || Clock::now() < next_repair_) {
         return {};
     }

@@ -7,6 +7,7 @@
 #include "ledger/state/record_format.h"
 #include "ledger/store/block_records.h"
 #include "ledger/store/file_check.h"
+#include "ledger/store/leveldb_losses.h"
 #include "node/base/log.h"
 
 namespace sanquan::node {
@@ -18,12 +19,6 @@ constexpr std::size_t kChangeFrontBytes = 1 + 8;
 
 std::string repair_stage(const std::string& directory, std::string_view folder) {
     return directory + "/repair/" + std::string(folder.substr(folder.rfind('/') + 1));
-}
-
-Status remove_repair_folder(const std::string& path) {
-    std::error_code error;
-    std::filesystem::remove_all(path, error);
-    return error ? fail(Code::kIo, path + ": " + error.message()) : Status();
 }
 
 void append_field(Bytes& out, ByteView field) {
@@ -53,7 +48,8 @@ Result<Height> read_first_height(const KvStore& blocks) {
 }
 
 Status write_changes(const std::string& database, bool holds_blocks, ByteView rest) {
-    SANQUAN_TRY_ASSIGN(const auto kv, open_leveldb(database));
+    SANQUAN_TRY_ASSIGN(const auto kv,
+                       holds_blocks ? open_salvaging_leveldb(database) : open_leveldb(database));
     SANQUAN_TRY_ASSIGN(const Height first, holds_blocks ? read_first_height(*kv) : Height{});
     KvBatch batch;
     while (rest.size() > kChangeFrontBytes) {
@@ -83,8 +79,8 @@ Status install_repair(const std::string& directory, std::string_view folder) {
     }
     const ScannedRecord record = scan_record(ready, 0, 0, kNoSalt);
     if (record.end != RecordEnd::kRecord) {
-        return fail(Code::kCorrupt, stage + " is damaged; remove it and " + database +
-                                        ", as docs/operating/recover.md describes");
+        return fail(Code::kCorrupt,
+                    stage + " is damaged; keep the data directory, and run sanquan-node repair");
     }
     ByteView rest = record.body;
     SANQUAN_TRY_ASSIGN(const Bytes salt, take_field(rest));
@@ -101,10 +97,23 @@ Status install_repair(const std::string& directory, std::string_view folder) {
     }
     SANQUAN_TRY(env.sync_directory(database));
     // ORDER: after the tables, because a compaction that meets a damaged one refuses all writes.
-    return write_changes(database, folder == kBlocksFolder, rest);
+    SANQUAN_TRY(write_changes(database, folder == kBlocksFolder, rest));
+    SANQUAN_TRY_ASSIGN(const auto made_good, load_loss_notes(stage));
+    SANQUAN_TRY_ASSIGN(auto notes, load_loss_notes(database));
+    for (const auto& [table, note] : made_good) {
+        // A table that has lost more since needs another repair.
+        SANQUAN_TRY(notes[table] == note ? forget_loss(database, table) : Status());
+    }
+    return {};
 }
 
 }  // namespace
+
+Status remove_repair_folder(const std::string& path) {
+    std::error_code error;
+    std::filesystem::remove_all(path, error);
+    return error ? fail(Code::kIo, path + ": " + error.message()) : Status();
+}
 
 Result<std::string> make_repair_workspace(const std::string& directory) {
     std::string path = repair_stage(directory, "work");

@@ -1,6 +1,7 @@
 // A repair of a LevelDB store, kept in the folder repair until the node next opens its stores.
 //
 //   repair/STORE/NUMBER.ldb  a salvaged table, which replaces the damaged one
+//   repair/STORE/NUMBER.lost a note of lost records (leveldb_losses.h), which the changes make good
 //   repair/STORE/READY       one record (record_format.h), written last: field(the store's SALT) ‖ change*
 //   change := is_put (1) ‖ height (8) ‖ field(key) ‖ field(value)        field := length (4) ‖ bytes
 //
@@ -26,13 +27,15 @@ struct RecordChange {
 };
 
 struct StoreRepair {
-    std::map<std::string, Bytes> tables;  // by file name
+    std::map<std::string, Bytes> tables;  // and notes, by file name
     std::vector<RecordChange> changes;
 };
 
 // An empty folder on the data directory's file system, whose contents the next opening removes.
 Result<std::string> make_repair_workspace(const std::string& directory);
 Status remove_repair_workspace(const std::string& directory);
+// With all that it holds; it need not exist.
+Status remove_repair_folder(const std::string& path);
 
 // Durable on return. A repair without tables leaves READY empty, which discards the store: it must be a derived index.
 Status stage_repair(const std::string& directory, std::string_view folder,

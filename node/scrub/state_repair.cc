@@ -66,21 +66,13 @@ Result<Block> block_to_execute(const RepairParts& parts, const StateStore& again
 
 Status append_next_record(const RepairParts& parts, StateStore& again) {
     const auto parent = again.head();
-    Height height;
-    StateWrites writes;
-    if (parent->live_keys() == 0) {
-        SANQUAN_TRY_ASSIGN(writes, contracts::genesis_state(parts.genesis));
-    } else {
+    if (parent->live_keys() > 0) {
         SANQUAN_TRY_ASSIGN(const Block block, block_to_execute(parts, again));
-        height = block.header.height;
-        if (block.header.state_root != parent->root()) {
-            return fail(Code::kStateMismatch,
-                        "block " + std::to_string(height.value) + " was made on another state");
-        }
-        SANQUAN_TRY_ASSIGN(auto result, execute_again(parts.genesis.chain, block, *parent));
-        writes = std::move(result.writes);
+        SANQUAN_TRY(commit_again(parts.genesis.chain, block, again));
+        return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto next, again.extend(parent, height, writes));
+    SANQUAN_TRY_ASSIGN(const StateWrites writes, contracts::genesis_state(parts.genesis));
+    SANQUAN_TRY_ASSIGN(const auto next, again.extend(parent, Height{}, writes));
     return again.commit(next);
 }
 

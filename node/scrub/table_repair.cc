@@ -59,10 +59,18 @@ Status stage_table_repair(const RepairParts& parts, const std::vector<StoredFile
     SANQUAN_TRY(link_database(parts.directory + "/" + folder, database));
     StoreRepair repair;
     LostSpans lost;
+    SANQUAN_TRY_ASSIGN(const auto notes, load_loss_notes(database));
+    for (const auto& [table, note] : notes) {
+        lost.add_note(note);
+        repair.tables[loss_note_of(table)] = note;
+    }
+    SANQUAN_TRY_ASSIGN(const auto in_use, list_tables(database));
     for (const StoredFile& table : tables) {
-        SANQUAN_TRY_ASSIGN(
-            SalvagedTable salvaged,
-            salvage_table(parts.directory + "/" + table.path(), table.bytes, parts.goes_on));
+        if (notes.contains(table.name) && !in_use.contains(table.name)) {
+            continue;
+        }
+        SANQUAN_TRY_ASSIGN(SalvagedTable salvaged, salvage_table(workspace + "/" + table.path(),
+                                                                 table.bytes, parts.goes_on));
         SANQUAN_TRY(write_file_atomically(posix_env(), database, table.name, salvaged.file));
         repair.tables[table.name] = std::move(salvaged.file);
         lost.spans.insert(lost.spans.end(), salvaged.lost.begin(), salvaged.lost.end());

@@ -3,6 +3,7 @@
 #include <utility>
 #include <vector>
 
+#include "contracts/core/versions.h"
 #include "contracts/governance/restart.h"
 #include "ledger/model/transaction.h"
 
@@ -22,6 +23,20 @@ Result<contracts::BlockResult> execute_again(const Chain& chain, const Block& bl
     }
     return contracts::apply_block(contracts::context_of(before, chain, block.header, pointers),
                                   pointers, before);
+}
+
+Result<std::vector<Bytes>> commit_again(const Chain& chain, const Block& block, StateStore& state) {
+    const auto parent = state.head();
+    const Height height = block.header.height;
+    if (block.header.state_root != parent->root()) {
+        return fail(Code::kStateMismatch,
+                    "block " + std::to_string(height.value) + " was made on another state");
+    }
+    SANQUAN_TRY(contracts::check_rules_known(*parent, height));
+    SANQUAN_TRY_ASSIGN(auto result, execute_again(chain, block, *parent));
+    SANQUAN_TRY_ASSIGN(const auto next, state.extend(parent, height, result.writes));
+    SANQUAN_TRY(state.commit(next));
+    return std::move(result.receipts);
 }
 
 }  // namespace sanquan::node

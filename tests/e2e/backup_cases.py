@@ -170,6 +170,10 @@ def all_validators_lost(bin_dir):
         audit.stop()
         start_from_snapshot(network, audit)
         expect_voucher(network, audit)
+        audit.stop()
+        shutil.rmtree(audit.data)
+        said = shell(network, "sanquan-node repair --config nodes/NAME/node.toml", audit)
+        expect(f"a repair from the peers alone crosses the restart too: {said}", "verifies from genesis" in said)
 
 
 CASES = [backup_restore, snapshot_after_epochs, all_validators_lost]

@@ -98,7 +98,7 @@ def check_alone(network: Network, node: Node, table: pathlib.Path) -> None:
     expect(f"status: {status.stdout}", status.returncode == 1 and "damaged" in row and name in status.stdout)
     findings = json.loads(network.cli("--json", "doctor", check=False).stdout)["findings"]
     named = [one for one in findings if name in one["en"] and name in one["zh"]]
-    expect(f"doctor: {findings}", named and "sanquan-node restore" in named[0]["action_en"])
+    expect(f"doctor: {findings}", named and "sanquan-node repair" in named[0]["action_en"])
     expect("the metric names it", node.metric(f'sanquan_damaged_file{{file="{name}"}}') == 1)
     node.kill()
     expect("the damage is known at once after a crash", (network.start([node]), data_check(node)["damaged"])[1])
@@ -203,7 +203,7 @@ def check_running_state(network: Network, node: Node) -> None:
 
 
 def check_compaction(network: Network, node: Node) -> None:
-    """LevelDB compacts four young tables, and refuses all writes once it meets the damage."""
+    """LevelDB compacts four young tables, and meets the damage. The node sets that table aside and goes on."""
     def adds_table() -> bool:
         before = set(node.data.glob("blocks/*.ldb"))
         network.start([node])
@@ -217,7 +217,7 @@ def check_compaction(network: Network, node: Node) -> None:
     zero_sector(table, table.stat().st_size // SECTOR // 2)
     network.submit(5, node=network.validators[1])
     repairs(network, node, table)
-    expect("the damage had stopped it", "stopped_for_repair" in node.log())
+    expect("nothing stays set aside", not [*node.data.glob("blocks/*.lost"), *node.data.glob("blocks/*.damaged")])
     network.agreed(max(heights_of(network.submit(1, node=node))))
     verifies(node)
 
