@@ -100,7 +100,7 @@ Result<Height> fill_and_install(const fs::path& target, const FillDirectory& fil
                 "warning: this copy begins with a snapshot or is pruned, so it lacks the history "
                 "up to block " +
                 std::to_string(report.began_at.value) +
-                "; an archive needs a copy of a node that has executed every block");
+                "; unless that is recorded as lost, an archive needs a copy that has it");
         }
     }
     // ORDER: the identity comes last, because nothing takes a folder without one for a data directory or a backup.

@@ -74,8 +74,13 @@ int run_restore(const BackupFlags& flags) {
         return refuse(config.error());
     }
     BackupOptions options = flags.options();
-    options.before_copy = std::bind_front(check_restore_gap, *config,
-                                          GapCheck{flags.config, flags.folder, flags.allow_gap});
+    std::string remedy;
+    options.before_copy = [&](const std::filesystem::path& scratch) -> Status {
+        SANQUAN_TRY_ASSIGN(
+            remedy,
+            check_restore_gap(*config, {flags.config, flags.folder, flags.allow_gap}, scratch));
+        return {};
+    };
     const auto height = restore_backup(*config, flags.folder, options);
     if (!height) {
         return refuse_copy(height.error(), flags.folder);
@@ -85,7 +90,10 @@ int run_restore(const BackupFlags& flags) {
         std::cout << "It will abstain until a quorum of the other validators has answered. Make "
                      "sure that its old machine stays off.\n";
     }
-    std::cout << "next: start its service, or run sanquan-node --config " << flags.config << '\n';
+    std::cout << (remedy.empty()
+                      ? "next: start its service, or run sanquan-node --config " + flags.config
+                      : "next: it cannot catch up across the gap, so run " + remedy)
+              << '\n';
     return kExitOk;
 }
 

@@ -53,9 +53,10 @@ std::string step_after_repair(const RepairReport& report, const std::string& com
         return step;
     }
     if (report.end != RepairEnd::kLost) {
-        return report.is_loss_recorded
-                   ? "start the node"
-                   : "start the node, and have the leading group run: sanquan govern record-loss";
+        return report.is_loss_recorded && !report.is_record_outdated
+                   ? "start the node, and take a new backup"
+                   : "start the node, take a new backup, and have the leading group record where "
+                     "the history now begins: sanquan govern record-loss";
     }
     const std::string search =
         "ask every member for backups and old data directories, and add each with --from. ";

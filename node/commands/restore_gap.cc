@@ -40,13 +40,13 @@ bool person_refuses() {
 
 }  // namespace
 
-Status check_restore_gap(const NodeConfig& config, const GapCheck& check,
-                         const std::filesystem::path& scratch) {
+Result<std::string> check_restore_gap(const NodeConfig& config, const GapCheck& check,
+                                      const std::filesystem::path& scratch) {
     const auto holdings = survey_for_restore(config, check.backup, scratch);
     if (!holdings) {
         std::cerr << "warning: cannot tell whether this backup leaves a gap: "
                   << to_string(holdings.error()) << '\n';
-        return {};
+        return std::string();
     }
     HeightSet of_backup;
     HeightSet of_peers;
@@ -73,7 +73,7 @@ Status check_restore_gap(const NodeConfig& config, const GapCheck& check,
             std::cerr << "warning: no other node has sent blocks, so a gap after the backup cannot "
                          "be ruled out. Keep all old data until the node has caught up.\n";
         }
-        return {};
+        return std::string();
     }
     std::cerr << holdings_text(*holdings)
               << "warning: this restore leaves a gap. The backup ends at block " << of_backup.last()
@@ -81,7 +81,7 @@ Status check_restore_gap(const NodeConfig& config, const GapCheck& check,
               << ". Keep all old data. To use every copy, run: " << remedy << '\n';
     return !check.allows_gap && person_refuses()
                ? fail(Code::kHistoryPruned, "nothing was restored; run " + remedy)
-               : Status();
+               : Result<std::string>(remedy);
 }
 
 }  // namespace sanquan::node

@@ -15,7 +15,8 @@ struct GapCheck {
 };
 
 // Warns on standard error. Only a person at a terminal is asked, and only a refusal fails: kHistoryPruned.
-Status check_restore_gap(const NodeConfig& config, const GapCheck& check,
-                         const std::filesystem::path& scratch);
+// Returns the command that can fill the gap, or nothing if there is none.
+Result<std::string> check_restore_gap(const NodeConfig& config, const GapCheck& check,
+                                      const std::filesystem::path& scratch);
 
 }  // namespace sanquan::node

@@ -49,6 +49,8 @@ class ArchiveRepair {
         if (missing.empty() || start_) {
             report_.first_block = start_ ? start_->block.height : Height{};
             report_.is_loss_recorded = *report_.first_block <= survey_.lost_before;
+            report_.is_record_outdated =
+                std::max(*report_.first_block, Height{1}) < survey_.lost_before;
         }
         const std::ptrdiff_t unheard = count_unheard();
         if (unheard > 0 && (!report_.is_loss_recorded || survey_.reached() == 0)) {

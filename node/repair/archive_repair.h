@@ -38,7 +38,8 @@ struct RepairReport {
     // Where the ledger begins, or could begin after the loss; nothing if no folder has a state for that.
     std::optional<Height> first_block;
     Height height;
-    bool is_loss_recorded = false;  // or there is none
+    bool is_loss_recorded = false;    // or there is none
+    bool is_record_outdated = false;  // blocks that are recorded as lost have turned up
     HeightSet far_from_certificate;
     std::filesystem::path kept;  // holds the old stores, if there were any
 };

@@ -89,7 +89,7 @@ def warns_of_the_gap(network: Network, archive: Node) -> None:
     os.close(keyboard)
     expect("a person can refuse", not (archive.data / "blocks").exists())
     said = shell(network, restore, archive)
-    expect(f"a script is warned: {said}", "leaves a gap" in said and "data.old" in said and "sanquan-node repair" in said)
+    expect(f"a script is warned: {said}", "leaves a gap" in said and "data.old" in said and "so run sanquan-node repair" in said)
 
 
 def fills_the_gap(network: Network, archive: Node, aside: pathlib.Path) -> None:
