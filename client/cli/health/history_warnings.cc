@@ -83,7 +83,7 @@ std::optional<Finding> unheld_history(const std::vector<NodeState>& states) {
         return std::nullopt;
     }
     return Finding{
-        false, "history",
+        true, "history",
         bilingual("none of the nodes that answer has blocks {0} to {1}",
                   "有应答的节点均没有区块 {0} 至 {1}", gap->first, gap->last),
         then({"keep every backup and old data directory, and start or repair an archive node: "

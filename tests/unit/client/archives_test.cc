@@ -1,5 +1,6 @@
 // Goal: plans ask for enough archives, and what `status` and `doctor` say depends on who holds which blocks.
 // Method: real plans and folders, and made-up answers of a validator that has pruned up to block 500 and of two archives.
+#include <algorithm>
 #include <fstream>
 
 #include "client/cli/founding/network_join.h"
@@ -140,7 +141,9 @@ struct PrunedNetwork {
     }
     [[nodiscard]] std::string said() const {
         Survey survey = make_survey(states);
-        CHECK(std::ranges::none_of(survey.warnings, &Finding::serious));
+        for (const Finding& warning : survey.warnings) {
+            CHECK(warning.serious == warning.what.english.starts_with("none of the nodes"));
+        }
         for (const Symptom& symptom : survey.symptoms) {
             survey.warnings.push_back(symptom.finding);
         }
@@ -216,7 +219,7 @@ TEST_CASE_METHOD(PrunedNetwork, "a node is told to wait only if somebody can sen
     CHECK_FALSE(has(said(), "wait"));
 }
 
-TEST_CASE_METHOD(PrunedNetwork, "history that nobody has is a warning until its loss is recorded") {
+TEST_CASE_METHOD(PrunedNetwork, "history that nobody has is a problem until its loss is recorded") {
     archive.whole_from = other.whole_from = 300;
     validator.confirming.clear();
     CHECK(has(said(), "none of the nodes that answer has blocks 1 to 299"));
