@@ -104,10 +104,10 @@ const LineNote* PrivateFolder::load_note(const wire::BookLine& line) {
         for (std::string text; std::getline(file, text);) {
             const boost::json::object entry = stored_object(text);
             const auto part = [&](const char* name) { return member_text(entry, name); };
-            LineNote note{part("salt"),   part("name"),  part("account"),  part("branch"),
-                          part("remark"), part("cause"), part("suggested")};
+            const LineNote note{part("salt"),   part("name"),  part("account"),  part("branch"),
+                                part("remark"), part("cause"), part("suggested")};
             if (note.salt.empty() || to_hex(digest_of(note)) == part("digest")) {
-                day->second[part("digest")] = std::move(note);
+                day->second[part("digest")] = note;
             }
         }
     }

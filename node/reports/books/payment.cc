@@ -10,6 +10,7 @@
 #include "contracts/invoices/vat.h"
 #include "contracts/market/plans.h"
 #include "contracts/rights/shares.h"
+#include "ledger/base/assert.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/bank.pb.h"
 #include "ledger/codec/split.pb.h"
@@ -163,6 +164,7 @@ void add_parts(const contracts::Shares& split, const std::string& payee, Sum amo
         payment.parts.push_back({payee, Entry::kShare, amount});
     }
     for (const auto& [entry, weight] : roles) {
+        SANQUAN_ASSERT(whole != 0);  // every role has a weight
         const Sum part = weight == whole ? amount : amount * weight / whole;
         payment.parts.push_back({payee, entry, part});
         amount -= part;
