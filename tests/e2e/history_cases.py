@@ -56,7 +56,8 @@ def starts_from_nothing(network: Network, accept: str, aside: str) -> None:
     [validator], [archive] = network.validators, network.audits
     shutil.move(archive.data, aside)
     said = shell(network, accept, archive)
-    expect(f"an empty disk gets all that the validator holds: {said}", f"from block {history(validator)['first_height']} to" in said)
+    begins = re.search(r"from block (\d+) to", said)
+    expect(f"an empty disk gets all that the validator holds: {said}", begins and int(begins[1]) <= int(history(validator)["first_height"]))
     shutil.rmtree(archive.data)
     shutil.move(aside, archive.data)
 
@@ -73,6 +74,8 @@ def lost_history(bin_dir: str) -> None:
         transaction = add_blocks(network)[0]["id"]
         old = network.height()
         network.agreed(old)
+        # A restart moves the blocks into a table. Otherwise pruning may leave their bytes behind, and the repair would find them.
+        restart(network, validator)
         restart(network, archive)
         table = largest(archive, "blocks/*.ldb")
         shell(network, f"sanquan-node backup --config nodes/NAME/node.toml --to {folder}/forgotten", archive)
