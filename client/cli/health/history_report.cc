@@ -55,7 +55,7 @@ std::vector<SeenNode> possible_holders(const NodeState& state,
 }
 
 Bilingual gap_advice(const NodeState& state, const UnheldBlocks& gap, bool is_recorded) {
-    const Bilingual begin_later = bilingual(
+    Bilingual begin_later = bilingual(
         "stop it, move its data directory to a safe place and keep it, and restore a new backup of "
         "{0}: sanquan-node restore --config node.toml --from BACKUP",
         "请停止该节点，将其数据目录移至别处妥善保存，再恢复 {0} 的最新备份：sanquan-node restore "
