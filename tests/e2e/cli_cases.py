@@ -406,9 +406,9 @@ def printed_examples(bin_dir):
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
                                                                             "provenance", "revisions", "sale", "search", "deposits")}, settlement)
         # A deposit is settled when its term has passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
-        # key_cases.py recovers a node; first_week_cases.py renews a certificate.
+        # key_cases.py recovers a node; first_week_cases.py renews a certificate; history_cases.py records a loss.
         left = {("trade", "settle-deposit"), ("node", "admit"), ("node", "validators"), ("node", "recover"), ("node", "renew-certificate"),
-                ("govern", "upgrade")}
+                ("govern", "upgrade"), ("govern", "record-loss")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)
         network.agreed()
         for node in network.nodes:
