@@ -198,7 +198,7 @@ export function planActions(model: Model, plans: { about: About }[]): Action[] {
     isModel && furtherPlan(model, taken, false),
     isModel && !hasTrial && furtherPlan(model, taken, true),
     terms.price && model.effective_status === 'LISTED' && privateOffer(model, terms.price),
-    setVat(model.id),
+    (terms.price || !model.about.plan?.trial) && setVat(model.id),
     extendOffer(model.id),
   ].filter((one) => !!one);
 }
