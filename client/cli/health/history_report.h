@@ -18,7 +18,7 @@ void add_history_symptom(const NodeState& state, const std::vector<NodeState>& s
 std::optional<Symptom> find_gap_symptom(const NodeState& state,
                                         const std::vector<NodeState>& states);
 
-// Where one bad disk could cost history: too few archives, or old backups. None of them is serious.
+// Where one bad disk could cost history: too few archives, or old backups. Only blocks that no node has are serious.
 Findings history_warnings(const std::vector<NodeState>& states);
 
 // Empty unless the ledger records a loss.
