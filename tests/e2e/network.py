@@ -89,10 +89,10 @@ class Node:
         host, port = self.config[table]["listen"].rsplit(":", 1)
         return host, int(port)
 
-    def start(self, *, env=None, flags=()):
+    def start(self, *, env=None, flags=(), under=()):
         with open(self.log_file, "ab") as log:
             self.process = subprocess.Popen(
-                [str(self.program), "--config", str(self.config_file), *flags],
+                [*under, str(self.program), "--config", str(self.config_file), *flags],
                 stdout=log, stderr=log, stdin=subprocess.DEVNULL, env={**os.environ, **(env or {})})
 
     def run_to_end(self, seconds=20):
