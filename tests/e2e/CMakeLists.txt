@@ -12,7 +12,7 @@ foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost a
              restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
              serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store serve_calls serve_call_package
              publish_and_serve corrected_file
-             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
+             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench bench_many_parties
              approve approve_faults approve_many approve_every_proposal
              edition_desk batch_quotas market_year bank_days bank_kills bank_guide books_routes month_end accountant_guide
              sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder
@@ -34,7 +34,7 @@ endforeach()
 foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file whole_trade subscription buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits notation console cover_sheet
              usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
              vote_key_in_token tls_key_in_token publish_and_serve corrected_file
-             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench
+             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench bench_many_parties
              approve approve_faults approve_many approve_every_proposal
              edition_desk batch_quotas market_year bank_days bank_kills bank_guide books_routes month_end accountant_guide
              sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder

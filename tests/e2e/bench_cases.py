@@ -35,4 +35,13 @@ def bench(bin_dir):
         expect(f"a wrong phase is refused with the choices: {refused.stderr}", refused.returncode and "both-signed" in refused.stderr)
 
 
-CASES = [bench]
+def bench_many_parties(bin_dir):
+    """Some pairs of parties then have no asset, and a strict network refuses a mandate that names none."""
+    with Network(bin_dir, validators=1, kind="demo", flags=("--policy", "yunnan", "--strict")) as network:
+        network.start()
+        found = json.loads(network.cli("--json", "bench", "--phases", "licences", "--transactions", "40",
+                                       "--parties", "600", "--assets", "256").stdout)
+        expect(f"every licence settles: {found}", found["trades_settled"] == found["trades_submitted"] == 10)
+
+
+CASES = [bench, bench_many_parties]

@@ -258,6 +258,9 @@ Status BenchWorld::grant_mandates(bool with_limits) {
         mandate.set_valid_until_ms(ledger_time_.value + kMandateTermMs);
         if (with_limits) {
             add_limits(i, mandate);
+            if (mandate.assets().empty()) {
+                continue;  // with more parties than assets, this pair has nothing to sell
+            }
         }
         builder.add(std::move(operation));
         SANQUAN_TRY_ASSIGN(auto one, sign(builder, {&parties_[i]}));
