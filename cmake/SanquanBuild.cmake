@@ -166,7 +166,11 @@ function(sanquan_protobuf target)
 #define file_default_instances SANQUAN_OF(instances, SANQUAN_FILE)]])
   target_include_directories(${target} SYSTEM PUBLIC $<BUILD_INTERFACE:${PROJECT_BINARY_DIR}/generated>
                                                      $<INSTALL_INTERFACE:include/sanquan>)
-  target_link_libraries(${target} PUBLIC protobuf::libprotobuf)
+  set(library protobuf::libprotobuf)
+  if(STATIC_PROTOBUF)
+    set(library $<BUILD_INTERFACE:$<IF:$<BOOL:$<TARGET_PROPERTY:SANQUAN_OWN_PROTOBUF>>,${STATIC_PROTOBUF},${library}>> $<INSTALL_INTERFACE:${library}>)
+  endif()
+  target_link_libraries(${target} PUBLIC ${library})
 endfunction()
 
 # sanquan_program(NAME SOURCES... DEPENDS targets...): an executable with the project's warnings.

@@ -26,6 +26,11 @@ if(NOT SANQUAN_PROGRAMS)
   return()
 endif()
 
+# The shared library calls its own functions through a table, and the rules call it all the time. A
+# program with the property SANQUAN_OWN_PROTOBUF takes the static one, where that needs no Abseil.
+if(Protobuf_VERSION VERSION_LESS 4.22)
+  find_library(STATIC_PROTOBUF libprotobuf.a)
+endif()
 find_package(fmt REQUIRED)
 find_package(spdlog REQUIRED)
 find_package(CLI11 REQUIRED)

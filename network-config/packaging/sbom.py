@@ -18,7 +18,7 @@ SBOM = "share/sanquan/sbom.cdx.json"
 # Minimal systems tell dpkg to leave out share/doc.
 TEXTS = "share/sanquan/licences"
 # These libraries are compiled into the programs, so no bundled file reveals them.
-HEADERS = ("CLI/CLI.hpp", "boost/version.hpp", "tl/expected.hpp", "toml++/toml.h")
+HEADERS = ("CLI/CLI.hpp", "boost/version.hpp", "google/protobuf/message.h", "tl/expected.hpp", "toml++/toml.h")
 LICENCES = tomllib.loads((HERE / "licences.toml").read_text(encoding="utf-8"))
 
 Component = dict[str, Any]
