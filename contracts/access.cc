@@ -61,7 +61,7 @@ Verdict try_out(const wire::Operation& operation, const std::string& sender, con
 }
 
 AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::string& id) {
-    const wire::GrantRecord grant = load_term(view, id);
+    const wire::GrantRecord grant = *peek_term(view, id);
     AccessTerms terms;
     terms.basis = AccessBasis::kGrant;
     terms.asset = grant.asset();
@@ -79,7 +79,7 @@ AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::
         terms.seal = seal && seal->content() == terms.fingerprint ? seal : nullptr;
     }
     for (const GrantLink& link : counting_links(view, grant_chain(view, id))) {
-        const Constraints& constraints = link.record.constraints();
+        const Constraints& constraints = link.record->constraints();
         terms.is_paid_by_use = terms.is_paid_by_use || has_operand(constraints, "payAmount");
         terms.is_metered =
             terms.is_metered || terms.is_paid_by_use || has_operand(constraints, "count");
@@ -122,7 +122,7 @@ AccessTerms terms_of_order(const ReadView& view, const Context& now,
 
 std::optional<AccessTerms> terms_of_meter(const ReadView& view, const Context& now,
                                           const std::string& id) {
-    const auto meter = peek<wire::MeterRecord>(view, keys::meter(id));
+    const auto meter = peek<tables::Meter>(view, id);
     if (!meter) {
         return std::nullopt;
     }
@@ -154,7 +154,7 @@ std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context&
 }
 
 bool is_in_open_channel(const ReadView& view, const std::string& code) {
-    const auto record = peek<wire::ChannelRecord>(view, keys::channel(code));
+    const auto record = peek<tables::Channel>(view, code);
     // A revision may have narrowed the access level since the channel was set.
     return record && record->channel() == wire::CHANNEL_OPEN &&
            load_asset(view, code).access() == wire::PUBLIC;
@@ -193,11 +193,12 @@ Verdict require_time_permits(const Constraints& constraints, const Context& now)
 }
 
 void drop_constraints(const std::vector<GrantLink>& chain, Overlay& scratch) {
-    for (GrantLink link : chain) {
-        link.record.clear_constraints();
-        store(scratch, keys::grant(link.id), link.record);
+    for (const GrantLink& link : chain) {
+        wire::GrantRecord free = *link.record;
+        free.clear_constraints();
+        store(scratch, keys::grant(link.id), free);
     }
-    const Bytes key = keys::derivation(chain.front().record.asset());
+    const Bytes key = keys::derivation(chain.front().record->asset());
     if (auto derivation = load<wire::DerivationRecord>(scratch, key)) {
         derivation->clear_constraints();
         store(scratch, key, *derivation);
@@ -207,21 +208,21 @@ void drop_constraints(const std::vector<GrantLink>& chain, Overlay& scratch) {
 Verdict try_use(const std::string& grant, Taking taking, const Context& now, Overlay& scratch) {
     const auto chain = grant_chain(scratch, grant);
     for (const GrantLink& link : counting_links(scratch, chain)) {
-        SANQUAN_TRY_PASS(require_time_permits(link.record.constraints(), now));
+        SANQUAN_TRY_PASS(require_time_permits(link.record->constraints(), now));
     }
     wire::Operation operation;
     wire::RecordUse& use = *operation.mutable_record_use();
     use.set_grant(grant);
     use.set_action(wire::USE);
     use.set_count(1);
-    if (const std::string order = counting_links(scratch, chain).back().record.order();
+    if (const std::string order = counting_links(scratch, chain).back().record->order();
         !order.empty()) {
         use.set_purpose(find_order(scratch, order).record.purpose());
     }
     drop_constraints(chain, scratch);
-    SANQUAN_TRY_PASS(try_out(operation, chain.front().record.holder(), now, scratch));
+    SANQUAN_TRY_PASS(try_out(operation, chain.front().record->holder(), now, scratch));
     if (taking.kind == Taking::Kind::kDownload) {
-        taking.price = least_payment(chain.front().record.constraints());
+        taking.price = least_payment(chain.front().record->constraints());
     }
     taking.purpose = use.purpose();
     return now.has(Change::kOneGate) ? may_take(scratch, now, chain, taking) : kPass;
@@ -297,8 +298,7 @@ Verdict require_recorded_use(const ReadView& view, const AccessTerms& terms,
                              const std::string& reference) {
     const auto use = reference.empty()
                          ? nullptr
-                         : peek<wire::ReferenceRecord>(
-                               view, keys::reference(terms.holder, kUseReference, reference));
+                         : peek<tables::Reference>(view, terms.holder, kUseReference, reference);
     if (use && use->subject() == terms.grant) {
         return kPass;
     }
@@ -307,16 +307,17 @@ Verdict require_recorded_use(const ReadView& view, const AccessTerms& terms,
 
 // Whoever was paid for a use cannot take its download back by revoking the licence. An authority can.
 void overlook_sellers_revocation(const std::string& grant, const Context& now, Overlay& scratch) {
-    const auto usage = or_blank(peek<wire::UsageRecord>(scratch, keys::use(grant)));
+    const auto usage = or_blank(peek<tables::Use>(scratch, grant));
     if (now.time.value > usage->last_use_ms() + kPaidDownloadMs) {
         return;
     }
-    for (GrantLink& link : grant_chain(scratch, grant)) {
-        const std::string& revoker = link.record.revoked_by();
-        if (revoker == link.record.grantor() ||
-            share_of(*peek_asset(scratch, link.record.asset()), revoker) > 0) {
-            link.record.clear_revoked_ms();
-            store(scratch, keys::grant(link.id), link.record);
+    for (const GrantLink& link : grant_chain(scratch, grant)) {
+        const std::string& revoker = link.record->revoked_by();
+        if (revoker == link.record->grantor() ||
+            share_of(*peek_asset(scratch, link.record->asset()), revoker) > 0) {
+            wire::GrantRecord restored = *link.record;
+            restored.clear_revoked_ms();
+            store(scratch, keys::grant(link.id), restored);
         }
     }
 }
@@ -329,7 +330,7 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
     }
     Verdict recorded = terms.is_metered ? require_recorded_use(view, terms, use) : kPass;
     const bool has_paid_fee = terms.basis == AccessBasis::kOrder
-                                  ? exists(view, keys::first_fee(terms.order))
+                                  ? exists<tables::FirstFee>(view, terms.order)
                                   : terms.is_paid_by_use && recorded.passed();
     const Taking taking{
         .kind = has_paid_fee ? Taking::Kind::kDownloadOfPaidUse : Taking::Kind::kDownload,
@@ -591,7 +592,7 @@ Verdict check_listed_file(const ReadView& view, const Context& now,
                           const wire::CreateListing& listing) {
     AccessTerms terms;
     terms.asset = listing.asset();
-    if (const auto asset = peek<wire::AssetRecord>(view, keys::asset(listing.asset()))) {
+    if (const auto asset = peek<tables::Asset>(view, listing.asset())) {
         terms.fingerprint = asset->content();
     }
     SANQUAN_TRY_PASS(require_servable(view, now, terms));

@@ -15,7 +15,6 @@
 #include "contracts/rights/rights_query.h"
 #include "contracts/team_guard.h"
 #include "ledger/base/limits.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -28,7 +27,7 @@ Result<SignatureCounts> signatures_needed(const std::set<std::string>& signers,
                                           const ReadView& view) {
     SignatureCounts needed;
     for (const auto& id : signers) {
-        const auto record = peek<wire::OrganisationRecord>(view, keys::organisation(id));
+        const auto record = peek<tables::Organisation>(view, id);
         if (!record) {
             return fail(Code::kUnknownOrganisation, id);
         }
@@ -81,21 +80,6 @@ Status check_window(const Transaction& transaction, const BlockContext& block,
     return {};
 }
 
-// A restart is made final by those who sign it, which only a block of its own can be. It needs no window: it names the block
-// that it stands on, so that it can never count twice, and its signatures may take days.
-Status check_place(const Transaction& transaction, const BlockContext& block,
-                   const ReadView& parent) {
-    if (block.is_restart) {
-        return {};
-    }
-    const auto& operations = transaction.body.operations();
-    if (std::any_of(operations.begin(), operations.end(),
-                    [](const auto& operation) { return operation.has_restart_ledger(); })) {
-        return fail(Code::kLedgerRuns, "sanquan-node restart takes it, on a stopped node");
-    }
-    return check_window(transaction, block, parent);
-}
-
 // Whether the body only publishes editions, of series whose owners have allowed that to the organisation's server.
 bool may_server_publish(const wire::TransactionBody& body, ByteView organisation,
                         const ReadView& view) {
@@ -122,6 +106,21 @@ bool may_team_key_sign(const wire::TransactionBody& body, ByteView key_id, Power
 
 }  // namespace
 
+// A restart is made final by those who sign it, which only a block of its own can be. It needs no window: it names the block
+// that it stands on, so that it can never count twice, and its signatures may take days.
+Status check_place(const Transaction& transaction, const BlockContext& block,
+                   const ReadView& parent) {
+    if (block.is_restart) {
+        return {};
+    }
+    const auto& operations = transaction.body.operations();
+    if (std::any_of(operations.begin(), operations.end(),
+                    [](const auto& operation) { return operation.has_restart_ledger(); })) {
+        return fail(Code::kLedgerRuns, "sanquan-node restart takes it, on a stopped node");
+    }
+    return check_window(transaction, block, parent);
+}
+
 Result<KeyWithPowers> find_signing_key(const wire::TransactionBody& body, ByteView key_id,
                                        std::size_t signatures, TimeMs time, const ReadView& view) {
     KeyWithPowers key = find_key(view, key_id);
@@ -145,17 +144,17 @@ Result<KeyWithPowers> find_signing_key(const wire::TransactionBody& body, ByteVi
     return key;
 }
 
-Result<std::vector<PublicKey>> signing_keys(const Transaction& transaction, TimeMs time,
-                                            const ReadView& view) {
+Result<std::vector<Shared<wire::KeyRecord>>> signing_keys(const Transaction& transaction,
+                                                          TimeMs time, const ReadView& view) {
     SANQUAN_TRY_ASSIGN(const auto needed, signatures_needed(signers_of(transaction.body), view));
     SignatureCounts counts;
     std::set<std::string> alone;
-    std::vector<PublicKey> keys;
+    std::vector<Shared<wire::KeyRecord>> keys;
     for (const auto& signature : transaction.signatures) {
         SANQUAN_TRY_ASSIGN(const auto key,
                            find_signing_key(transaction.body, signature.key_id(),
                                             transaction.signatures.size(), time, view));
-        keys.push_back(to_public_key(key.record->key()));
+        keys.push_back(key.record);
         ++counts[key.record->organisation()];
         if (key.signs_alone()) {
             alone.insert(key.record->organisation());
@@ -189,20 +188,32 @@ Status check_vocabulary(const wire::TransactionBody& body, ByteView body_bytes,
 
 Status check_admission(const Transaction& transaction, const BlockContext& block,
                        const ReadView& parent, const SignatureCheck& signature_check) {
+    SANQUAN_TRY(admit(transaction, block, parent, signature_check));
+    return {};
+}
+
+Result<LiveSpan> admit(const Transaction& transaction, const BlockContext& block,
+                       const ReadView& parent, const SignatureCheck& signature_check) {
     // Cheap questions first: a flood of bad transactions must not buy signature checks.
     SANQUAN_TRY(check_vocabulary(transaction.body, transaction.body_bytes, block, parent));
     SANQUAN_TRY(check_place(transaction, block, parent));
     SANQUAN_TRY_ASSIGN(const auto keys_used, signing_keys(transaction, block.time, parent));
     const Bytes message = transaction_message(block.chain, transaction.body_bytes);
+    LiveSpan live;
     for (std::size_t i = 0; i < keys_used.size(); ++i) {
+        const wire::KeyRecord& key = *keys_used[i];
+        live.from = std::max(live.from, TimeMs{key.valid_from_ms()});
+        if (key.valid_until_ms() != 0) {
+            live.until = std::min(live.until, TimeMs{key.valid_until_ms()});
+        }
         const wire::Signature& signature = transaction.signatures[i];
-        if (!signature_check(keys_used[i], message, signature.signature())) {
+        if (!signature_check(to_public_key(key.key()), message, signature.signature())) {
             return fail(Code::kSigInvalid, "signature " + std::to_string(i + 1) + " of " +
                                                std::to_string(keys_used.size()) + " by key " +
                                                to_hex(signature.key_id()));
         }
     }
-    return {};
+    return live;
 }
 
 }  // namespace sanquan::contracts

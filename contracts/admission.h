@@ -4,6 +4,7 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
 #include <functional>
 
 #include "contracts/core/block_context.h"
@@ -28,6 +29,22 @@ using SignatureCheck =
 Status check_admission(const Transaction& transaction, const BlockContext& block,
                        const ReadView& parent, const SignatureCheck& signature_check);
 
+// When all the keys that signed are live.
+struct LiveSpan {
+    TimeMs from;
+    TimeMs until{UINT64_MAX};
+
+    [[nodiscard]] bool contains(TimeMs time) const { return from <= time && time < until; }
+};
+
+// As check_admission(). Within the span, only check_place() can answer otherwise for the same records and rules version.
+Result<LiveSpan> admit(const Transaction& transaction, const BlockContext& block,
+                       const ReadView& parent, const SignatureCheck& signature_check);
+
+// The part of admission that asks whether the transaction fits the block's time and kind. kExpired, kWindowTooLong, kLedgerRuns.
+Status check_place(const Transaction& transaction, const BlockContext& block,
+                   const ReadView& parent);
+
 // The part of admission that dry runs share: the body uses only what the block's rules version knows. kUnknownField, and
 // kRoleRequired for an outsider's upgrade proposal under version 1.
 Status check_vocabulary(const wire::TransactionBody& body, ByteView body_bytes,
@@ -41,7 +58,7 @@ Result<KeyWithPowers> find_signing_key(const wire::TransactionBody& body, ByteVi
 // The keys that signed, in the order of the signatures: each is live, and they meet the thresholds of the sender and of every
 // cosigner, and nobody else's are among them; the signatures themselves are not verified. Asked again before a transaction is
 // executed. A key that signs alone stands for the whole threshold. kSignerNotNamed, kTeamKeyAlone, kThresholdNotMet and the codes above.
-Result<std::vector<PublicKey>> signing_keys(const Transaction& transaction, TimeMs time,
-                                            const ReadView& view);
+Result<std::vector<Shared<wire::KeyRecord>>> signing_keys(const Transaction& transaction,
+                                                          TimeMs time, const ReadView& view);
 
 }  // namespace sanquan::contracts

@@ -16,7 +16,6 @@
 #include "ledger/base/assert.h"
 #include "ledger/codec/block.pb.h"
 #include "ledger/codec/canonical.h"
-#include "ledger/model/delivery_keys.h"
 #include "ledger/state/read_cache.h"
 
 namespace sanquan::contracts {
@@ -33,7 +32,10 @@ constexpr std::size_t kFactsBytesMax = 1'024;
 void set_facts(google::protobuf::RepeatedPtrField<wire::Fact>& to, const std::vector<Fact>& from,
                std::size_t& room) {
     for (const Fact& whole : from) {
-        const Fact fact = contracts::fact(whole.name, whole.value);
+        std::optional<Fact> cut;
+        const Fact& fact = whole.value.size() <= kFactBytesMax
+                               ? whole
+                               : cut.emplace(contracts::fact(whole.name, whole.value));
         const std::size_t bytes = fact.name.size() + fact.value.size();
         if (bytes > room) {
             return;
@@ -61,7 +63,7 @@ void set_refusal(wire::OperationResult& result, const Rule& rule, const Refusal&
 
 // What the transactions of a block share.
 struct Workspace {
-    Workspace(const ReadView& parent, BlockAids aids)
+    Workspace(const ReadView& parent, const BlockAids& aids)
         : before(parent, aids.records), trace(aids.trace) {}
 
     const ReadCache before;
@@ -120,7 +122,7 @@ class TransactionRun {
             const std::size_t trades = trade_log_.size();
             wire::OperationResult& result = *receipt.add_results();
             if (run_operation(i, result) &&
-                may_stay(is_free_of_quota(body_.operations(i)), result)) {
+                may_stay(traced_changes(), is_free_of_quota(body_.operations(i)), result)) {
                 overlay_.commit();
             } else {
                 overlay_.rollback();
@@ -134,12 +136,17 @@ class TransactionRun {
         const std::size_t trades = trade_log_.size();
         bool accepted = true;
         for (int i = 0; accepted && i < body_.operations_size(); ++i) {
+            overlay_.begin();
             accepted = run_operation(i, *receipt.add_results());
+            if (accepted && trace_ != nullptr) {
+                traced_changes();
+            }
+            overlay_.commit();
         }
         wire::OperationResult& last = *receipt.mutable_results(receipt.results_size() - 1);
         const bool is_free =
             std::all_of(body_.operations().begin(), body_.operations().end(), is_free_of_quota);
-        if (accepted && may_stay(is_free, last)) {
+        if (accepted && may_stay(overlay_.changes(), is_free, last)) {
             overlay_.commit();
         } else {
             receipt.set_code(last.code());
@@ -154,7 +161,7 @@ class TransactionRun {
             return false;
         }
         context_.operation_index = static_cast<std::uint32_t>(index);
-        const Execution execution = execute_traced(body_.operations(index));
+        const Execution execution = execute(body_.operations(index), context_, overlay_);
         if (const auto* refusal = std::get_if<Refusal>(&execution.result)) {
             set_refusal(result, execution.rule, *refusal);
             return false;
@@ -167,22 +174,16 @@ class TransactionRun {
         return true;
     }
 
-    Execution execute_traced(const wire::Operation& operation) {
-        if (trace_ == nullptr) {
-            return execute(operation, context_, overlay_);
+    // What the last operation wrote, which the innermost savepoint must hold alone.
+    Changes traced_changes() {
+        Changes changes = overlay_.changes();
+        if (trace_ != nullptr) {
+            trace_->add(index_, context_.operation_index, changes);
         }
-        overlay_.begin();
-        Execution execution = execute(operation, context_, overlay_);
-        if (std::holds_alternative<Outcome>(execution.result)) {
-            trace_->add(index_, context_.operation_index, overlay_);
-        }
-        overlay_.commit();
-        return execution;
+        return changes;
     }
 
-    // Judges what was written since the innermost savepoint.
-    bool may_stay(bool is_free, wire::OperationResult& result) {
-        const Changes changes = overlay_.changes();
+    bool may_stay(const Changes& changes, bool is_free, wire::OperationResult& result) {
         return holds(changes, result) && (is_free || spend_quota(changes, result));
     }
 
@@ -220,11 +221,6 @@ class TransactionRun {
     DailyQuota quota_{context_, overlay_};
 };
 
-bool has_written(const Overlay& overlay, const Bytes& prefix) {
-    const auto first = overlay.writes().lower_bound(prefix);
-    return first != overlay.writes().end() && first->first.starts_with(prefix);
-}
-
 std::vector<Bytes> team_keys_among(const Transaction& transaction, const ReadView& parent) {
     std::vector<Bytes> ids;
     for (const wire::Signature& signature : transaction.signatures) {
@@ -239,9 +235,9 @@ std::vector<Bytes> team_keys_among(const Transaction& transaction, const ReadVie
 // would else answer the claim, or the revocation, with a fresh key of its own.
 Verdict check_still_signed(const Transaction& transaction, bool has_team_key, TimeMs time,
                            const Overlay& overlay) {
-    const bool may_differ = has_team_key || has_written(overlay, keys::key("")) ||
-                            has_written(overlay, keys::organisation("")) ||
-                            has_written(overlay, keys::delivery_key(""));
+    const bool may_differ = has_team_key || overlay.has_written(StateTable::kKey) ||
+                            overlay.has_written(StateTable::kOrganisation) ||
+                            overlay.has_written(StateTable::kDeliveryKey);
     if (!may_differ) {
         return kPass;  // the answer is admission's
     }
@@ -264,9 +260,11 @@ bool block_holds(const Changes& changes, const Overlay& overlay, RulesVersion ru
 
 BlockResult apply_block(const BlockContext& context,
                         const std::vector<const Transaction*>& transactions, const ReadView& parent,
-                        BlockAids aids) {
+                        const BlockAids& aids) {
     BlockResult block;
-    Workspace workspace(parent, aids);
+    block.receipts.reserve(transactions.size());
+    std::optional<Workspace> open(std::in_place, parent, aids);
+    Workspace& workspace = *open;
     std::uint32_t index = 0;
     for (const Transaction* transaction : transactions) {
         const std::vector<Bytes> team_keys = team_keys_among(*transaction, workspace.before);
@@ -278,16 +276,23 @@ BlockResult apply_block(const BlockContext& context,
         ++index;
     }
     workspace.trade_log.save(context);
-    const Changes changes = workspace.overlay.changes();
-    block.valid = block_holds(changes, workspace.overlay, context.rules, workspace.alarms);
-    // ORDER: after the last read of the parent state, which these records answer for.
-    if (aids.records != nullptr) {
-        for (const KeyChange& change : changes) {
-            aids.records->update(change.key, change.after);
-        }
+    Changes changes = workspace.overlay.changes();
+    for (const KeyChange& change : changes) {
+        block.writes.emplace_hint(block.writes.end(), change.key, bytes_in(change.after));
     }
-    block.alarms = std::move(workspace.alarms);
-    block.writes = std::move(workspace.overlay).take_writes();
+    const std::function<void()> conclude = [&] {
+        block.valid = block_holds(changes, workspace.overlay, context.rules, workspace.alarms);
+        block.alarms = std::move(workspace.alarms);
+        // ORDER: after the last read of the parent state, which these records answer for.
+        if (aids.records != nullptr) {
+            for (KeyChange& change : changes) {
+                aids.records->update(change.record_key(), std::move(change.after));
+            }
+        }
+        changes.clear();
+        open.reset();
+    };
+    aids.meanwhile ? aids.meanwhile(block, conclude) : conclude();
     return block;
 }
 

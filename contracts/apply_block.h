@@ -8,6 +8,7 @@
 //       last operation)
 #pragma once
 
+#include <functional>
 #include <set>
 #include <span>
 #include <string>
@@ -22,13 +23,6 @@ namespace sanquan::contracts {
 
 class BlockTrace;
 
-// Both are optional, and neither affects a result.
-struct BlockAids {
-    KeptRecords* records =
-        nullptr;  // of the parent state; afterwards, of the state that the block leaves
-    BlockTrace* trace = nullptr;  // takes what each operation wrote
-};
-
 struct BlockResult {
     std::vector<Bytes> receipts;      // canonical wire::Receipt, one per transaction, in order
     StateWrites writes;               // nullopt deletes
@@ -37,13 +31,23 @@ struct BlockResult {
         true;  // false: a breach that no transaction can be blamed for; the vote is withheld
 };
 
+// All are optional, and none affects a result.
+struct BlockAids {
+    KeptRecords* records =
+        nullptr;  // of the parent state; afterwards, of the state that the block leaves
+    BlockTrace* trace = nullptr;  // takes what each operation wrote
+    // Called once the receipts and the writes are known, which other threads may read until it returns. It must call
+    // `conclude`, which checks the invariants of the whole block.
+    std::function<void(const BlockResult&, const std::function<void()>& conclude)> meanwhile = {};
+};
+
 // Transactions must have passed check_admission against the same parent state; one whose keys an earlier one has revoked since
 // is refused whole, with a code of signing_keys(). Receipts: `code` is
 // 0, or for a refused ATOMIC transaction the code of its refused operation; results stop there, and
 // those before it are void.
 BlockResult apply_block(const BlockContext& context,
                         const std::vector<const Transaction*>& transactions, const ReadView& parent,
-                        BlockAids aids = {});
+                        const BlockAids& aids = {});
 
 // The canonical wire::Receipt that `body` would get in a block at `context`, if `signers` had
 // signed it, with `team_keys` among their keys. Nothing stays.

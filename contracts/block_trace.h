@@ -6,7 +6,6 @@
 #include <cstddef>
 #include <cstdint>
 #include <optional>
-#include <utility>
 #include <vector>
 
 #include "contracts/money/balances.h"
@@ -19,13 +18,21 @@ struct TracedOperation {
     std::uint32_t transaction = 0;  // index in the block
     std::uint32_t operation = 0;    // index in the transaction
     std::vector<BalanceChange> balances;
-    std::vector<std::pair<Bytes, std::optional<Bytes>>> writes;  // by key; no value deletes
+    Bytes writes;  // end to end, as take_write() reads them
 };
+
+struct TracedWrite {
+    ByteView key;
+    std::optional<ByteView> value;  // none deletes
+};
+
+// Removes the first write from `writes`, which must have one.
+TracedWrite take_write(ByteView& writes);
 
 class BlockTrace {
   public:
-    // Notes the writes in the overlay's innermost savepoint. Call it in the order of the block.
-    void add(std::uint32_t transaction, std::uint32_t operation, const Overlay& overlay);
+    // Call it in the order of the block.
+    void add(std::uint32_t transaction, std::uint32_t operation, const Changes& changes);
     // Null if it was not traced. It may have been rolled back afterwards, which only its receipt tells.
     [[nodiscard]] const TracedOperation* find(std::uint32_t transaction,
                                               std::uint32_t operation) const;

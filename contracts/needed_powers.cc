@@ -7,9 +7,6 @@
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/codec/state_market.pb.h"
-#include "ledger/model/agreement_keys.h"
-#include "ledger/model/bank_keys.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace power {
@@ -22,7 +19,7 @@ struct Side {
     Height height;
 
     [[nodiscard]] bool owns(const std::string& code) const {
-        const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+        const auto asset = peek<tables::Asset>(view, code);
         return asset && share_of(*asset, party) > 0;
     }
 
@@ -36,7 +33,7 @@ struct Side {
     }
 
     [[nodiscard]] Powers in_order(const std::string& id) const {
-        const auto order = peek<wire::OrderRecord>(view, keys::order(id));
+        const auto order = peek<tables::Order>(view, id);
         if (!order) {
             return kAll;
         }
@@ -56,7 +53,7 @@ struct Side {
         if (change.change() == wire::APPROVE || change.change() == wire::REVOKE_LISTING) {
             return kDecide;
         }
-        const auto listing = peek<wire::ListingRecord>(view, keys::listing(change.listing()));
+        const auto listing = peek<tables::Listing>(view, change.listing());
         if (!listing) {
             return kAll;
         }
@@ -64,13 +61,12 @@ struct Side {
     }
 
     [[nodiscard]] Powers in(const wire::Negotiate& step) const {
-        const auto talks =
-            peek<wire::NegotiationRecord>(view, keys::negotiation(step.negotiation()));
+        const auto talks = peek<tables::Negotiation>(view, step.negotiation());
         return talks && talks->provider() == party ? kSell : kSpend;
     }
 
     [[nodiscard]] Powers in(const wire::RevokeRight& revocation) const {
-        const auto grant = peek<wire::GrantRecord>(view, keys::grant(revocation.grant()));
+        const auto grant = peek<tables::Grant>(view, revocation.grant());
         if (!grant) {
             return kAll;
         }
@@ -82,13 +78,12 @@ struct Side {
 
     // A seller describes the registered content as edition 1. Other content is a publication.
     [[nodiscard]] Powers in(const wire::RecordCollection& batch) const {
-        const auto asset = peek<wire::AssetRecord>(view, keys::asset(batch.asset()));
+        const auto asset = peek<tables::Asset>(view, batch.asset());
         return asset && asset->content() != batch.content() ? kPublish : kAll;
     }
 
     [[nodiscard]] Powers in(const wire::ChangeAgreement& change) const {
-        const auto agreement =
-            peek<wire::AgreementRecord>(view, keys::agreement(change.agreement()));
+        const auto agreement = peek<tables::Agreement>(view, change.agreement());
         return agreement ? toward(agreement->proposer()) & toward(agreement->counterparty()) : kAll;
     }
 
@@ -111,7 +106,7 @@ struct Side {
 
     // Processing prepares an asset for sale. After that stage, it publishes a correction.
     [[nodiscard]] Powers in(const wire::ProcessAsset& processing) const {
-        const auto asset = peek<wire::AssetRecord>(view, keys::asset(processing.asset()));
+        const auto asset = peek<tables::Asset>(view, processing.asset());
         return asset && asset->stage() >= wire::PROCESSED ? kPublish : kAll;
     }
 
@@ -133,7 +128,7 @@ struct Side {
     }
     // SECURITY: new details would send every member's deposits elsewhere.
     [[nodiscard]] Powers in(const wire::OpenCustody& terms) const {
-        return exists(view, keys::custody(terms.currency(), sender)) ? kAdminister : kDecide;
+        return exists<tables::Custody>(view, terms.currency(), sender) ? kAdminister : kDecide;
     }
     [[nodiscard]] Powers in(const wire::LineMeaning& meaning) const {
         return meaning.member() == party ? kAdminister : kDecide;
@@ -141,7 +136,7 @@ struct Side {
     [[nodiscard]] Powers in(const wire::BookLine& line) const { return in(line.meaning()); }
     [[nodiscard]] Powers in(const wire::ResolveLine& line) const { return in(line.meaning()); }
     [[nodiscard]] Powers in(const wire::EndPayout& end) const {
-        const auto payout = peek<wire::PayoutRecord>(view, keys::payout(end.payout()));
+        const auto payout = peek<tables::Payout>(view, end.payout());
         if (!payout) {
             return kAll;
         }

@@ -78,7 +78,7 @@ Verdict check_reviewed_data(const ReadView& view, const Context& now, const Acce
     if (content.empty()) {
         return refuse(Code::kAccessNoContent);
     }
-    if (exists(view, keys::content_stopped(content))) {
+    if (exists<tables::DigestStopped>(view, in_hex(content))) {
         return refuse(Code::kEditionStopped);
     }
     return is_raw_public_data(view, now, code, content)

@@ -40,7 +40,7 @@ Verdict require_drafted_powers(const KeyWithPowers& key, const wire::Operation& 
     if (operation.has_sign_draft() || operation.has_cancel_draft()) {
         const std::string& id = operation.has_sign_draft() ? operation.sign_draft().draft()
                                                            : operation.cancel_draft().draft();
-        if (const auto draft = peek<wire::DraftRecord>(view, keys::draft(id))) {
+        if (const auto draft = peek<tables::Draft>(view, id)) {
             terms = terms_of(*draft);
             submitter = draft->submitter();
         }
@@ -110,8 +110,10 @@ Verdict check_team_powers(const wire::Operation& operation, const Context& conte
 
 Verdict charge_team_keys(const Context& context, Overlay& overlay, Overlay::Position start) {
     // The steps of a draft are checked off, because each was charged by itself. So income from one pays for no other.
-    const std::vector<ByteView> unchecked = overlay.unchecked_keys(start);
-    const std::set<Bytes> written(unchecked.begin(), unchecked.end());
+    std::set<Bytes> written;
+    for (const RecordKey& key : overlay.unchecked_keys(start)) {
+        written.insert(key.joined());
+    }
     for (const Bytes& id : context.team_keys) {
         const KeyWithPowers key = find_key(overlay, id);
         const Bytes prefix = keys::balance(key.record->organisation(), "");
@@ -119,7 +121,7 @@ Verdict charge_team_keys(const Context& context, Overlay& overlay, Overlay::Posi
             if (key.has(power::kAdminister) || !balance.starts_with(prefix)) {
                 continue;
             }
-            const auto taken = balance_in(overlay.value_at(start, balance))
+            const auto taken = balance_in(overlay.value_at(start, split_key(balance)))
                                    .minus(balance_in(overlay.share(balance)));
             if (taken && !taken->is_zero()) {
                 SANQUAN_TRY_PASS(

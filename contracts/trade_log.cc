@@ -19,7 +19,7 @@ bool pays_seller_alone(const wire::TradeOwnership& sale, const Overlay& overlay,
                        Overlay::Position start) {
     const Bytes key = keys::balance(sale.seller(), sale.price().currency());
     const auto gain =
-        balance_in(overlay.share(key)).minus(balance_in(overlay.value_at(start, key)));
+        balance_in(overlay.share(key)).minus(balance_in(overlay.value_at(start, split_key(key))));
     return gain && *gain == amount_of(sale.price());
 }
 
@@ -42,7 +42,7 @@ std::optional<wire::RecordUse> use_paid_by(const wire::ClaimMeter& claim, const 
     if (paid.is_zero()) {
         return std::nullopt;
     }
-    const auto meter = peek_existing<wire::MeterRecord>(overlay, keys::meter(claim.meter()));
+    const auto meter = peek_existing<tables::Meter>(overlay, claim.meter());
     wire::RecordUse use;
     use.set_grant(meter->grant());
     *use.mutable_paid() = make_money(claim_currency(overlay, *meter), paid);
@@ -52,10 +52,9 @@ std::optional<wire::RecordUse> use_paid_by(const wire::ClaimMeter& claim, const 
 }  // namespace
 
 std::string claim_currency(const ReadView& view, const wire::MeterRecord& meter) {
-    return meter.has_deposit() ? meter.deposit().currency()
-                               : peek_existing<wire::OrderRecord>(view, keys::order(meter.order()))
-                                     ->price()
-                                     .currency();
+    return meter.has_deposit()
+               ? meter.deposit().currency()
+               : peek_existing<tables::Order>(view, meter.order())->price().currency();
 }
 
 void TradeLog::begin_transaction(std::uint32_t index, ByteView nonce) {
@@ -89,7 +88,7 @@ void TradeLog::note(const wire::Operation& operation, const Context& context,
         terms_.set_buyer(sale.buyer());
         terms_.clear_grant();
     } else {
-        const auto grant = peek_existing<wire::GrantRecord>(overlay, keys::grant(use.grant()));
+        const auto grant = peek_existing<tables::Grant>(overlay, use.grant());
         terms_.set_kind(wire::TRADE_PAID_USE);
         terms_.set_asset(grant->asset());
         *terms_.mutable_money() = use.paid();

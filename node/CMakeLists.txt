@@ -1,3 +1,5 @@
+add_compile_options(${SANQUAN_INLINING})
+
 sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base sanquan_crypto PRIVATE_DEPENDS sanquan_codec HEADERS commands)
 sanquan_library(node_log SOURCES base/log.cc DEPENDS sanquan_base PRIVATE_DEPENDS spdlog::spdlog)
 # Peers' and clients' listeners alike.

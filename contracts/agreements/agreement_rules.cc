@@ -100,7 +100,7 @@ Verdict add_to_total(wire::Money& total, Amount amount) {
 namespace {
 
 std::string order_used_by(const wire::RecordUse& use, const ReadView& view) {
-    return load_term(view, use.grant()).order();
+    return peek_term(view, use.grant())->order();
 }
 
 std::string order_used_by(const wire::RecordApplication& application, const ReadView& /*view*/) {

@@ -76,7 +76,7 @@ Verdict settle_legs(wire::AgreementRecord& agreement, const Context& context, Ov
         const auto order = find_order(overlay, licence.order()).record;
         licence.set_grant(order.usage_grant());
         agreement.set_ends_ms(
-            std::max(agreement.ends_ms(), load_term(overlay, licence.grant()).valid_until_ms()));
+            std::max(agreement.ends_ms(), peek_term(overlay, licence.grant())->valid_until_ms()));
         for (const wire::SettlementPart& part : order.paid()) {
             auto& entry = entry_between(agreement, order.buyer(), part.organisation(),
                                         order.price().currency());

@@ -103,7 +103,7 @@ Verdict check_edition_stop(const ReadView& view, const Context& context,
         return refuse(Code::kEditionStatus, edition_facts(edition),
                       {fact("operation", "record_review")});
     }
-    return exists(view, keys::content_stopped(edition.content()))
+    return exists<tables::DigestStopped>(view, in_hex(edition.content()))
                ? refuse(Code::kEditionStopped, {hex_fact("content", edition.content())})
                : kPass;
 }

@@ -146,8 +146,7 @@ wire::EditionRecord EditionLog::add(const Bytes& content, const wire::EditionNot
         let_out(edition);
     } else {
         edition.mutable_awaits()->Add(offices.begin(), offices.end());
-        const auto known =
-            peek<wire::EditionLinkRecord>(overlay_, keys::edition_of(code_, content));
+        const auto known = peek<tables::EditionOf>(overlay_, code_, in_hex(content));
         link(edition, !known || known->held());
     }
     write(edition);

@@ -131,7 +131,7 @@ std::optional<Stop> find_statement_stop(const ReadView& view, const Context& con
 // The ids of the statements on other assets that stop this one.
 std::set<std::string> stops_inherited_by(const ReadView& view, const Context& context,
                                          const std::string& code) {
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+    const auto asset = peek<tables::Asset>(view, code);
     std::set<std::string> ids;
     if (!asset) {
         return ids;
@@ -249,7 +249,7 @@ std::vector<Stop> stops_on(const ReadView& view, const Context& context,
             names.insert(keys::statement(mark.id()));
         }
     }
-    if (const auto watch = peek<wire::StopWatchRecord>(view, keys::stop_watch(subject))) {
+    if (const auto watch = peek<tables::StopWatch>(view, subject)) {
         for (const wire::PendingAnswer& answer : watch->answers()) {
             names.insert(keys::statement(answer.question()));
         }

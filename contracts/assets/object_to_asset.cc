@@ -67,7 +67,7 @@ Verdict ObjectToAssetContract::check(const Preflighted<Operation>& stage, const 
     if (is_certified(standing(asset)) && share_of(asset, context.sender) > 0) {
         SANQUAN_TRY_PASS(require_blocking_share(view, context, asset));
     }
-    if (exists(view, keys::objection(code, context.sender))) {
+    if (exists<tables::Objection>(view, code, context.sender)) {
         return refuse(Code::kObjectionRepeated, {fact("objector", context.sender)});
     }
     if (!context.has(Change::kEveryObjectorHeard) && asset.open_objections() >= kStrangersMax &&

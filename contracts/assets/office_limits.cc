@@ -106,7 +106,7 @@ Verdict check_ruling(const ReadView& view, const Context& context,
                                             " of the decision's grounds")});
     }
     // An office that lost on appeal could otherwise repeat its ruling at once.
-    if (exists(view, keys::objection(change.asset(), context.sender))) {
+    if (exists<tables::Objection>(view, change.asset(), context.sender)) {
         return refuse(Code::kAuthorityHeard,
                       {fact("asset", change.asset()), fact("sender", context.sender)},
                       {fact("sender", "another authority")});

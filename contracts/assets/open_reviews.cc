@@ -66,7 +66,7 @@ struct AssetUnderReview {
     }
 
     [[nodiscard]] bool awaits_source_sector() const {
-        const auto made = or_blank(peek<wire::DerivationRecord>(view, keys::derivation(code)));
+        const auto made = or_blank(peek<tables::Derivation>(view, code));
         return std::ranges::any_of(made->foreign_sectors(), [&](const std::string& sector) {
             return speaks_for(sector) && lacks(wire::SECTOR_REVIEW, sector);
         });

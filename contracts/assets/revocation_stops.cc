@@ -66,12 +66,10 @@ wire::GrantRole revoked_role(const Stop& stop, const wire::RevocationRecord& rev
 // Whether the grant was given under the revoked grant, or bought from the revoked listing.
 bool rests_on_target(const ReadView& view, const Stop& stop, const std::string& id) {
     return std::ranges::any_of(term_chain(view, id), [&](const GrantLink& link) {
-        const std::string& order = link.record.order();
+        const std::string& order = link.record->order();
         return keys::grant(link.id) == stop.target ||
                (!order.empty() &&
-                keys::listing(
-                    peek_existing<wire::OrderRecord>(view, keys::order(order))->listing()) ==
-                    stop.target);
+                keys::listing(peek_existing<tables::Order>(view, order)->listing()) == stop.target);
     });
 }
 
@@ -79,9 +77,9 @@ bool rests_on_target(const ReadView& view, const Stop& stop, const std::string& 
 Verdict require_new_owners_consent(const ReadView& view, const Context& context,
                                    const std::string& id) {
     const auto chain = term_chain(view, id);
-    const wire::AssetRecord asset = load_asset(view, chain.front().record.asset());
-    return is_paid(view, context, id, chain.front().record) ||
-                   share_of(asset, chain.back().record.grantor()) > 0
+    const wire::AssetRecord asset = load_asset(view, chain.front().record->asset());
+    return is_paid(view, context, id, *chain.front().record) ||
+                   share_of(asset, chain.back().record->grantor()) > 0
                ? kPass
                : require_owner_signatures(view, context, asset);
 }
@@ -128,7 +126,7 @@ std::set<std::string> revoked_source_grants(const ReadView& view, std::string_vi
     std::set<std::string> ids;
     for (const wire::AggregationInput& source : sources_of_asset(view, product)) {
         for (const GrantLink& link : term_chain(view, source.grant())) {
-            if (link.record.revoked_ms() != 0) {
+            if (link.record->revoked_ms() != 0) {
                 ids.insert(link.id);
             }
         }
@@ -155,7 +153,7 @@ bool is_party_to_revocation(const ReadView& view, const Stop& stop,
         owns(stop.heir)) {
         return true;
     }
-    const auto held = peek<wire::HolderRecord>(view, keys::right(subject->asset, organisation));
+    const auto held = peek<tables::Right>(view, subject->asset, organisation);
     return held && std::ranges::any_of(held->grants(), [&](const std::string& id) {
                return rests_on_target(view, stop, id);
            });

@@ -24,7 +24,7 @@ Verdict check_separable(const std::string& code, const DatasetEntry& entry, cons
         !is_claimed || (is_unclaimed_id(owner) && entry.record.registered_by() != owner);
     const wire::AssetStatus status = entry.asset.status();
     if (entry.asset.owners_size() != 1 || !is_imported || entry.asset.stage() != wire::REGISTERED ||
-        exists(view, keys::grants(code))) {
+        exists<tables::Grants>(view, code)) {
         return refuse(Code::kNotSeparable, {fact("owner", owner)},
                       {fact("operation", "object_to_asset")});
     }

@@ -11,7 +11,6 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -70,7 +69,7 @@ void approve_series(Overlay& overlay, const Context& context, const std::string&
     wire::SeriesRecord& series = log.series();
     *(series.*mark)() = series_description(overlay, context, code);
     if (series.graded_as() == series.reviewed_as()) {
-        const auto record = peek_existing<wire::DatasetRecord>(overlay, keys::dataset(code));
+        const auto record = peek_existing<tables::Dataset>(overlay, code);
         const bool had_promise = series.period_ms() != 0;
         series.set_period_ms(promised_period_ms(record->dataset().accrual_periodicity()));
         series.set_last_ms(had_promise ? series.last_ms() : context.time.value);

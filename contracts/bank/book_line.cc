@@ -9,7 +9,6 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
-#include "ledger/model/bank_keys.h"
 
 namespace sanquan::contracts {
 
@@ -28,8 +27,7 @@ Verdict BookLineContract::check(const Preflighted<Operation>& stage, const ReadV
     const auto& [operation, context] = stage;
     const std::string& currency = operation.currency();
     SANQUAN_TRY_PASS(require_own_custody(view, context, currency));
-    const auto head =
-        peek_existing<wire::CustodyRecord>(view, keys::custody(currency, context.sender));
+    const auto head = peek_existing<tables::Custody>(view, currency, context.sender);
     if (operation.line() != head->lines() + 1) {
         return refuse(Code::kLineOutOfTurn, {fact("line", operation.line())},
                       {fact("line", head->lines() + 1)});

@@ -20,8 +20,7 @@ Verdict CloseBankDayContract::preflight(const Operation& operation, const Contex
 Verdict CloseBankDayContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& [operation, context] = stage;
     SANQUAN_TRY_PASS(require_own_custody(view, context, operation.currency()));
-    const auto head = peek_existing<wire::CustodyRecord>(
-        view, keys::custody(operation.currency(), context.sender));
+    const auto head = peek_existing<tables::Custody>(view, operation.currency(), context.sender);
     if (operation.lines() != head->lines()) {
         return refuse(Code::kLineOutOfTurn, {fact("line", operation.lines())},
                       {fact("line", head->lines())});

@@ -16,17 +16,16 @@ wire::CreditRecord credit_named(const ReadView& view, const std::string& bank,
         return or_blank(peek<wire::BankLineRecord>(view, key))->credit();
     }
     if (!terms.payout().empty()) {
-        const auto payout = peek<wire::PayoutRecord>(view, keys::payout(terms.payout()));
+        const auto payout = peek<tables::Payout>(view, terms.payout());
         return payout && payout->bank() == bank ? payout->credit() : wire::CreditRecord();
     }
-    return *or_blank(peek<wire::CreditRecord>(view, keys::credit(bank, terms.reference())));
+    return *or_blank(peek<tables::Credit>(view, bank, terms.reference()));
 }
 
 std::vector<Bytes> corrections_of(const ReadView& view, ByteView member) {
     constexpr std::size_t kListedMax = 256;  // BOUND: older ones are still found by their names
     std::vector<Bytes> found;
-    std::string id =
-        or_blank(peek<wire::ReferenceRecord>(view, keys::last_correction(member)))->subject();
+    std::string id = or_blank(peek<tables::CorrectionLast>(view, member))->subject();
     while (!id.empty() && found.size() < kListedMax) {
         found.push_back(keys::correction(id));
         id = peek_existing<wire::CorrectionRecord>(view, found.back())->previous();

@@ -30,7 +30,7 @@ bool regulates_banks(const ReadView& view, const Context& context, ByteView orga
 
 std::vector<wire::CustodyRecord> custody_accounts(const ReadView& view, ByteView currency) {
     std::vector<wire::CustodyRecord> accounts;
-    if (const auto list = peek<wire::CustodiansRecord>(view, keys::custodians(currency))) {
+    if (const auto list = peek<tables::Custodians>(view, currency)) {
         for (const std::string& bank : list->banks()) {
             accounts.push_back(
                 load_existing<wire::CustodyRecord>(view, keys::custody(currency, bank)));
@@ -61,7 +61,7 @@ wire::Cover cover_of(const ReadView& view, TimeMs now, ByteView currency) {
 }
 
 Verdict require_custody(const ReadView& view, ByteView currency, ByteView bank) {
-    const auto head = peek<wire::CustodyRecord>(view, keys::custody(currency, bank));
+    const auto head = peek<tables::Custody>(view, currency, bank);
     if (!head || head->bank() != bank) {
         return refuse(Code::kCustodyUnknown, {fact("bank", bank), fact("currency", currency)});
     }

@@ -42,7 +42,7 @@ void count_payout(wire::CustodyRecord& sums, const wire::PayoutRecord& payout, i
 CustodyBook::CustodyBook(Overlay& overlay, const Context& context, ByteView currency, ByteView bank)
     : overlay_(overlay),
       context_(context),
-      head_(*peek_existing<wire::CustodyRecord>(overlay, keys::custody(currency, bank))) {}
+      head_(*peek_existing<tables::Custody>(overlay, currency, bank)) {}
 
 wire::BankLineRecord CustodyBook::line(std::uint64_t number) const {
     return load<wire::BankLineRecord>(overlay_, keys::bank_line(currency(), head_.bank(), number))

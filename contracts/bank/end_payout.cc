@@ -27,7 +27,7 @@ Verdict EndPayoutContract::preflight(const Operation& operation, const Context& 
 Verdict EndPayoutContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& [operation, context] = stage;
     const std::string& id = operation.payout();
-    const auto payout = peek<wire::PayoutRecord>(view, keys::payout(id));
+    const auto payout = peek<tables::Payout>(view, id);
     const bool is_party =
         payout && (context.sender == payout->member() || context.sender == payout->bank());
     if (!payout || (!is_party && !regulates_banks(view, context, context.sender))) {

@@ -22,15 +22,14 @@ Verdict FilePayoutsContract::preflight(const Operation& operation, const Context
 Verdict FilePayoutsContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& [operation, context] = stage;
     SANQUAN_TRY_PASS(require_own_custody(view, context, operation.currency()));
-    const auto head = peek_existing<wire::CustodyRecord>(
-        view, keys::custody(operation.currency(), context.sender));
+    const auto head = peek_existing<tables::Custody>(view, operation.currency(), context.sender);
     if (operation.file() != head->files() + 1) {
         return refuse(Code::kFileOutOfTurn, {fact("file", operation.file())},
                       {fact("file", head->files() + 1)});
     }
     for (const std::string& id : operation.payouts()) {
         SANQUAN_TRY_PASS(require_own_payout(view, context, operation.currency(), id));
-        const auto payout = peek_existing<wire::PayoutRecord>(view, keys::payout(id));
+        const auto payout = peek_existing<tables::Payout>(view, id);
         if (payout->status() != wire::PAYOUT_REQUESTED) {
             return refuse_payout_status(id, *payout);
         }

@@ -32,7 +32,7 @@ Verdict require_named_payouts(const ReadView& view, const Context& context, Byte
     std::int64_t total = 0;
     for (const std::string& id : meaning.payouts()) {
         SANQUAN_TRY_PASS(require_own_payout(view, context, currency, id));
-        const auto payout = peek_existing<wire::PayoutRecord>(view, keys::payout(id));
+        const auto payout = peek_existing<tables::Payout>(view, id);
         const bool was_sent =
             payout->status() == wire::PAYOUT_FILED || payout->status() == wire::PAYOUT_CONFIRMED;
         if (!was_sent || is_return != (payout->line() != 0)) {

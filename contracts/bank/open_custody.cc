@@ -36,9 +36,9 @@ Verdict OpenCustodyContract::check(const Preflighted<Operation>& stage, const Re
     const auto& [operation, context] = stage;
     SANQUAN_TRY_PASS(require_role(view, context, wire::SETTLEMENT_BANK));
     SANQUAN_TRY_PASS(require_currency(view, operation.currency()));
-    const auto list = peek<wire::CustodiansRecord>(view, keys::custodians(operation.currency()));
+    const auto list = peek<tables::Custodians>(view, operation.currency());
     if (list && list->banks_size() >= kCustodiansMax &&
-        !exists(view, keys::custody(operation.currency(), context.sender))) {
+        !exists<tables::Custody>(view, operation.currency(), context.sender)) {
         return refuse(Code::kTooLong, {fact("field", "banks")},
                       {bank_sum_fact("at_most", kCustodiansMax)});
     }

@@ -8,7 +8,6 @@
 #include "contracts/bank/custody_book.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "ledger/model/bank_keys.h"
 #include "ledger/model/payment_reference.h"
 
 namespace sanquan::contracts {
@@ -30,7 +29,7 @@ Verdict check_payout_list(const google::protobuf::RepeatedPtrField<std::string>&
 
 Verdict require_own_payout(const ReadView& view, const Context& context, ByteView currency,
                            ByteView id) {
-    const auto payout = peek<wire::PayoutRecord>(view, keys::payout(id));
+    const auto payout = peek<tables::Payout>(view, id);
     return payout && payout->bank() == context.sender && payout->money().currency() == currency
                ? kPass
                : refuse(Code::kPayoutUnknown, {fact("payout", id)});

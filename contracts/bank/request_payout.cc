@@ -36,8 +36,7 @@ Verdict RequestPayoutContract::check(const Preflighted<Operation>& stage, const 
     const std::string& currency = operation.money().currency();
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kPayoutReference, operation.reference()));
-    const auto accounts =
-        peek<wire::BankAccountRecord>(view, keys::bank_account(context.sender, currency));
+    const auto accounts = peek<tables::BankAccount>(view, context.sender, currency);
     const Fact command = fact("command", "sanquan bank account");
     if (!accounts) {
         return refuse(Code::kAccountUnregistered, {fact("currency", currency)}, {command});
@@ -54,8 +53,7 @@ Verdict RequestPayoutContract::check(const Preflighted<Operation>& stage, const 
 Outcome RequestPayoutContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [operation, context] = stage;
     const std::string& currency = operation.money().currency();
-    const auto accounts = peek_existing<wire::BankAccountRecord>(
-        overlay, keys::bank_account(context.sender, currency));
+    const auto accounts = peek_existing<tables::BankAccount>(overlay, context.sender, currency);
     const wire::RegisteredAccount& account = account_in_force(*accounts, context.time);
     wire::PayoutRecord payout;
     payout.set_member(context.sender);

@@ -36,12 +36,12 @@ Shared<wire::OrganisationRecord> find_organisation(const ReadView& view, ByteVie
     if (id.empty() || id.size() > limits::kIdentifierBytesMax) {
         return nullptr;
     }
-    return peek<wire::OrganisationRecord>(view, keys::organisation(id));
+    return peek<tables::Organisation>(view, id);
 }
 
 Verdict require_registered(const ReadView& view, ByteView id) {
     const bool found = !id.empty() && id.size() <= limits::kIdentifierBytesMax &&
-                       exists(view, keys::organisation(id));
+                       exists<tables::Organisation>(view, id);
     return found ? kPass : refuse(Code::kPartyUnknown, {fact("organisation", id)});
 }
 
@@ -82,8 +82,7 @@ bool holds_role(const ReadView& view, const Context& context, ByteView organisat
                (record->valid_until_ms() == 0 || context.time.value < record->valid_until_ms());
     };
     if (!scope.empty()) {
-        return is_in_force(
-            peek<wire::RoleRecord>(view, keys::role(organisation, role, scope)).get());
+        return is_in_force(peek<tables::Role>(view, organisation, keys::word(role), scope).get());
     }
     return ask_party(view, context, organisation,
                      [&](PartyRecords& party) { return is_in_force(party.role(role)); });
@@ -117,7 +116,7 @@ TimeMs freeze_end(const wire::FreezeRecord& freeze) {
 
 std::optional<wire::FreezeRecord> active_freeze(const ReadView& view, const Context& context,
                                                 ByteView subject_key) {
-    const auto freeze = peek<wire::FreezeRecord>(view, keys::freeze(subject_key));
+    const auto freeze = peek<tables::Freeze>(view, subject_key);
     return freeze && context.time < freeze_end(*freeze) ? std::optional(*freeze) : std::nullopt;
 }
 
@@ -133,17 +132,17 @@ Verdict require_not_frozen(const ReadView& view, const Context& context, ByteVie
 }
 
 Verdict require_sector(const ReadView& view, ByteView code) {
-    const bool found = !code.empty() && exists(view, keys::sector(code));
+    const bool found = !code.empty() && exists<tables::Sector>(view, code);
     return found ? kPass : refuse(Code::kSectorUnknown, {fact("sector", code)});
 }
 
 Verdict require_region(const ReadView& view, ByteView code) {
-    const bool found = !code.empty() && exists(view, keys::region(code));
+    const bool found = !code.empty() && exists<tables::Region>(view, code);
     return found ? kPass : refuse(Code::kRegionUnknown, {fact("region", code)});
 }
 
 Verdict require_currency(const ReadView& view, ByteView code) {
-    const bool found = is_currency_code(code) && exists(view, keys::currency(code));
+    const bool found = is_currency_code(code) && exists<tables::Currency>(view, code);
     return found ? kPass : refuse(Code::kCurrencyUnknown, {fact("currency", code)});
 }
 
@@ -203,8 +202,7 @@ Verdict check_digest(std::string_view field, ByteView digest) {
 Verdict require_unused_reference(const ReadView& view, const Context& context, ByteView kind,
                                  ByteView reference) {
     SANQUAN_TRY_PASS(check_reference(reference));
-    const auto used =
-        peek<wire::ReferenceRecord>(view, keys::reference(context.sender, kind, reference));
+    const auto used = peek<tables::Reference>(view, context.sender, kind, reference);
     if (!used) {
         return kPass;
     }
@@ -216,17 +214,25 @@ Verdict require_unused_reference(const ReadView& view, const Context& context, B
 void use_reference(Overlay& overlay, const Context& context, ByteView kind, ByteView reference,
                    ByteView subject) {
     wire::ReferenceRecord record;
-    record.set_subject(std::string(subject));
+    record.mutable_subject()->assign(subject);
     store(overlay, keys::reference(context.sender, kind, reference), record);
 }
 
 std::string make_id(std::string_view prefix, const Context& context, std::uint32_t ordinal) {
     constexpr std::size_t kIdBytes = 12;
-    Bytes body = context.transaction.bytes();
-    append_u32(body, context.operation_index);
-    append_u32(body, ordinal);
-    const Digest digest = domain_digest(context.chain.hash, "id", context.chain.id, body);
-    return std::string(prefix).append("-").append(to_hex(digest.view().substr(0, kIdBytes)));
+    std::optional<IdDigest>& last = context.last_id;
+    if (!last || last->transaction != context.transaction ||
+        last->operation_index != context.operation_index || last->ordinal != ordinal) {
+        Bytes body = context.transaction.bytes();
+        append_u32(body, context.operation_index);
+        append_u32(body, ordinal);
+        last = {context.transaction, context.operation_index, ordinal,
+                domain_digest(context.chain.hash, "id", context.chain.id, body)};
+    }
+    std::string id(prefix.size() + 1 + (2 * kIdBytes), '-');
+    prefix.copy(id.data(), prefix.size());
+    write_hex(last->digest.view().substr(0, kIdBytes), &id[prefix.size() + 1]);
+    return id;
 }
 
 Verdict require_new(const ReadView& view, ByteView key) {

@@ -36,6 +36,14 @@ struct Outcome {
     std::vector<Fact> facts;  // figures that a reader of the receipt wants
 };
 
+// The digest behind the ids that an operation makes, with all that it depends on besides the chain.
+struct IdDigest {
+    TransactionId transaction;
+    std::uint32_t operation_index = 0;
+    std::uint32_t ordinal = 0;
+    Digest digest;
+};
+
 // Everything besides the state that a rule may depend on; the same on every node.
 struct Context {
     const Chain& chain;
@@ -56,9 +64,13 @@ struct Context {
     PartyBook* party_book = nullptr;
     TradeLog* trade_log = nullptr;          // none outside a block, and before rules version 3
     std::span<const Bytes> team_keys = {};  // ids of those that signed: contracts/team_guard.h
+    mutable std::optional<IdDigest> last_id =
+        {};  // make_id() is asked the same in check() and in apply()
 
     [[nodiscard]] BlockContext block() const { return {chain, height, time, rules, is_restart}; }
-    [[nodiscard]] bool has(Change change) const { return contracts::has(rules, change); }
+    [[nodiscard, gnu::always_inline]] bool has(Change change) const {
+        return contracts::has(rules, change);
+    }
 };
 
 // Name and version of a rule, as receipts show them ("money.issue", 1).

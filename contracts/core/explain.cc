@@ -5,8 +5,6 @@
 namespace sanquan::contracts {
 namespace {
 
-constexpr std::size_t kFactBytesMax = 160;
-
 void append_padded(std::string& text, std::uint64_t value, std::size_t digits) {
     const std::string plain = std::to_string(value);
     text.append(digits > plain.size() ? digits - plain.size() : 0, '0').append(plain);

@@ -8,6 +8,8 @@
 
 namespace sanquan::contracts {
 
+constexpr std::size_t kFactBytesMax = 160;  // of a value
+
 // Text from input is cut at a character border so that a receipt stays small.
 Fact fact(std::string_view name, std::string_view value);
 Fact fact(std::string_view name, std::uint64_t value);

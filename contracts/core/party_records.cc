@@ -8,8 +8,9 @@ namespace sanquan::contracts {
 namespace {
 
 // SECURITY: every type of record that PartyRecords reads. A missing one would let a block act on what it has overwritten.
-constexpr auto kPartyPrefixes = std::to_array<ByteView>(
-    {"organisation/", "freeze/", "role/", "unconfirmed/", "mandates/", "mandate/"});
+constexpr std::array kPartyTables = {StateTable::kOrganisation, StateTable::kFreeze,
+                                     StateTable::kRole,         StateTable::kUnconfirmed,
+                                     StateTable::kMandates,     StateTable::kMandate};
 
 // BOUND: parties in a book. Later ones are read without it.
 constexpr std::size_t kPartiesKeptMax = 2'048;
@@ -25,7 +26,7 @@ const wire::OrganisationRecord* PartyRecords::organisation() {
 
 const wire::FreezeRecord* PartyRecords::freeze() {
     if (!freeze_) {
-        freeze_ = peek<wire::FreezeRecord>(view_, keys::freeze(keys::organisation(id_)));
+        freeze_ = peek<tables::Freeze>(view_, keys::organisation(id_));
     }
     return freeze_->get();
 }
@@ -34,14 +35,14 @@ const wire::RoleRecord* PartyRecords::role(wire::Role role) {
     // A number without a name makes the same key as 0.
     auto& record = roles_[wire::Role_IsValid(role) ? static_cast<std::size_t>(role) : 0];
     if (!record) {
-        record = peek<wire::RoleRecord>(view_, keys::role(id_, role));
+        record = peek<tables::Role>(view_, id_, keys::word(role));
     }
     return record->get();
 }
 
 bool PartyRecords::is_unconfirmed() {
     if (!is_unconfirmed_) {
-        is_unconfirmed_ = exists(view_, keys::unconfirmed(id_));
+        is_unconfirmed_ = exists<tables::Unconfirmed>(view_, id_);
     }
     return *is_unconfirmed_;
 }
@@ -49,7 +50,7 @@ bool PartyRecords::is_unconfirmed() {
 const wire::MandateIndexRecord* PartyRecords::mandates(ByteView broker) {
     if (!index_ || broker_ != broker) {
         broker_ = broker;
-        index_ = peek<wire::MandateIndexRecord>(view_, keys::mandates(id_, broker));
+        index_ = peek<tables::Mandates>(view_, id_, broker);
         mandates_.assign(*index_ ? static_cast<std::size_t>((*index_)->mandates_size()) : 0, {});
     }
     return index_->get();
@@ -59,13 +60,12 @@ const Shared<wire::MandateRecord>& PartyRecords::mandate(int position) {
     SANQUAN_ASSERT(index_ && position >= 0 && position < std::ssize(mandates_));
     auto& record = mandates_[static_cast<std::size_t>(position)];
     if (!record) {
-        record =
-            peek_existing<wire::MandateRecord>(view_, keys::mandate((*index_)->mandates(position)));
+        record = peek_existing<tables::Mandate>(view_, (*index_)->mandates(position));
     }
     return record;
 }
 
-PartyBook::PartyBook(Overlay& overlay) : overlay_(overlay) { overlay.watch(kPartyPrefixes); }
+PartyBook::PartyBook(Overlay& overlay) : overlay_(overlay) { overlay.watch(kPartyTables); }
 
 PartyRecords* PartyBook::find(const ReadView& view, ByteView id) {
     if (&view != &overlay_ || id.size() > limits::kIdentifierBytesMax) {
@@ -76,7 +76,7 @@ PartyRecords* PartyBook::find(const ReadView& view, ByteView id) {
         ids_ = {};
         parties_.clear();
     }
-    if (const std::uint32_t number = ids_.find(id); number != KeyNumbers::kAbsent) {
+    if (const std::uint32_t number = ids_.find_again(id); number != KeyNumbers::kAbsent) {
         return &parties_[number];
     }
     if (parties_.size() >= kPartiesKeptMax) {

@@ -73,7 +73,7 @@ bool is_own_form(const ReadView& view, Height height, std::string_view name) {
     if (default_rows(kFirstRowRules, kFormTable).contains(name)) {
         return false;
     }
-    const auto record = peek<wire::RuleRowRecord>(view, keys::rule_row(kFormTable, name));
+    const auto record = peek<tables::Rule>(view, kFormTable, name);
     if (!record) {
         return false;
     }
@@ -106,7 +106,7 @@ wire::RuleIndexRecord load_rule_index(const ReadView& view, std::string_view nam
 
 std::optional<wire::RuleRowVersion> find_row_version(const ReadView& view, Height height,
                                                      std::string_view table, std::string_view key) {
-    if (const auto record = peek<wire::RuleRowRecord>(view, keys::rule_row(table, key))) {
+    if (const auto record = peek<tables::Rule>(view, table, key)) {
         for (int i = record->versions_size() - 1; i >= 0; --i) {
             if (record->versions(i).activation_height() <= height.value) {
                 return as_enacted(record->versions(i), view, height);
@@ -152,8 +152,8 @@ std::vector<std::string> row_tables(const ReadView& view, Height height) {
 
 Verdict require_listed(const ReadView& view, const Context& context, std::string_view table,
                        std::string_view code, std::string_view sector) {
-    if ((table == kRegionTable && exists(view, keys::region(code))) ||
-        (table == kCurrencyTable && exists(view, keys::currency(code)))) {
+    if ((table == kRegionTable && exists<tables::Region>(view, code)) ||
+        (table == kCurrencyTable && exists<tables::Currency>(view, code))) {
         return kPass;
     }
     const auto row = find_row(view, context.height, table, code);

@@ -5,7 +5,6 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -50,7 +49,7 @@ ParameterValue parameter(const ReadView& view, ChainProfile profile, Height heig
                          Parameter parameter) {
     const ParameterInfo& entry = info(parameter);
     ParameterValue found{default_value(entry, profile), 0};
-    if (const auto record = peek<wire::ParameterRecord>(view, keys::parameter(entry.name))) {
+    if (const auto record = peek<tables::Parameter>(view, entry.name)) {
         for (const auto& version : record->versions()) {
             if (version.activation_height() <= height.value) {
                 found = {version.value(), version.version()};

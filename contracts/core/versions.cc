@@ -17,9 +17,9 @@ wire::ParameterRecord rules_record(const ReadView& view) {
 }  // namespace
 
 RulesVersion rules_at(const ReadView& view, Height height) {
-    const auto record = rules_record(view);
+    const auto record = or_blank(peek<tables::Parameter>(view, kRulesParameter));
     RulesVersion rules = kFirstRules;
-    for (const auto& entry : record.versions()) {
+    for (const auto& entry : record->versions()) {
         if (entry.activation_height() <= height.value) {
             rules = static_cast<RulesVersion>(entry.value());
         }

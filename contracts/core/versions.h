@@ -20,14 +20,15 @@ enum class Change : std::uint8_t {
 #undef SANQUAN_CHANGE
 };
 
-// Whether that version includes the change.
-constexpr bool has(RulesVersion rules, Change change) {
-    constexpr auto kSince = std::to_array<RulesVersion>({
+inline constexpr auto kChangedSince = std::to_array<RulesVersion>({
 #define SANQUAN_CHANGE(name, since, sentence) since,
 #include "contracts/versions.def"
 #undef SANQUAN_CHANGE
-    });
-    return rules >= kSince[static_cast<std::size_t>(change)];
+});
+
+// Whether that version includes the change. In a large unit gcc would stop inlining this one comparison.
+[[gnu::always_inline]] constexpr bool has(RulesVersion rules, Change change) {
+    return rules >= kChangedSince[static_cast<std::size_t>(change)];
 }
 
 // The version of the block at `height`. `view` is the state of its parent, or any later state. One read.

@@ -1,14 +1,14 @@
 // One accepted operation on its way through the doors: what it wrote, and the state before and after it.
 #pragma once
 
-#include <algorithm>
-#include <cstdint>
+#include <bitset>
 #include <optional>
 #include <string_view>
 #include <vector>
 
 #include "contracts/core/contract.h"
-#include "contracts/doors/tables.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/rights/grant_chain.h"
 #include "ledger/codec/transaction.pb.h"
@@ -34,10 +34,8 @@ class Passage {
           outcome(result),
           before_(state, start),
           keys_(state.unchecked_keys(start)) {
-        for (const ByteView key : keys_) {
-            const std::uint64_t bit = bit_of(key.substr(0, key.find('/')));
-            repeated_tables_ |= tables_ & bit;
-            tables_ |= bit;
+        for (const RecordKey& key : keys_) {
+            tables_[number_of(key.table)] = true;
         }
     }
 
@@ -49,13 +47,11 @@ class Passage {
 
     [[nodiscard]] const ReadView& before() const { return before_; }
 
-    // Calls `guard` once for each record of `Table` (tables.h) that the operation wrote, until one is refused.
+    // Calls `guard` once for each record of `Table` (core/tables.h) that the operation wrote, until one is refused.
     // Most operations write none, so that case costs one comparison.
     template <typename Table, typename Guard>
     [[gnu::always_inline]] Verdict each(const Guard& guard) {
-        return (tables_ & bit_of(Table::kWord)) == 0
-                   ? kPass
-                   : visit<typename Table::Record>(Table::kWord, guard);
+        return tables_[number_of(Table::kTable)] ? visit<Table>(guard) : kPass;
     }
 
     // Returns `ask()`, whose answer cannot change within a block, and asks it only once in each.
@@ -80,29 +76,25 @@ class Passage {
     }
 
   private:
-    template <typename Record, typename Guard>
-    Verdict visit(std::string_view table, const Guard& guard) {
-        const auto ask = [&] {
-            return guard(*this, Written<Record>{latest_.key.substr(table.size() + 1),
-                                                parsed<Record>(latest_.before),
-                                                parsed<Record>(latest_.after)});
-        };
-        const std::uint64_t bit = bit_of(table);
-        if ((repeated_tables_ & bit) == 0 && latest_.position == overlay.position() &&
-            is_in(table, latest_.key)) {
-            return ask();
-        }
-        for (auto key = keys_.begin(); key != keys_.end(); ++key) {
-            if (!is_in(table, *key) || std::find(keys_.begin(), key, *key) != key) {
-                continue;
-            }
-            const Overlay::Position now = overlay.position();
-            latest_ = {*key, now, before_.share(*key), overlay.value_at(now, *key)};
-            if (Verdict verdict = ask(); verdict.refused()) {
-                return verdict;
+    template <typename Table, typename Guard>
+    Verdict visit(const Guard& guard) {
+        using Record = typename Table::Record;
+        for (const RecordKey& key : keys_) {
+            if (key.table == Table::kTable) {
+                read(key);
+                SANQUAN_TRY_PASS(
+                    guard(*this, Written<Record>{key.id, parsed<Record>(latest_.before),
+                                                 parsed<Record>(latest_.after)}));
             }
         }
         return kPass;
+    }
+
+    // One door after another asks for the same asset or order. It is read again only if a door wrote meanwhile.
+    void read(const RecordKey& key) {
+        if (latest_.key != &key || latest_.position != overlay.position()) {
+            latest_ = {&key, overlay.position(), before_.look_up(key), overlay.look_up(key)};
+        }
     }
 
     class Before final : public ReadView {
@@ -113,6 +105,9 @@ class Passage {
             return bytes_in(share(key));
         }
         [[nodiscard]] SharedValue share(ByteView key) const override {
+            return look_up(split_key(key));
+        }
+        [[nodiscard]] SharedValue look_up(RecordKey key) const override {
             return overlay_.value_at(start_, key);
         }
 
@@ -121,31 +116,17 @@ class Passage {
         Overlay::Position start_;
     };
 
-    // Tables may share a bit. With these factors, none that a sale or an order writes does.
-    static constexpr std::uint64_t bit_of(std::string_view table) {
-        const std::size_t mixed = (table.size() * 4) +
-                                  (std::size_t{static_cast<std::uint8_t>(table.front())} * 5) +
-                                  static_cast<std::uint8_t>(table.back());
-        return std::uint64_t{1} << (mixed % 64);
-    }
-
-    static bool is_in(std::string_view table, std::string_view key) {
-        return key.size() > table.size() && key[table.size()] == '/' && key.starts_with(table);
-    }
-
     template <typename Record>
     static Shared<Record> parsed(const SharedValue& value) {
-        return value ? value->as<Record>() : nullptr;
+        return value ? parsed_in<Record>(*value) : nullptr;
     }
 
     Before before_;
-    std::vector<ByteView> keys_;
+    std::vector<RecordKey> keys_;
+    std::bitset<kStateTables> tables_;  // of those keys
     std::vector<GrantLink> used_chain_;
-    std::uint64_t tables_ = 0;
-    std::uint64_t repeated_tables_ = 0;  // with more than one write
-    // One door after another asks for the same asset or order. It is read again only if a door wrote meanwhile.
     struct {
-        ByteView key;
+        const RecordKey* key = nullptr;
         Overlay::Position position = 0;
         SharedValue before;
         SharedValue after;

@@ -51,8 +51,7 @@ Verdict require_decision_final(const Question& question) {
         return kPass;
     }
     // Once the copy's title is final, a later objector's chance to appeal stops no licence.
-    const auto permit =
-        peek<wire::CopyPermitRecord>(view, keys::copy_permit(code, question.asset.content()));
+    const auto permit = peek<tables::CopyPermit>(view, code, in_hex(question.asset.content()));
     const bool is_final =
         permit &&
         context.time >= add_periods(view, context.chain.profile,
@@ -76,9 +75,8 @@ Verdict check_edition(const Question& question) {
     if (!giving.content.empty() && giving.way != Way::kEdition) {
         return require_released(question.view, giving.asset, giving.content);
     }
-    const auto stop = peek<wire::EditionLinkRecord>(
-        question.view,
-        keys::content_stopped(giving.content.empty() ? question.asset.content() : giving.content));
+    const auto stop = peek<tables::DigestStopped>(
+        question.view, in_hex(giving.content.empty() ? question.asset.content() : giving.content));
     return stop && (stop->asset() != giving.asset || !giving.content.empty())
                ? refuse(Code::kEditionStopped, {fact("asset", giving.asset)})
                : kPass;
@@ -92,7 +90,7 @@ Question make_question(const ReadView& view, const Context& context, const Givin
             context,
             giving,
             asset,
-            peek<wire::ContentTiesRecord>(view, keys::content_ties(giving.asset)),
+            peek<tables::ContentTies>(view, giving.asset),
             asset.derived() ? sources_of_asset(view, giving.asset)
                             : std::vector<wire::AggregationInput>(),
             has_order_requirements(view, context)};
@@ -178,7 +176,7 @@ Verdict check_consent(const Question& question) {
     const wire::AssetRecord& asset = question.asset;
     if (question.ties || asset.derived() || asset.source_class() == wire::PERSONAL_DATA ||
         (question.statements_can_stop &&
-         exists(question.view, keys::content_withdrawn(asset.content())))) {
+         exists<tables::DigestWithdrawn>(question.view, in_hex(asset.content())))) {
         SANQUAN_TRY_PASS(check_consent_to(question, asset.content()));
     }
     return gives_other_content(question) ? check_consent_to(question, question.giving.content)

@@ -106,7 +106,7 @@ constexpr std::array<ReasonRow, static_cast<std::size_t>(Reason::kCount)> kReaso
 }  // namespace gate
 
 Verdict may_give(const ReadView& view, const Context& context, const Giving& giving) {
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(giving.asset));
+    const auto asset = peek<tables::Asset>(view, giving.asset);
     if (!asset) {
         return require_asset(view, giving.asset);
     }

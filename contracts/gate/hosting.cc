@@ -24,13 +24,13 @@ constexpr int kHostedAssetsMax = 1'000;
 
 // Former owners and operators count, because they still owe the files of the licences that they sold.
 bool sells_or_sold(const ReadView& view, const std::string& seller, const std::string& code) {
-    if (share_of(*peek_asset(view, code), seller) > 0 || exists(view, keys::seller(code, seller))) {
+    if (share_of(*peek_asset(view, code), seller) > 0 ||
+        exists<tables::GrantSeller>(view, code, seller)) {
         return true;
     }
-    const auto held = or_blank(peek<wire::HolderRecord>(view, keys::right(code, seller)));
+    const auto held = or_blank(peek<tables::Right>(view, code, seller));
     return std::ranges::any_of(held->grants(), [&](const std::string& id) {
-        return peek_existing<wire::GrantRecord>(view, keys::grant(id))->right() ==
-               wire::OPERATION_MANAGEMENT;
+        return peek_existing<tables::Grant>(view, id)->right() == wire::OPERATION_MANAGEMENT;
     });
 }
 
@@ -68,7 +68,7 @@ bool is_raw_public_data(const ReadView& view, const Context& context, const std:
 
 Shared<wire::HostServiceRecord> standing_offer(const ReadView& view, const Context& context,
                                                const std::string& host) {
-    const auto offer = peek<wire::HostServiceRecord>(view, keys::host_service(host));
+    const auto offer = peek<tables::HostService>(view, host);
     if (!offer || require_active(view, context, host).refused()) {
         return nullptr;
     }
@@ -77,7 +77,7 @@ Shared<wire::HostServiceRecord> standing_offer(const ReadView& view, const Conte
 }
 
 Shared<wire::HostRecord> chosen_host(const ReadView& view, const std::string& seller) {
-    return peek<wire::HostRecord>(view, keys::host_of(seller));
+    return peek<tables::Host>(view, seller);
 }
 
 Verdict require_no_host(const ReadView& view, const std::string& seller) {
@@ -90,7 +90,7 @@ Verdict require_no_host(const ReadView& view, const std::string& seller) {
 Verdict may_choose_host(const ReadView& view, const Context& context, const std::string& seller,
                         const std::string& host) {
     SANQUAN_TRY_PASS(require_host_standing(view, context, host));
-    if (const auto own = peek<wire::ServiceRecord>(view, keys::service(seller))) {
+    if (const auto own = peek<tables::Service>(view, seller)) {
         return refuse(Code::kHasOwnService, {fact("address", own->address())},
                       {fact("operation", "publish_service")});
     }
@@ -115,8 +115,7 @@ Verdict may_begin_hosting(const ReadView& view, const Context& context, const Ho
 }
 
 bool is_agreed(const ReadView& view, const Hosting& hosting) {
-    const auto record =
-        peek<wire::HostedRecord>(view, keys::hosted(hosting.host, hosting.asset, hosting.seller));
+    const auto record = peek<tables::Hosted>(view, hosting.host, hosting.asset, hosting.seller);
     return record && record->ended_ms() == 0;
 }
 
@@ -144,8 +143,7 @@ bool hosts_order(const ReadView& view, const Context& context, const std::string
 
 bool has_hosted(const ReadView& view, const std::string& organisation,
                 const wire::OrderRecord& order) {
-    const auto record =
-        peek<wire::HostedRecord>(view, keys::hosted(organisation, order.asset(), order.seller()));
+    const auto record = peek<tables::Hosted>(view, organisation, order.asset(), order.seller());
     return record && (record->ended_ms() == 0 || record->ended_ms() >= order.placed_ms());
 }
 
@@ -161,7 +159,7 @@ Shared<wire::ServiceRecord> service_of(const ReadView& view, const Context& cont
                                        const std::string& seller) {
     const auto chosen = chosen_host(view, seller);
     if (!chosen) {
-        return peek<wire::ServiceRecord>(view, keys::service(seller));
+        return peek<tables::Service>(view, seller);
     }
     const auto offer = standing_offer(view, context, chosen->host());
     return offer ? std::make_shared<const wire::ServiceRecord>(offer->service()) : nullptr;

@@ -12,15 +12,15 @@
 #include "contracts/rights/standing.h"
 #include "contracts/rights/use_chain.h"
 #include "ledger/codec/state_market.pb.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
 Way way_of_taking(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
                   const Taking& taking) {
-    const bool was_paid = std::ranges::any_of(
-        chain, [&](const GrantLink& link) { return is_paid(view, context, link.id, link.record); });
+    const bool was_paid = std::ranges::any_of(chain, [&](const GrantLink& link) {
+        return is_paid(view, context, link.id, *link.record);
+    });
     if (taking.kind == Taking::Kind::kCall) {
         const Way unpaid = taking.price ? Way::kPricedCall : Way::kFreeCall;
         return was_paid ? Way::kPaidCall : unpaid;
@@ -39,15 +39,15 @@ Way way_of_taking(const ReadView& view, const Context& context, const std::vecto
         return Way::kFreeUse;
     }
     // The term waits for a stop, so data that is banned for ever could otherwise be used for ever.
-    return context.time.value < chain.front().record.valid_until_ms() ? Way::kPaidUse
-                                                                      : Way::kPaidDownload;
+    return context.time.value < chain.front().record->valid_until_ms() ? Way::kPaidUse
+                                                                       : Way::kPaidDownload;
 }
 
 }  // namespace
 
 Verdict may_take(const ReadView& view, const Context& context, const std::vector<GrantLink>& chain,
                  const Taking& taking) {
-    const wire::GrantRecord& licence = chain.front().record;
+    const wire::GrantRecord& licence = *chain.front().record;
     const std::string seller = seller_of_use(view, licence);
     Giving giving{.way = way_of_taking(view, context, chain, taking),
                   .asset = licence.asset(),
@@ -55,9 +55,8 @@ Verdict may_take(const ReadView& view, const Context& context, const std::vector
                   .party = licence.holder(),
                   .grant = licence.parent(),
                   .purposes = {taking.purpose}};
-    const auto order = licence.order().empty()
-                           ? nullptr
-                           : peek_existing<wire::OrderRecord>(view, keys::order(licence.order()));
+    const auto order =
+        licence.order().empty() ? nullptr : peek_existing<tables::Order>(view, licence.order());
     const bool is_call = taking.kind == Taking::Kind::kCall;
     if (order && taking.price && (is_call || giving.way == Way::kPricedUse)) {
         giving.listing = order->listing();

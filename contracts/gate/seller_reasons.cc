@@ -82,11 +82,10 @@ Verdict check_least_price(const Question& question) {
     SANQUAN_TRY_PASS(require_least_price(stakes_in(view, giving.asset, std::string(giving.grant)),
                                          *giving.price));
     const auto calls = giving.listing.empty() ? nullptr : find_call_offer(view, giving.listing);
-    return calls
-               ? require_least_call_price(
-                     view, *peek_existing<wire::ListingRecord>(view, keys::listing(giving.listing)),
-                     *calls, *giving.price)
-               : kPass;
+    return calls ? require_least_call_price(view,
+                                            *peek_existing<tables::Listing>(view, giving.listing),
+                                            *calls, *giving.price)
+                 : kPass;
 }
 
 Verdict check_seller_statements(const Question& question) {

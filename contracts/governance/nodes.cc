@@ -75,7 +75,7 @@ Verdict check_shape(const wire::RemoveNode& removal) { return check_reason(remov
 
 Verdict check_action(const wire::AdmitNode& admission, const ReadView& view,
                      const Context& context) {
-    if (exists(view, keys::node(admission.name()))) {
+    if (exists<tables::Node>(view, admission.name())) {
         return refuse(Code::kNodeExists, {fact("node", admission.name())});
     }
     const auto nodes = load_existing<wire::NodesRecord>(view, keys::nodes());

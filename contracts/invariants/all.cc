@@ -1,6 +1,8 @@
 #include "contracts/invariants/all.h"
 
 #include <array>
+#include <bit>
+#include <cstdint>
 
 namespace sanquan::contracts {
 namespace {
@@ -8,7 +10,7 @@ namespace {
 struct Watcher {
     std::unique_ptr<Invariant> (*make)();
     // SECURITY: the invariant sees no change to a record of another type.
-    std::array<std::string_view, 3> types;
+    std::array<const char*, 3> types;  // the unused ones are null
 };
 
 constexpr auto kWatchers = std::to_array<Watcher>({
@@ -27,24 +29,40 @@ constexpr auto kWatchers = std::to_array<Watcher>({
     {&make_legs_together, {"agreement"}},
 });
 
+// One bit for each watcher of that type of record.
+constexpr std::uint32_t watchers_of(std::string_view type) {
+    std::uint32_t bits = 0;
+    for (std::size_t i = 0; i < kWatchers.size(); ++i) {
+        for (const char* watched : kWatchers[i].types) {
+            bits |= watched != nullptr && type == watched ? 1U << i : 0;
+        }
+    }
+    return bits;
+}
+
+constexpr auto kWatchersOfTable = std::to_array<std::uint32_t>({
+#define SANQUAN_TABLE(Name, word, Message, since) watchers_of(word),
+#include "ledger/model/tables.def"
+#undef SANQUAN_TABLE
+});
+
 }  // namespace
 
 std::optional<std::string> find_breach(const Changes& changes, const ReadView& view,
                                        RulesVersion rules) {
     std::array<std::unique_ptr<Invariant>, kWatchers.size()> invariants;
-    for (const auto& [key, before, after] : changes) {
-        if (before && after ? before->bytes() == after->bytes() : before == after) {
+    for (const auto& [key, before, after, table] : changes) {
+        std::uint32_t watchers = table == StateTable::kNone
+                                     ? watchers_of(key.substr(0, key.find('/')))
+                                     : kWatchersOfTable[number_of(table)];
+        if (watchers == 0 ||
+            (before && after ? before->bytes() == after->bytes() : before == after)) {
             continue;
         }
-        const ByteView type = key.substr(0, key.find('/'));
-#pragma GCC unroll 16  // turns the table into comparisons with constants
-        for (std::size_t i = 0; i < kWatchers.size(); ++i) {
-            const auto& [make, types] = kWatchers[i];
-            if (type != types[0] && type != types[1] && type != types[2]) {
-                continue;
-            }
+        for (; watchers != 0; watchers &= watchers - 1) {
+            const auto i = static_cast<std::size_t>(std::countr_zero(watchers));
             if (!invariants[i]) {
-                invariants[i] = make();
+                invariants[i] = kWatchers[i].make();
                 invariants[i]->set_rules(rules);
             }
             invariants[i]->visit(key, before, after);

@@ -29,12 +29,12 @@ bool is_meter_sound(const ReadView& view, const wire::MeterRecord& meter) {
     return escrow.has_value() == (is_open && meter.has_deposit()) &&
            (!escrow || (escrow->money().currency() == offer->price().currency() &&
                         escrow->money().amount() == deposit->minus(*paid)->encode())) &&
-           exists(view, keys::meter_of(meter.buyer(), meter.id())) == is_open &&
-           exists(view, keys::meter_of(meter.seller(), meter.id())) == is_open;
+           exists<tables::MeterOf>(view, meter.buyer(), meter.id()) == is_open &&
+           exists<tables::MeterOf>(view, meter.seller(), meter.id()) == is_open;
 }
 
 std::optional<std::string> flaw_of_meter(const ReadView& view, const std::string& id) {
-    const auto meter = peek<wire::MeterRecord>(view, keys::meter(id));
+    const auto meter = peek<tables::Meter>(view, id);
     if (meter && is_meter_sound(view, *meter)) {
         return std::nullopt;
     }

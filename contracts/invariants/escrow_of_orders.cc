@@ -3,7 +3,7 @@
 // Looks at each order and escrow, and asks more than equal sums: an open order with a price has an
 // escrow of that price, a deposit has one of its rest, and any other order has none.
 // What was not touched keeps its sum.
-#include <set>
+#include <algorithm>
 #include <vector>
 
 #include "contracts/core/records.h"
@@ -53,24 +53,24 @@ bool is_deposit_sound(const wire::DepositRecord& deposit, const wire::OrderRecor
                           order.price().amount());
 }
 
-std::optional<std::string> flaw_of(const ReadView& view, const std::string& id) {
+std::optional<std::string> flaw_of(const ReadView& view, ByteView id) {
     if (id.starts_with(keys::kMeterPrefix)) {
         return std::nullopt;  // escrow_of_meters looks at it
     }
-    const auto order = peek<wire::OrderRecord>(view, keys::order(id));
-    const auto escrow = peek<wire::EscrowRecord>(view, keys::escrow(id));
+    const auto order = peek<tables::Order>(view, id);
+    const auto escrow = peek<tables::Escrow>(view, id);
     const bool is_unpaid = order && order->status() == wire::SETTLED && order->paid().empty();
     if (const auto deposit = is_unpaid ? find_deposit(view, id) : nullptr) {
         if (is_deposit_sound(*deposit, *order, or_blank(escrow)->money())) {
             return std::nullopt;
         }
-        return "the payments, refunds and escrow of the deposit of order " + id +
+        return "the payments, refunds and escrow of the deposit of order " + Bytes(id) +
                " are not its price";
     }
     const bool is_held = order && is_open(*order) && order->has_price();
     if (is_held != (escrow != nullptr) ||
         (is_held && !same_money(order->price(), escrow->money()))) {
-        return "the escrow of order " + id + " is not the price of an open order";
+        return "the escrow of order " + Bytes(id) + " is not the price of an open order";
     }
     return std::nullopt;
 }
@@ -81,12 +81,14 @@ class EscrowOfOrders final : public Invariant {
 
     void visit(ByteView key, const SharedValue& /*before*/, const SharedValue& /*after*/) override {
         if (is_record(key, "order") || is_record(key, "escrow") || is_record(key, "deposit")) {
-            touched_.emplace(key.substr(key.find('/') + 1));
+            touched_.push_back(id_in(key));
         }
     }
 
     [[nodiscard]] std::optional<std::string> finalize(const ReadView& view) override {
-        for (const std::string& id : touched_) {
+        std::ranges::sort(touched_);
+        touched_.erase(std::unique(touched_.begin(), touched_.end()), touched_.end());
+        for (const ByteView id : touched_) {
             if (auto flaw = flaw_of(view, id)) {
                 return flaw;
             }
@@ -95,7 +97,7 @@ class EscrowOfOrders final : public Invariant {
     }
 
   private:
-    std::set<std::string> touched_;
+    std::vector<ByteView> touched_;
 };
 
 }  // namespace

@@ -56,14 +56,14 @@ class ExclusiveFranchises final : public Invariant {
     [[nodiscard]] std::optional<std::string> finalize(const ReadView& view) override {
         for (const Bytes& id : changed_) {
             const auto franchise = load_existing<wire::FranchiseRecord>(view, keys::franchise(id));
-            const auto sector = peek<wire::SectorRecord>(view, keys::sector(franchise.sector()));
+            const auto sector = peek<tables::Sector>(view, franchise.sector());
             if (!sector) {
                 return "franchise " + id + " is of no sector";
             }
             bool listed = false;
             for (const auto& other_id : sector->franchises()) {
                 listed = listed || other_id == id;
-                const auto other = peek<wire::FranchiseRecord>(view, keys::franchise(other_id));
+                const auto other = peek<tables::Franchise>(view, other_id);
                 if (other && other_id != id && (franchise.exclusive() || other->exclusive()) &&
                     overlap(franchise, *other)) {
                     return std::string("franchises ")
@@ -97,7 +97,7 @@ MaybeFlaw whole_exclusive_franchises(const WholeState& state) {
         state, "sector/",
         [&](const Bytes& key, const Bytes& code, const wire::SectorRecord& sector) -> MaybeFlaw {
             for (const Bytes& id : sector.franchises()) {
-                const auto franchise = peek<wire::FranchiseRecord>(state.view, keys::franchise(id));
+                const auto franchise = peek<tables::Franchise>(state.view, id);
                 if (!franchise || franchise->sector() != code) {
                     return Flaw{key, "lists franchise " + id + ", which is none of it"};
                 }

@@ -15,7 +15,7 @@
 namespace sanquan::contracts {
 namespace {
 
-bool rests_on(const ReadView& view, const std::string& grant, const std::string& other) {
+bool rests_on(const ReadView& view, ByteView grant, ByteView other) {
     for (const GrantLink& link : term_chain(view, grant)) {
         if (link.id == other) {
             return true;
@@ -30,23 +30,25 @@ class ExclusiveGrants final : public Invariant {
 
     void visit(ByteView key, const SharedValue& before, const SharedValue& after) override {
         if (is_record(key, "grant") && after && !before) {
-            made_.emplace(key.substr(key.find('/') + 1));
+            made_.push_back(id_in(key));
         }
     }
 
     [[nodiscard]] std::optional<std::string> finalize(const ReadView& view) override {
-        for (const std::string& id : made_) {
-            const auto grant = load_term(view, id);
-            const auto index =
-                peek_existing<wire::GrantIndexRecord>(view, keys::grants(grant.asset()));
+        for (const ByteView id : made_) {
+            const auto term = peek_term(view, id);
+            const wire::GrantRecord& grant = *term;
+            const auto index = peek_existing<tables::Grants>(view, grant.asset());
             for (const std::string& other : index->exclusive()) {
                 if (auto breach = clash(view, id, grant, other)) {
                     return breach;
                 }
             }
+            if (!grant.exclusive()) {
+                continue;
+            }
             for (const std::string& other : index->grants()) {
-                if (auto breach =
-                        grant.exclusive() ? clash(view, id, grant, other) : std::nullopt) {
+                if (auto breach = clash(view, id, grant, other)) {
                     return breach;
                 }
             }
@@ -55,19 +57,19 @@ class ExclusiveGrants final : public Invariant {
     }
 
   private:
-    static std::optional<std::string> clash(const ReadView& view, const std::string& id,
+    static std::optional<std::string> clash(const ReadView& view, ByteView id,
                                             const wire::GrantRecord& grant,
                                             const std::string& other_id) {
-        const auto other = load_term(view, other_id);
-        if (id == other_id || !same_scope(grant, other) ||
+        const auto other = peek_term(view, other_id);
+        if (id == other_id || !same_scope(grant, *other) ||
             !overlap(effective_term(view, id), effective_term(view, other_id)) ||
             rests_on(view, id, other_id) || rests_on(view, other_id, id)) {
             return std::nullopt;
         }
-        return "grants " + id + " and " + other_id + " overlap";
+        return "grants " + Bytes(id) + " and " + other_id + " overlap";
     }
 
-    std::set<std::string> made_;
+    std::vector<ByteView> made_;
 };
 
 // The ids that the asset's list and its full pages hold, ascending; a flaw when a page is missing.
@@ -114,7 +116,7 @@ class AssetGrants {
     }
 
     [[nodiscard]] GrantSpan span_of(const Bytes& id) const {
-        const auto grant = load_term(view_, id);
+        const wire::GrantRecord grant = *peek_term(view_, id);
         return {effective_term(view_, id),
                 index_of(grant.parent()),
                 grant.right(),
@@ -134,7 +136,7 @@ class AssetGrants {
                 return Flaw{key, "lists " + id + " as an exclusive grant of the asset"};
             }
             listed.insert(at);
-            const auto grant = load_term(view_, id);
+            const wire::GrantRecord grant = *peek_term(view_, id);
             newest_made = std::max(newest_made, grant.granted_ms());
         }
         for (std::uint32_t at = 0; at < spans.size(); ++at) {
@@ -153,7 +155,7 @@ class AssetGrants {
 MaybeFlaw check_listed(const WholeState& state, const Bytes& key, const Bytes& asset,
                        const std::vector<Bytes>& ids, bool& any_exclusive) {
     for (const Bytes& id : ids) {
-        const auto grant = peek<wire::GrantRecord>(state.view, keys::grant(id));
+        const auto grant = peek<tables::Grant>(state.view, id);
         if (!grant || grant->asset() != asset) {
             return Flaw{key, "lists " + id + ", which is no grant of the asset"};
         }

@@ -17,7 +17,7 @@ std::size_t count_own_keys(const ReadView& view, const Bytes& id,
                            const wire::OrganisationRecord& organisation) {
     std::set<Bytes> own;
     for (const Bytes& key_id : organisation.keys()) {
-        const auto key = peek<wire::KeyRecord>(view, keys::key(key_id));
+        const auto key = peek<tables::Key>(view, in_hex(key_id));
         if (!key || (key->organisation() == id && key->revoked_ms() == 0)) {
             own.insert(key_id);
         }

@@ -8,7 +8,6 @@
 #include "contracts/invariants/all.h"
 #include "contracts/odrl/odrl.h"
 #include "ledger/codec/state_asset.pb.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -45,7 +44,7 @@ std::optional<std::string> flaw_of(const ReadView& view, const std::string& id,
     if (grant.parent().empty()) {
         return std::nullopt;
     }
-    const auto parent = peek<wire::GrantRecord>(view, keys::grant(grant.parent()));
+    const auto parent = peek<tables::Grant>(view, grant.parent());
     if (!parent || !is_within(grant, *parent)) {
         return "grant " + id + " is wider than its parent " + grant.parent();
     }
@@ -64,7 +63,7 @@ class GrantWithinParent final : public Invariant {
 
     [[nodiscard]] std::optional<std::string> finalize(const ReadView& view) override {
         for (const std::string& id : changed_) {
-            const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(id));
+            const auto grant = peek_existing<tables::Grant>(view, id);
             if (auto flaw = flaw_of(view, id, *grant)) {
                 return flaw;
             }

@@ -11,6 +11,7 @@
 #include <string>
 #include <vector>
 
+#include "contracts/core/records.h"
 #include "contracts/core/versions.h"
 #include "ledger/state/overlay.h"
 
@@ -25,7 +26,7 @@ class Invariant {
 
     // As in docs and alarms: "money_conserved".
     [[nodiscard]] virtual std::string_view name() const = 0;
-    // `before` and `after` differ; null stands for an absent record.
+    // `before` and `after` differ; null stands for an absent record. Keys come in ascending order, and outlive the checker.
     virtual void visit(ByteView key, const SharedValue& before, const SharedValue& after) = 0;
     // What is broken, or nothing. `view` is the state with the changes.
     [[nodiscard]] virtual std::optional<std::string> finalize(const ReadView& view) = 0;
@@ -45,11 +46,14 @@ std::optional<std::string> find_breach(const Changes& changes, const ReadView& v
 // An absent record reads as an empty one.
 template <typename Record>
 Shared<Record> record_in(const SharedValue& value) {
-    return value ? value->as<Record>() : std::make_shared<const Record>();
+    return or_blank(value ? parsed_in<Record>(*value) : nullptr);
 }
 
+// The key without its table.
+inline ByteView id_in(ByteView key) { return key.substr(key.find('/') + 1); }
+
 // True when `key` is of that record type: begins with `type` and a slash.
-inline bool is_record(ByteView key, ByteView type) {
+[[gnu::always_inline]] inline bool is_record(ByteView key, ByteView type) {
     return key.size() > type.size() && key.starts_with(type) && key[type.size()] == '/';
 }
 

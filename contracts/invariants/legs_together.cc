@@ -7,20 +7,19 @@
 #include "ledger/base/amount.h"
 #include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/state_market.pb.h"
-#include "ledger/model/agreement_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
 bool is_leg_settled(const ReadView& view, const wire::AgreedLicence& licence) {
-    const auto order = peek<wire::OrderRecord>(view, keys::order(licence.order()));
+    const auto order = peek<tables::Order>(view, licence.order());
     return order && order->status() == wire::SETTLED && order->listing() == licence.listing() &&
            order->buyer() == licence.holder() && order->usage_grant() == licence.grant() &&
            order->price().amount() == licence.price().amount();
 }
 
 std::optional<std::string> flaw_of_agreement(const ReadView& view, const std::string& id) {
-    const auto agreement = peek<wire::AgreementRecord>(view, keys::agreement(id));
+    const auto agreement = peek<tables::Agreement>(view, id);
     if (!agreement) {
         return "agreement " + id + " was deleted";
     }

@@ -5,6 +5,7 @@
 // and the true totals are bounded by the supply. A whole state takes nothing for granted: its sums
 // may not pass the greatest amount.
 #include <map>
+#include <string>
 
 #include "contracts/invariants/all.h"
 #include "ledger/base/amount.h"
@@ -78,25 +79,24 @@ class MoneyConserved final : public Invariant {
 
     void visit(ByteView key, const SharedValue& before, const SharedValue& after) override {
         if (is_record(key, "balance")) {
-            drift_[Bytes(currency_of(key))] +=
-                raw(record_in<wire::BalanceRecord>(after)->amount()) -
-                raw(record_in<wire::BalanceRecord>(before)->amount());
+            drift(currency_of(key)) += raw(record_in<wire::BalanceRecord>(after)->amount()) -
+                                       raw(record_in<wire::BalanceRecord>(before)->amount());
         } else if (is_record(key, "escrow")) {
             const auto was = record_in<wire::EscrowRecord>(before);
             const auto is = record_in<wire::EscrowRecord>(after);
-            drift_[was->money().currency()] -= raw(was->money().amount());
-            drift_[is->money().currency()] += raw(is->money().amount());
+            drift(was->money().currency()) -= raw(was->money().amount());
+            drift(is->money().currency()) += raw(is->money().amount());
         } else if (is_record(key, "supply")) {
             const auto was = record_in<wire::SupplyRecord>(before);
             const auto is = record_in<wire::SupplyRecord>(after);
-            drift_[Bytes(currency_of(key))] -= (raw(is->issued()) - raw(is->redeemed())) -
-                                               (raw(was->issued()) - raw(was->redeemed()));
+            drift(currency_of(key)) -= (raw(is->issued()) - raw(is->redeemed())) -
+                                       (raw(was->issued()) - raw(was->redeemed()));
         }
     }
 
     [[nodiscard]] std::optional<std::string> finalize(const ReadView& /*view*/) override {
-        for (const auto& [currency, drift] : drift_) {
-            if (drift != 0) {
+        for (const auto& [currency, sum] : drift_) {
+            if (sum != 0) {
                 return "money of " + currency + " appeared or vanished";
             }
         }
@@ -104,7 +104,12 @@ class MoneyConserved final : public Invariant {
     }
 
   private:
-    std::map<Bytes, Amount::Raw> drift_;  // held minus supplied, by currency
+    Amount::Raw& drift(ByteView currency) {
+        const auto found = drift_.find(currency);
+        return found != drift_.end() ? found->second : drift_[Bytes(currency)];
+    }
+
+    std::map<Bytes, Amount::Raw, std::less<>> drift_;  // held minus supplied, by currency
 };
 
 }  // namespace

@@ -1,7 +1,8 @@
 // Invariant one_settlement: an order is settled once. What its settlement did stays as it is: a
 // settled order keeps its status, payments and grant, a refunded one is never paid; the payments sum
 // up to the price; one grant names the order, and the order names that grant. The sale of an asset has no grant.
-#include <set>
+#include <algorithm>
+#include <vector>
 
 #include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
@@ -10,8 +11,6 @@
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
-#include "ledger/model/split_keys.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -38,34 +37,34 @@ bool is_paid_whole(const wire::OrderRecord& order) {
 
 bool passes_asset(const ReadView& view, const wire::OrderRecord& order) {
     return sells_ownership(order) && order.usage_grant().empty() &&
-           exists(view, keys::order_sale(order.id()));
+           exists<tables::OrderSale>(view, order.id());
 }
 
 bool was_paid_out(const wire::OrderRecord& order) {
     return !order.paid().empty() || !order.usage_grant().empty();
 }
 
-std::optional<std::string> flaw_of_settled(const ReadView& view, const std::string& id,
+std::optional<std::string> flaw_of_settled(const ReadView& view, ByteView id,
                                            const wire::OrderRecord& order) {
-    const auto grant = peek<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
+    const auto grant = peek<tables::Grant>(view, order.usage_grant());
     if (!passes_asset(view, order) && (!grant || grant->order() != id)) {
-        return "order " + id + " was settled without a grant of its own";
+        return "order " + Bytes(id) + " was settled without a grant of its own";
     }
     // escrow_of_orders adds up the payments of a deposit.
     if (!is_paid_whole(order) && !(order.paid().empty() && find_deposit(view, id))) {
-        return "the payments of order " + id + " are not its price";
+        return "the payments of order " + Bytes(id) + " are not its price";
     }
     return std::nullopt;
 }
 
-std::optional<std::string> flaw_of_grant(const ReadView& view, const std::string& id,
+std::optional<std::string> flaw_of_grant(const ReadView& view, ByteView id,
                                          const wire::GrantRecord& grant) {
     if (grant.order().empty()) {
         return std::nullopt;
     }
-    const auto order = peek<wire::OrderRecord>(view, keys::order(grant.order()));
+    const auto order = peek<tables::Order>(view, grant.order());
     if (!order || order->usage_grant() != id) {
-        return "grant " + id + " is a second one of order " + grant.order();
+        return "grant " + Bytes(id) + " is a second one of order " + grant.order();
     }
     return std::nullopt;
 }
@@ -78,7 +77,7 @@ class OneSettlement final : public Invariant {
         if (is_record(key, "order")) {
             visit_order(key, before, after);
         } else if (is_record(key, "grant") && after && !before) {
-            made_.emplace(key.substr(key.find('/') + 1));
+            made_.push_back(id_in(key));
         }
     }
 
@@ -86,17 +85,18 @@ class OneSettlement final : public Invariant {
         if (breach_) {
             return breach_;
         }
-        for (const std::string& id : settled_) {
-            const auto order = peek_existing<wire::OrderRecord>(view, keys::order(id));
-            if (!made_.contains(order->usage_grant()) && !passes_asset(view, *order)) {
-                return "order " + id + " was settled without a grant of its own";
+        for (const ByteView id : settled_) {
+            const auto order = peek_existing<tables::Order>(view, id);
+            if (!std::ranges::binary_search(made_, ByteView(order->usage_grant())) &&
+                !passes_asset(view, *order)) {
+                return "order " + Bytes(id) + " was settled without a grant of its own";
             }
             if (auto flaw = flaw_of_settled(view, id, *order)) {
                 return flaw;
             }
         }
-        for (const std::string& id : made_) {
-            const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(id));
+        for (const ByteView id : made_) {
+            const auto grant = peek_existing<tables::Grant>(view, id);
             if (auto flaw = flaw_of_grant(view, id, *grant)) {
                 return flaw;
             }
@@ -106,25 +106,25 @@ class OneSettlement final : public Invariant {
 
   private:
     void visit_order(ByteView key, const SharedValue& before, const SharedValue& after) {
-        const std::string id(key.substr(key.find('/') + 1));
+        const ByteView id = id_in(key);
         if (!after) {
-            breach_ = "order " + id + " was deleted";
+            breach_ = "order " + Bytes(id) + " was deleted";
             return;
         }
         const auto is = record_in<wire::OrderRecord>(after);
         const auto was = record_in<wire::OrderRecord>(before);
         const bool was_closed = was->status() == wire::SETTLED || was->status() == wire::REFUNDED;
         if (was_closed && closed_part(*was) != closed_part(*is)) {
-            breach_ = "order " + id + " changed after it was closed";
+            breach_ = "order " + Bytes(id) + " changed after it was closed";
         } else if (is->status() == wire::SETTLED && !was_closed) {
-            settled_.insert(id);
+            settled_.push_back(id);
         } else if (is->status() != wire::SETTLED && was_paid_out(*is)) {
-            breach_ = "order " + id + " was paid out without being settled";
+            breach_ = "order " + Bytes(id) + " was paid out without being settled";
         }
     }
 
-    std::set<std::string> settled_;
-    std::set<std::string> made_;  // grants
+    std::vector<ByteView> settled_;
+    std::vector<ByteView> made_;  // grants
     std::optional<std::string> breach_;
 };
 

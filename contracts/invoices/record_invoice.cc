@@ -58,8 +58,7 @@ Verdict RecordInvoiceContract::check(const Preflighted<Operation>& stage, const 
     const auto& [operation, context] = stage;
     SANQUAN_TRY_PASS(require_registered(view, operation.customer()));
     SANQUAN_TRY_PASS(require_currency(view, operation.total().currency()));
-    const auto used = peek<wire::InvoiceNumberRecord>(
-        view, keys::invoice_number(context.sender, operation.number()));
+    const auto used = peek<tables::InvoiceNumber>(view, context.sender, operation.number());
     if (!used) {
         return kPass;
     }

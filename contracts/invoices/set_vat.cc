@@ -60,7 +60,7 @@ Verdict SetVatContract::check(const Preflighted<Operation>& stage, const ReadVie
                           {fact("sender", listing->seller())});
         }
     }
-    const auto record = or_blank(peek<wire::VatRecord>(view, keys::vat(subject)));
+    const auto record = or_blank(peek<tables::Vat>(view, subject));
     if (record->rates_size() >= kVatRatesMax && changes_vat(*record, operation)) {
         return refuse(Code::kTooLong, {fact("field", "rates")},
                       {fact("at_most", std::uint64_t{kVatRatesMax})});
@@ -71,7 +71,7 @@ Verdict SetVatContract::check(const Preflighted<Operation>& stage, const ReadVie
 Outcome SetVatContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [operation, context] = stage;
     const std::string subject = subject_of_vat(overlay, context, operation);
-    wire::VatRecord record = *or_blank(peek<wire::VatRecord>(overlay, keys::vat(subject)));
+    wire::VatRecord record = *or_blank(peek<tables::Vat>(overlay, subject));
     if (changes_vat(record, operation)) {
         wire::VatRate& rate = *record.add_rates();
         rate.set_rate_basis_points(operation.rate_basis_points());

@@ -1,13 +1,12 @@
 #include "contracts/invoices/vat.h"
 
 #include "contracts/core/records.h"
-#include "ledger/model/invoice_keys.h"
 
 namespace sanquan::contracts {
 
 std::optional<wire::VatRate> vat_before(const ReadView& view, ByteView listing_or_party,
                                         TimeMs time) {
-    const auto record = peek<wire::VatRecord>(view, keys::vat(listing_or_party));
+    const auto record = peek<tables::Vat>(view, listing_or_party);
     for (int i = record ? record->rates_size() : 0; i > 0; --i) {
         if (record->rates(i - 1).stated_ms() < time.value) {
             return record->rates(i - 1);

@@ -16,7 +16,7 @@ Verdict VoidInvoiceContract::preflight(const Operation& operation, const Context
 
 Verdict VoidInvoiceContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& [operation, context] = stage;
-    return exists(view, keys::invoice_number(context.sender, operation.number()))
+    return exists<tables::InvoiceNumber>(view, context.sender, operation.number())
                ? kPass
                : refuse(Code::kNoSuchInvoice, {fact("invoice", operation.number())});
 }

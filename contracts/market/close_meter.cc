@@ -8,7 +8,6 @@
 #include "contracts/core/records.h"
 #include "contracts/market/meters.h"
 #include "ledger/codec/split.pb.h"
-#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -21,7 +20,7 @@ Found<wire::MeterRecord> meter_to_close(const wire::CloseMeter& operation, const
 
 // BOUND: this light operation looks at no source. If a source's owners change, the buyer ends the meter as usual.
 bool is_past_owners_change(const ReadView& view, const wire::MeterRecord& meter, TimeMs time) {
-    const auto change = peek<wire::OwnerChangesRecord>(view, keys::owner_changes(meter.asset()));
+    const auto change = peek<tables::GrantOwners>(view, meter.asset());
     return meter.has_deposit() && change && change->changed_ms() > meter.opened_ms() &&
            time.value > change->changed_ms() + (meter.claim_until_ms() - meter.until_ms());
 }

@@ -4,7 +4,6 @@
 #include "contracts/market/escrow.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/codec/state_payment.pb.h"
-#include "ledger/model/payment_keys.h"
 
 namespace sanquan::contracts {
 
@@ -14,9 +13,7 @@ TimeMs complaint_deadline(const ReadView& view, const Context& context,
         return deposit_term_end(view, context, order);
     }
     const auto longer =
-        context.has(Change::kPeriodsKept)
-            ? peek<wire::ComplaintTimeRecord>(view, keys::complaint_time(order.id()))
-            : nullptr;
+        context.has(Change::kPeriodsKept) ? peek<tables::ComplaintTime>(view, order.id()) : nullptr;
     return TimeMs{longer ? longer->until_ms() : order.acceptance_deadline_ms()};
 }
 

@@ -73,7 +73,7 @@ bool has_interest(const wire::TransferShares& transfer, const std::string& appra
     if (!transfer.asset().empty()) {
         return share_of(load_asset(view, transfer.asset()), appraiser) > 0;
     }
-    const auto stakes = peek<wire::StakesRecord>(view, keys::stakes(transfer.company()));
+    const auto stakes = peek<tables::Stakes>(view, transfer.company());
     return stakes && std::any_of(stakes->owners().begin(), stakes->owners().end(),
                                  [&](const auto& one) { return one.organisation() == appraiser; });
 }
@@ -99,7 +99,7 @@ Verdict check_valuation(const wire::TransferShares& transfer, const Context& con
     if (has_interest(transfer, valuation->signer(), view)) {
         return unusable(fact("party", valuation->signer()));
     }
-    return exists(view, keys::contribution(transfer.valuation()))
+    return exists<tables::Contribution>(view, transfer.valuation())
                ? refuse(Code::kValuationUsed, {fact("valuation", transfer.valuation())})
                : kPass;
 }

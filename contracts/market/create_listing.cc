@@ -82,7 +82,7 @@ bool payee_fits(const ReadView& view, const wire::SplitShare& share, const Conte
     const auto& payee = share.organisation();
     switch (share.part()) {
         case wire::TAX: {
-            const auto record = peek<wire::OrganisationRecord>(view, keys::organisation(payee));
+            const auto record = peek<tables::Organisation>(view, payee);
             return record && record->kind() == wire::GOVERNMENT_BODY;
         }
         case wire::EXCHANGE_FEE:
@@ -205,7 +205,7 @@ Verdict CreateListingContract::check(const Preflighted<Operation>& stage, const 
     const auto& context = stage.context;
     SANQUAN_TRY_PASS(require_unused_reference(view, context, "listing", operation.reference()));
     SANQUAN_TRY_PASS(may_list(view, context, operation));
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(operation.asset()));
+    const auto asset = peek<tables::Asset>(view, operation.asset());
     if (!holds_role(view, context, operation.exchange(), wire::EXCHANGE)) {
         return refuse(Code::kNotTheExchange, {fact("exchange", operation.exchange())},
                       {fact("exchange", "an organisation with the role exchange")});

@@ -117,7 +117,7 @@ void repay_refunds(Overlay& overlay, const Context& context, const wire::OrderRe
     if (amount.is_zero()) {
         return;
     }
-    const auto refund = peek_existing<wire::RefundRecord>(overlay, keys::refund(order.id()));
+    const auto refund = peek_existing<tables::Refund>(overlay, order.id());
     for (const wire::SettlementPart& borne : refund->borne()) {
         const std::string& payer = borne.organisation();
         const Amount part = std::min({amount, *Amount::decode(borne.amount()),

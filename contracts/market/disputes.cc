@@ -86,7 +86,7 @@ wire::HearingRecord hearing_record(const ReadView& view, const wire::OrderRecord
 }
 
 bool is_referred(const ReadView& view, const wire::OrderRecord& order) {
-    const auto hearing = peek<wire::HearingRecord>(view, keys::hearing(order.id()));
+    const auto hearing = peek<tables::Hearing>(view, order.id());
     return hearing && (hearing->has_buyer_referral() || hearing->has_seller_referral());
 }
 

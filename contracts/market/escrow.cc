@@ -32,7 +32,7 @@ namespace sanquan::contracts {
 namespace {
 
 Shared<wire::GrantRecord> licence_of_deposit(const ReadView& view, const wire::OrderRecord& order) {
-    return peek_existing<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
+    return peek_existing<tables::Grant>(view, order.usage_grant());
 }
 
 // Rounded down, and at most the whole amount.

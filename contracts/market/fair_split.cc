@@ -93,22 +93,20 @@ void store_listing_split(Overlay& overlay, const Context& context,
 }
 
 wire::Split split_of_listing(const ReadView& view, const wire::ListingRecord& listing) {
-    const auto stored = peek<wire::Split>(view, keys::listing_split(listing.id()));
+    const auto stored = peek<tables::ListingSplit>(view, listing.id());
     return stored ? *stored : written_split(listing);
 }
 
 Parts parts_of_order(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                      Amount amount) {
     if (sells_ownership(order)) {
-        return divide(
-            amount,
-            peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()))->split());
+        return divide(amount, peek_existing<tables::OrderSale>(view, order.id())->split());
     }
-    if (const auto of_fee = peek<wire::Split>(view, keys::first_fee(order.id()))) {
+    if (const auto of_fee = peek<tables::FirstFee>(view, order.id())) {
         return divide(amount, *of_fee);
     }
-    const wire::Split split = split_of_listing(
-        view, *peek_existing<wire::ListingRecord>(view, keys::listing(order.listing())));
+    const wire::Split split =
+        split_of_listing(view, *peek_existing<tables::Listing>(view, order.listing()));
     return context.has(Change::kOwnShares) ? divide(amount, split)
                                            : parts_under_rules_1(amount, split);
 }

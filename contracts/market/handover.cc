@@ -21,7 +21,7 @@ bool is_ordered_earlier_content(const ReadView& view, const Context& context,
     if (!context.has(Change::kRightsFollowContent)) {
         return false;
     }
-    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
+    const auto asset = peek_existing<tables::Asset>(view, order.asset());
     return delivered != asset->content() && delivered == ordered_content(view, order, *asset);
 }
 

@@ -39,7 +39,7 @@ HeldLicence held_licence(const ReadView& view, const Context& context, const std
         held.listing = peek_order(view, grant.order()).record->listing();
     }
     if (const auto most = most_uses(grant.constraints())) {
-        const std::uint64_t used = or_blank(peek<wire::UsageRecord>(view, keys::use(id)))->count();
+        const std::uint64_t used = or_blank(peek<tables::Use>(view, id))->count();
         held.uses_left = *most - std::min(*most, used);
     }
     return held;
@@ -47,7 +47,7 @@ HeldLicence held_licence(const ReadView& view, const Context& context, const std
 
 std::uint64_t end_of_licence(const ReadView& view, const Context& context,
                              const wire::OrderRecord& order) {
-    const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
+    const auto grant = peek_existing<tables::Grant>(view, order.usage_grant());
     return held_licence(view, context, order.usage_grant(), *grant).until_ms;
 }
 
@@ -98,7 +98,7 @@ Verdict check_renewed_order(const ReadView& view, const Context& context,
 bool orders_an_edition(const ReadView& view, const wire::ListingRecord& listing,
                        const wire::PlaceOrder& order) {
     const std::string& code = listing.terms().asset();
-    const auto series = peek<wire::SeriesRecord>(view, keys::series(code));
+    const auto series = peek<tables::Series>(view, code);
     if (!series || series->editions() == 0 || !order.sealed_content().empty() ||
         !is_live_data(view, code) || find_call_offer(view, listing.id())) {
         return false;
@@ -115,9 +115,9 @@ Holding holding_of(const ReadView& view, const Context& context, std::string_vie
     Holding holding;
     std::uint64_t renewable_until = 0;
     bool has_unlimited_use = false;
-    const auto listed = or_blank(peek<wire::HolderRecord>(view, keys::right(asset, holder)));
+    const auto listed = or_blank(peek<tables::Right>(view, asset, holder));
     for (const std::string& id : listed->grants()) {
-        const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(id));
+        const auto grant = peek_existing<tables::Grant>(view, id);
         if (grant->right() != wire::USAGE) {
             continue;
         }
@@ -143,7 +143,7 @@ Holding holding_of(const ReadView& view, const Context& context, std::string_vie
 }
 
 Shared<wire::HoldingRecord> holding_record(const ReadView& view, std::string_view order) {
-    return or_blank(peek<wire::HoldingRecord>(view, keys::holding(order)));
+    return or_blank(peek<tables::Holding>(view, order));
 }
 
 std::string renewal_of(const ReadView& view, std::string_view order) {

@@ -15,7 +15,6 @@
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/earlier_content.h"
 #include "contracts/rights/editions.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -27,7 +26,7 @@ constexpr std::size_t kRenewalsBackMax = 1024;
 std::uint32_t ordered_original(const ReadView& view, const wire::OrderRecord& order) {
     std::uint32_t number = ordered_edition(view, order);
     if (number == 0) {
-        const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
+        const auto asset = peek_existing<tables::Asset>(view, order.asset());
         const Bytes content =
             order.delivered().empty() ? ordered_content(view, order, *asset) : order.delivered();
         number = edition_with(view, order.asset(), content);
@@ -39,7 +38,7 @@ std::uint32_t ordered_original(const ReadView& view, const wire::OrderRecord& or
 
 // A refund or a revocation ends the editions too.
 std::uint64_t editions_end(const ReadView& view, const wire::OrderRecord& order) {
-    const auto grant = peek_existing<wire::GrantRecord>(view, keys::grant(order.usage_grant()));
+    const auto grant = peek_existing<tables::Grant>(view, order.usage_grant());
     return grant->revoked_ms() == 0 ? grant->valid_until_ms()
                                     : std::min(grant->valid_until_ms(), grant->revoked_ms());
 }
@@ -96,7 +95,7 @@ IncludedEditions IncludedEditions::of_order(const ReadView& view, const wire::Or
 }
 
 IncludedEditions IncludedEditions::of_grant(const ReadView& view, const std::string& grant) {
-    const auto licence = peek_existing<wire::GrantRecord>(view, keys::grant(grant));
+    const auto licence = peek_existing<tables::Grant>(view, grant);
     return licence->order().empty() ? all(TimeMs{licence->granted_ms()})
                                     : of_order(view, *peek_order(view, licence->order()).record);
 }

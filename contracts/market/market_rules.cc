@@ -42,7 +42,7 @@ Verdict require_party(const Context& context, Code code, const std::string& want
 
 wire::GrantRight licence_from(const ReadView& view, const wire::OrderRecord& order, TimeMs time) {
     wire::GrantRight licence = usage_terms(*listing_of(view, order), order.buyer(), time);
-    if (const auto place = peek<wire::HoldingRecord>(view, keys::holding(order.id()))) {
+    if (const auto place = peek<tables::Holding>(view, order.id())) {
         follow_on(licence, *place);
     }
     return licence;
@@ -51,12 +51,12 @@ wire::GrantRight licence_from(const ReadView& view, const wire::OrderRecord& ord
 }  // namespace
 
 Found<Shared<wire::ListingRecord>> peek_listing(const ReadView& view, const std::string& id) {
-    const auto record = peek<wire::ListingRecord>(view, keys::listing(id));
+    const auto record = peek<tables::Listing>(view, id);
     return {record, record ? kPass : refuse(Code::kListingUnknown, {fact("listing", id)})};
 }
 
 Found<Shared<wire::OrderRecord>> peek_order(const ReadView& view, const std::string& id) {
-    const auto record = peek<wire::OrderRecord>(view, keys::order(id));
+    const auto record = peek<tables::Order>(view, id);
     return {record, record ? kPass : refuse(Code::kOrderUnknown, {fact("order", id)})};
 }
 
@@ -256,7 +256,7 @@ wire::GrantRight settlement_terms(const ReadView& view, const wire::OrderRecord&
 }
 
 void reach_stage(Overlay& overlay, const std::string& asset, wire::Stage stage) {
-    if (peek_existing<wire::AssetRecord>(overlay, keys::asset(asset))->stage() < stage) {
+    if (peek_existing<tables::Asset>(overlay, asset)->stage() < stage) {
         advance_stage(overlay, asset, stage);
     }
 }

@@ -51,14 +51,14 @@ struct OwnerChanges {
 OwnerChanges owner_changes_of(const ReadView& view, const std::string& code) {
     OwnerChanges changes;
     const auto look_at = [&](const std::string& asset) {
-        const auto record = peek<wire::OwnerChangesRecord>(view, keys::owner_changes(asset));
+        const auto record = peek<tables::GrantOwners>(view, asset);
         if (record && changes.by_asset.emplace(asset, record).second) {
             changes.count += record->changes();
             changes.last_ms = std::max(changes.last_ms, record->changed_ms());
         }
     };
     look_at(code);
-    if (const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code))) {
+    if (const auto derivation = peek<tables::Derivation>(view, code)) {
         for (const wire::AggregationInput& source :
              sources_of(view, derivation->inputs())
                  .value_or(std::vector<wire::AggregationInput>())) {
@@ -122,7 +122,7 @@ wire::MeterRecord with_owners_change(const ReadView& view, wire::MeterRecord met
         return meter;
     }
     const OwnerChanges changes = owner_changes_of(view, meter.asset());
-    const auto fixed = or_blank(peek<wire::MeterSplitRecord>(view, keys::meter_split(meter.id())));
+    const auto fixed = or_blank(peek<tables::MeterSplit>(view, meter.id()));
     if (changes.count != fixed->changes() && changes.last_ms < meter.until_ms()) {
         meter.set_claim_until_ms(changes.last_ms + (meter.claim_until_ms() - meter.until_ms()));
         meter.set_until_ms(changes.last_ms);
@@ -132,7 +132,7 @@ wire::MeterRecord with_owners_change(const ReadView& view, wire::MeterRecord met
 
 wire::Split split_of_meter(const ReadView& view, const Context& context,
                            const wire::MeterRecord& meter) {
-    const auto fixed = peek<wire::MeterSplitRecord>(view, keys::meter_split(meter.id()));
+    const auto fixed = peek<tables::MeterSplit>(view, meter.id());
     return fixed ? fixed->split() : split_at_upgrade(view, context, meter);
 }
 

@@ -54,8 +54,7 @@ void store_meter(Overlay& overlay, const wire::MeterRecord& meter) {
 }
 
 bool reserves_uses(const ReadView& view, const wire::MeterRecord& meter) {
-    return has_operand(
-        peek_existing<wire::GrantRecord>(view, keys::grant(meter.grant()))->constraints(), "count");
+    return has_operand(peek_existing<tables::Grant>(view, meter.grant())->constraints(), "count");
 }
 
 void release_meter(Overlay& overlay, wire::MeterRecord meter, TimeMs time) {

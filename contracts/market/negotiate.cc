@@ -99,8 +99,7 @@ Verdict NegotiateContract::check(const Preflighted<Operation>& stage, const Read
     if (opens(operation)) {
         return check_opening(stage, view);
     }
-    const auto negotiation =
-        peek<wire::NegotiationRecord>(view, keys::negotiation(operation.negotiation()));
+    const auto negotiation = peek<tables::Negotiation>(view, operation.negotiation());
     if (!negotiation || negotiation->listing() != operation.listing()) {
         return refuse(Code::kNegotiationUnknown, {{"negotiation", operation.negotiation()}});
     }

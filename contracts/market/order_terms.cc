@@ -13,7 +13,7 @@ namespace sanquan::contracts {
 std::uint64_t longest_acceptance_ms(const ReadView& view, const Context& context,
                                     const std::string& listing) {
     const std::uint64_t by_rule = parameter(view, context, Parameter::kAcceptanceMsMax);
-    const auto by_seller = peek<wire::AcceptanceRecord>(view, keys::acceptance(listing));
+    const auto by_seller = peek<tables::Acceptance>(view, listing);
     return by_seller ? std::min(by_rule, by_seller->acceptance_ms_max()) : by_rule;
 }
 
@@ -92,7 +92,7 @@ void spend_negotiation(Overlay& overlay, const std::string& order) {
 }
 
 void return_negotiation(Overlay& overlay, const std::string& order) {
-    const auto held = peek<wire::ReferenceRecord>(overlay, keys::order_negotiation(order));
+    const auto held = peek<tables::OrderNegotiation>(overlay, order);
     if (!held) {
         return;
     }

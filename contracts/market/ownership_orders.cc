@@ -24,7 +24,7 @@ namespace {
 
 bool have_pledges_changed(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order) {
-    const auto sale = peek_existing<wire::OwnershipOrderRecord>(view, keys::order_sale(order.id()));
+    const auto sale = peek_existing<tables::OrderSale>(view, order.id());
     const std::set<std::string> signers(sale->signers().begin(), sale->signers().end());
     return state_of_pledges(view, context, order.asset(), signers) != sale->sources();
 }
@@ -36,22 +36,23 @@ Bytes reserve_key(const wire::AssetRecord& asset) {
 }
 
 Shared<wire::OrderRecord> reserving_order(const ReadView& view, const wire::AssetRecord& asset) {
-    const auto reserved =
-        asset.content().empty() ? nullptr : peek<wire::ReferenceRecord>(view, reserve_key(asset));
-    return reserved ? peek_existing<wire::OrderRecord>(view, keys::order(reserved->subject()))
-                    : nullptr;
+    const auto reserved = asset.content().empty()
+                              ? nullptr
+                              : peek<tables::OrderReserve>(view, in_hex(asset.content()),
+                                                           asset.owners(0).organisation());
+    return reserved ? peek_existing<tables::Order>(view, reserved->subject()) : nullptr;
 }
 
 Bytes state_of_pledges(const ReadView& view, const Context& context, const std::string& code,
                        const std::set<std::string>& signers) {
     const auto record_of = [&](const std::string& asset) {
-        return or_blank(peek<wire::SourceRecord>(view, keys::source(asset)));
+        return or_blank(peek<tables::GrantSource>(view, asset));
     };
     Bytes state = std::to_string(record_of(code)->pledged_until_ms());
     for (const Stake& source : stakes_in(view, code, "")) {
         const bool is_revoked = std::ranges::any_of(
             source_chain(view, source.grant),
-            [&](const GrantLink& link) { return signers.contains(link.record.revoked_by()); });
+            [&](const GrantLink& link) { return signers.contains(link.record->revoked_by()); });
         const bool is_given_up =
             has_ended(source.record->status()) && source.record->appeal_ends_ms() == 0;
         state += is_revoked ? "!" : "/";

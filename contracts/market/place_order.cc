@@ -51,8 +51,7 @@ Verdict check_agreed_price(const wire::PlaceOrder& operation, const wire::Listin
                            const ReadView& view, const Context& context) {
     wire::Money agreed = listing.terms().price();
     if (!operation.negotiation().empty()) {
-        const auto negotiation =
-            peek<wire::NegotiationRecord>(view, keys::negotiation(operation.negotiation()));
+        const auto negotiation = peek<tables::Negotiation>(view, operation.negotiation());
         if (!negotiation || negotiation->state() != wire::FINALIZED || negotiation->used() ||
             negotiation->consumer() != context.sender ||
             negotiation->listing() != operation.listing()) {
@@ -137,7 +136,7 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     const wire::ListingRecord& listing = *found;
     SANQUAN_TRY_PASS(require_open(view, context, listing));
     if (needs_agreement(listing.terms()) &&
-        !exists(view, keys::order_agreement(make_id("O", context)))) {
+        !exists<tables::OrderAgreement>(view, make_id("O", context))) {
         return refuse(Code::kAgreementRequired,
                       {fact("mode", wire::AgreementMode_Name(listing.terms().mode()))},
                       {fact("operation", "propose_agreement")});
@@ -197,7 +196,7 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
         debit(overlay, order.buyer(), operation.price());
         wire::EscrowRecord escrow;
         *escrow.mutable_money() = operation.price();
-        store(overlay, keys::escrow(order.id()), escrow);
+        store_shared(overlay, keys::escrow(order.id()), std::move(escrow));
         split_first_fee(overlay, stage.context, *listing, order);
     }
     if (!operation.negotiation().empty()) {
@@ -207,17 +206,18 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
         store(overlay, key, negotiation);
         hold_negotiation(overlay, stage.context, order.id(), operation.negotiation());
     }
-    store(overlay, keys::order(order.id()), order);
-    join_holding(overlay, order, place_in_holding(overlay, stage.context, *listing, operation));
+    const Bytes key = keys::order(order.id());
+    const auto placed = store_shared(overlay, key, std::move(order));
+    join_holding(overlay, *placed, place_in_holding(overlay, stage.context, *listing, operation));
     if (!operation.sealed_content().empty()) {
-        seal_order(overlay, order, operation.sealed_content());
+        seal_order(overlay, *placed, operation.sealed_content());
     }
-    if (!stage.context.has(Change::kOnePaid) || is_paid(overlay, stage.context, order)) {
-        note_offer(overlay, stage.context, order.asset(), order.seller(),
-                   TimeMs{order.delivery_deadline_ms()});
+    if (!stage.context.has(Change::kOnePaid) || is_paid(overlay, stage.context, *placed)) {
+        note_offer(overlay, stage.context, placed->asset(), placed->seller(),
+                   TimeMs{placed->delivery_deadline_ms()});
     }
-    use_reference(overlay, stage.context, "order", operation.client_reference(), order.id());
-    return {order.id(), {{"status", "FUNDED"}, {"escrow", price_text(order.price())}}};
+    use_reference(overlay, stage.context, "order", operation.client_reference(), placed->id());
+    return {placed->id(), {{"status", "FUNDED"}, {"escrow", price_text(placed->price())}}};
 }
 
 }  // namespace sanquan::contracts

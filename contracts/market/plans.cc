@@ -31,7 +31,7 @@ bool includes_other_editions(const wire::Plan& plan) {
 }  // namespace
 
 Shared<wire::PlanRecord> plan_of(const ReadView& view, std::string_view listing) {
-    return or_blank(peek<wire::PlanRecord>(view, keys::plan(listing)));
+    return or_blank(peek<tables::Plan>(view, listing));
 }
 
 std::string latest_successor(const ReadView& view, std::string listing) {
@@ -46,7 +46,7 @@ std::string latest_successor(const ReadView& view, std::string listing) {
 }
 
 bool has_had_trial(const ReadView& view, std::string_view asset, std::string_view buyer) {
-    const auto taken = peek<wire::ReferenceRecord>(view, keys::trial(asset, buyer));
+    const auto taken = peek<tables::Trial>(view, asset, buyer);
     if (!taken) {
         return false;
     }

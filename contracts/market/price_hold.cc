@@ -24,7 +24,7 @@ namespace {
 std::set<std::string> with_stakeholders(const ReadView& view, const Context& context,
                                         const std::string& organisation) {
     std::set<std::string> circle{organisation};
-    if (const auto stakes = peek<wire::StakesRecord>(view, keys::stakes(organisation))) {
+    if (const auto stakes = peek<tables::Stakes>(view, organisation)) {
         const std::uint64_t threshold = parameter(view, context, Parameter::kAlertRelated);
         for (const wire::OwnershipShare& holder : stakes->owners()) {
             if (holder.basis_points() > threshold) {
@@ -76,7 +76,7 @@ class HoldSearch {
     void look_at_objections(const std::string& code, const wire::AssetRecord& asset) {
         const auto holds =
             load<wire::HoldsRecord>(view_, keys::holds(code)).value_or(wire::HoldsRecord());
-        const auto dismissals = peek<wire::DismissalsRecord>(view_, keys::dismissals(code));
+        const auto dismissals = peek<tables::Dismissals>(view_, code);
         std::uint32_t known = dismissals ? dismissals->open_appeals() : 0;
         bool is_buyer_listed = false;
         for (const wire::OpenObjection& open : holds.objections()) {
@@ -86,13 +86,13 @@ class HoldSearch {
                 add({code, term_end(TimeMs{open.since_ms()}, open.upheld()), open.upheld()});
             }
         }
-        const auto own = peek<wire::ObjectionRecord>(view_, keys::objection(code, order_.buyer()));
+        const auto own = peek<tables::Objection>(view_, code, order_.buyer());
         if (!is_buyer_listed && own && own->state() == wire::OBJECTION_OPEN) {
             ++known;
         }
         // The list lacks objections from before the upgrade. Their term counts from the moment when use stopped.
         if (known < asset.open_objections()) {
-            const auto record = peek<wire::StopsRecord>(view_, keys::stops(keys::asset(code)));
+            const auto record = peek<tables::Stops>(view_, keys::asset(code));
             const bool has_stop = record && !record->stops().empty();
             add({code, term_end(TimeMs{has_stop ? record->stops().rbegin()->from_ms() : 0}, false),
                  false});
@@ -139,17 +139,15 @@ std::optional<PriceHold> price_hold(const ReadView& view, const Context& context
         return std::nullopt;
     }
     HoldSearch search(view, context, order);
-    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
+    const auto asset = peek_existing<tables::Asset>(view, order.asset());
     search.look_at(order.asset(), *asset);
     if (asset->derived()) {
-        const auto derivation =
-            peek_existing<wire::DerivationRecord>(view, keys::derivation(order.asset()));
+        const auto derivation = peek_existing<tables::Derivation>(view, order.asset());
         // BOUND: kSourcesMax sources, each with a bounded list of objections.
         for (const wire::AggregationInput& source :
              sources_of(view, derivation->inputs())
                  .value_or(std::vector<wire::AggregationInput>())) {
-            search.look_at(source.asset(),
-                           *peek_existing<wire::AssetRecord>(view, keys::asset(source.asset())));
+            search.look_at(source.asset(), *peek_existing<tables::Asset>(view, source.asset()));
         }
     }
     return search.found();

@@ -13,7 +13,7 @@ namespace sanquan::contracts {
 // Null for a negotiation that its buyer began.
 inline Shared<wire::PrivateOfferRecord> find_private_offer(const ReadView& view,
                                                            std::string_view negotiation) {
-    return peek<wire::PrivateOfferRecord>(view, keys::private_offer(negotiation));
+    return peek<tables::PrivateOffer>(view, negotiation);
 }
 
 // kOfferEnded.

@@ -18,7 +18,7 @@ namespace {
 // The seller cannot take back the right to publish that was part of what the buyer paid for.
 bool was_public_when_paid(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order) {
-    const auto was_public = peek<wire::WasPublicRecord>(view, keys::was_public(order.asset()));
+    const auto was_public = peek<tables::WasPublic>(view, order.asset());
     return was_public && order.placed_ms() <= was_public->until_ms() &&
            is_paid(view, context, order);
 }

@@ -95,8 +95,7 @@ Outcome RefundOrderContract::apply(const Checked<Operation>& stage, Overlay& ove
     const auto order = peek_order(overlay, operation.order()).record;
     const std::string& currency = order->price().currency();
     const Amount sum = amount_of(operation.money());
-    wire::RefundRecord record =
-        *or_blank(peek<wire::RefundRecord>(overlay, keys::refund(order->id())));
+    wire::RefundRecord record = *or_blank(peek<tables::Refund>(overlay, order->id()));
     Outcome outcome{order->id(),
                     {fact("asset", order->asset()), fact("refund", price_text(operation.money()))}};
     for (const auto& [payer, amount] : payers_of_refund(overlay, context, *order, sum)) {

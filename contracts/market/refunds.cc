@@ -6,12 +6,11 @@
 #include "contracts/core/records.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/codec/holding.pb.h"
-#include "ledger/model/holding_keys.h"
 
 namespace sanquan::contracts {
 
 Amount refunded_by_seller(const ReadView& view, std::string_view order) {
-    const auto record = peek<wire::RefundRecord>(view, keys::refund(order));
+    const auto record = peek<tables::Refund>(view, order);
     return record ? amount_of(record->refunded()) : Amount();
 }
 

@@ -25,7 +25,7 @@ Verdict ReportDeliveryContract::check(const Preflighted<Operation>& stage, const
         return require_hosting(view, context, {context.sender, operation.seller(), code});
     }
     const bool may_sell = share_of(*peek_asset(view, code), context.sender) > 0 ||
-                          exists(view, keys::right(code, context.sender));
+                          exists<tables::Right>(view, code, context.sender);
     return may_sell || !operation.failing()
                ? kPass
                : refuse(Code::kNotTheSeller, {fact("sender", context.sender)});

@@ -31,15 +31,14 @@ TimeMs earliest_signature(const ReadView& view, const Context& context) {
 std::vector<std::string> grants_of_sellers(const ReadView& view, const wire::TradeOwnership& sale,
                                            const wire::AssetRecord& asset) {
     std::vector<std::string> ids;
-    if (!exists(view, keys::grants(sale.asset()))) {
+    if (!exists<tables::Grants>(view, sale.asset())) {
         return ids;
     }
     for (const wire::OwnershipShare& owner : asset.owners()) {
         if (owner.organisation() == sale.buyer() || ids.size() > limits::kHolderGrantsMax) {
             continue;
         }
-        if (const auto held =
-                peek<wire::HolderRecord>(view, keys::right(sale.asset(), owner.organisation()))) {
+        if (const auto held = peek<tables::Right>(view, sale.asset(), owner.organisation())) {
             ids.insert(ids.end(), held->grants().begin(), held->grants().end());
         }
     }
@@ -50,7 +49,7 @@ std::uint64_t end_unordered(Overlay& overlay, const Context& context,
                             const std::vector<std::string>& ids) {
     std::uint64_t ended = 0;
     for (const std::string& id : ids) {
-        const wire::GrantRecord term = load_term(overlay, id);
+        const wire::GrantRecord term = *peek_term(overlay, id);
         if (term.revoked_ms() == 0 && term.order().empty() &&
             context.time.value < term.valid_until_ms()) {
             auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));
@@ -67,7 +66,7 @@ std::uint64_t end_unordered(Overlay& overlay, const Context& context,
 
 SaleTerms sale_terms(const ReadView& view, const Chain& chain, const std::string& code,
                      const std::string& buyer) {
-    const auto revision = peek<wire::RevisionRecord>(view, keys::revision(code));
+    const auto revision = peek<tables::GrantRevision>(view, code);
     const wire::AssetRecord asset = load_asset(view, code);
     const Bytes& content = asset.content();
     const Bytes state = keys::join({"sale", code, to_hex(content),
@@ -120,7 +119,7 @@ std::uint64_t end_sellers_grants(Overlay& overlay, const Context& context,
 
 void end_own_grants(Overlay& overlay, const Context& context, const std::string& code,
                     const std::string& seller) {
-    if (const auto held = peek<wire::HolderRecord>(overlay, keys::right(code, seller))) {
+    if (const auto held = peek<tables::Right>(overlay, code, seller)) {
         end_unordered(overlay, context, {held->grants().begin(), held->grants().end()});
     }
 }

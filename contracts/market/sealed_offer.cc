@@ -38,7 +38,7 @@ bool is_among_signers(const std::vector<wire::StatementMark>& marks, const std::
 
 std::vector<std::string> asset_and_sources(const ReadView& view, const std::string& code) {
     std::vector<std::string> codes{code};
-    if (const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code))) {
+    if (const auto derivation = peek<tables::Derivation>(view, code)) {
         for (const wire::AggregationInput& source :
              sources_of(view, derivation->inputs())
                  .value_or(std::vector<wire::AggregationInput>())) {
@@ -87,7 +87,7 @@ Verdict require_sealable_content(const ReadView& view, const std::string& code,
     if (!content.empty() && content == load_asset(view, code).content()) {
         return kPass;
     }
-    const auto batches = peek<wire::CollectionRecord>(view, keys::collection(code));
+    const auto batches = peek<tables::Collection>(view, code);
     if (!batches || std::ranges::count(batches->contents(), content) == 0) {
         return refuse(Code::kContentNotRegistered,
                       {fact("asset", code), hex_fact("content", content)});
@@ -95,7 +95,7 @@ Verdict require_sealable_content(const ReadView& view, const std::string& code,
     // A batch that is another asset's content has owners and a level of its own.
     const bool is_foreign = std::ranges::any_of(
         holders_of(view, content), [&](const auto& holder) { return holder.asset() != code; });
-    return is_foreign || exists(view, keys::content_verdicts(content))
+    return is_foreign || exists<tables::DigestVerdicts>(view, in_hex(content))
                ? refuse(Code::kSealedNotAllowed, {hex_fact("content", content)})
                : kPass;
 }
@@ -162,14 +162,14 @@ Verdict check_sealable(const ReadView& view, const Context& context, const std::
 
 Code decide_sealed_offer(const ReadView& view, const BlockContext& block,
                          const wire::ListingRecord& listing) {
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(listing.terms().asset()));
+    const auto asset = peek<tables::Asset>(view, listing.terms().asset());
     const Verdict verdict = check_sealed_offer(view, question_context(block), listing,
                                                asset ? asset->content() : Bytes());
     return verdict.refused() ? verdict.refusal().code : Code::kOk;
 }
 
 bool is_sealed_only(const ReadView& view, const std::string& listing) {
-    return exists(view, keys::sealing(listing));
+    return exists<tables::Sealing>(view, listing);
 }
 
 Verdict check_sealed_only(const wire::CreateListing& listing, const Context& context) {

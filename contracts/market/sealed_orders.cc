@@ -9,7 +9,7 @@
 namespace sanquan::contracts {
 
 Shared<wire::SealedOrderRecord> find_seal(const ReadView& view, const std::string& order) {
-    return peek<wire::SealedOrderRecord>(view, keys::sealed_order(order));
+    return peek<tables::SealedOrder>(view, order);
 }
 
 Verdict require_sealed(const ReadView& view, const std::string& order) {
@@ -29,8 +29,7 @@ std::optional<TimeMs> release_deadline(const ReadView& view, const wire::OrderRe
     if (order.status() != wire::FUNDED || order.delivered().empty()) {
         return std::nullopt;
     }
-    return TimeMs{peek_existing<wire::SealedOrderRecord>(view, keys::sealed_order(order.id()))
-                      ->release_deadline_ms()};
+    return TimeMs{peek_existing<tables::SealedOrder>(view, order.id())->release_deadline_ms()};
 }
 
 std::string_view step_of(const wire::SealedOrderRecord& seal) {

@@ -31,14 +31,14 @@ bool gives_up_rights(const ReadView& view, const Context& context, const SharesS
 std::vector<std::string> end_sellers_powers(Overlay& overlay, const Context& context,
                                             const std::string& code, const std::string& seller) {
     std::vector<std::string> ended;
-    const auto held = peek<wire::HolderRecord>(overlay, keys::right(code, seller));
+    const auto held = peek<tables::Right>(overlay, code, seller);
     if (!held) {
         return ended;
     }
     for (const std::string& id : held->grants()) {  // BOUND: limits::kHolderGrantsMax
-        const wire::GrantRecord term = load_term(overlay, id);
+        const wire::GrantRecord term = *peek_term(overlay, id);
         if (term.revoked_ms() != 0 || context.time.value >= term.valid_until_ms() ||
-            !gives_power(term) || !term.order().empty() || exists(overlay, keys::in_kind(id))) {
+            !gives_power(term) || !term.order().empty() || exists<tables::InKind>(overlay, id)) {
             continue;
         }
         auto grant = load_existing<wire::GrantRecord>(overlay, keys::grant(id));

@@ -4,6 +4,9 @@
 // about a sealed order. Sender: a party, an owner, the exchange, or who stands in for it, so that nobody's silence locks the
 // money or binds the owners. Only a stop of the use holds it up.
 // The parts sum to the price exactly (contracts/money/portions.h). The price of calls stays in escrow (escrow.h).
+#include <algorithm>
+#include <iterator>
+
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
@@ -90,31 +93,28 @@ std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderR
     return facts;
 }
 
-void mark_settled(Overlay& overlay, const Context& context, wire::OrderRecord& order) {
+Shared<wire::OrderRecord> mark_settled(Overlay& overlay, const Context& context,
+                                       wire::OrderRecord order) {
     order.set_status(wire::SETTLED);
     order.set_settled_ms(context.time.value);
-    store(overlay, keys::order(order.id()), order);
+    const Bytes key = keys::order(order.id());
+    return store_shared(overlay, key, std::move(order));
 }
 
 std::vector<Fact> settle_with_licence(Overlay& overlay, const Context& context,
-                                      wire::OrderRecord& order) {
+                                      wire::OrderRecord order) {
     const auto ruling = pending_ruling(overlay, context, order);
     const auto terms = settlement_terms(overlay, order, context.time);
     order.set_usage_grant(write_grant({terms, order.seller(), 0, order.id()}, context, overlay));
     fulfil(terms, overlay);
-    mark_settled(overlay, context, order);
+    const auto settled = mark_settled(overlay, context, std::move(order));
+    const std::string& grant = settled->usage_grant();
     if (context.has(Change::kOneClock) && ruling && ruling->refund_basis_points != 0) {
-        note_upheld_complaint(overlay, context, order.usage_grant(), complained_at(overlay, order));
+        note_upheld_complaint(overlay, context, grant, complained_at(overlay, *settled));
     }
-    note_settlement(overlay, context, order.usage_grant());
-    reach_stage(overlay, order.asset(), wire::TRADED);
-    return {fact("usage_grant", order.usage_grant())};
-}
-
-std::vector<Fact> settle_with_ownership(Overlay& overlay, const Context& context,
-                                        wire::OrderRecord& order) {
-    mark_settled(overlay, context, order);
-    return pass_ownership(overlay, context, order);
+    note_settlement(overlay, context, grant);
+    reach_stage(overlay, settled->asset(), wire::TRADED);
+    return {fact("usage_grant", grant)};
 }
 
 }  // namespace
@@ -152,14 +152,20 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
 
 Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
-    const std::vector<Fact> payments = pay_out(overlay, stage.context, order);
-    std::vector<Fact> facts = sells_ownership(order)
-                                  ? settle_with_ownership(overlay, stage.context, order)
-                                  : settle_with_licence(overlay, stage.context, order);
-    facts.insert(facts.begin(), fact("status", "SETTLED"));
-    facts.push_back(fact("price", price_text(order.price())));
-    facts.insert(facts.end(), payments.begin(), payments.end());
-    return {order.id(), std::move(facts)};
+    std::vector<Fact> payments = pay_out(overlay, stage.context, order);
+    Outcome outcome{order.id(), {}};
+    Fact price = fact("price", price_text(order.price()));
+    std::vector<Fact> given =
+        sells_ownership(order)
+            ? pass_ownership(overlay, stage.context,
+                             *mark_settled(overlay, stage.context, std::move(order)))
+            : settle_with_licence(overlay, stage.context, std::move(order));
+    outcome.facts.reserve(given.size() + payments.size() + 2);
+    outcome.facts.push_back(fact("status", "SETTLED"));
+    std::ranges::move(given, std::back_inserter(outcome.facts));
+    outcome.facts.push_back(std::move(price));
+    std::ranges::move(payments, std::back_inserter(outcome.facts));
+    return outcome;
 }
 
 }  // namespace sanquan::contracts

@@ -172,7 +172,7 @@ Verdict check_sale_of_asset(const wire::TradeOwnership& operation, const Context
                             const ReadView& view) {
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kTradeReference, operation.client_reference()));
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(operation.asset()));
+    const auto asset = peek<tables::Asset>(view, operation.asset());
     if (!asset) {
         return refuse(Code::kNoSuchAsset, {fact("asset", operation.asset())});
     }
@@ -248,8 +248,7 @@ void convey_asset(Overlay& overlay, const Context& context, const wire::TradeOwn
 
 Outcome TradeOwnershipContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
-    wire::AssetRecord asset =
-        *peek_existing<wire::AssetRecord>(overlay, keys::asset(operation.asset()));
+    wire::AssetRecord asset = *peek_existing<tables::Asset>(overlay, operation.asset());
     if (buys_against_total(overlay, context, operation.buyer())) {
         spend_mandate(overlay, context, operation.buyer(),
                       deal_of(operation, asset, context, overlay));

@@ -33,7 +33,7 @@ Shareholders shareholders_before(const wire::TransferShares& transfer, const Rea
     if (!transfer.asset().empty()) {
         return load_asset(view, transfer.asset()).owners();
     }
-    if (const auto stakes = peek<wire::StakesRecord>(view, keys::stakes(transfer.company()))) {
+    if (const auto stakes = peek<tables::Stakes>(view, transfer.company())) {
         return stakes->owners();
     }
     Shareholders holders;
@@ -111,7 +111,7 @@ Verdict check_grants_named(const wire::TransferShares& transfer, const Context& 
                            const ReadView& view) {
     const std::string& code = transfer.asset();
     const bool is_untouched =
-        !exists(view, keys::grants(code)) && !exists(view, keys::revision(code));
+        !exists<tables::Grants>(view, code) && !exists<tables::GrantRevision>(view, code);
     const SaleTerms now = sale_terms(view, context.chain, code);
     if (transfer.grants().empty() ? is_untouched : transfer.grants() == now.grants) {
         return kPass;
@@ -123,7 +123,7 @@ Verdict check_grants_named(const wire::TransferShares& transfer, const Context& 
 Verdict check_shares_of_asset(const wire::TransferShares& transfer, const Context& context,
                               const ReadView& view) {
     const std::string& code = transfer.asset();
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+    const auto asset = peek<tables::Asset>(view, code);
     SANQUAN_TRY_PASS(
         asset && context.has(Change::kOneGate)
             ? may_sell(view, context, code, *asset, transfer.seller(), transfer.buyer())

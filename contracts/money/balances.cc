@@ -28,10 +28,10 @@ Amount balance_in(const SharedValue& value) {
 }
 
 std::vector<BalanceChange> balance_changes(const Changes& written) {
-    constexpr ByteView kPrefix = "balance/";
+    constexpr ByteView kPrefix = prefix_of(StateTable::kBalance);
     std::vector<BalanceChange> changes;
-    for (const auto& [key, was, is] : written) {
-        if (!key.starts_with(kPrefix)) {
+    for (const auto& [key, was, is, table] : written) {
+        if (table != StateTable::kBalance) {
             continue;
         }
         const Amount before = balance_in(was);
@@ -46,7 +46,7 @@ std::vector<BalanceChange> balance_changes(const Changes& written) {
 }
 
 Amount balance_of(const ReadView& view, ByteView organisation, ByteView currency) {
-    const auto record = peek<wire::BalanceRecord>(view, keys::balance(organisation, currency));
+    const auto record = peek<tables::Balance>(view, organisation, currency);
     if (!record) {
         return Amount();
     }

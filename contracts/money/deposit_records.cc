@@ -3,12 +3,11 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "ledger/model/escrow_keys.h"
 
 namespace sanquan::contracts {
 
 Shared<wire::DepositRecord> find_deposit(const ReadView& view, std::string_view order) {
-    return peek<wire::DepositRecord>(view, keys::deposit(order));
+    return peek<tables::Deposit>(view, order);
 }
 
 wire::DepositStatus deposit_status(const ReadView& view, std::string_view order) {

@@ -29,7 +29,7 @@ struct LiveMandates {
 // new ones.
 LiveMandates live_mandates(const ReadView& view, const Context& context, ByteView broker) {
     LiveMandates live;
-    const auto index = peek<wire::MandateIndexRecord>(view, keys::mandates(context.sender, broker));
+    const auto index = peek<tables::Mandates>(view, context.sender, broker);
     if (!index) {
         return live;
     }

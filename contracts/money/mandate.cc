@@ -43,11 +43,12 @@ Fit fit_of(const wire::GrantMandate& terms, bool has_ended, const Context& conte
         !std::binary_search(assets.begin(), assets.end(), asset, std::less<>())) {
         return Fit::kAsset;
     }
-    const bool above = amount_of(price) > amount_of(terms.price_max());
+    const Amount amount = amount_of(price);
+    const bool above = amount > amount_of(terms.price_max());
     // Without a floor too nothing is given away: that takes the seller's own signature.
-    const bool below = side == Side::kSell &&
-                       (amount_of(price).is_zero() ||
-                        (terms.has_price_min() && amount_of(price) < amount_of(terms.price_min())));
+    const bool below =
+        side == Side::kSell &&
+        (amount.is_zero() || (terms.has_price_min() && amount < amount_of(terms.price_min())));
     return above || below ? Fit::kPrice : Fit::kCovers;
 }
 
@@ -97,9 +98,8 @@ Nearest nearest_of(PartyRecords& records, const ReadView& view, const Context& c
     SANQUAN_ASSERT(grantor != nullptr);
     const bool has_limits =
         context.has(Change::kMandateLimits) && (side == Side::kBuy || deal.limits_required);
-    const auto totals = has_limits ? peek<wire::MandateTotalsRecord>(
-                                         view, keys::mandate_totals(party, context.sender))
-                                   : nullptr;
+    const auto totals =
+        has_limits ? peek<tables::MandateTotals>(view, party, context.sender) : nullptr;
     for (int position = 0; position < index->mandates_size(); ++position) {
         const std::string& id = index->mandates(position);
         const auto& mandate = records.mandate(position);
@@ -206,20 +206,24 @@ Verdict require_consent(const ReadView& view, const Context& context, ByteView p
 
 bool buys_against_total(const ReadView& view, const Context& context, const std::string& buyer) {
     return context.has(Change::kMandateLimits) && !context.signers.contains(buyer) &&
-           exists(view, keys::mandate_totals(buyer, context.sender));
+           exists<tables::MandateTotals>(view, buyer, context.sender);
 }
 
 void spend_mandate(Overlay& overlay, const Context& context, ByteView buyer, const Deal& deal) {
     const std::string id = nearest_mandate(overlay, context, buyer, Side::kBuy, deal).id;
     const Bytes key = keys::mandate_totals(buyer, context.sender);
-    auto record = load_existing<wire::MandateTotalsRecord>(overlay, key);
+    auto record = take<wire::MandateTotalsRecord>(overlay, key);
+    bool is_spent = false;
     for (wire::MandateTotal& total : *record.mutable_totals()) {
         if (total.mandate() == id) {
             const auto left = amount_of(total.left()).minus(amount_of(deal.price));
             SANQUAN_ASSERT(left.has_value());  // the mandate covers the deal
             total.mutable_left()->set_amount(left->encode());
-            store(overlay, key, record);
+            is_spent = true;
         }
+    }
+    if (is_spent) {
+        store_shared(overlay, key, std::move(record));
     }
 }
 

@@ -2,13 +2,12 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "ledger/model/meter_keys.h"
 #include "ledger/model/meter_messages.h"
 
 namespace sanquan::contracts {
 
 Shared<wire::CallOffer> find_call_offer(const ReadView& view, std::string_view listing) {
-    return peek<wire::CallOffer>(view, keys::call_offer(listing));
+    return peek<tables::CallOffer>(view, listing);
 }
 
 wire::Money price_of_one_call(const wire::CallOffer& offer) {

@@ -17,7 +17,7 @@ Verdict RevokeMandateContract::preflight(const Operation& operation, const Conte
 Verdict RevokeMandateContract::check(const Preflighted<Operation>& preflighted,
                                      const ReadView& view) {
     const auto& [operation, context] = preflighted;
-    const auto mandate = peek<wire::MandateRecord>(view, keys::mandate(operation.mandate()));
+    const auto mandate = peek<tables::Mandate>(view, operation.mandate());
     if (!mandate) {
         return refuse(Code::kMandateUnknown, {fact("mandate", operation.mandate())});
     }

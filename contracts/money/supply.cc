@@ -9,7 +9,7 @@
 namespace sanquan::contracts {
 
 Supply supply_of(const ReadView& view, ByteView currency) {
-    const auto record = peek<wire::SupplyRecord>(view, keys::supply(currency));
+    const auto record = peek<tables::Supply>(view, currency);
     if (!record) {
         return {};
     }

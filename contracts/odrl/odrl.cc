@@ -11,35 +11,13 @@ namespace sanquan::contracts {
 
 namespace {
 
+using odrl::compare;
 using odrl::Operand;
 using odrl::Operator;
 using odrl::Parsed;
 using odrl::Relation;
 
 Truth truth(bool value) { return value ? Truth::kTrue : Truth::kFalse; }
-
-Truth compare(Operator relation, Amount value, Amount bound) {
-    switch (relation) {
-        case Operator::kEq:
-            return truth(value == bound);
-        case Operator::kNeq:
-            return truth(value != bound);
-        case Operator::kGt:
-            return truth(value > bound);
-        case Operator::kGteq:
-            return truth(value >= bound);
-        case Operator::kLt:
-            return truth(value < bound);
-        case Operator::kLteq:
-            return truth(value <= bound);
-        case Operator::kIsA:
-        case Operator::kIsPartOf:
-        case Operator::kIsAnyOf:
-        case Operator::kIsNoneOf:
-            break;
-    }
-    return Truth::kUnknown;
-}
 
 // Whether `name` lies outside of everything that is excluded. An exclusion covers what lies inside
 // it; a fact around an excluded part ("somewhere in 530000" when 530100 is excluded) is undecided.
@@ -183,6 +161,29 @@ std::vector<std::string> named_purposes(const Constraints& constraints) {
 }
 
 namespace odrl {
+
+Truth compare(Operator relation, Amount value, Amount bound) {
+    switch (relation) {
+        case Operator::kEq:
+            return truth(value == bound);
+        case Operator::kNeq:
+            return truth(value != bound);
+        case Operator::kGt:
+            return truth(value > bound);
+        case Operator::kGteq:
+            return truth(value >= bound);
+        case Operator::kLt:
+            return truth(value < bound);
+        case Operator::kLteq:
+            return truth(value <= bound);
+        case Operator::kIsA:
+        case Operator::kIsPartOf:
+        case Operator::kIsAnyOf:
+        case Operator::kIsNoneOf:
+            break;
+    }
+    return Truth::kUnknown;
+}
 
 Truth evaluate(const Parsed& constraint, const UseFacts& facts) {
     switch (constraint.operand) {

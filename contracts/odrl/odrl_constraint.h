@@ -44,6 +44,8 @@ std::optional<Operator> find_operator(std::string_view name);
 // kConstraintUnsupported, kConstraintMalformed, kConstraintLimit.
 Result<Parsed> parse(const wire::Constraint& constraint);
 
+// Unknown for an operator that does not compare numbers.
+Truth compare(Operator relation, Amount value, Amount bound);
 Truth evaluate(const Parsed& constraint, const UseFacts& facts);
 
 // How two names of a tree stand to each other. Purposes are paths ("research/medical" lies within

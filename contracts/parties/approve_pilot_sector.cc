@@ -34,7 +34,7 @@ Verdict ApprovePilotSectorContract::check(const Preflighted<Operation>& prefligh
                                           const ReadView& view) {
     const auto& [operation, context] = preflighted;
     SANQUAN_TRY_PASS(require_role(view, context, wire::INFORMATISATION_AUTHORITY));
-    if (exists(view, keys::sector(operation.code()))) {
+    if (exists<tables::Sector>(view, operation.code())) {
         return refuse(Code::kSectorExists, {fact("sector", operation.code())});
     }
     return require_active(view, context, operation.lead());

@@ -103,7 +103,7 @@ Outcome ClaimOrganisationContract::apply(const Checked<Operation>& checked, Over
     add_keys(operation.keys(), operation.id(), organisation, overlay);
     store(overlay, key, organisation);
     if (context.has(Change::kEntriesConfirmed) &&
-        exists(overlay, keys::unconfirmed(operation.id()))) {
+        exists<tables::Unconfirmed>(overlay, operation.id())) {
         overlay.erase(keys::unconfirmed(operation.id()));
     }
     return {operation.id(),

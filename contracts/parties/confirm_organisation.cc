@@ -24,7 +24,7 @@ Verdict ConfirmOrganisationContract::check(const Preflighted<Operation>& stage,
     const auto& [operation, context] = stage;
     SANQUAN_TRY_PASS(require_role(view, context, wire::INFORMATISATION_AUTHORITY));
     SANQUAN_TRY_PASS(require_registered(view, operation.id()));
-    if (!exists(view, keys::unconfirmed(operation.id()))) {
+    if (!exists<tables::Unconfirmed>(view, operation.id())) {
         return refuse(Code::kAlreadyConfirmed, {fact("organisation", operation.id())});
     }
     // SECURITY: otherwise the exchange could keep a key of its own beside the company's, or add one at the last moment.

@@ -20,7 +20,7 @@ bool is_delivery_step(const wire::Operation& operation) {
 }  // namespace
 
 Shared<wire::KeyRecord> find_limited_key(const ReadView& view, ByteView key_id) {
-    return peek<wire::KeyRecord>(view, keys::delivery_key(key_id));
+    return peek<tables::DeliveryKey>(view, in_hex(key_id));
 }
 
 wire::DeliveryKeysRecord load_key_list(const ReadView& view, ByteView list) {
@@ -62,7 +62,7 @@ void revoke_limited_key(ByteView key_id, ByteView reason, const Context& context
     const Bytes key = keys::delivery_key(key_id);
     const std::string organisation = peek_existing<wire::KeyRecord>(overlay, key)->organisation();
     mark_revoked(key, reason, context, overlay);
-    const Bytes list_key = exists(overlay, keys::team_key(key_id))
+    const Bytes list_key = exists<tables::TeamKey>(overlay, in_hex(key_id))
                                ? keys::team(organisation)
                                : keys::delivery_keys(organisation);
     wire::DeliveryKeysRecord list = load_key_list(overlay, list_key);

@@ -40,8 +40,8 @@ bool is_live(const wire::KeyRecord& key, TimeMs time) {
 }
 
 Shared<wire::KeyRecord> find_any_key(const ReadView& view, ByteView key_id) {
-    auto ordinary = peek<wire::KeyRecord>(view, keys::key(key_id));
-    return ordinary ? ordinary : peek<wire::KeyRecord>(view, keys::delivery_key(key_id));
+    auto ordinary = peek<tables::Key>(view, in_hex(key_id));
+    return ordinary ? ordinary : peek<tables::DeliveryKey>(view, in_hex(key_id));
 }
 
 std::uint64_t count_live_keys(const wire::OrganisationRecord& organisation, const ReadView& view,

@@ -96,10 +96,10 @@ Verdict RegisterOrganisationContract::check(const Preflighted<Operation>& prefli
         policy_applies(view, context.height)) {
         return refuse(Code::kNotAPseudonym);
     }
-    if (exists(view, keys::organisation(operation.id()))) {
+    if (exists<tables::Organisation>(view, operation.id())) {
         std::vector<Fact> would_pass;
         if (context.has(Change::kEntriesConfirmed) &&
-            exists(view, keys::unconfirmed(operation.id()))) {
+            exists<tables::Unconfirmed>(view, operation.id())) {
             would_pass.push_back(fact("operation", "claim_organisation"));
         }
         return refuse(Code::kOrganisationExists, {fact("organisation", operation.id())},

@@ -22,11 +22,11 @@ constexpr std::size_t kDailySumsMax = 8;
 }  // namespace
 
 Shared<wire::TeamKeyRecord> find_team_key(const ReadView& view, ByteView key_id) {
-    return peek<wire::TeamKeyRecord>(view, keys::team_key(key_id));
+    return peek<tables::TeamKey>(view, in_hex(key_id));
 }
 
 KeyWithPowers find_key(const ReadView& view, ByteView key_id) {
-    if (auto ordinary = peek<wire::KeyRecord>(view, keys::key(key_id))) {
+    if (auto ordinary = peek<tables::Key>(view, in_hex(key_id))) {
         return {std::move(ordinary), nullptr, power::kAll};
     }
     auto limited = find_limited_key(view, key_id);

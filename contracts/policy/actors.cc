@@ -74,7 +74,7 @@ class ActorCandidate {
             const auto record = find_organisation(view_, id_);
             // SECURITY: an exchange chooses the kind of what it enters.
             return record && (word == "member" || (record->kind() == wire::GOVERNMENT_BODY &&
-                                                   !exists(view_, keys::unconfirmed(id_))));
+                                                   !exists<tables::Unconfirmed>(view_, id_)));
         }
         if (word == "sector-lead") {
             return holds(wire::SECTOR_AUTHORITY, statement_.sector()) &&
@@ -126,7 +126,7 @@ class ActorCandidate {
                 held &&
                 std::any_of(
                     held->grants().rbegin(), held->grants().rend(), [&](const std::string& grant) {
-                        return load_term(view_, grant).right() == right &&
+                        return peek_term(view_, grant)->right() == right &&
                                chain_in_force(view_, context_, term_chain(view_, grant)).passed();
                     });
         }

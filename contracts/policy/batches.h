@@ -13,7 +13,7 @@ namespace sanquan::contracts {
 // `day` is written as in a statement. Days before rules version 3, and those that the record has dropped, have none.
 inline std::uint64_t batches_on(const ReadView& view, std::string_view asset,
                                 std::string_view day) {
-    if (const auto record = peek<wire::BatchesRecord>(view, keys::batches(asset))) {
+    if (const auto record = peek<tables::Batches>(view, asset)) {
         for (const wire::BatchesOfDay& one : record->days()) {
             if (one.day() == day) {
                 return one.batches();

@@ -1,42 +1,46 @@
 #include "contracts/policy/comparison.h"
 
 #include <algorithm>
+#include <array>
 
 #include "contracts/core/checks.h"
 
 namespace sanquan::contracts::policy {
 namespace {
 
-Truth compare_quantities(odrl::Operator relation, std::string_view value, std::string_view bound) {
-    const auto left = quantity_of(value);
-    const auto right = quantity_of(bound);
-    if (!left || !right) {
+// By number.
+constexpr auto kLevelNames =
+    std::to_array<std::string_view>({"LEVEL_UNSPECIFIED", "GENERAL", "IMPORTANT", "CORE"});
+static_assert(kLevelNames.size() == wire::Level_ARRAYSIZE);
+
+Truth compare_quantities(odrl::Operator relation, const std::optional<Quantity>& left,
+                         const std::optional<Quantity>& right) {
+    // Zero is the same in every currency.
+    if (!left || !right ||
+        (left->unit != right->unit && !left->number.is_zero() && !right->number.is_zero())) {
         return Truth::kUnknown;
     }
-    // Zero is the same in every currency.
-    const bool has_zero = left->number == Amount() || right->number == Amount();
-    const wire::Money paid = make_money(has_zero ? right->unit : left->unit, left->number);
-    UseFacts facts;
-    facts.paid = &paid;
-    return odrl::evaluate({odrl::Operand::kPayAmount, relation, right->number, right->unit, {}},
-                          facts);
+    return odrl::compare(relation, left->number, right->number);
 }
 
 }  // namespace
 
 std::optional<Quantity> quantity_of(std::string_view text) {
     const std::size_t end = std::min(text.find(' '), text.size());
-    std::string digits(text.substr(0, end));
+    std::string_view digits = text.substr(0, end);
     std::string_view unit = text.substr(std::min(end + 1, text.size()));
-    if (wire::Level level{}; wire::Level_Parse(digits, &level)) {
-        return Quantity{Amount(static_cast<std::uint64_t>(level)), "level"};
+    if (const auto* level = std::ranges::find(kLevelNames, digits); level != kLevelNames.end()) {
+        return Quantity{Amount(static_cast<std::uint64_t>(level - kLevelNames.begin())), "level"};
     }
+    std::string date;
     if (digits.size() == 10 && digits[4] == '-' && digits[7] == '-') {
-        std::erase(digits, '-');
+        date = digits;
+        std::erase(date, '-');
+        digits = date;
         unit = "date";
     }
     const Result<Amount> number = Amount::parse(digits);
-    return number ? std::optional(Quantity{*number, unit}) : std::nullopt;
+    return number ? std::optional(Quantity{*number, std::string(unit)}) : std::nullopt;
 }
 
 bool is_ordering(odrl::Operator relation) {
@@ -44,7 +48,7 @@ bool is_ordering(odrl::Operator relation) {
     return relation == kGt || relation == kGteq || relation == kLt || relation == kLteq;
 }
 
-Truth compare(const Comparison& comparison, std::string_view value, const Values& bounds) {
+Truth compare(const Comparison& comparison, std::string_view value, const Bounds& bounds) {
     if (bounds.empty()) {
         return Truth::kFalse;
     }
@@ -52,8 +56,9 @@ Truth compare(const Comparison& comparison, std::string_view value, const Values
         comparison.left.name == "price" || value.find(' ') != std::string_view::npos;
     if (is_ordering(comparison.relation) || is_money) {
         Truth all = Truth::kTrue;
-        for (const std::string& bound : bounds) {
-            const Truth one = compare_quantities(comparison.relation, value, bound);
+        const auto quantity = quantity_of(value);
+        for (const Bound& bound : bounds) {
+            const Truth one = compare_quantities(comparison.relation, quantity, bound.quantity);
             if (one == Truth::kFalse) {
                 return one;
             }
@@ -67,7 +72,10 @@ Truth compare(const Comparison& comparison, std::string_view value, const Values
     odrl::Parsed parsed;
     parsed.operand = is_place ? odrl::Operand::kSpatial : odrl::Operand::kPurpose;
     parsed.relation = comparison.relation;
-    parsed.names.assign(bounds.begin(), bounds.end());
+    parsed.names.reserve(bounds.size());
+    for (const Bound& bound : bounds) {
+        parsed.names.emplace_back(bound.text);
+    }
     UseFacts facts;
     facts.purpose = value;
     facts.spatial = value;

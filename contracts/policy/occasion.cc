@@ -35,7 +35,7 @@ bool is_co_authority(const ReadView& view, const Context& context, std::string_v
 Occasion::Occasion(const ReadView& view, const Context& context, std::string_view gate,
                    const wire::Operation& operation, std::string_view created)
     : view_(view), context_(context), created_(created) {
-    set("sender", context.sender);
+    lend("sender", context.sender);
     visit_message(operation, false, [&]<typename Message>(const Message& message) {
         if constexpr (columns::Of<Message>::kGates.all != 0) {
             describe(message);
@@ -46,7 +46,7 @@ Occasion::Occasion(const ReadView& view, const Context& context, std::string_vie
         transfer.has_licence() && gate.starts_with("grant")) {
         // The licence that pays for shares goes the other way.
         set_deal(transfer.licence().asset(), transfer.buyer(), transfer.seller());
-        values_["purpose"] = named_purposes(transfer.licence().constraints());
+        set_all("purpose", named_purposes(transfer.licence().constraints()));
     }
     if (!first("asset").empty()) {
         set("sector", sector_of(first("asset")));
@@ -61,40 +61,55 @@ Occasion::Occasion(const ReadView& view, const Context& context, std::string_vie
     set("sector", sector_of(licensing.asset));
     set("listing", licensing.listing);
     set("order", licensing.order);
-    set("mode", wire::AgreementMode_Name(licensing.mode));
+    lend("mode", wire::AgreementMode_Name(licensing.mode));
     set_price(licensing.price);
-    values_["purpose"] = licensing.purposes;
+    set_all("purpose", licensing.purposes);
     if (!licensing.place.empty()) {
         read("destination");
         add_destination(licensing.place);
     }
 }
 
-const Values& Occasion::values(std::string_view operand) {
-    const auto [entry, is_new] = values_.try_emplace(operand);
-    if (is_new) {
+ValuesView Occasion::values(Operand operand) {
+    if (!is_known_[operand.number()]) {
+        is_known_[operand.number()] = true;
         read(operand);
     }
-    return entry->second;
+    return values_[operand.number()];
 }
 
-std::string_view Occasion::first(std::string_view operand) const {
-    const auto found = values_.find(operand);
-    return found == values_.end() || found->second.empty() ? std::string_view()
-                                                           : found->second.front();
+std::string_view Occasion::first(Operand operand) const {
+    const ValuesView all = values_[operand.number()];
+    return all.empty() ? std::string_view() : all.front();
 }
 
-void Occasion::set(std::string_view operand, std::string_view value) {
-    values_[operand].assign(value.empty() ? 0 : 1, std::string(value));
+void Occasion::set(Operand operand, std::string_view value) {
+    lend(operand, texts_.emplace_front(value));
+}
+
+void Occasion::lend(Operand operand, const std::string& value) {
+    is_known_[operand.number()] = true;
+    values_[operand.number()] = {&value, value.empty() ? 0U : 1U};
+}
+
+void Occasion::set_all(Operand operand, Values values) {
+    is_known_[operand.number()] = true;
+    values_[operand.number()] = lists_.emplace_front(std::move(values));
+}
+
+void Occasion::add(Operand operand, std::string_view value) {
+    Values all(values_[operand.number()].begin(), values_[operand.number()].end());
+    all.emplace_back(value);
+    set_all(operand, std::move(all));
 }
 
 void Occasion::set_step(const wire::ProcessingStep& step) {
     const std::string& worker = step.operator_().empty() ? context_.sender : step.operator_();
-    set("step", wire::ProcessingKind_Name(step.kind()));
+    lend("step", wire::ProcessingKind_Name(step.kind()));
     set("operator", worker);
     set_flag("outsourced", worker != context_.sender);
     // A missing standard is kept as a value, so that no list accepts it.
-    values_["standard"] = {step.standard()};
+    set_all("standard", {step.standard()});
 }
 
 void Occasion::set_price(const wire::Money& price) {
@@ -110,13 +125,13 @@ void Occasion::set_deal(std::string_view asset, std::string_view seller, std::st
 
 // Every region lies within CN, so one outside the mainland gets its ISO code as well.
 void Occasion::add_destination(std::string_view place) {
-    Values& places = values_["destination"];
+    is_known_[Operand("destination").number()] = true;
     if (!place.empty()) {
-        places.emplace_back(place);
+        add("destination", place);
     }
     if (const std::string_view code = code_outside_mainland(place);
         !code.empty() && context_.has(Change::kRightsUsable)) {
-        places.emplace_back(code);
+        add("destination", code);
     }
 }
 
@@ -125,19 +140,22 @@ void Occasion::set_listing(std::string_view id) {
     const wire::CreateListing& terms = listing->terms();
     set("listing", id);
     set_deal(terms.asset(), listing->seller(), {});
-    set("mode", wire::AgreementMode_Name(terms.mode()));
+    lend("mode", wire::AgreementMode_Name(terms.mode()));
     set_price(terms.price());
-    Values& purposes = values_["purpose"] = named_purposes(terms.constraints());
+    Values purposes = named_purposes(terms.constraints());
     purposes.insert(purposes.end(), terms.purposes().begin(), terms.purposes().end());
+    set_all("purpose", std::move(purposes));
 }
 
 void Occasion::set_order(std::string_view id) {
-    const auto order = record_or_blank<wire::OrderRecord>(view_, keys::order(id));
+    order_ = or_blank(peek<tables::Order>(view_, id));
     set("order", id);
-    set("listing", order->listing());
-    set_deal(order->asset(), order->seller(), order->buyer());
-    set_price(order->price());
-    set("purpose", order->purpose());
+    lend("listing", order_->listing());
+    lend("asset", order_->asset());
+    lend("seller", order_->seller());
+    lend("buyer", order_->buyer());
+    set_price(order_->price());
+    lend("purpose", order_->purpose());
 }
 
 void Occasion::describe(const wire::RecordUse& use) {
@@ -177,7 +195,7 @@ void Occasion::describe(const wire::RecordCollection& step) { set("asset", step.
 
 void Occasion::describe(const wire::GrantRight& grant) {
     set_deal(grant.asset(), context_.sender, grant.holder());
-    values_["purpose"] = named_purposes(grant.constraints());
+    set_all("purpose", named_purposes(grant.constraints()));
 }
 
 void Occasion::describe(const wire::TradeOwnership& sale) {
@@ -202,12 +220,12 @@ void Occasion::describe(const wire::PlaceOrder& order) {
 // A row about the sender of a delivery means the seller, although a host may sign here, and the buyer signs below.
 void Occasion::describe(const wire::Deliver& delivery) {
     set_order(delivery.order());
-    set("sender", first("seller"));
+    lend("sender", order_->seller());
 }
 
 void Occasion::describe(const wire::ConfirmCopy& confirmation) {
     set_order(confirmation.order());
-    set("sender", first("seller"));
+    lend("sender", order_->seller());
 }
 
 void Occasion::describe(const wire::RecordApplication& application) {
@@ -236,57 +254,61 @@ void Occasion::describe(const wire::RevokeRole& revocation) {
 void Occasion::read_dataset() {
     const auto record = record_or_blank<wire::DatasetRecord>(view_, keys::dataset(first("asset")));
     set_flag("real_time", record->dataset().real_time());
-    for (const std::string_view prefix : {"label:", "class:", "schema:"}) {
-        Values& codes = values_[prefix.substr(0, prefix.size() - 1)];
+    for (const Operand operand : {Operand("label"), Operand("class"), Operand("schema")}) {
+        const std::string prefix = std::string(operand.info().name) + ':';
+        Values codes;
         for (const std::string& keyword : record->dataset().keywords()) {
             if (keyword.starts_with(prefix)) {
                 codes.push_back(keyword.substr(prefix.size()));
             }
         }
+        set_all(operand, std::move(codes));
     }
 }
 
-void Occasion::read(std::string_view operand) {
+void Occasion::read(Operand operand) {
     if (operand == "co_authority") {
         set_flag(operand, is_co_authority(view_, context_, first("sector")));
     } else if (operand == "mode") {
         const auto listing =
             record_or_blank<wire::ListingRecord>(view_, keys::listing(first("listing")));
-        set(operand, wire::AgreementMode_Name(listing->terms().mode()));
-    } else if (operand == "destination" || operand.ends_with("_kind")) {
+        lend(operand, wire::AgreementMode_Name(listing->terms().mode()));
+    } else if (operand == "destination" || operand == "sender_kind" || operand == "buyer_kind") {
         const auto party = record_or_blank<wire::OrganisationRecord>(
-            view_, keys::organisation(first(operand == "sender_kind" ? "sender" : "buyer")));
+            view_, keys::organisation(operand == "sender_kind" ? first("sender") : first("buyer")));
         if (operand == "destination") {
             add_destination(party->region());
         } else {
-            set(operand, wire::OrganisationKind_Name(party->kind()));
+            lend(operand, wire::OrganisationKind_Name(party->kind()));
         }
     } else if (operand == "real_time" || operand == "label" || operand == "class" ||
                operand == "schema") {
         read_dataset();
-    } else if (const auto asset = peek<wire::AssetRecord>(view_, keys::asset(first("asset")))) {
+    } else if (const auto asset = peek<tables::Asset>(view_, first("asset"))) {
         if (operand == "level") {
             const std::string_view code = first("asset");
-            set(operand,
-                wire::Level_Name(may_inherit_verdicts(view_, context_, code, *asset)
-                                     ? with_all_verdicts(view_, context_, code, *asset).level()
-                                     : asset->level()));
+            lend(operand,
+                 wire::Level_Name(may_inherit_verdicts(view_, context_, code, *asset)
+                                      ? with_all_verdicts(view_, context_, code, *asset).level()
+                                      : asset->level()));
         } else if (operand == "source_class") {
             // Data of unknown class has the duties of public data, so that silence saves nothing.
-            set(operand,
-                wire::SourceClass_Name(std::max(asset->source_class(), wire::PUBLIC_DATA)));
+            lend(operand,
+                 wire::SourceClass_Name(std::max(asset->source_class(), wire::PUBLIC_DATA)));
             if (asset->source_class() == wire::PERSONAL_DATA &&
                 is_also_public_data(view_, context_, first("asset"))) {
-                values_[operand].push_back(wire::SourceClass_Name(wire::PUBLIC_DATA));
+                add(operand, wire::SourceClass_Name(wire::PUBLIC_DATA));
             }
         } else if (operand == "access") {
-            set(operand, wire::AccessLevel_Name(asset->access()));
+            lend(operand, wire::AccessLevel_Name(asset->access()));
         } else if (operand == "derived") {
             set_flag(operand, asset->derived());
         } else if (operand == "owner") {
+            Values owners;
             for (const wire::OwnershipShare& owner : asset->owners()) {
-                values_[operand].push_back(owner.organisation());
+                owners.push_back(owner.organisation());
             }
+            set_all(operand, std::move(owners));
         }
     }
 }

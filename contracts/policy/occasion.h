@@ -1,12 +1,14 @@
 // One operation at a gate: the values of its operands. Records are read only when a requirement asks for them.
 #pragma once
 
-#include <cstddef>
-#include <map>
+#include <array>
+#include <bitset>
+#include <forward_list>
 #include <string_view>
 
 #include "contracts/policy/comparison.h"
 #include "contracts/policy/licensing.h"
+#include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts::policy {
@@ -20,18 +22,26 @@ class Occasion {
     Occasion(const ReadView& view, const Context& context, std::string_view gate,
              const Licensing& licensing);
 
-    // Empty when the operation has no such thing.
-    const Values& values(std::string_view operand);
+    Occasion(const Occasion&) = delete;
+    Occasion& operator=(const Occasion&) = delete;
+
+    // Empty when the operation has no such thing. The view is valid while the occasion lives.
+    ValuesView values(Operand operand);
     // The same for an id that the operation itself determines, such as its asset or sector.
-    [[nodiscard]] std::string_view first(std::string_view operand) const;
+    [[nodiscard]] std::string_view first(Operand operand) const;
 
     void set_step(const wire::ProcessingStep& step);
     // Gives the operand `subject` a value at a gate that has none of its own.
     void set_subject(std::string_view key) { set("subject", key); }
 
   private:
-    void set(std::string_view operand, std::string_view value);
-    void set_flag(std::string_view operand, bool value) { set(operand, value ? "true" : "false"); }
+    // An empty value leaves the operand without one.
+    void set(Operand operand, std::string_view value);
+    // The same without a copy, for a value that outlives the occasion.
+    void lend(Operand operand, const std::string& value);
+    void set_all(Operand operand, Values values);
+    void add(Operand operand, std::string_view value);
+    void set_flag(Operand operand, bool value) { set(operand, value ? "true" : "false"); }
     void set_price(const wire::Money& price);
     void set_deal(std::string_view asset, std::string_view seller, std::string_view buyer);
     void add_destination(std::string_view place);
@@ -61,13 +71,18 @@ class Occasion {
     void describe(const wire::MakeStatement&);
     void describe(const wire::RevokeRole& revocation);
 
-    void read(std::string_view operand);
+    void read(Operand operand);
     void read_dataset();
 
     const ReadView& view_;
     const Context& context_;
     std::string_view created_;
-    std::map<std::string_view, Values> values_;  // the names outlive the occasion
+    std::array<ValuesView, kOperandInfos.size()> values_;  // by the operand's number
+    std::bitset<kOperandInfos.size()> is_known_;
+    // What those views show, unless it outlives the occasion.
+    Shared<wire::OrderRecord> order_;
+    std::forward_list<std::string> texts_;
+    std::forward_list<Values> lists_;
 };
 
 }  // namespace sanquan::contracts::policy

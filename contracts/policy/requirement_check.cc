@@ -9,6 +9,7 @@
 #include "contracts/policy/statements.h"
 #include "contracts/policy/thresholds.h"
 #include "contracts/policy/vocabulary.h"
+#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts::policy {
 namespace {
@@ -16,15 +17,15 @@ namespace {
 // A proposal cannot change how a default form is indexed, so those need no read.
 // A network may have its own form under the name of a later default.
 const wire::Form& indexed_form(const ReadView& view, const Context& context,
-                               const std::string& name, wire::Form& storage) {
-    if (default_rows(kFirstRowRules, kFormTable).contains(name)) {
+                               const std::string& name, std::optional<wire::Form>& room) {
+    static const RowsByKey& kFirstForms = default_rows(kFirstRowRules, kFormTable);
+    if (kFirstForms.contains(name)) {
         return default_rows(context.rules, kFormTable).find(name)->second.form();
     }
-    storage = find_row_version(view, context.height, kFormTable, name)
-                  .value_or(wire::RuleRowVersion())
-                  .row()
-                  .form();
-    return storage;
+    return room.emplace(find_row_version(view, context.height, kFormTable, name)
+                            .value_or(wire::RuleRowVersion())
+                            .row()
+                            .form());
 }
 
 bool counts_for(Need need, const wire::StatementMark& mark, TimeMs now) {
@@ -60,21 +61,18 @@ Verdict statement_in_the_way(Need need, const std::string& form, const wire::Sta
                   {fact("command", "sanquan statements answer " + mark.id())});
 }
 
-bool have_same_unit(std::string_view one, std::string_view other) {
-    const auto left = quantity_of(one);
-    const auto right = quantity_of(other);
-    return left && right && left->unit == right->unit;
+bool have_same_unit(std::string_view value, const Bound& bound) {
+    const auto quantity = quantity_of(value);
+    return quantity && bound.quantity && quantity->unit == bound.quantity->unit;
 }
 
 }  // namespace
 
 Values RequirementCheck::subjects(const Term& term) {
-    Values found = occasion_.values(term.name);
-    const std::string_view kind = find_operand(term.name)->subject;
-    if (kind != kAnySubject) {
-        for (std::string& id : found) {
-            id = std::string(kind).append("/").append(id);
-        }
+    const std::string_view kind = term.operand.info().subject;
+    Values found;
+    for (const std::string& id : occasion_.values(term.operand)) {
+        found.push_back(kind == kAnySubject ? id : keys::join({kind, id}));
     }
     return found;
 }
@@ -94,17 +92,18 @@ Values RequirementCheck::field_values(const wire::StatementMark& mark, const std
     return found;
 }
 
-Values RequirementCheck::values(const Term& term) {
-    if (term.name == "this_year" || term.name == "accounts_year") {
+ValuesView RequirementCheck::values(const Term& term, Values& room) {
+    if (term.operand == "this_year" || term.operand == "accounts_year") {
         const TimeMs now = context_.time;
-        return {
-            std::to_string(term.name == "this_year" ? statement_year(now) : accounts_year(now))};
+        return room = {std::to_string(term.operand == "this_year" ? statement_year(now)
+                                                                  : accounts_year(now))};
     }
     if (term.form.empty()) {
-        return occasion_.values(term.name);
+        return occasion_.values(term.operand);
     }
     Values found;
-    for (const std::string& about : term.yearly ? occasion_.values(term.name) : subjects(term)) {
+    for (const std::string& about :
+         term.yearly ? occasion_.values(term.operand) : ValuesView(room = subjects(term))) {
         if (!may_read()) {
             break;
         }
@@ -118,25 +117,31 @@ Values RequirementCheck::values(const Term& term) {
             found.insert(found.end(), stated.begin(), stated.end());
         }
     }
-    return found;
+    return room = std::move(found);
 }
 
-Values RequirementCheck::bounds(const Comparison& comparison) {
-    return comparison.right ? values(*comparison.right) : comparison.constants;
+const Bounds& RequirementCheck::bounds(const Comparison& comparison, Bounds& room) {
+    if (!comparison.right) {
+        return comparison.constants;
+    }
+    Values texts;
+    const ValuesView found = values(*comparison.right, texts);
+    room.assign(found.begin(), found.end());
+    return room;
 }
 
 Truth RequirementCheck::decide(const Comparison& comparison, const std::string& value,
-                               const Values& right) {
+                               const Bounds& right) {
     const auto is_yuan = [](const std::string& amount) { return amount.ends_with(" CNY"); };
     if (comparison.converted == Converted::kNone || right.empty() ||
-        (is_yuan(value) && std::ranges::all_of(right, is_yuan))) {
+        (is_yuan(value) && std::ranges::all_of(right, is_yuan, &Bound::text))) {
         return compare(comparison, value, right);
     }
     Truth all = Truth::kTrue;
-    for (const std::string& bound : right) {
-        const Truth one = may_read()
-                              ? compare_converted(view_, context_.height, comparison, value, bound)
-                              : Truth::kUnknown;
+    for (const Bound& bound : right) {
+        const Truth one =
+            may_read() ? compare_converted(view_, context_.height, comparison, value, bound.text)
+                       : Truth::kUnknown;
         if (one == Truth::kFalse) {
             return one;
         }
@@ -145,9 +150,9 @@ Truth RequirementCheck::decide(const Comparison& comparison, const std::string& 
     return all;
 }
 
-bool RequirementCheck::any_holds(const Comparison& comparison, const Values& left,
-                                 bool if_unknown) {
-    const Values right = left.empty() ? Values() : bounds(comparison);
+bool RequirementCheck::any_holds(const Comparison& comparison, ValuesView left, bool if_unknown) {
+    Bounds room;
+    const Bounds& right = left.empty() ? room : bounds(comparison, room);
     const auto is_alike = [&](const std::string& value) { return have_same_unit(value, right[0]); };
     // An amount that is stated in the price's own currency sets aside the one in yuan.
     const bool only_alike = comparison.converted == Converted::kRight && !right.empty() &&
@@ -160,8 +165,10 @@ bool RequirementCheck::any_holds(const Comparison& comparison, const Values& lef
 }
 
 bool RequirementCheck::all_hold(const Comparison& comparison) {
-    const Values left = values(comparison.left);
-    const Values right = bounds(comparison);
+    Values left_room;
+    Bounds right_room;
+    const ValuesView left = values(comparison.left, left_room);
+    const Bounds& right = bounds(comparison, right_room);
     return !left.empty() && std::ranges::all_of(left, [&](const std::string& value) {
         return decide(comparison, value, right) == Truth::kTrue;
     });
@@ -173,8 +180,8 @@ std::vector<wire::StatementMark> RequirementCheck::candidates(const Requirement&
     if (!may_read()) {
         return {};
     }
-    wire::Form storage;
-    const wire::Form& form = indexed_form(view_, context_, name, storage);
+    std::optional<wire::Form> room;
+    const wire::Form& form = indexed_form(view_, context_, name, room);
     if (form.review() != wire::REVIEW_KIND_UNSPECIFIED) {
         return live_reviews(view_, context_.time, form.review(), subject);
     }
@@ -185,9 +192,10 @@ std::vector<wire::StatementMark> RequirementCheck::candidates(const Requirement&
         return live_statements(view_, context_.time, {name, subject});
     }
     std::vector<wire::StatementMark> marks;
-    for (const std::string& key : bounds(*by_key)) {
+    Bounds keys;
+    for (const Bound& key : bounds(*by_key, keys)) {
         if (may_read()) {
-            const auto keyed = live_statements(view_, context_.time, {name, subject, key});
+            const auto keyed = live_statements(view_, context_.time, {name, subject, key.text});
             marks.insert(marks.end(), keyed.begin(), keyed.end());
         }
     }
@@ -232,14 +240,15 @@ Verdict RequirementCheck::check_statements(const Requirement& requirement,
         return kPass;
     }
     const std::string& name = requirement.forms.front();
-    wire::Form storage;
-    return statement_missing(name, indexed_form(view_, context_, name, storage), subject);
+    std::optional<wire::Form> room;
+    return statement_missing(name, indexed_form(view_, context_, name, room), subject);
 }
 
 Verdict RequirementCheck::check_listed(const Requirement& requirement) {
-    Values codes = values(requirement.operand);
+    Values room;
+    ValuesView codes = values(requirement.operand, room);
     if (codes.empty() && requirement.need == Need::kSomeListed) {
-        codes.emplace_back();
+        codes = room = {""};
     }
     for (const std::string& code : codes) {
         if (may_read()) {
@@ -276,7 +285,8 @@ bool RequirementCheck::applies(const Requirement& requirement) {
     const std::string& sector = requirement.row.sector();
     return (sector.empty() || sector == occasion_.first("sector")) &&
            std::ranges::all_of(requirement.when, [&](const Comparison& one) {
-               return any_holds(one, values(one.left), true);
+               Values room;
+               return any_holds(one, values(one.left, room), true);
            });
 }
 

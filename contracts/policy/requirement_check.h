@@ -31,11 +31,12 @@ class RequirementCheck {
   private:
     bool may_read() { return ++reads_ <= reads_max_; }
     Values subjects(const Term& term);
-    Values values(const Term& term);
-    Values bounds(const Comparison& comparison);
+    // These two return a view of the occasion or of the row where they can, and otherwise of `room`.
+    ValuesView values(const Term& term, Values& room);
+    const Bounds& bounds(const Comparison& comparison, Bounds& room);
     Values field_values(const wire::StatementMark& mark, const std::string& field);
-    Truth decide(const Comparison& comparison, const std::string& value, const Values& right);
-    bool any_holds(const Comparison& comparison, const Values& left, bool if_unknown);
+    Truth decide(const Comparison& comparison, const std::string& value, const Bounds& right);
+    bool any_holds(const Comparison& comparison, ValuesView left, bool if_unknown);
     bool all_hold(const Comparison& comparison);
     std::vector<wire::StatementMark> candidates(const Requirement& requirement,
                                                 const std::string& name,

@@ -7,7 +7,6 @@
 #include "contracts/policy/requirement_check.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/stop_cases.h"
-#include "ledger/model/stop_keys.h"
 
 namespace sanquan::contracts::policy {
 namespace {
@@ -25,7 +24,7 @@ bool may_stop(Need need, const wire::StatementMark& mark, TimeMs now) {
 // Puts the questions whose answers await an office in front, so that an open question is named first.
 void add_pending_questions(const ReadView& view, TimeMs now, Need need, const std::string& form,
                            const std::string& subject, std::vector<wire::StatementMark>& marks) {
-    const auto watch = peek<wire::StopWatchRecord>(view, keys::stop_watch(subject));
+    const auto watch = peek<tables::StopWatch>(view, subject);
     if (!watch) {
         return;
     }

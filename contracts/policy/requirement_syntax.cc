@@ -108,7 +108,7 @@ class ClauseParser {
                                       .append(" of the gate ")
                                       .append(gate_.name));
         }
-        return Term{std::string(word)};
+        return Term{.name = std::string(word), .operand = *Operand::named(word)};
     }
 
     [[nodiscard]] Result<Term> term(std::string_view word) const {
@@ -155,13 +155,14 @@ class ClauseParser {
         const OperandInfo* operand =
             of_fields || !out.left.form.empty() ? nullptr : find_operand(out.left.name);
         while (has_value() && (several || out.constants.empty())) {
-            std::string& constant = out.constants.emplace_back(take());
+            std::string constant(take());
             const auto is_capital = [](char c) { return c >= 'A' && c <= 'Z'; };
             if (!several && Amount::parse(constant) && peek().size() == 3 &&
                 std::ranges::all_of(peek(), is_capital)) {
                 constant.append(" ").append(take());
             }
             SANQUAN_TRY(check_constant(out, operand, constant));
+            out.constants.emplace_back(std::move(constant));
         }
         return {};
     }

@@ -6,13 +6,13 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operation_rows.h"
 #include "contracts/core/records.h"
+#include "contracts/core/weights.h"
 #include "contracts/policy/requirement_check.h"
 #include "contracts/policy/rule_book.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/agreement_keys.h"
 #include "ledger/model/state_keys.h"
-#include "ledger/model/weight.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -72,7 +72,7 @@ bool is_spared(const RuleBook::Rows& rows, const wire::AssetRecord& asset, const
     };
     // Sources, or a verdict on the same content, may raise the level above the record's.
     return std::ranges::all_of(rows, spares) && !asset.derived() &&
-           !exists(view, keys::content_verdicts(asset.content()));
+           !exists<tables::DigestVerdicts>(view, in_hex(asset.content()));
 }
 
 bool needs_statement_about(const policy::Requirement& requirement, std::string_view operand) {
@@ -93,19 +93,18 @@ Verdict check_row(const policy::Requirement& requirement, policy::RequirementChe
         verdict.refusal().code != Code::kStatementMissing) {
         return verdict;
     }
-    const auto link =
-        peek<wire::ReferenceRecord>(view, keys::order_agreement(occasion.first("order")));
+    const auto link = peek<tables::OrderAgreement>(view, occasion.first("order"));
     if (!link) {
         return verdict;
     }
     occasion.set_subject(keys::agreement(link->subject()));
     policy::Requirement of_agreement = requirement;
-    of_agreement.operand.name = "subject";
+    of_agreement.operand = {.name = "subject", .operand = "subject"};
     if (needs_export_declaration(requirement)) {
         // Both parties may be sellers, and each counts its own people.
         policy::Comparison& by_seller = of_agreement.condition.emplace_back();
         by_seller.left.name = "signer";
-        by_seller.constants = {std::string(occasion.first("seller"))};
+        by_seller.constants.emplace_back(std::string(occasion.first("seller")));
     }
     return checker.check(of_agreement);
 }
@@ -143,7 +142,7 @@ Verdict present_licensing(const Licensing& licensing, std::initializer_list<std:
         }
         policy::Occasion occasion(view, context, gate, licensing);
         policy::RequirementCheck checker(view, context, occasion,
-                                         kReadsPerWeight * weight_of(operation));
+                                         kReadsPerWeight * weight_under(context.rules, operation));
         for (const auto& row : rows) {
             if (selects(row->row.requirement())) {
                 SANQUAN_TRY_PASS(licensing.listing.empty()
@@ -160,7 +159,7 @@ Verdict pass_gate(std::string_view gate, const RuleBook::Rows& rows,
                   const Context& context, const ReadView& view) {
     policy::Occasion occasion(view, context, gate, operation, created);
     policy::RequirementCheck checker(view, context, occasion,
-                                     kReadsPerWeight * weight_of(operation));
+                                     kReadsPerWeight * weight_under(context.rules, operation));
     const auto& steps = operation.process_asset().steps();
     // The contract refuses more steps than these.
     const int rounds = std::clamp(steps.size(), 1, static_cast<int>(limits::kProcessingStepsMax));

@@ -134,8 +134,7 @@ std::uint64_t stop_end(const ReadView& view, const Context& context,
 
 std::optional<wire::PendingAnswer> find_pending_answer(const ReadView& view, TimeMs now,
                                                        const wire::StatementRecord& question) {
-    const auto watch =
-        peek<wire::StopWatchRecord>(view, keys::stop_watch(question.terms().subject()));
+    const auto watch = peek<tables::StopWatch>(view, question.terms().subject());
     if (watch) {
         for (const wire::PendingAnswer& answer : watch->answers()) {
             if (answer.question() == question.id() && now.value < answer.until_ms()) {

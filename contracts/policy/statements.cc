@@ -68,19 +68,21 @@ std::string_view statement_value(const wire::MakeStatement& terms, std::string_v
 std::vector<wire::StatementMark> live_statements(const ReadView& view, TimeMs now,
                                                  const StatementQuery& query) {
     std::vector<wire::StatementMark> live;
-    auto index = load<wire::StatementIndexRecord>(view, statement_index_key(query));
+    const auto index = view.lacks(StateTable::kStatements)
+                           ? nullptr
+                           : peek<wire::StatementIndexRecord>(view, statement_index_key(query));
     if (!index) {
         return live;
     }
     Bytes version;
-    for (wire::StatementMark& mark : *index->mutable_marks()) {
+    for (const wire::StatementMark& mark : index->marks()) {
         const bool follows_content = !mark.asset_version().empty();
         if (follows_content && version.empty()) {
             version = asset_version(view, find_statement(view, mark.id())->asset());
         }
         if (!has_lapsed(mark.valid_until_ms(), now) &&
             (!follows_content || mark.asset_version() == version)) {
-            live.push_back(std::move(mark));
+            live.push_back(mark);
         }
     }
     return live;

@@ -64,7 +64,7 @@ std::optional<StatementSubject> find_subject(const ReadView& view, std::string_v
         subject.buyer = order.buyer();
         subject.exchange = order.exchange();
     } else if (kind == "grant") {
-        const wire::GrantRecord grant = load_term(view, id);
+        const wire::GrantRecord grant = *peek_term(view, id);
         subject.asset = grant.asset();
         subject.seller = grant.grantor();
         subject.buyer = grant.holder();

@@ -51,10 +51,10 @@ Truth compare_converted(const ReadView& view, Height height, const Comparison& c
     const bool converts = price && yuan && yuan->unit == kYuan && price->unit != kYuan;
     const auto both = converts ? in_one_unit(view, height, *price, *yuan) : std::nullopt;
     if (!both) {
-        return compare(comparison, value, {std::string(bound)});
+        return compare(comparison, value, {Bound(std::string(bound))});
     }
     const auto [left, right] = price_is_left ? *both : std::pair(both->second, both->first);
-    return compare(comparison, left.to_string(), {right.to_string()});
+    return compare(comparison, left.to_string(), {Bound(right.to_string())});
 }
 
 std::string_view threshold_mistake(const wire::RuleRow& row) {

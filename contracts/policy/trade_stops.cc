@@ -74,10 +74,10 @@ bool is_only_owners_word(const ReadView& view, const Context& context,
 
 std::vector<TradeStop> stops_through(const ReadView& view, const Context& context,
                                      const std::string& other, const wire::AssetRecord& heir) {
-    if (!exists(view, keys::stop_watch(keys::asset(other)))) {
+    if (!exists<tables::StopWatch>(view, keys::asset(other))) {
         return {};
     }
-    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(other));
+    const auto asset = peek_existing<tables::Asset>(view, other);
     auto found =
         find_trade_stops(view, context, other, {}, [&](const wire::StatementRecord& statement) {
             return have_same_owners(*asset, heir) ||
@@ -121,7 +121,7 @@ std::vector<TradeStop> inherited_trade_stops(const ReadView& view, const Context
     }
     if (asset.derived()) {
         // A product needs reports of its own, so a finding about a source does not reach it.
-        const auto derivation = peek_existing<wire::DerivationRecord>(view, keys::derivation(code));
+        const auto derivation = peek_existing<tables::Derivation>(view, code);
         const auto sources = sources_of(view, derivation->inputs());
         SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
         for (const wire::AggregationInput& source : *sources) {

@@ -32,43 +32,6 @@ constexpr auto kGates = std::to_array<GateInfo>({
     {"revoke-listing", "asset listing seller mode price purpose"},
 });
 
-constexpr auto kOperandInfos = std::to_array<OperandInfo>({
-    {"asset", "", "asset"},
-    {"listing", "", "listing"},
-    {"order", "", "order"},
-    {"sector", "asset", "sector"},
-    {"subject", "", kAnySubject},
-    {"sender", "sender", "organisation"},
-    {"seller", "", "organisation"},
-    {"buyer", "", "organisation"},
-    {"owner", "asset", "organisation"},
-    {"operator", "", "organisation"},
-    {"target", "", "organisation"},
-    {"level", "asset", "", "GENERAL IMPORTANT CORE"},
-    {"source_class", "asset", "", "PUBLIC_DATA ENTERPRISE_DATA PERSONAL_DATA"},
-    {"access", "asset", "", "PUBLIC RESTRICTED_PUBLIC NON_PUBLIC"},
-    {"derived", "asset", "", "true false"},
-    {"real_time", "asset", "", "true false"},
-    {"label", "asset"},
-    {"class", "asset"},
-    {"schema", "asset"},
-    {"mode", "", "", "AUTHORISE_MODE EXCHANGE_MODE TRADE_MODE COOPERATION_MODE"},
-    {"price"},
-    {"purpose"},
-    {"destination"},
-    {"step", "", "",
-     "STEP_DECRYPTION STEP_DESENSITISING STEP_CLEANING STEP_ANNOTATION STEP_LABELLING "
-     "STEP_TRANSFORMATION"},
-    {"standard"},
-    {"co_authority", "asset", "", "true false"},
-    {"outsourced", "", "", "true false"},
-    {"form"},
-    {"sender_kind", "sender"},
-    {"buyer_kind", "buyer"},
-    {"this_year", "sender", "", "", 3},
-    {"accounts_year", "sender", "", "", 3},
-});
-
 }  // namespace
 
 const GateInfo* find_gate(std::string_view name) {

@@ -5,6 +5,7 @@
 #include <string_view>
 #include <vector>
 
+#include "contracts/policy/operand.h"
 #include "ledger/model/rules_version.h"
 
 namespace sanquan::contracts::policy {
@@ -16,18 +17,6 @@ struct GateInfo {
     std::string_view operands_3 = {};  // those that it also knows from rules version 3 on
     RulesVersion since = 2;
 };
-
-struct OperandInfo {
-    std::string_view name;
-    std::string_view source = {};  // it is known wherever this operand is
-    std::string_view subject =
-        {};  // the kind of subject that it names, if statements can be about it
-    std::string_view values = {};  // all that it can be; empty: anything
-    RulesVersion since = 2;
-};
-
-// The subject of a statement, which is a whole state key of any kind.
-inline constexpr std::string_view kAnySubject = "any";
 
 // These two return nullptr for an unknown name.
 const GateInfo* find_gate(std::string_view name);

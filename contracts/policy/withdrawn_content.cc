@@ -37,7 +37,7 @@ std::string withdrawal_after(const ReadView& view, const Context& context,
 constexpr int kAuthoritysWithdrawalsMax = 4;
 
 std::optional<wire::StatementRecord> authoritys_withdrawal(const ReadView& view, ByteView digest) {
-    const auto record = peek<wire::WithdrawalsRecord>(view, keys::content_withdrawn(digest));
+    const auto record = peek<tables::DigestWithdrawn>(view, in_hex(digest));
     for (int i = record ? record->statements_size() : 0; i > 0; --i) {
         auto statement = find_statement(view, record->statements(i - 1));
         if (statement->ended_ms() == 0) {
@@ -129,9 +129,8 @@ std::string withdrawal_of_source(const ReadView& view, const Context& context,
     if (withdrawals.empty()) {
         return {};
     }
-    const std::uint64_t since =
-        std::max(peek_existing<wire::DerivationRecord>(view, keys::derivation(code))->time_ms(),
-                 product_since(view, code, product, digest));
+    const std::uint64_t since = std::max(peek_existing<tables::Derivation>(view, code)->time_ms(),
+                                         product_since(view, code, product, digest));
     const auto came_first = [&](const std::string& statement) {
         const auto cleared =
             peek<wire::WithdrawalsRecord>(view, keys::content_cleared(code, digest));

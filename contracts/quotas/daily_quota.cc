@@ -54,8 +54,7 @@ bool is_free_of_quota(const wire::Operation& operation) {
 }
 
 void DailyQuota::load_today() {
-    today_ = load<wire::QuotaRecord>(overlay_, keys::quota(context_.sender))
-                 .value_or(wire::QuotaRecord());
+    today_ = *or_blank(peek<tables::Quota>(overlay_, context_.sender));
     if (const std::uint64_t day = context_.time.value / kQuotaDayMs; today_.day() != day) {
         today_.set_day(day);
         today_.set_records(0);
@@ -103,7 +102,7 @@ Verdict DailyQuota::spend(const Changes& changes) {
 
 void DailyQuota::save() {
     if (is_spent_) {
-        store(overlay_, keys::quota(context_.sender), today_);
+        store_shared(overlay_, keys::quota(context_.sender), today_);
     }
 }
 

@@ -25,8 +25,8 @@ Verdict require_asset(const ReadView& view, std::string_view code) {
     if (!parse_asset_code(code)) {
         return refuse(Code::kBadAssetCode, {fact("asset", code)});
     }
-    return exists(view, keys::asset(code)) ? kPass
-                                           : refuse(Code::kNoSuchAsset, {fact("asset", code)});
+    return exists<tables::Asset>(view, code) ? kPass
+                                             : refuse(Code::kNoSuchAsset, {fact("asset", code)});
 }
 
 wire::AssetRecord load_asset(const ReadView& view, std::string_view code) {
@@ -34,7 +34,7 @@ wire::AssetRecord load_asset(const ReadView& view, std::string_view code) {
 }
 
 Shared<wire::AssetRecord> peek_asset(const ReadView& view, std::string_view code) {
-    return peek_existing<wire::AssetRecord>(view, keys::asset(code));
+    return peek_existing<tables::Asset>(view, code);
 }
 
 const wire::ReviewMark* find_review(const wire::AssetRecord& asset, wire::ReviewKind kind,
@@ -72,7 +72,7 @@ Verdict require_owner_signatures(const ReadView& view, const Context& context,
 }
 
 wire::Level highest_input_level(const ReadView& view, std::string_view code) {
-    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto derivation = peek<tables::Derivation>(view, code);
     return derivation ? highest_level(view, derivation->inputs()) : wire::GENERAL;
 }
 

@@ -36,8 +36,8 @@ bool needs_ethics(const ReadView& view, const Context& context, std::string_view
     if (purposes.empty() || !context.has(Change::kRuleRows)) {
         return false;
     }
-    const wire::RuleIndexRecord added = load_rule_index(view, kPurposeTable);
-    return std::any_of(added.keys().begin(), added.keys().end(), [&](const std::string& key) {
+    const auto added = or_blank(peek<tables::RuleIndex>(view, kPurposeTable));
+    return std::any_of(added->keys().begin(), added->keys().end(), [&](const std::string& key) {
         return is_named(key) &&
                require_listed(view, context, kPurposeTable, key, sector_of(code)).passed();
     });
@@ -162,7 +162,7 @@ Verdict certified(const ReadView& view, const Context& context, std::string_view
 }
 
 Verdict certified(const ReadView& view, const Context& context, std::string_view code) {
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+    const auto asset = peek<tables::Asset>(view, code);
     return asset ? certified(view, context, code, *asset) : require_asset(view, code);
 }
 
@@ -189,7 +189,7 @@ Verdict foreign_sectors_reviewed(const ReadView& view, const Context& context,
     if (!asset.derived()) {
         return kPass;
     }
-    const auto derivation = peek_existing<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto derivation = peek_existing<tables::Derivation>(view, code);
     for (const std::string& sector : derivation->foreign_sectors()) {
         SANQUAN_TRY_PASS(review_in_force(context, code, asset, wire::SECTOR_REVIEW, sector));
     }
@@ -252,7 +252,7 @@ Verdict authority_of_sector(const ReadView& view, const Context& context,
     if (holds_role(view, context, organisation, wire::SECTOR_AUTHORITY, sector)) {
         return kPass;
     }
-    const auto record = peek<wire::SectorRecord>(view, keys::sector(sector));
+    const auto record = peek<tables::Sector>(view, sector);
     const std::string lead = record ? record->lead() : std::string();
     return refuse(Code::kNotAssetAuthority,
                   {fact("organisation", organisation), fact("sector", sector)},
@@ -260,7 +260,7 @@ Verdict authority_of_sector(const ReadView& view, const Context& context,
 }
 
 bool is_sold(const ReadView& view, const Context& context, std::string_view code) {
-    const auto grants = peek<wire::GrantIndexRecord>(view, keys::grants(code));
+    const auto grants = peek<tables::Grants>(view, code);
     return grants && (grants->open_deliveries() > 0 ||
                       context.time.value < sold_until(view, context, code, *grants));
 }
@@ -328,12 +328,12 @@ void transfer_ownership(Overlay& overlay, std::string_view code, wire::AssetReco
 
 Verdict require_franchise(const ReadView& view, const Context& context, std::string_view sector,
                           const std::string& seller) {
-    const auto record = peek<wire::SectorRecord>(view, keys::sector(sector));
+    const auto record = peek<tables::Sector>(view, sector);
     if (!record) {
         return kPass;
     }
     for (const auto& id : record->franchises()) {
-        const auto franchise = peek<wire::FranchiseRecord>(view, keys::franchise(id));
+        const auto franchise = peek<tables::Franchise>(view, id);
         if (franchise && franchise->exclusive() && franchise->platform() != seller &&
             context.time.value >= franchise->valid_from_ms() &&
             context.time.value < franchise->valid_until_ms()) {

@@ -45,7 +45,7 @@ std::uint64_t sold_until_before_4(const ReadView& view, std::string_view code,
 }
 
 void note_settlement_before_4(Overlay& overlay, const Context& context, std::string_view grant) {
-    const wire::GrantRecord licence = load_term(overlay, grant);
+    const wire::GrantRecord licence = *peek_term(overlay, grant);
     const std::uint64_t end = paid_until_before_4(overlay, context, licence);
     if (end == licence.valid_until_ms()) {
         return;

@@ -12,10 +12,10 @@ namespace sanquan::contracts {
 bool pays_agreed_fee(const ReadView& view, const Context& context, const GrantLink& licence,
                      const wire::Money& each) {
     if (!context.has(Change::kRightsUsable) ||
-        !is_paid(view, context, licence.id, licence.record)) {
+        !is_paid(view, context, licence.id, *licence.record)) {
         return false;
     }
-    const auto fee = least_payment(licence.record.constraints());
+    const auto fee = least_payment(licence.record->constraints());
     return fee && fee->currency() == each.currency() && fee->amount() == each.amount();
 }
 

@@ -16,8 +16,9 @@ namespace {
 
 std::optional<wire::ChannelRecord> find_channel(const ReadView& view, const Context& context,
                                                 const std::string& asset) {
-    return context.has(Change::kChannels) ? load<wire::ChannelRecord>(view, keys::channel(asset))
-                                          : std::nullopt;
+    const auto channel =
+        context.has(Change::kChannels) ? peek<tables::Channel>(view, asset) : nullptr;
+    return channel ? std::optional(*channel) : std::nullopt;
 }
 
 Verdict channel_forbids(const std::string& asset, const wire::ChannelRecord& record, Fact needed) {
@@ -39,7 +40,7 @@ Verdict check_channel_of(const wire::CreateListing& terms, const Context& contex
 
 Verdict check_channel_of(const wire::PlaceOrder& order, const Context& context,
                          const ReadView& view) {
-    const auto listing = peek_existing<wire::ListingRecord>(view, keys::listing(order.listing()));
+    const auto listing = peek_existing<tables::Listing>(view, order.listing());
     return check_channel_of(listing->terms(), context, view);
 }
 

@@ -34,8 +34,8 @@ Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
     if (licence.order().empty()) {
         return {licence.granted_ms(), licence.valid_from_ms(), {}, std::move(sellers)};
     }
-    const auto order = peek_existing<wire::OrderRecord>(view, keys::order(licence.order()));
-    const auto calls = peek<wire::CallOffer>(view, keys::call_offer(order->listing()));
+    const auto order = peek_existing<tables::Order>(view, licence.order());
+    const auto calls = peek<tables::CallOffer>(view, order->listing());
     if (calls && calls->has_price()) {
         sellers.push_back(keys::listing(order->listing()));
     }
@@ -134,7 +134,7 @@ std::uint64_t sold_until(const ReadView& view, const Context& context, std::stri
         return of_older_licences;
     }
     Purchase longest;
-    if (const auto record = peek<wire::ClockRecord>(view, keys::paid_clock(code))) {
+    if (const auto record = peek<tables::Clock>(view, code)) {
         longest.ordered_ms = record->since_ms();
         longest.start_ms = end - std::min(end, record->longest_term_ms());
         longest.sellers.assign(record->subjects().begin(), record->subjects().end());
@@ -148,7 +148,7 @@ void note_settlement(Overlay& overlay, const Context& context, std::string_view 
         note_settlement_before_4(overlay, context, grant);
         return;
     }
-    const auto licence = peek_existing<wire::GrantRecord>(overlay, keys::grant(grant));
+    const auto licence = peek_existing<tables::Grant>(overlay, grant);
     if (!is_paid(overlay, context, grant, *licence)) {
         return;
     }

@@ -9,7 +9,6 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/standing.h"
-#include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -31,7 +30,7 @@ wire::CopyTitle own_title(const ReadView& view, std::string_view code,
                                       twins_of(view, holder.asset()).record.lead().empty())) {
         return wire::COPY_PART;
     }
-    return exists(view, keys::content_ties(code)) ? wire::COPY_TITLE_UNSPECIFIED : wire::COPY_TWIN;
+    return exists<tables::ContentTies>(view, code) ? wire::COPY_TITLE_UNSPECIFIED : wire::COPY_TWIN;
 }
 
 // Ceded content comes back when all who had the title to it have ended.
@@ -50,7 +49,7 @@ ContentHolders with_title(const ReadView& view, ContentHolders holders) {
 // Anybody can read a digest during the public notice, and nobody examines a batch.
 bool precedes_batches(const ReadView& view, std::string_view code, ByteView digest,
                       const ContentHolders& holders) {
-    const auto asset = peek<wire::AssetRecord>(view, keys::asset(code));
+    const auto asset = peek<tables::Asset>(view, code);
     if (!asset || !asset->certificate().empty() || asset->content() != digest) {
         return false;
     }
@@ -104,11 +103,11 @@ ContentClaim claim_against(const ReadView& view, const Context& context, std::st
 }  // namespace
 
 ContentHolders holders_of(const ReadView& view, ByteView digest) {
-    if (const auto record = peek<wire::ContentHoldersRecord>(view, keys::content_holders(digest))) {
+    if (const auto record = peek<tables::DigestHolders>(view, in_hex(digest))) {
         return {record->holders().begin(), record->holders().end()};
     }
     ContentHolders holders;
-    if (const auto first = peek<wire::DatasetIdRecord>(view, keys::content(digest))) {
+    if (const auto first = peek<tables::Digest>(view, in_hex(digest))) {
         holders.emplace_back().set_asset(first->asset());
     }
     return holders;
@@ -151,7 +150,7 @@ ContentClaim claim_to(const ReadView& view, const Context& context, std::string_
         return {};
     }
     ContentClaim claim = claim_against(view, context, code, asset, digest, holders);
-    if (const auto permit = peek<wire::CopyPermitRecord>(view, keys::copy_permit(code, digest))) {
+    if (const auto permit = peek<tables::CopyPermit>(view, code, in_hex(digest))) {
         return {permit->holder().empty() ? claim.earlier : permit->holder(), permit->title()};
     }
     return claim.lacks_title() && precedes_batches(view, code, digest, holders) ? ContentClaim()

@@ -5,12 +5,11 @@
 #include <utility>
 
 #include "contracts/core/records.h"
-#include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts {
 
 wire::ContentTiesRecord load_ties(const ReadView& view, std::string_view code) {
-    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
+    const auto ties = peek<tables::ContentTies>(view, code);
     return ties ? *ties : wire::ContentTiesRecord();
 }
 
@@ -45,8 +44,7 @@ bool have_same_owners(const wire::AssetRecord& one, const wire::AssetRecord& oth
 
 bool twin_rests(const ReadView& view, std::string_view code, const wire::AssetRecord& asset) {
     const std::string lead = lead_of(view, code);
-    return lead != code &&
-           !have_same_owners(asset, *peek_existing<wire::AssetRecord>(view, keys::asset(lead)));
+    return lead != code && !have_same_owners(asset, *peek_existing<tables::Asset>(view, lead));
 }
 
 std::vector<std::string> copies_of(const ReadView& view, const std::string& code) {
@@ -68,7 +66,7 @@ bool withdrawal_stands(const ReadView& view, const wire::StatementRecord& statem
         statement.ended_ms() != 0) {
         return false;
     }
-    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(statement.asset()));
+    const auto asset = peek_existing<tables::Asset>(view, statement.asset());
     return (statement.answered_ms() == 0 && asset->source_class() == wire::PERSONAL_DATA) ||
            std::ranges::count(twins_of(view, statement.asset()).record.standing(), statement.id(),
                               &wire::StandingWithdrawal::statement) > 0;
@@ -79,7 +77,7 @@ bool is_also_public_data(const ReadView& view, const Context& context, std::stri
 }
 
 std::set<std::string> assets_tied_to(const ReadView& view, std::string_view code) {
-    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
+    const auto ties = peek<tables::ContentTies>(view, code);
     if (!ties) {
         return {};
     }

@@ -43,11 +43,11 @@ std::optional<wire::ContentVerdictsRecord> verdicts_reaching(const ReadView& vie
     if (!context.has(Change::kVerdictsFollowContent) || asset.content().empty()) {
         return std::nullopt;
     }
-    auto verdicts =
-        load<wire::ContentVerdictsRecord>(view, keys::content_verdicts(asset.content()));
-    if (!verdicts || verdicts->assets().empty()) {
-        return verdicts;
+    const auto all = peek<tables::DigestVerdicts>(view, in_hex(asset.content()));
+    if (!all) {
+        return std::nullopt;
     }
+    std::optional verdicts(*all);
     const auto spares = [&](const wire::AssetVerdict& other) {
         return !verdict_reaches(view, context, code, asset, other);
     };
@@ -88,7 +88,7 @@ void inherit_from_sources(const ReadView& view, const Context& context, std::str
     if (highest <= product.level()) {
         return;
     }
-    const auto downgrade = peek<wire::DowngradeRecord>(view, keys::downgrade(code));
+    const auto downgrade = peek<tables::Downgrade>(view, code);
     if (highest == wire::CORE || !downgrade || downgrade->sources_level() < highest) {
         product.set_level(highest);
     }
@@ -111,7 +111,7 @@ std::uint64_t content_since(const ReadView& view, std::string_view code,
             peek<wire::ProcessingRecord>(view, keys::processing(code, asset.processings()))) {
         return last->time_ms();
     }
-    const auto dataset = peek<wire::DatasetRecord>(view, keys::dataset(code));
+    const auto dataset = peek<tables::Dataset>(view, code);
     return dataset ? dataset->registered_ms() : std::numeric_limits<std::uint64_t>::max();
 }
 
@@ -212,7 +212,7 @@ Verdict verdicts_allow_use(const ReadView& view, const Context& context,
 }
 
 Verdict digest_not_banned(const ReadView& view, const Context& context, const Bytes& digest) {
-    if (exists(view, keys::content_stopped(digest))) {
+    if (exists<tables::DigestStopped>(view, in_hex(digest))) {
         return refuse(Code::kEditionStopped, {hex_fact("content", digest)});
     }
     wire::AssetRecord data;

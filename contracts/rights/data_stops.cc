@@ -22,7 +22,7 @@ constexpr int kDataStopsMax = 64;
 enum class Kinship : std::uint8_t { kSelf, kProduct, kSameContent };
 
 Shared<wire::DataStopsRecord> peek_data_stops(const ReadView& view, ByteView subject) {
-    return or_blank(peek<wire::DataStopsRecord>(view, keys::data_stops(subject)));
+    return or_blank(peek<tables::DataStops>(view, subject));
 }
 
 bool has_same_ground(const wire::DataStop& one, const wire::DataStop& other) {

@@ -30,14 +30,14 @@ bool precedes_order(const ReadView& view, const wire::ProcessingRecord& processi
     if (!exists(view, keys::processing_tracked(order.asset(), number))) {
         return true;
     }
-    const auto last = peek<wire::ReferenceRecord>(view, keys::order_processing(order.id()));
+    const auto last = peek<tables::OrderProcessing>(view, order.id());
     return last && last->subject() == std::to_string(number);
 }
 
 }  // namespace
 
 std::uint32_t ordered_edition(const ReadView& view, const wire::OrderRecord& order) {
-    const auto place = peek<wire::HoldingRecord>(view, keys::holding(order.id()));
+    const auto place = peek<tables::Holding>(view, order.id());
     return place ? place->edition() : 0;
 }
 

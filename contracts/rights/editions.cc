@@ -24,7 +24,7 @@ constexpr std::uint64_t kLeastDelayMs = 60'000;
 
 bool is_on_sale(const ReadView& view, const wire::EditionRecord& edition) {
     return edition.status() == wire::EDITION_PUBLISHED && edition.withdrawn_ms() == 0 &&
-           !exists(view, keys::content_stopped(edition.content()));
+           !exists<tables::DigestStopped>(view, in_hex(edition.content()));
 }
 
 // Data of unknown class has the duties of public data.
@@ -49,7 +49,7 @@ std::vector<wire::Role> reviewers_of_series(const wire::SeriesRecord& series, bo
 }  // namespace
 
 Shared<wire::SeriesRecord> series_of(const ReadView& view, std::string_view code) {
-    return or_blank(peek<wire::SeriesRecord>(view, keys::series(code)));
+    return or_blank(peek<tables::Series>(view, code));
 }
 
 std::uint32_t edition_count(const ReadView& view, std::string_view code) {
@@ -81,7 +81,7 @@ std::optional<wire::EditionRecord> find_edition(const ReadView& view, std::strin
 }
 
 std::uint32_t edition_with(const ReadView& view, std::string_view code, ByteView content) {
-    const auto link = peek<wire::EditionLinkRecord>(view, keys::edition_of(code, content));
+    const auto link = peek<tables::EditionOf>(view, code, in_hex(content));
     return link ? link->edition() : 0;
 }
 
@@ -105,10 +105,10 @@ std::uint32_t newest_on_sale(const ReadView& view, std::string_view code) {
 }
 
 Verdict require_released(const ReadView& view, std::string_view code, ByteView content) {
-    if (exists(view, keys::content_stopped(content))) {
+    if (exists<tables::DigestStopped>(view, in_hex(content))) {
         return refuse(Code::kEditionStopped, {hex_fact("content", content)});
     }
-    const auto link = peek<wire::EditionLinkRecord>(view, keys::edition_of(code, content));
+    const auto link = peek<tables::EditionOf>(view, code, in_hex(content));
     return link && link->held()
                ? refuse(Code::kEditionWaiting,
                         {fact("asset", code), fact("edition", std::uint64_t{link->edition()})})
@@ -116,8 +116,8 @@ Verdict require_released(const ReadView& view, std::string_view code, ByteView c
 }
 
 Bytes series_description(const ReadView& view, const Context& context, std::string_view code) {
-    const auto record = peek_existing<wire::DatasetRecord>(view, keys::dataset(code));
-    const auto more = or_blank(peek<wire::DatasetDetailsRecord>(view, keys::dataset_details(code)));
+    const auto record = peek_existing<tables::Dataset>(view, code);
+    const auto more = or_blank(peek<tables::DatasetDetails>(view, code));
     wire::Dataset described;
     described.set_description(record->dataset().description());
     described.set_accrual_periodicity(record->dataset().accrual_periodicity());
@@ -126,7 +126,7 @@ Bytes series_description(const ReadView& view, const Context& context, std::stri
 }
 
 bool is_live_data(const ReadView& view, std::string_view code) {
-    const auto record = peek<wire::DatasetRecord>(view, keys::dataset(code));
+    const auto record = peek<tables::Dataset>(view, code);
     return record && record->dataset().real_time();
 }
 

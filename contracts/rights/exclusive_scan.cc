@@ -51,7 +51,8 @@ class Scan {
         if (lineage_.contains(id)) {
             return kPass;
         }
-        const auto other = load_term(view_, id);
+        const auto term = peek_term(view_, id);
+        const wire::GrantRecord& other = *term;
         if (!same_scope(proposed_, other) || !overlap(term_, running_term(view_, context_, id))) {
             return kPass;
         }
@@ -75,8 +76,8 @@ class Scan {
 
 Verdict check_exclusive_clash(const wire::GrantRight& terms, TimeMs begins, const Context& context,
                               const ReadView& view) {
-    const auto index = peek<wire::GrantIndexRecord>(view, keys::grants(terms.asset()));
-    if (!index) {
+    const auto index = peek<tables::Grants>(view, terms.asset());
+    if (!index || (index->exclusive().empty() && !terms.exclusive())) {
         return kPass;
     }
     Scan scan(terms, begins, context, view);

@@ -17,7 +17,7 @@ Verdict require_grant(const ReadView& view, std::string_view grant);
 
 struct GrantLink {
     std::string id;
-    wire::GrantRecord record;
+    Shared<wire::GrantRecord> record;
 };
 
 // The grant, which exists, and every grant that it rests on, up to the owner's; bounded by the
@@ -26,7 +26,7 @@ std::vector<GrantLink> grant_chain(const ReadView& view, std::string_view grant)
 
 // The grant, which exists, and the chain as above, without their constraints. Those are nearly all of what a grant can hold and
 // decide nothing about whether it is in force: who looks at hundreds of grants must not pay for them.
-wire::GrantRecord load_term(const ReadView& view, std::string_view grant);
+Shared<wire::GrantRecord> peek_term(const ReadView& view, std::string_view grant);
 std::vector<GrantLink> term_chain(const ReadView& view, std::string_view grant);
 
 // What limits the uses of all grants on a derived asset together, as a link beyond the owners' own: its id is the asset's code, its

@@ -50,12 +50,12 @@ Verdict own_term(const ReadView& view, const Context& context, std::string_view 
 // after it. `running`: the exclusive one of the asset's sector now, or empty.
 Verdict in_force(const ReadView& view, const Context& context, const GrantLink& link,
                  const std::string& running) {
-    SANQUAN_TRY_PASS(own_term(view, context, link.id, link.record));
-    if (link.record.right() != wire::OPERATION_MANAGEMENT || link.record.franchise() == running) {
+    SANQUAN_TRY_PASS(own_term(view, context, link.id, *link.record));
+    if (link.record->right() != wire::OPERATION_MANAGEMENT || link.record->franchise() == running) {
         return kPass;
     }
     return refuse(Code::kFranchiseRequired,
-                  {fact("grant", link.id), fact("rests_on", link.record.franchise()),
+                  {fact("grant", link.id), fact("rests_on", link.record->franchise()),
                    fact("franchise_now", running.empty() ? "none" : running)});
 }
 
@@ -63,8 +63,7 @@ bool outlasts_operator(const ReadView& view, const Context& context,
                        const wire::GrantRecord& licence) {
     return parameter(view, context, Parameter::kUsageEndsWithOperation) == 0 ||
            (context.has(Change::kPaidLicenceOutlastsSeller) && !licence.order().empty() &&
-            is_paid(view, context,
-                    *peek_existing<wire::OrderRecord>(view, keys::order(licence.order()))));
+            is_paid(view, context, *peek_existing<tables::Order>(view, licence.order())));
 }
 
 bool allows(const wire::GrantRecord& grant, wire::Action action) {
@@ -96,15 +95,15 @@ rights::AssetState state_of(const ReadView& view, const Context& context, std::s
 // What the truth table says to an action under a grant that is in force.
 Verdict table_allows(const ReadView& view, const Context& context, const GrantLink& link,
                      wire::Action action) {
-    const std::string& code = link.record.asset();
+    const std::string& code = link.record->asset();
     auto asset = peek_asset(view, code);
     if (has_lapsed(view, context.time, code, *asset)) {
         asset = std::make_shared<const wire::AssetRecord>(load_asset_now(view, context, code));
     }
-    const auto holder = link.record.franchise().empty() ? rights::Holder::kGrantHolder
-                                                        : rights::Holder::kFranchiseGrantHolder;
+    const auto holder = link.record->franchise().empty() ? rights::Holder::kGrantHolder
+                                                         : rights::Holder::kFranchiseGrantHolder;
     const Code answer =
-        rights::decide(link.record.right(), action, holder, state_of(view, context, code, *asset));
+        rights::decide(link.record->right(), action, holder, state_of(view, context, code, *asset));
     return answer == Code::kOk
                ? kPass
                : refuse(answer, {fact("grant", link.id), fact("action", name_of(action)),
@@ -113,15 +112,15 @@ Verdict table_allows(const ReadView& view, const Context& context, const GrantLi
 
 // Far beyond the depth of delegation. Only a forged snapshot has grants that rest on each other.
 constexpr std::size_t kChainLinksMax = 1'024;
+// Parsing a grant of this size whole costs no more than cutting its constraints out.
+constexpr std::size_t kSmallGrantBytes = 512;
 
 template <typename Load>
 std::vector<GrantLink> chain_of(std::string_view grant, const Load& load) {
     std::vector<GrantLink> chain;
-    std::string id(grant);
-    while (!id.empty()) {
+    for (std::string_view id = grant; !id.empty(); id = chain.back().record->parent()) {
         SANQUAN_ASSERT(chain.size() < kChainLinksMax);
-        chain.push_back({id, load(id)});
-        id = chain.back().record.parent();
+        chain.push_back({std::string(id), load(id)});
     }
     return chain;
 }
@@ -138,40 +137,46 @@ rights::Holder owner_kind(const ReadView& view, const wire::AssetRecord& asset,
 
 }  // namespace
 
-wire::GrantRecord load_term(const ReadView& view, std::string_view grant) {
-    const auto bytes = view.get(keys::grant(grant));
-    SANQUAN_ASSERT(bytes.has_value());
-    const Bytes term = without_field(*bytes, wire::GrantRecord::kConstraintsFieldNumber);
-    wire::GrantRecord record;
-    SANQUAN_ASSERT(record.ParseFromArray(term.data(), static_cast<int>(term.size())));
-    return record;
-}
-
-std::vector<GrantLink> grant_chain(const ReadView& view, std::string_view grant) {
-    return chain_of(grant, [&](const std::string& id) {
-        return load_existing<wire::GrantRecord>(view, keys::grant(id));
+Shared<wire::GrantRecord> peek_term(const ReadView& view, std::string_view grant) {
+    const SharedValue value = stored_at<tables::Grant>(view, grant);
+    SANQUAN_ASSERT(value != nullptr);
+    return value->part<wire::GrantRecord>([&] {
+        // Most grants have no constraints, and those share the record that the other rules read.
+        if (value->bytes().size() <= kSmallGrantBytes) {
+            if (auto whole = parsed_in<wire::GrantRecord>(*value); whole->constraints().empty()) {
+                return whole;
+            }
+        }
+        const StateValue term(
+            without_field(value->bytes(), wire::GrantRecord::kConstraintsFieldNumber));
+        return parsed_in<wire::GrantRecord>(term);
     });
 }
 
+std::vector<GrantLink> grant_chain(const ReadView& view, std::string_view grant) {
+    return chain_of(grant,
+                    [&](std::string_view id) { return peek_existing<tables::Grant>(view, id); });
+}
+
 std::vector<GrantLink> term_chain(const ReadView& view, std::string_view grant) {
-    return chain_of(grant, [&](const std::string& id) { return load_term(view, id); });
+    return chain_of(grant, [&](std::string_view id) { return peek_term(view, id); });
 }
 
 std::optional<GrantLink> derivation_limit(const ReadView& view, const std::string& asset) {
-    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(asset));
+    const auto derivation = peek<tables::Derivation>(view, asset);
     if (!derivation || !has_operand(derivation->constraints(), "count")) {
         return std::nullopt;
     }
-    GrantLink link{asset, {}};
-    link.record.set_asset(asset);
-    *link.record.mutable_constraints() = derivation->constraints();
-    return link;
+    const auto record = std::make_shared<wire::GrantRecord>();
+    record->set_asset(asset);
+    *record->mutable_constraints() = derivation->constraints();
+    return GrantLink{asset, record};
 }
 
 Verdict chain_in_force(const ReadView& view, const Context& context,
                        const std::vector<GrantLink>& chain) {
     const auto franchise =
-        exclusive_franchise(view, context, sector_of(chain.front().record.asset()));
+        exclusive_franchise(view, context, sector_of(chain.front().record->asset()));
     return chain_in_force(view, context, chain, franchise ? franchise->id : std::string());
 }
 
@@ -179,9 +184,9 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
                        const std::vector<GrantLink>& chain, const std::string& running) {
     SANQUAN_TRY_PASS(in_force(view, context, chain.front(), running));
     for (std::size_t i = 1; i < chain.size(); ++i) {
-        if (chain[i - 1].record.right() == wire::USAGE &&
-            chain[i].record.right() == wire::OPERATION_MANAGEMENT &&
-            outlasts_operator(view, context, chain[i - 1].record)) {
+        if (chain[i - 1].record->right() == wire::USAGE &&
+            chain[i].record->right() == wire::OPERATION_MANAGEMENT &&
+            outlasts_operator(view, context, *chain[i - 1].record)) {
             return kPass;
         }
         if (const Verdict dead = in_force(view, context, chain[i], running); dead.refused()) {
@@ -195,43 +200,47 @@ Verdict chain_in_force(const ReadView& view, const Context& context,
 
 namespace {
 
-template <typename Load>
-EffectiveTerm term_within_parents(wire::GrantRecord record, const Load& load_parent) {
-    const wire::Right right = record.right();
-    EffectiveTerm term{std::max(record.valid_from_ms(), record.granted_ms()),
-                       record.valid_until_ms()};
-    for (std::size_t links = 0; record.right() == right; ++links) {
-        SANQUAN_ASSERT(links < kChainLinksMax);
-        term.until = std::min(term.until, record.valid_until_ms());
-        if (record.revoked_ms() != 0) {
-            term.until = std::min(term.until, record.revoked_ms());
+// The grant ends at `until` by itself. `counts` says whether a grant's revocation does.
+template <typename Counts>
+EffectiveTerm term_within_parents(const ReadView& view, std::string_view id,
+                                  const wire::GrantRecord& grant, std::uint64_t until,
+                                  const Counts& counts) {
+    EffectiveTerm term{std::max(grant.valid_from_ms(), grant.granted_ms()), until};
+    std::vector<Shared<wire::GrantRecord>> parents;
+    for (const wire::GrantRecord* link = &grant;;) {
+        if (link->revoked_ms() != 0 && counts(id, *link)) {
+            term.until = std::min(term.until, link->revoked_ms());
         }
-        if (record.parent().empty()) {
-            break;
+        id = link->parent();
+        link = id.empty() ? nullptr : parents.emplace_back(peek_term(view, id)).get();
+        if (link == nullptr || link->right() != grant.right()) {
+            return term;
         }
-        record = load_parent(record.parent());
+        SANQUAN_ASSERT(parents.size() < kChainLinksMax);
+        term.until = std::min(term.until, link->valid_until_ms());
     }
-    return term;
 }
 
 }  // namespace
 
 EffectiveTerm effective_term(const ReadView& view, std::string_view grant) {
-    return term_within_parents(load_term(view, grant),
-                               [&](std::string_view id) { return load_term(view, id); });
+    const auto record = peek_term(view, grant);
+    return term_within_parents(view, grant, *record, record->valid_until_ms(),
+                               [](std::string_view, const wire::GrantRecord&) { return true; });
 }
 
 EffectiveTerm running_term(const ReadView& view, const Context& context, std::string_view grant) {
-    const auto load_running = [&](std::string_view id) {
-        wire::GrantRecord link = load_term(view, id);
-        if (keeps_its_place(view, context, id, link)) {
-            link.clear_revoked_ms();
-        }
-        return link;
+    const auto counts = [&](std::string_view id, const wire::GrantRecord& link) {
+        return !keeps_its_place(view, context, id, link);
     };
-    auto record = load_running(grant);
-    record.set_valid_until_ms(paid_until(view, context, grant, record));
-    return term_within_parents(std::move(record), load_running);
+    auto record = peek_term(view, grant);
+    if (keeps_its_place(view, context, grant, *record)) {
+        auto running = std::make_shared<wire::GrantRecord>(*record);
+        running->clear_revoked_ms();
+        record = std::move(running);
+    }
+    return term_within_parents(view, grant, *record, paid_until(view, context, grant, *record),
+                               counts);
 }
 
 bool same_scope(const wire::GrantRecord& a, const wire::GrantRecord& b) {
@@ -242,7 +251,7 @@ bool same_scope(const wire::GrantRecord& a, const wire::GrantRecord& b) {
 
 Verdict require_grant(const ReadView& view, std::string_view grant) {
     const bool found = !grant.empty() && grant.size() <= limits::kIdentifierBytesMax &&
-                       exists(view, keys::grant(grant));
+                       exists<tables::Grant>(view, grant);
     return found ? kPass : refuse(Code::kNoSuchGrant, {fact("grant", grant)});
 }
 
@@ -250,9 +259,9 @@ Verdict grant_live(const ReadView& view, const Context& context, std::string_vie
     SANQUAN_TRY_PASS(require_grant(view, grant));
     const auto chain = term_chain(view, grant);
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
-    const wire::GrantRecord& record = chain.front().record;
+    const wire::GrantRecord& record = *chain.front().record;
     return record.right() == wire::USAGE
-               ? certified(LicenseeView(view, context, chain.front().record), context,
+               ? certified(LicenseeView(view, context, *chain.front().record), context,
                            record.asset())
                : certified(view, context, record.asset());
 }
@@ -261,7 +270,8 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
                       std::string_view organisation, std::string_view asset, wire::Action action,
                       Exclusivity exclusivity) {
     SANQUAN_TRY_PASS(require_grant(view, grant));
-    auto record = load_term(view, grant);
+    const auto term = peek_term(view, grant);
+    const wire::GrantRecord& record = *term;
     if (record.asset() != asset && may_learn_asset(context, record, organisation)) {
         return refuse(Code::kGrantOtherAsset, {fact("grant", grant), fact("asset", record.asset())},
                       {fact("asset", asset)});
@@ -280,9 +290,9 @@ Verdict may_act_under(const ReadView& view, const Context& context, std::string_
         return refuse(Code::kNotExclusive, {fact("grant", grant)});
     }
     auto chain = term_chain(view, record.parent());
-    chain.insert(chain.begin(), {std::string(grant), std::move(record)});
+    chain.insert(chain.begin(), {std::string(grant), term});
     SANQUAN_TRY_PASS(chain_in_force(view, context, chain));
-    const LicenseeView of_licensee(view, context, chain.front().record);
+    const LicenseeView of_licensee(view, context, *chain.front().record);
     const ReadView& state = action == wire::USE ? of_licensee : view;
     SANQUAN_TRY_PASS(certified(state, context, asset));
     return table_allows(state, context, chain.front(), action);
@@ -319,12 +329,12 @@ Verdict owner_may(const ReadView& view, const Context& context, std::string_view
 Code decide_by_grants(const ReadView& view, const Context& context, std::string_view organisation,
                       std::string_view asset, wire::Action action, Exclusivity exclusivity) {
     Code nearest = Code::kNoSuchGrant;
-    const auto held = peek<wire::HolderRecord>(view, keys::right(asset, organisation));
+    const auto held = peek<tables::Right>(view, asset, organisation);
     for (int i = held ? held->grants_size() - 1 : -1; i >= 0; --i) {
         Verdict verdict =
             may_act_under(view, context, held->grants(i), organisation, asset, action, exclusivity);
         if (verdict.passed() && action == wire::USE) {
-            verdict = verdicts_allow_use(view, context, load_term(view, held->grants(i)));
+            verdict = verdicts_allow_use(view, context, *peek_term(view, held->grants(i)));
         }
         if (verdict.passed()) {
             return Code::kOk;

@@ -140,7 +140,7 @@ Verdict check_within_parent(const wire::GrantRight& terms, const wire::GrantReco
 Verdict check_delegate(const GrantRequest& request, const Context& context, const ReadView& view) {
     const wire::GrantRight& terms = request.terms;
     SANQUAN_TRY_PASS(require_grant(view, terms.parent()));
-    const auto record = peek_existing<wire::GrantRecord>(view, keys::grant(terms.parent()));
+    const auto record = peek_existing<tables::Grant>(view, terms.parent());
     const wire::GrantRecord& parent = *record;
     if (parent.asset() != terms.asset() && may_learn_asset(context, parent, request.grantor)) {
         return refuse(Code::kGrantOtherAsset,
@@ -183,7 +183,7 @@ Verdict check_source_terms(const wire::GrantRight& terms, const Inputs& inputs,
 
 // The licence of a derived asset binds its owner too: it lies within that of every source.
 Verdict check_sources(const wire::GrantRight& terms, const Context& context, const ReadView& view) {
-    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(terms.asset()));
+    const auto derivation = peek<tables::Derivation>(view, terms.asset());
     if (!derivation) {
         return kPass;
     }
@@ -253,7 +253,7 @@ Verdict check_paid_usage(const GrantRequest& request, const Context& context,
 // What was delivered is as good as granted: a licence. A buyer could else keep a delivery from being settled, by a right
 // that it gives to a friend or buys beside it.
 Verdict check_deliveries(const wire::GrantRight& terms, const ReadView& view) {
-    const auto index = peek<wire::GrantIndexRecord>(view, keys::grants(terms.asset()));
+    const auto index = peek<tables::Grants>(view, terms.asset());
     if (terms.right() != wire::USAGE || !index) {
         return kPass;
     }
@@ -272,7 +272,7 @@ bool is_over(const ReadView& view, const Context& context, const std::string& id
 
 // A licence from an order is always used by citing it, so no rule needs it in the holder's list.
 bool needs_no_place(const ReadView& view, const Context& context, const std::string& id) {
-    return context.has(Change::kLicencesUnlimited) && !load_term(view, id).order().empty();
+    return context.has(Change::kLicencesUnlimited) && !peek_term(view, id)->order().empty();
 }
 
 // Holders are not asked, so those who pass rights on leave room for what an owner grants, and an owner for what a buyer pays
@@ -285,7 +285,7 @@ Verdict check_holder_room(const GrantRequest& request, const Context& context,
     }
     const int quarters = !request.order.empty() ? 4 : terms.parent().empty() ? 3 : 2;
     const int most = static_cast<int>(limits::kHolderGrantsMax) * quarters / 4;
-    const auto held = peek<wire::HolderRecord>(view, keys::right(terms.asset(), terms.holder()));
+    const auto held = peek<tables::Right>(view, terms.asset(), terms.holder());
     if (!held || held->grants_size() < most) {
         return kPass;
     }
@@ -308,7 +308,7 @@ void remove_over(google::protobuf::RepeatedPtrField<std::string>& ids, const Con
 void add_to_holder(const wire::GrantRight& terms, const std::string& id, const Context& context,
                    Overlay& overlay) {
     const Bytes key = keys::right(terms.asset(), terms.holder());
-    auto held = load<wire::HolderRecord>(overlay, key).value_or(wire::HolderRecord());
+    auto held = take<wire::HolderRecord>(overlay, key);
     if (held.grants_size() >= static_cast<int>(limits::kHolderGrantsMax)) {
         remove_over(*held.mutable_grants(), context, overlay);
     }
@@ -333,15 +333,15 @@ bool is_covered(const wire::GrantRight& terms, const ReadView& view) {
     if (terms.parent().empty()) {
         return false;
     }
-    const auto parent = load_term(view, terms.parent());
-    return parent.right() == terms.right() && !parent.exclusive();
+    const auto parent = peek_term(view, terms.parent());
+    return parent->right() == terms.right() && !parent->exclusive();
 }
 
 void add_to_index(const GrantRequest& request, const std::string& id, const Context& context,
                   Overlay& overlay) {
     const wire::GrantRight& terms = request.terms;
     const Bytes key = keys::grants(terms.asset());
-    auto index = load<wire::GrantIndexRecord>(overlay, key).value_or(wire::GrantIndexRecord());
+    auto index = take<wire::GrantIndexRecord>(overlay, key);
     if (index.grants_size() >= static_cast<int>(limits::kGrantsPerPage)) {
         wire::GrantIndexRecord page;
         page.mutable_grants()->Swap(index.mutable_grants());
@@ -371,8 +371,7 @@ void add_to_index(const GrantRequest& request, const std::string& id, const Cont
     }
     // What was given away binds no owner.
     if (!request.order.empty() &&
-        is_paid(overlay, context,
-                *peek_existing<wire::OrderRecord>(overlay, keys::order(request.order)))) {
+        is_paid(overlay, context, *peek_existing<tables::Order>(overlay, request.order))) {
         index.set_sold_until_ms(std::max(index.sold_until_ms(), terms.valid_until_ms()));
     }
     if (terms.exclusive()) {
@@ -487,11 +486,11 @@ std::string write_grant(const GrantRequest& request, const Context& context, Ove
 
 Verdict check_place_still_free(const std::string& id, const Context& context,
                                const ReadView& view) {
-    const wire::GrantRecord grant = load_term(view, id);
+    const wire::GrantRecord grant = *peek_term(view, id);
     // A new exclusive grant drops those that are over from the list, so the list no longer shows every clash.
-    const auto index = peek_existing<wire::GrantIndexRecord>(view, keys::grants(grant.asset()));
+    const auto index = peek_existing<tables::Grants>(view, grant.asset());
     for (const std::string& other : index->exclusive()) {
-        if (other != id && load_term(view, other).granted_ms() >= grant.revoked_ms()) {
+        if (other != id && peek_term(view, other)->granted_ms() >= grant.revoked_ms()) {
             return refuse(Code::kExclusiveClash, {fact("grant", other), fact("exclusive", "yes")},
                           {fact("operation", "grant_right")});
         }
@@ -507,8 +506,7 @@ void restore_grant(const std::string& id, const Context& context, Overlay& overl
     grant.clear_revoked_ms();
     grant.clear_revoked_by();
     store(overlay, keys::grant(id), grant);
-    const auto held =
-        or_blank(peek<wire::HolderRecord>(overlay, keys::right(grant.asset(), grant.holder())));
+    const auto held = or_blank(peek<tables::Right>(overlay, grant.asset(), grant.holder()));
     if (std::ranges::count(held->grants(), id) == 0) {
         add_to_holder(place_of(grant), id, context, overlay);
     }

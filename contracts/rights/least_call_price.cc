@@ -9,7 +9,6 @@
 #include "contracts/core/records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/revenue_terms.h"
-#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -55,7 +54,7 @@ Verdict require_least_call_price(const ReadView& view, const wire::ListingRecord
     const wire::CreateListing& terms = listing.terms();
     const std::uint64_t calls = most_uses(terms.constraints()).value_or(0);
     for (const Stake& stake : stakes_in(view, terms.asset(), terms.grant())) {
-        const auto promise = peek<wire::PromiseRecord>(view, keys::promise(stake.grant));
+        const auto promise = peek<tables::RevenuePromise>(view, stake.grant);
         if (promise && promise->has_call_price_min() &&
             !reaches_least(*promise, offer, order_price, calls).value_or(false)) {
             return refuse(Code::kBelowLeastCallPrice, {fact("asset", stake.asset)},

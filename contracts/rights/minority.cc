@@ -36,7 +36,7 @@ std::set<std::string> majority_side(const ReadView& view, const Stake& stake,
             side.insert(signer);
         }
     }
-    const auto company = peek<wire::StakesRecord>(view, keys::stakes(seller));
+    const auto company = peek<tables::Stakes>(view, seller);
     if ((company && is_mostly_held(company->owners(), side)) ||
         is_mostly_held(stake.record->owners(), {seller})) {
         side.insert(seller);
@@ -75,7 +75,7 @@ void level_minority(Shares& shares, const wire::AssetRecord& asset,
 // The majority can revoke the agreed grant, so only its end date counts.
 Shared<wire::PactRecord> running_pact(const ReadView& view, const Context& context,
                                       const std::string& code, const wire::AssetRecord& asset) {
-    const auto pact = peek<wire::PactRecord>(view, keys::pact(code));
+    const auto pact = peek<tables::RevenuePact>(view, code);
     const auto is_owner = [&](const std::string& party) { return share_of(asset, party) > 0; };
     return pact && context.time.value < pact->until_ms() &&
                    std::ranges::any_of(pact->owners(), is_owner)

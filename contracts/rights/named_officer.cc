@@ -4,15 +4,13 @@
 
 #include "contracts/core/records.h"
 #include "ledger/codec/state_office.pb.h"
-#include "ledger/model/office_keys.h"
 
 namespace sanquan::contracts {
 
 std::string waiting_officer(const ReadView& view, std::string_view code,
                             const wire::AssetRecord& asset) {
-    const auto named = asset.responsible_officer().empty()
-                           ? peek<wire::NamedOfficerRecord>(view, keys::named_officer(code))
-                           : nullptr;
+    const auto named =
+        asset.responsible_officer().empty() ? peek<tables::OfficerNamed>(view, code) : nullptr;
     // SECURITY: the officer reads all of an asset's trades, so a seller's friend must not step in after a sale.
     const bool stands =
         named && std::equal(named->owners().begin(), named->owners().end(), asset.owners().begin(),

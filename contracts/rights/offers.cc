@@ -13,11 +13,11 @@ void note_offer(Overlay& overlay, const Context& context, const std::string& ass
     if (!context.has(Change::kOffersOutlastProcessing)) {
         return;
     }
-    auto offers =
-        load<wire::OffersRecord>(overlay, keys::offers(asset)).value_or(wire::OffersRecord());
-    if (until.value <= (seller == offers.seller() ? offers.until_ms() : offers.others_until_ms())) {
+    const auto noted = or_blank(peek<tables::Offers>(overlay, asset));
+    if (until.value <= (seller == noted->seller() ? noted->until_ms() : noted->others_until_ms())) {
         return;
     }
+    wire::OffersRecord offers = *noted;
     if (seller != offers.seller()) {
         offers.set_others_until_ms(std::min(until.value, offers.until_ms()));
     }
@@ -25,12 +25,12 @@ void note_offer(Overlay& overlay, const Context& context, const std::string& ass
         offers.set_seller(seller);
         offers.set_until_ms(until.value);
     }
-    store(overlay, keys::offers(asset), offers);
+    store_shared(overlay, keys::offers(asset), std::move(offers));
 }
 
 Verdict require_no_other_offer(const ReadView& view, const Context& context,
                                const std::string& asset) {
-    const auto offers = peek<wire::OffersRecord>(view, keys::offers(asset));
+    const auto offers = peek<tables::Offers>(view, asset);
     if (!offers) {
         return kPass;
     }

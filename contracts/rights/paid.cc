@@ -2,25 +2,21 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "ledger/model/delivery_keys.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
 
 bool is_paid(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    return (order.has_price() && !exists(view, keys::first_fee(order.id()))) ||
+    return (order.has_price() && !exists<tables::FirstFee>(view, order.id())) ||
            (context.has(Change::kAgreements) &&
-            needs_agreement(
-                peek_existing<wire::ListingRecord>(view, keys::listing(order.listing()))->terms()));
+            needs_agreement(peek_existing<tables::Listing>(view, order.listing())->terms()));
 }
 
 bool is_paid(const ReadView& view, const Context& context, std::string_view id,
              const wire::GrantRecord& grant) {
     if (grant.order().empty()) {
-        return grant.right() == wire::USAGE && exists(view, keys::in_kind(id));
+        return grant.right() == wire::USAGE && exists<tables::InKind>(view, id);
     }
-    return is_paid(view, context,
-                   *peek_existing<wire::OrderRecord>(view, keys::order(grant.order())));
+    return is_paid(view, context, *peek_existing<tables::Order>(view, grant.order()));
 }
 
 Verdict require_binding(const ReadView& view, const Context& context,
@@ -28,7 +24,7 @@ Verdict require_binding(const ReadView& view, const Context& context,
     if (!context.has(Change::kOnePaid) || is_paid(view, context, order)) {
         return kPass;
     }
-    const auto listing = peek_existing<wire::ListingRecord>(view, keys::listing(order.listing()));
+    const auto listing = peek_existing<tables::Listing>(view, order.listing());
     const TimeMs ends{listing->terms().valid_until_ms()};
     if (listing->status() == wire::LISTED && context.time < ends) {
         return kPass;

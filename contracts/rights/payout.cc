@@ -6,19 +6,16 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/rights/before_4_payout.h"
-#include "ledger/model/split_keys.h"
 
 namespace sanquan::contracts {
 
 Earning earning_of(const ReadView& view, const Payout& payout, const std::string& seller) {
     Earning earning{payout.asset, payout.grant, seller, Shares(), payout.sellers.contains("")};
-    const auto order =
-        payout.order.empty() ? nullptr : peek<wire::OrderRecord>(view, keys::order(payout.order));
+    const auto order = payout.order.empty() ? nullptr : peek<tables::Order>(view, payout.order);
     // The split of a listing from before rules version 4 covers only its price.
-    if (order && order->seller() == seller && exists(view, keys::listing_split(order->listing()))) {
-        earning.written = peek_existing<wire::ListingRecord>(view, keys::listing(order->listing()))
-                              ->terms()
-                              .split();
+    if (order && order->seller() == seller &&
+        exists<tables::ListingSplit>(view, order->listing())) {
+        earning.written = peek_existing<tables::Listing>(view, order->listing())->terms().split();
     }
     return payout.former.contains(seller) ? passed_to_owners(earning) : earning;
 }

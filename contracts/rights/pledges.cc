@@ -22,11 +22,11 @@ std::vector<Shared<wire::SourceRecord>> changed_sources(const ReadView& view,
     if (!asset.derived()) {
         return records;
     }
-    const auto derivation = peek_existing<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto derivation = peek_existing<tables::Derivation>(view, code);
     const auto sources = sources_of(view, derivation->inputs());
     SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
     for (const wire::AggregationInput& source : *sources) {
-        if (auto record = peek<wire::SourceRecord>(view, keys::source(source.asset()))) {
+        if (auto record = peek<tables::GrantSource>(view, source.asset())) {
             records.push_back(std::move(record));
         }
     }
@@ -39,7 +39,7 @@ Shared<wire::SourceRecord> pledge_to_others(const ReadView& view, const std::str
     if (asset.stage() < wire::LICENSED) {
         return nullptr;  // it is nobody's source
     }
-    auto own = peek<wire::SourceRecord>(view, keys::source(code));
+    auto own = peek<tables::GrantSource>(view, code);
     return own && own->pledged_ms() != 0 && (buyer.empty() || own->buyer() != buyer) ? own
                                                                                      : nullptr;
 }
@@ -49,9 +49,11 @@ Shared<wire::SourceRecord> pledge_to_others(const ReadView& view, const std::str
 std::vector<GrantLink> source_chain(const ReadView& view, std::string_view grant) {
     std::vector<GrantLink> chain = term_chain(view, grant);
     for (GrantLink& link : chain) {
-        if (link.record.revoked_ms() != 0 && is_spared(view, link.id)) {
-            link.record.clear_revoked_ms();
-            link.record.clear_revoked_by();
+        if (link.record->revoked_ms() != 0 && is_spared(view, link.id)) {
+            auto spared = std::make_shared<wire::GrantRecord>(*link.record);
+            spared->clear_revoked_ms();
+            spared->clear_revoked_by();
+            link.record = std::move(spared);
         }
     }
     return chain;
@@ -60,9 +62,9 @@ std::vector<GrantLink> source_chain(const ReadView& view, std::string_view grant
 std::uint64_t chain_end_ms(const std::vector<GrantLink>& chain) {
     std::uint64_t end = std::numeric_limits<std::uint64_t>::max();
     for (const GrantLink& link : chain) {
-        end = std::min(end, link.record.valid_until_ms());
-        if (link.record.revoked_ms() != 0) {
-            end = std::min(end, link.record.revoked_ms());
+        end = std::min(end, link.record->valid_until_ms());
+        if (link.record->revoked_ms() != 0) {
+            end = std::min(end, link.record->revoked_ms());
         }
     }
     return end;
@@ -91,7 +93,7 @@ std::set<std::string> willing_sellers(const ReadView& view, const Context& conte
 }
 
 bool is_spared(const ReadView& view, std::string_view grant) {
-    const auto pledge = peek<wire::PledgeRecord>(view, keys::pledge(grant));
+    const auto pledge = peek<tables::GrantPledge>(view, grant);
     return pledge && pledge->spared();
 }
 

@@ -33,7 +33,7 @@ namespace {
 // The grant itself counts its uses, and so does each that it rests on and that limits them. Elsewhere
 // in the chain no count is in the way: who passed a right on could end it by stating endless uses.
 bool is_counted(const wire::RecordUse& operation, const GrantLink& link) {
-    return link.id == operation.grant() || has_operand(link.record.constraints(), "count");
+    return link.id == operation.grant() || has_operand(link.record->constraints(), "count");
 }
 
 std::uint64_t used_before(const ReadView& view, const wire::RecordUse& operation,
@@ -42,7 +42,7 @@ std::uint64_t used_before(const ReadView& view, const wire::RecordUse& operation
 }
 
 Verdict check_count(const wire::RecordUse& operation, const GrantLink& link, std::uint64_t before) {
-    const bool paid_each = has_operand(link.record.constraints(), "payAmount");
+    const bool paid_each = has_operand(link.record->constraints(), "payAmount");
     if (operation.count() == 0 || (paid_each && operation.count() != 1)) {
         return refuse(Code::kUseCountInvalid, {fact("count", operation.count())},
                       {fact("count", paid_each ? "1" : "1 or more")});
@@ -57,12 +57,12 @@ Verdict check_count(const wire::RecordUse& operation, const GrantLink& link, std
 // sale has asked, the use does. `last`: of the counting links, the only one that an order can have made.
 Verdict check_purpose(const wire::RecordUse& operation, const Context& context,
                       const ReadView& view, const GrantLink& last) {
-    const std::string& order = last.record.order();
+    const std::string& order = last.record->order();
     const std::string ordered =
         order.empty() ? std::string()
                       : load_existing<wire::OrderRecord>(view, keys::order(order)).purpose();
     if (ordered.empty()) {
-        return ethics_reviewed(view, context, last.record.asset(), operation.purpose());
+        return ethics_reviewed(view, context, last.record->asset(), operation.purpose());
     }
     const auto relation = odrl::relate(odrl::Operand::kPurpose, operation.purpose(), ordered);
     return relation == odrl::Relation::kSame || relation == odrl::Relation::kInside
@@ -83,10 +83,10 @@ Verdict check_link(const wire::RecordUse& operation, const Context& context, con
     facts.recipient = operation.recipient();
     facts.spatial = operation.spatial();
     facts.paid = operation.has_paid() ? &operation.paid() : nullptr;
-    Verdict verdict = permits(link.record.constraints(), facts);
+    Verdict verdict = permits(link.record->constraints(), facts);
     if (verdict.refused()) {
         verdict.refusal().facts.push_back(
-            fact(link.id == link.record.asset() ? "asset" : "grant", link.id));
+            fact(link.id == link.record->asset() ? "asset" : "grant", link.id));
         verdict.refusal().facts.push_back(fact("used_before", before));
     }
     return verdict;
@@ -112,7 +112,7 @@ Verdict check_use(const wire::RecordUse& operation, const Context& context, cons
     SANQUAN_TRY_PASS(require_grant(view, operation.grant()));
     const auto chain = grant_chain(view, operation.grant());
     SANQUAN_TRY_PASS(may_act_under(view, context, operation.grant(), context.sender,
-                                   chain.front().record.asset(), operation.action()));
+                                   chain.front().record->asset(), operation.action()));
     SANQUAN_TRY_PASS(check_use_total(operation, chain, context));
     const wire::RecordUse use = per_payee(operation, chain, context);
     const auto links = counting_links(view, chain);
@@ -121,9 +121,10 @@ Verdict check_use(const wire::RecordUse& operation, const Context& context, cons
     }
     SANQUAN_TRY_PASS(check_purpose(operation, context, view, links.back()));
     SANQUAN_TRY_PASS(
-        check_paid(use, chain, context, LicenseeView(view, context, chain.front().record)));
-    return operation.action() == wire::USE ? verdicts_allow_use(view, context, chain.front().record)
-                                           : kPass;
+        check_paid(use, chain, context, LicenseeView(view, context, *chain.front().record)));
+    return operation.action() == wire::USE
+               ? verdicts_allow_use(view, context, *chain.front().record)
+               : kPass;
 }
 
 }  // namespace
@@ -179,7 +180,7 @@ Outcome RecordUseContract::apply(const Checked<Operation>& stage, Overlay& overl
                       operation.grant());
     }
     Outcome outcome{operation.grant(),
-                    {fact("used", count), fact("asset", chain.front().record.asset())}};
+                    {fact("used", count), fact("asset", chain.front().record->asset())}};
     if (operation.has_paid()) {
         const auto paid =
             pay(per_payee(operation, chain, stage.context), chain, stage.context, overlay);

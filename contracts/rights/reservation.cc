@@ -22,12 +22,12 @@ struct Limit {
 
 std::vector<Limit> limits_of(const wire::GrantRight& licence, const ReadView& view) {
     std::vector<GrantLink> chain = grant_chain(view, licence.parent());
-    if (auto derived = derivation_limit(view, chain.front().record.asset())) {
+    if (auto derived = derivation_limit(view, chain.front().record->asset())) {
         chain.push_back(std::move(*derived));
     }
     std::vector<Limit> limits;
     for (const GrantLink& link : chain) {
-        if (const auto most = most_uses(link.record.constraints())) {
+        if (const auto most = most_uses(link.record->constraints())) {
             const auto usage = load<wire::UsageRecord>(view, keys::use(link.id));
             limits.push_back({link.id, *most, usage.value_or(wire::UsageRecord())});
         }
@@ -64,22 +64,22 @@ void take_uses(const wire::GrantRight& licence, Overlay& overlay) {
 void reserve(const wire::GrantRight& licence, Overlay& overlay) {
     take_uses(licence, overlay);
     const Bytes key = keys::grants(licence.asset());
-    auto index = load<wire::GrantIndexRecord>(overlay, key).value_or(wire::GrantIndexRecord());
+    auto index = take<wire::GrantIndexRecord>(overlay, key);
     index.set_open_deliveries(index.open_deliveries() + 1);
     index.set_open_exclusive_deliveries(index.open_exclusive_deliveries() +
                                         (licence.exclusive() ? 1 : 0));
-    store(overlay, key, index);
+    store_shared(overlay, key, std::move(index));
 }
 
 void fulfil(const wire::GrantRight& licence, Overlay& overlay) {
     const Bytes key = keys::grants(licence.asset());
-    auto index = load_existing<wire::GrantIndexRecord>(overlay, key);
+    auto index = take<wire::GrantIndexRecord>(overlay, key);
     const std::uint32_t exclusive = licence.exclusive() ? 1 : 0;
     SANQUAN_ASSERT(index.open_deliveries() > 0 &&
                    index.open_exclusive_deliveries() >= exclusive);  // reserve() has counted it
     index.set_open_deliveries(index.open_deliveries() - 1);
     index.set_open_exclusive_deliveries(index.open_exclusive_deliveries() - exclusive);
-    store(overlay, key, index);
+    store_shared(overlay, key, std::move(index));
 }
 
 void release(const wire::GrantRight& licence, Overlay& overlay) {

@@ -79,7 +79,7 @@ void write_promise(const wire::GrantRight& grant, const std::string& id, const C
     if (grant.parent().empty()) {
         note_majority(overlay, context, grant, promise);
     } else {
-        promise = *or_blank(peek<wire::PromiseRecord>(overlay, keys::promise(grant.parent())));
+        promise = *or_blank(peek<tables::RevenuePromise>(overlay, grant.parent()));
     }
     if (!amount_of(grant.call_price_min()).is_zero()) {
         *promise.mutable_call_price_min() = grant.call_price_min();
@@ -106,12 +106,10 @@ std::uint32_t outvoted_share(const Stake& stake, const std::string& owner) {
 std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
                              const std::string& grant) {
     const auto stake = [&](const std::string& code, const std::string& under) {
-        Stake found{
-            code, peek_asset(view, code), code != asset,
-            under.empty() ? nullptr : peek<wire::RevenueTermsRecord>(view, keys::revenue(under)),
-            under};
+        Stake found{code, peek_asset(view, code), code != asset,
+                    under.empty() ? nullptr : peek<tables::Revenue>(view, under), under};
         if (found.terms && found.record->owners_size() > 1) {
-            found.promise = peek<wire::PromiseRecord>(view, keys::promise(under));
+            found.promise = peek<tables::RevenuePromise>(view, under);
         }
         return found;
     };

@@ -24,7 +24,7 @@ std::uint64_t last_unrecorded_change_ms(const ReadView& view, const Context& con
         view, keys::processing(code, load_asset(view, code).processings()));
     return std::max<std::uint64_t>(
         processing ? processing->time_ms() : 0,
-        index.grants().empty() ? 0 : load_term(view, *index.grants().rbegin()).granted_ms());
+        index.grants().empty() ? 0 : peek_term(view, *index.grants().rbegin())->granted_ms());
 }
 
 wire::RevisionRecord load_revision(const ReadView& view, const Context& context,
@@ -52,7 +52,7 @@ void note_revision(Overlay& overlay, const Context& context, const std::string& 
     }
     revision.set_number(revision.number() + 1);
     revision.set_changed_ms(context.time.value);
-    store(overlay, keys::revision(code), revision);
+    store_shared(overlay, keys::revision(code), std::move(revision));
 }
 
 void note_grant(Overlay& overlay, const Context& context, const wire::GrantRight& terms) {
@@ -72,7 +72,7 @@ TimeMs last_unseen_change(const ReadView& view, const Context& context, const st
                           const wire::AssetRecord& asset, const std::string& party) {
     // Assets that are only ever bought and sold cost one read.
     if (asset.processings() == 0 && !asset.derived() && asset.status() != wire::ASSET_CHANGED &&
-        !exists(view, keys::grants(code))) {
+        !exists<tables::Grants>(view, code)) {
         return {};
     }
     const wire::RevisionRecord revision = load_revision(view, context, code);

@@ -10,7 +10,7 @@
 namespace sanquan::contracts {
 
 Shared<wire::RevocationRecord> open_revocation(const ReadView& view, TimeMs now, ByteView subject) {
-    auto revocation = peek<wire::RevocationRecord>(view, keys::revocation(subject));
+    auto revocation = peek<tables::Revocation>(view, subject);
     return revocation && now.value < revocation->final_ms() ? revocation : nullptr;
 }
 
@@ -21,8 +21,7 @@ bool keeps_its_place(const ReadView& view, const Context& context, std::string_v
     }
     auto revocation = open_revocation(view, context.time, keys::grant(id));
     if (!revocation && !grant.order().empty()) {
-        if (const auto link =
-                peek<wire::ReferenceRecord>(view, keys::order_agreement(grant.order()))) {
+        if (const auto link = peek<tables::OrderAgreement>(view, grant.order())) {
             revocation = open_revocation(view, context.time, keys::agreement(link->subject()));
         }
     }

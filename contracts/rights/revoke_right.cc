@@ -57,7 +57,7 @@ void unlist_revoked_of_co_owner(const wire::GrantRecord& grant, Overlay& overlay
     const auto newest = ids.end() - 1;
     ids.erase(std::remove_if(
                   ids.begin(), newest,
-                  [&](const std::string& id) { return load_term(overlay, id).revoked_ms() != 0; }),
+                  [&](const std::string& id) { return peek_term(overlay, id)->revoked_ms() != 0; }),
               newest);
     store(overlay, key, held);
 }

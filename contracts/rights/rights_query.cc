@@ -31,7 +31,7 @@ HeldGrant describe(const ReadView& view, const Context& context, const std::stri
     held.id = id;
     for (GrantLink& link : grant_chain(view, id)) {
         if (link.id == id) {
-            held.record = std::move(link.record);
+            held.record = *link.record;
         } else {
             held.rests_on.push_back(std::move(link.id));
         }
@@ -67,7 +67,7 @@ std::optional<AssetRights> rights_on_asset(const ReadView& view, const BlockCont
     AssetRights rights;
     rights.asset = load_asset(view, asset);
     rights.state = code_of(certified(view, context, asset));
-    const auto head = peek<wire::GrantIndexRecord>(view, keys::grants(asset));
+    const auto head = peek<tables::Grants>(view, asset);
     if (!page) {
         for (const auto& owner : rights.asset.owners()) {
             rights.owners.push_back({owner.organisation(), owner.basis_points(),
@@ -107,7 +107,7 @@ std::optional<HolderPage> grants_of_holder(const ReadView& view, std::string_vie
     for (std::uint32_t older = page ? *page - 1 : index->full_pages();; --older) {
         for (auto id = index->grants().rbegin(); id != index->grants().rend(); ++id) {
             ++found.scanned;
-            if (listed.erase(*id) != 0 ? !page : load_term(view, *id).holder() == holder) {
+            if (listed.erase(*id) != 0 ? !page : peek_term(view, *id)->holder() == holder) {
                 found.grants.push_back(*id);
             }
         }

@@ -18,13 +18,12 @@ namespace {
 std::string franchise_of_source(const ReadView& view, const Context& context,
                                 const std::vector<GrantLink>& chain) {
     if (!context.has(Change::kOneGate)) {
-        return chain.front().record.franchise();
+        return chain.front().record->franchise();
     }
-    const std::string& own = chain.back().record.franchise();
+    const std::string& own = chain.back().record->franchise();
     const bool runs =
         !own.empty() &&
-        context.time.value <
-            peek_existing<wire::FranchiseRecord>(view, keys::franchise(own))->valid_until_ms();
+        context.time.value < peek_existing<tables::Franchise>(view, own)->valid_until_ms();
     return runs ? own : std::string();
 }
 
@@ -42,7 +41,7 @@ std::optional<std::vector<wire::AggregationInput>> sources_of(const ReadView& vi
         if (!visited.insert(asset).second) {
             continue;
         }
-        if (const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(asset))) {
+        if (const auto derivation = peek<tables::Derivation>(view, asset)) {
             sources.insert(sources.end(), derivation->inputs().begin(), derivation->inputs().end());
         }
     }
@@ -56,7 +55,7 @@ Verdict refuse_source(const wire::AggregationInput& source, Code because) {
 }
 
 std::vector<wire::AggregationInput> sources_of_asset(const ReadView& view, std::string_view code) {
-    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto derivation = peek<tables::Derivation>(view, code);
     // A derivation with too many sources was refused.
     return derivation ? *sources_of(view, derivation->inputs())
                       : std::vector<wire::AggregationInput>();
@@ -65,7 +64,7 @@ std::vector<wire::AggregationInput> sources_of_asset(const ReadView& view, std::
 std::map<std::string, std::uint64_t> owners_with_sources(const ReadView& view,
                                                          std::string_view code) {
     std::set<std::string> assets{std::string(code)};
-    if (const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code))) {
+    if (const auto derivation = peek<tables::Derivation>(view, code)) {
         const auto sources = sources_of(view, derivation->inputs());
         SANQUAN_ASSERT(sources.has_value());  // the derivation was refused otherwise
         for (const wire::AggregationInput& source : *sources) {
@@ -91,7 +90,7 @@ Verdict sources_granted(const ReadView& view, const Context& context, const Inpu
 }
 
 Verdict sources_granted(const ReadView& view, const Context& context, std::string_view code) {
-    const auto derivation = peek<wire::DerivationRecord>(view, keys::derivation(code));
+    const auto derivation = peek<tables::Derivation>(view, code);
     return derivation ? sources_granted(view, context, derivation->inputs()) : kPass;
 }
 

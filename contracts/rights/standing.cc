@@ -42,7 +42,7 @@ bool use_goes_on(const ReadView& view, std::string_view code, const wire::AssetR
     if (asset.status() != wire::ASSET_OBJECTED || !is_certified(asset.status_before())) {
         return false;
     }
-    const auto dismissals = peek<wire::DismissalsRecord>(view, keys::dismissals(code));
+    const auto dismissals = peek<tables::Dismissals>(view, code);
     return dismissals && dismissals->open_appeals() == asset.open_objections();
 }
 
@@ -51,7 +51,7 @@ Verdict require_no_appeal_possible(const ReadView& view, const Context& context,
     if (!context.has(Change::kDismissedObjectorsStopNoUse)) {
         return kPass;
     }
-    const auto dismissals = peek<wire::DismissalsRecord>(view, keys::dismissals(code));
+    const auto dismissals = peek<tables::Dismissals>(view, code);
     if (!dismissals || dismissals->not_appealed() == 0 ||
         context.time.value >= dismissals->appeal_ends_ms()) {
         return kPass;
@@ -60,27 +60,28 @@ Verdict require_no_appeal_possible(const ReadView& view, const Context& context,
                   {fact("not_before", TimeMs{dismissals->appeal_ends_ms()})});
 }
 
-std::optional<Bytes> LicenseeView::get(ByteView key) const {
-    if (is_delivered_ && key.starts_with(keys::content_verdicts(""))) {
-        return std::nullopt;
+SharedValue LicenseeView::look_up(RecordKey key) const {
+    if (is_delivered_ && key.table == StateTable::kDigestVerdicts) {
+        return nullptr;
     }
-    constexpr ByteView kAssets = "asset/";
-    std::optional<Bytes> stored = state_.get(key);
-    if (!stored || !key.starts_with(kAssets) ||
+    SharedValue stored = state_.look_up(key);
+    if (!stored || key.table != StateTable::kAsset ||
         !context_.has(Change::kDismissedObjectorsStopNoUse)) {
         return stored;
     }
-    const ByteView code = key.substr(kAssets.size());
-    wire::AssetRecord asset;
-    SANQUAN_ASSERT(asset.ParseFromString(*stored));
-    if (has_lapsed(state_, context_.time, code, asset)) {
+    const auto record = parsed_in<wire::AssetRecord>(*stored);
+    if (record->status() != wire::ASSET_SUSPENDED && record->status() != wire::ASSET_OBJECTED) {
+        return stored;
+    }
+    wire::AssetRecord asset = *record;
+    if (has_lapsed(state_, context_.time, key.id, asset)) {
         resume(asset);
     }
-    if (!use_goes_on(state_, code, asset)) {
+    if (!use_goes_on(state_, key.id, asset)) {
         return stored;
     }
     asset.set_status(asset.status_before());
-    return encode(asset);
+    return value_from(encode(asset));
 }
 
 }  // namespace sanquan::contracts

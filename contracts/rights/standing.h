@@ -39,7 +39,12 @@ class LicenseeView final : public ReadView {
     LicenseeView(const ReadView& state, const Context& context, const wire::GrantRecord& licence)
         : state_(state), context_(context), is_delivered_(!licence.order().empty()) {}
 
-    [[nodiscard]] std::optional<Bytes> get(ByteView key) const override;
+    [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
+        return bytes_in(share(key));
+    }
+    [[nodiscard]] SharedValue share(ByteView key) const override { return look_up(split_key(key)); }
+    [[nodiscard]] SharedValue look_up(RecordKey key) const override;
+    [[nodiscard]] bool lacks(StateTable table) const override { return state_.lacks(table); }
 
   private:
     const ReadView& state_;

@@ -27,7 +27,7 @@ void make_room_for_stop(wire::StopsRecord& record) {
 }
 
 void note_asset_stop(Overlay& overlay, const Context& context, std::string_view code) {
-    const auto index = peek<wire::GrantIndexRecord>(overlay, keys::grants(code));
+    const auto index = peek<tables::Grants>(overlay, code);
     if (index) {
         note_stop(overlay, keys::asset(code), context.time, use_resumes(overlay, context, code),
                   index->sold_until_ms());
@@ -59,7 +59,7 @@ std::uint64_t end_after(Span term, Spans stops) {
 }
 
 void add_stops(const ReadView& view, ByteView subject, Spans& spans) {
-    if (const auto record = peek<wire::StopsRecord>(view, keys::stops(subject))) {
+    if (const auto record = peek<tables::Stops>(view, subject)) {
         for (const wire::UseStop& stop : record->stops()) {
             spans.push_back({stop.from_ms(), stop.until_ms()});
         }
@@ -80,12 +80,14 @@ std::uint64_t frozen_until(const ReadView& view, const Context& context, ByteVie
 }
 
 std::uint64_t use_resumes(const ReadView& view, const Context& context, std::string_view code) {
-    wire::AssetRecord asset = load_asset(view, code);
+    const auto stored = peek_asset(view, code);
+    std::optional<wire::AssetRecord> resumed;
     std::uint64_t until = frozen_until(view, context, keys::asset(code));
-    if (asset.status() == wire::ASSET_SUSPENDED) {
+    if (stored->status() == wire::ASSET_SUSPENDED) {
         until = std::max(until, suspension_end(view, code).value);
-        resume(asset);
+        resume(resumed.emplace(*stored));
     }
+    const wire::AssetRecord& asset = resumed ? *resumed : *stored;
     const bool objected = asset.status() == wire::ASSET_OBJECTED && !use_goes_on(view, code, asset);
     return objected || has_ended(asset.status()) ? kUntilDecided : until;
 }

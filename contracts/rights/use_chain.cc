@@ -12,12 +12,12 @@ namespace sanquan::contracts {
 
 std::vector<GrantLink> counting_links(const ReadView& view, std::vector<GrantLink> chain) {
     const auto sold = std::find_if(chain.begin(), chain.end(), [](const GrantLink& link) {
-        return !link.record.order().empty();
+        return !link.record->order().empty();
     });
     if (sold != chain.end()) {
         chain.erase(sold + 1, chain.end());
-    } else if (auto limit = derivation_limit(view, chain.front().record.asset());
-               limit && !exists(view, keys::reserved_uses(chain.back().id))) {
+    } else if (auto limit = derivation_limit(view, chain.front().record->asset());
+               limit && !exists<tables::ReservedUses>(view, chain.back().id)) {
         chain.push_back(std::move(*limit));
     }
     return chain;

@@ -21,7 +21,7 @@ namespace {
 
 bool asks_for_payment(const std::vector<GrantLink>& chain) {
     return std::any_of(chain.begin(), chain.end(), [](const GrantLink& link) {
-        return has_operand(link.record.constraints(), "payAmount");
+        return has_operand(link.record->constraints(), "payAmount");
     });
 }
 
@@ -37,12 +37,12 @@ const std::string& payee_of(const wire::GrantRecord& grant) {
 std::set<std::string> payees_of(const std::vector<GrantLink>& chain) {
     std::set<std::string> payees;
     for (const GrantLink& link : chain) {
-        if (has_operand(link.record.constraints(), "payAmount")) {
-            payees.insert(payee_of(link.record));
+        if (has_operand(link.record->constraints(), "payAmount")) {
+            payees.insert(payee_of(*link.record));
         }
     }
     if (payees.empty()) {
-        payees.insert(payee_of(chain.front().record));
+        payees.insert(payee_of(*chain.front().record));
     }
     return payees;
 }
@@ -80,7 +80,7 @@ Result<Payment> payment_of(const wire::RecordUse& operation, const std::vector<G
 // is asked of it yet, unless its licence names no price.
 Verdict check_sale(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
                    const Context& context, const ReadView& view) {
-    const wire::GrantRecord& grant = chain.front().record;
+    const wire::GrantRecord& grant = *chain.front().record;
     for (const std::string& payee : payees_of(chain)) {
         if (payee != kOwners) {
             SANQUAN_TRY_PASS(require_no_judge(view, context, grant.asset(), payee));
@@ -174,7 +174,7 @@ Verdict check_use_total(const wire::RecordUse& operation, const std::vector<Gran
     const Amount total = amount_of(operation.paid());
     const Amount each = total.divided_by(payees);
     const std::string& currency = operation.paid().currency();
-    const wire::GrantRecord& licence = chain.front().record;
+    const wire::GrantRecord& licence = *chain.front().record;
     if (*each.times(payees) == total && accepts_price(licence, make_money(currency, each))) {
         return kPass;
     }
@@ -199,7 +199,7 @@ Verdict check_payment(const wire::RecordUse& operation, const std::vector<GrantL
     if (context.has(Change::kOwnShares)) {
         return check_payout(payout_of(operation.paid(), chain, view), context, view);
     }
-    return check_other_owners(chain.front().record.asset(), payees_of(chain), view);
+    return check_other_owners(chain.front().record->asset(), payees_of(chain), view);
 }
 
 Verdict check_metered_payment(const wire::RecordUse& operation, const std::vector<GrantLink>& chain,
@@ -215,12 +215,12 @@ Verdict check_metered_payment(const wire::RecordUse& operation, const std::vecto
 
 Payout payout_of(const wire::Money& each, const std::vector<GrantLink>& chain,
                  const ReadView& view) {
-    return {chain.front().record.asset(),
+    return {chain.front().record->asset(),
             chain.back().id,
             payees_of(chain),
             each,
             former_sellers(view, chain),
-            chain.front().record.order()};
+            chain.front().record->order()};
 }
 
 void note_paid(wire::UsageRecord& usage, const wire::Money& paid) {

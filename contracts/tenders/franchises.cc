@@ -8,7 +8,7 @@ namespace sanquan::contracts {
 std::vector<Franchise> running_franchises(const ReadView& view, const Context& context,
                                           ByteView sector) {
     std::vector<Franchise> running;
-    const auto record = peek<wire::SectorRecord>(view, keys::sector(sector));
+    const auto record = peek<tables::Sector>(view, sector);
     if (!record) {
         return running;
     }
@@ -34,7 +34,7 @@ std::optional<Franchise> running_franchise_of(const ReadView& view, const Contex
 
 std::optional<Franchise> exclusive_franchise(const ReadView& view, const Context& context,
                                              ByteView sector) {
-    const auto record = peek<wire::SectorRecord>(view, keys::sector(sector));
+    const auto record = peek<tables::Sector>(view, sector);
     if (!record || record->franchises().empty()) {
         return std::nullopt;
     }

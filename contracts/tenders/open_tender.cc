@@ -84,7 +84,7 @@ Verdict require_organiser(const ReadView& view, const Context& context, ByteView
     }
     const bool is_authority = holds_role(view, context, sender, wire::SECTOR_AUTHORITY, sector) ||
                               holds_role(view, context, sender, wire::INFORMATISATION_AUTHORITY);
-    if (is_authority && !exists(view, keys::bid(id, sender))) {
+    if (is_authority && !exists<tables::Bid>(view, id, sender)) {
         return kPass;
     }
     return refuse(Code::kNotOrganiser, {fact("sender", sender)},

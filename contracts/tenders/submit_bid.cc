@@ -58,7 +58,7 @@ Verdict SubmitBidContract::check(const Preflighted<Operation>& preflighted, cons
                        fact("before", TimeMs{tender->terms().bids_close_ms()})});
     }
     SANQUAN_TRY_PASS(check_entered(context, *tender, view));
-    if (exists(view, keys::bid(operation.tender(), context.sender))) {
+    if (exists<tables::Bid>(view, operation.tender(), context.sender)) {
         return refuse(Code::kBidExists, {fact("bidder", context.sender)});
     }
     // However many there are: each has a record of its own, and a full tender would shut out whoever comes last.

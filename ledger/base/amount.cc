@@ -21,7 +21,8 @@ Result<Amount> Amount::parse(std::string_view decimal) {
             return fail(Code::kBadAmount, "expected decimal digits only");
         }
         const auto digit = static_cast<Raw>(c - '0');
-        if (value > (kMax - digit) / 10) {
+        if (value > UINT64_MAX &&
+            value > (kMax - digit) / 10) {  // the first test spares most a slow division
             return fail(Code::kAmountOverflow, "above 2^127-1");
         }
         value = value * 10 + digit;
@@ -56,6 +57,9 @@ Bytes Amount::encode() const {
 }
 
 std::string Amount::to_string() const {
+    if (raw_ <= UINT64_MAX) {  // dividing 128 bits takes a call for every digit
+        return std::to_string(static_cast<std::uint64_t>(raw_));
+    }
     std::string digits;
     Raw rest = raw_;
     do {

@@ -1,5 +1,8 @@
 #include "ledger/base/bytes.h"
 
+#include <array>
+#include <cstring>
+
 namespace sanquan {
 namespace {
 
@@ -15,15 +18,24 @@ int nibble(char c) {
 
 }  // namespace
 
-std::string to_hex(ByteView bytes) {
-    static constexpr std::string_view kDigits = "0123456789abcdef";
-    std::string hex(bytes.size() * 2, '0');
-    char* next = hex.data();
-    for (const char c : bytes) {
-        const auto octet = static_cast<std::uint8_t>(c);
-        *next++ = kDigits[octet >> 4U];
-        *next++ = kDigits[octet & 15U];
+void write_hex(ByteView bytes, char* out) {
+    static constexpr auto kPairs = [] {
+        constexpr std::string_view kDigits = "0123456789abcdef";
+        std::array<std::array<char, 2>, 256> pairs{};
+        for (std::size_t octet = 0; octet < pairs.size(); ++octet) {
+            pairs[octet] = {kDigits[octet >> 4U], kDigits[octet & 15U]};
+        }
+        return pairs;
+    }();
+#pragma GCC unroll 4
+    for (std::size_t at = 0; at < bytes.size(); ++at) {
+        std::memcpy(out + (2 * at), &kPairs[as_octets(bytes)[at]], 2);
     }
+}
+
+std::string to_hex(ByteView bytes) {
+    std::string hex(bytes.size() * 2, '0');
+    write_hex(bytes, hex.data());
     return hex;
 }
 

@@ -17,6 +17,8 @@ using ByteView = std::string_view;
 
 // Lower-case hexadecimal, two characters per byte.
 std::string to_hex(ByteView bytes);
+// The same into `out`, which has room for it.
+void write_hex(ByteView bytes, char* out);
 
 // Accepts lower-case hexadecimal of even length only (one spelling per value); kBadHex otherwise.
 Result<Bytes> from_hex(std::string_view hex);

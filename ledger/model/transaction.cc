@@ -5,6 +5,7 @@
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/model/body_rules.h"
+#include "ledger/model/weight.h"
 
 namespace sanquan {
 namespace {
@@ -117,6 +118,9 @@ Result<Transaction> decode_transaction(ByteView raw, const Chain& chain) {
     if (transaction.weight > limits::kWeightPerTransactionMax) {
         return fail(Code::kTransactionTooLarge,
                     "weight " + std::to_string(transaction.weight) + ": send fewer operations");
+    }
+    for (const wire::Operation& operation : transaction.body.operations()) {
+        transaction.relief += relief_of(operation);
     }
     transaction.raw = Bytes(raw);
     transaction.id = transaction_id(chain, envelope.body());

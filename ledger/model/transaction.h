@@ -20,7 +20,8 @@ struct Transaction {
     wire::TransactionBody body;
     Bytes body_bytes;
     std::vector<wire::Signature> signatures;
-    std::size_t weight = 0;  // weight_of(body): what a block's limit counts
+    std::size_t weight = 0;  // weight_of(body), and one for each further signature
+    std::size_t relief = 0;  // relief_of() its operations together (weight.h)
 };
 
 // What executing the operations costs, the same on every node: limits.h.

@@ -124,6 +124,17 @@ std::size_t weight_of(const wire::Operation& operation) {
 }
 #pragma GCC diagnostic pop
 
+// bench_blocks measures the costliest of each, and compares a block of those with a block of the costliest sales.
+std::size_t relief_of(const wire::Operation& operation) {
+    constexpr std::size_t kOrderOrDelivery = 6;
+    constexpr std::size_t kSettlement = 3;
+    static_assert(kWeightOfPlaceOrder == kWeightOfDeliver);
+    if (operation.has_place_order() || operation.has_deliver()) {
+        return kWeightOfPlaceOrder - kOrderOrDelivery;
+    }
+    return operation.has_settle_order() ? kWeightOfSettleOrder - kSettlement : 0;
+}
+
 std::size_t weight_of(const wire::TransactionBody& body) {
     std::size_t weight = 0;
     for (const auto& operation : body.operations()) {

@@ -8,6 +8,8 @@
 namespace sanquan {
 
 std::size_t weight_of(const wire::Operation& operation);
+// How much less it weighs from rules version 4 on (contracts/core/weights.h).
+std::size_t relief_of(const wire::Operation& operation);
 
 // BOUND: the operations of a draft together. Any signature may be the last, which tries them out and then does them; so
 // each counts for twice as much.

@@ -9,36 +9,46 @@ std::size_t size_of_value(const SharedValue& value) { return value ? value->byte
 
 }  // namespace
 
-const SharedValue* KeptRecords::find(ByteView key, std::uint32_t hash) const {
-    const std::uint32_t number = keys_.find(key, hash);
-    return number == KeyNumbers::kAbsent ? nullptr : &values_[number];
+void KeptRecords::count(StateTable table, const SharedValue& gone, const SharedValue& come) {
+    const std::size_t growth =
+        size_of_value(come) - size_of_value(gone);  // it may wrap, as the sums do
+    table_bytes_[number_of(table)] += growth;
+    bytes_ += growth;
 }
 
-void KeptRecords::add(ByteView key, SharedValue value) {
-    if (values_.size() >= records_max_ || bytes_ >= kBytesMax) {
-        clear();
-    }
-    SANQUAN_ASSERT(keys_.add(key) == values_.size());
-    bytes_ += size_of_value(value);
-    values_.push_back(std::move(value));
+void KeptRecords::add(RecordKey key, SharedValue value) {
+    make_room();
+    ++records_;
+    count(key.table, nullptr, value);
+    values_[key] = std::move(value);
 }
 
-void KeptRecords::update(ByteView key, SharedValue value) {
-    const std::uint32_t number = keys_.find(key);
-    if (number == KeyNumbers::kAbsent) {
-        return;
-    }
-    bytes_ = bytes_ - size_of_value(values_[number]) + size_of_value(value);
-    values_[number] = std::move(value);
-    if (bytes_ >= kBytesMax) {
-        clear();
+void KeptRecords::update(RecordKey key, SharedValue value) {
+    is_empty(key.table) = false;
+    if (SharedValue* kept = values_.find(key)) {
+        count(key.table, *kept, value);
+        *kept = std::move(value);
+        make_room();
     }
 }
 
-void KeptRecords::clear() {
-    keys_ = {};
-    values_.clear();
-    bytes_ = 0;
+// New orders and grants never stop coming. They crowd out their own kind, and not the parties' records.
+void KeptRecords::make_room() {
+    while (bytes_ >= kBytesMax || records_ > records_max_) {
+        const auto load = [&](StateTable table) {
+            return bytes_ >= kBytesMax ? table_bytes_[number_of(table)] : values_.size(table);
+        };
+        StateTable largest = StateTable::kNone;
+        for (std::size_t number = 0; number < kStateTables; ++number) {
+            const auto table = static_cast<StateTable>(number);
+            largest = load(table) > load(largest) ? table : largest;
+        }
+        records_ -= values_.size(largest);
+        bytes_ -= std::exchange(table_bytes_[number_of(largest)], 0);
+        values_.clear(largest);
+    }
 }
+
+void KeptRecords::clear() { *this = KeptRecords(records_max_); }
 
 }  // namespace sanquan

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "ledger/base/assert.h"
 #include "ledger/state/spread.h"
 
 namespace sanquan {
@@ -16,10 +17,10 @@ std::uint32_t KeyNumbers::find(ByteView key) const {
     return find(key, static_cast<std::uint32_t>(spread(key)));
 }
 
-[[gnu::flatten]] std::uint32_t KeyNumbers::find(ByteView key, std::uint32_t hash) const {
+std::uint32_t KeyNumbers::find(ByteView key, std::uint32_t hash) const {
     for (std::size_t i = 0; i < kPlacesTriedMax; ++i) {
         const Place& tried = places_[(hash + i) & (places_.size() - 1)];
-        if (tried.number == kAbsent || (tried.hash == hash && key_at(tried.number) == key)) {
+        if (tried.number == kAbsent || (tried.hash == hash && key_at(tried) == key)) {
             return tried.number;
         }
     }
@@ -27,25 +28,33 @@ std::uint32_t KeyNumbers::find(ByteView key) const {
     return found == crowded_.end() ? kAbsent : found->second.number;
 }
 
+[[gnu::flatten]] std::uint32_t KeyNumbers::find_and_remember(ByteView key) {
+    last_.hash = static_cast<std::uint32_t>(spread(key));
+    last_.number = find(key, last_.hash);
+    last_.size = kAbsent;
+    if (!key.empty() && key.size() <= last_key_.size()) {
+        last_.size = static_cast<std::uint32_t>(key.size());
+        std::memcpy(last_key_.data(), key.data(), key.size());
+    }
+    return last_.number;
+}
+
 std::uint32_t KeyNumbers::add(ByteView key) {
-    const auto hash = static_cast<std::uint32_t>(spread(key));
-    if (const std::uint32_t known = find(key, hash); known != kAbsent) {
+    if (const std::uint32_t known = find_again(key); known != kAbsent) {
         return known;
     }
-    const auto number = static_cast<std::uint32_t>(starts_.size() - 1);
-    if (number >= places_.size() / 2) {
+    if (size_ >= places_.size() / 2) {
         grow();
     }
-    starts_.push_back(keys_.append(key).size());
-    place({hash, number});
-    return number;
+    SANQUAN_ASSERT(keys_.size() + key.size() < kAbsent);
+    last_.number = size_++;
+    const auto start = static_cast<std::uint32_t>(keys_.size());
+    keys_.append(key);
+    place({last_.hash, last_.number, start, static_cast<std::uint32_t>(key.size())});
+    return last_.number;
 }
 
-ByteView KeyNumbers::key_at(std::uint32_t number) const {
-    return {keys_.data() + starts_[number], keys_.data() + starts_[number + 1]};
-}
-
-void KeyNumbers::place(Place entry) {
+void KeyNumbers::place(const Place& entry) {
     for (std::size_t i = 0; i < kPlacesTriedMax; ++i) {
         Place& tried = places_[(entry.hash + i) & (places_.size() - 1)];
         if (tried.number == kAbsent) {
@@ -53,12 +62,12 @@ void KeyNumbers::place(Place entry) {
             return;
         }
     }
-    crowded_.emplace(key_at(entry.number), entry);
+    crowded_.emplace(key_at(entry), entry);
 }
 
 void KeyNumbers::grow() {
     const auto crowded = std::exchange(crowded_, {});
-    for (const Place entry : std::exchange(places_, std::vector<Place>(4 * places_.size()))) {
+    for (const Place& entry : std::exchange(places_, std::vector<Place>(4 * places_.size()))) {
         if (entry.number != kAbsent) {
             place(entry);
         }

@@ -1,42 +1,33 @@
 #include "ledger/state/read_cache.h"
 
-#include "ledger/state/spread.h"
+#include "ledger/base/limits.h"
 
 namespace sanquan {
 
-SharedValue ReadCache::share(ByteView key) const {
-    const ByteView table = key.substr(0, key.find('/') + 1);  // empty for a key without a slash
-    const std::uint32_t table_number = tables_.find(table);
-    if (table_number != KeyNumbers::kAbsent && is_empty_[table_number]) {
-        return nullptr;
+bool ReadCache::lacks(StateTable table) const {
+    std::optional<bool>& is_empty = answers_.is_empty(table);
+    if (!is_empty) [[unlikely]] {
+        is_empty = table != StateTable::kNone && !parent_.may_hold(prefix_of(table));
     }
-    const auto hash = static_cast<std::uint32_t>(spread(key));
-    const std::size_t place = hash % kAbsentKeys;
-    if (absent_hashes_[place] == hash && absent_[place] == key) {
-        return nullptr;
-    }
-    if (const SharedValue* known = answers_.find(key, hash)) {
-        return *known;
-    }
-    SharedValue answer = parent_.share(key);
-    if (answer) {
-        answers_.add(key, answer);
-        return answer;
-    }
-    if (table_number == KeyNumbers::kAbsent) {
-        note_table(table);
-    }
-    absent_hashes_[place] = hash;
-    absent_[place] = key;
-    return nullptr;
+    return *is_empty;
 }
 
-void ReadCache::note_table(ByteView table) const {
-    constexpr std::size_t kTablesMax = 256;  // BOUND: far more than the state has
-    if (!table.empty() && is_empty_.size() < kTablesMax) {
-        tables_.add(table);
-        is_empty_.push_back(!parent_.may_hold(table));
+SharedValue ReadCache::look_up(RecordKey key) const {
+    if (lacks(key.table)) {
+        return nullptr;
     }
+    // Every order and sale has a reference, which no later block asks for. Carried along, those would crowd out records.
+    KeptRecords& answers = key.table == StateTable::kReference ? own_ : answers_;
+    const SharedValue* known = answers.find(key);
+    return known != nullptr ? *known : ask_parent(key, answers);
+}
+
+[[gnu::noinline]] SharedValue ReadCache::ask_parent(RecordKey key, KeptRecords& answers) const {
+    SharedValue answer = parent_.look_up(key);
+    if (key.id.size() <= limits::kStateKeyBytesMax) {  // BOUND: a longer one comes from input
+        answers.add(key, answer);
+    }
+    return answer;
 }
 
 }  // namespace sanquan

@@ -4,13 +4,9 @@
 // Deterministic and single-threaded; the parent must outlive it and must not change.
 #pragma once
 
-#include <array>
-#include <cstdint>
 #include <optional>
-#include <vector>
 
 #include "ledger/state/kept_records.h"
-#include "ledger/state/key_numbers.h"
 #include "ledger/state/read_view.h"
 
 namespace sanquan {
@@ -27,24 +23,20 @@ class ReadCache final : public ReadView {
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
         return bytes_in(share(key));
     }
-    [[nodiscard]] SharedValue share(ByteView key) const override;
+    [[nodiscard]] SharedValue share(ByteView key) const override { return look_up(split_key(key)); }
+    [[nodiscard]] SharedValue look_up(RecordKey key) const override;
+    // A trade asks about thirty things that hardly ever happen, such as freezes. An empty table answers for all its keys.
+    [[nodiscard]] bool lacks(StateTable table) const override;
 
   private:
-    // BOUND: answers kept; then it begins anew.
+    // BOUND: answers kept.
     static constexpr std::size_t kAnswersMax = 16'384;
 
-    void note_table(ByteView table) const;
+    [[nodiscard]] SharedValue ask_parent(RecordKey key, KeptRecords& answers) const;
 
     const ReadView& parent_;
-    KeptRecords own_{kAnswersMax};
+    mutable KeptRecords own_{kAnswersMax};
     KeptRecords& answers_;
-    // A trade asks about thirty things that hardly ever happen, such as freezes. An empty table answers for all its keys.
-    mutable KeyNumbers tables_;           // that have lacked a key
-    mutable std::vector<bool> is_empty_;  // by the table's number
-    // Most absent keys concern one operation only. They replace each other here, by hash, and crowd out no record.
-    static constexpr std::size_t kAbsentKeys = 1'024;
-    mutable std::array<std::uint32_t, kAbsentKeys> absent_hashes_{};
-    mutable std::array<Bytes, kAbsentKeys> absent_;
 };
 
 }  // namespace sanquan

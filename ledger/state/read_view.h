@@ -10,6 +10,7 @@
 #include <optional>
 
 #include "ledger/base/bytes.h"
+#include "ledger/model/state_table.h"
 #include "ledger/state/state_value.h"
 
 namespace sanquan {
@@ -28,6 +29,10 @@ class ReadView {
     [[nodiscard]] virtual std::optional<Bytes> get(ByteView key) const = 0;
     // The same without a copy, in views that keep their values.
     [[nodiscard]] virtual SharedValue share(ByteView key) const { return value_from(get(key)); }
+    // The same for a key that is split already. One that would be too long names nothing.
+    [[nodiscard]] virtual SharedValue look_up(RecordKey key) const;
+    // True only if the table has no key. It is cheap enough to ask before a key is made, so most views say false.
+    [[nodiscard]] virtual bool lacks(StateTable /*table*/) const { return false; }
     // False only if no key begins with `prefix`. A view that cannot tell says true.
     [[nodiscard]] virtual bool may_hold(ByteView /*prefix*/) const { return true; }
 };

@@ -60,7 +60,7 @@ struct StateStore::Parts {
     std::deque<VersionPtr> durable;  // oldest first; the base stands before the first
     std::deque<std::pair<Height, StateRoot>> roots;
 
-    // Executor's thread only.
+    std::mutex commit_mutex;  // held by whoever changes the base, and guards what follows
     std::unique_ptr<CheckpointWriter> writer;
     std::uint64_t checkpoint_offset = 0;  // log end when the last checkpoint began
     bool broken = false;
@@ -169,11 +169,18 @@ Result<VersionPtr> StateStore::extend(const VersionPtr& parent, Height height,
                                       const StateWrites& writes) {
     SANQUAN_ASSERT(parent != nullptr);
     // The caller may have let go of versions since the last commit; each read would look through them.
-    parts_->fold_what_nobody_reads();
+    if (const std::unique_lock idle(parts_->commit_mutex, std::try_to_lock); idle) {
+        parts_->fold_what_nobody_reads();
+    }
+    // A commit may run meanwhile, but it cannot fold a version into the base that this one is built on.
+    const std::shared_lock unchanged(parts_->base->mutex());
+    const std::size_t durable = [&] {
+        const std::lock_guard lock(parts_->mutex);
+        return parts_->durable.size();
+    }();
     // An empty block may stand at any depth: if it could not be executed it could not be finalized, and a chain that
     // once grew this deep would never come back.
-    if (!writes.empty() &&
-        ChainView(*parent).depth() > limits::kUnfinalizedDepthMax + parts_->durable.size()) {
+    if (!writes.empty() && ChainView(*parent).depth() > limits::kUnfinalizedDepthMax + durable) {
         return fail(Code::kStateTooDeep, "height " + std::to_string(height.value));
     }
     SANQUAN_TRY_ASSIGN(std::unique_ptr<StateDelta> delta, build_delta(*parent, height, writes));
@@ -183,6 +190,7 @@ Result<VersionPtr> StateStore::extend(const VersionPtr& parent, Height height,
 
 Status StateStore::commit(const VersionPtr& version) {
     Parts& parts = *parts_;
+    const std::lock_guard committing(parts.commit_mutex);
     if (parts.broken) {
         return fail(Code::kIo, "the state store failed before; the node must stop");
     }
@@ -291,6 +299,7 @@ Status StateStore::Parts::finish_checkpoint() {
 
 Status StateStore::checkpoint() {
     Parts& parts = *parts_;
+    const std::lock_guard committing(parts.commit_mutex);
     if (parts.broken) {
         return fail(Code::kIo, "the state store failed before; the node must stop");
     }

@@ -3,8 +3,8 @@
 //   extend(head) -> v1 -> v2      executed, in memory only; siblings are simply dropped by the
 //   caller commit(v1)                    v1's record goes to the state log, synced; v1 is the head
 //
-// Only finalized blocks are committed, so nothing is ever rolled back. extend() and commit() belong
-// to one thread (the executor); head(), snapshot() and reads of versions are thread-safe. The order
+// Only finalized blocks are committed, so nothing is ever rolled back. One thread may extend while another
+// commits, if it extends the version that is committed or a descendant. head(), snapshot() and reads of versions are thread-safe. The order
 // of syncs: state log first, then the block store; on start the one that is behind is brought up by
 // executing the blocks again.
 #pragma once

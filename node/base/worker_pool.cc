@@ -109,6 +109,18 @@ void WorkerPool::parallel(std::size_t count, const std::function<void(std::size_
         }
         return;
     }
+    share_out(count, work, [] {}, std::chrono::milliseconds(0));
+}
+
+void WorkerPool::beside(std::size_t count, const std::function<void(std::size_t)>& work,
+                        const std::function<void()>& own) {
+    // BOUND: an answer to a peer can keep a worker for long, and must not hold up a block.
+    constexpr std::chrono::milliseconds kPatience(20);
+    share_out(count, work, own, kPatience);
+}
+
+void WorkerPool::share_out(std::size_t count, const std::function<void(std::size_t)>& work,
+                           const std::function<void()>& own, std::chrono::milliseconds patience) {
     auto batch = std::make_shared<Batch>();
     batch->count = count;
     batch->work = &work;
@@ -117,23 +129,34 @@ void WorkerPool::parallel(std::size_t count, const std::function<void(std::size_
         batches_.push_back(batch);
     }
     wake_.notify_all();
-    batch->help();
+    own();
     {
+        const auto is_done = [&] { return batch->done == batch->count; };
         std::unique_lock lock(batch->mutex);
-        batch->all_done.wait(lock, [&] { return batch->done == batch->count; });
+        if (patience.count() == 0 || !batch->all_done.wait_for(lock, patience, is_done)) {
+            lock.unlock();
+            batch->help();
+            lock.lock();
+            batch->all_done.wait(lock, is_done);
+        }
     }
     const std::lock_guard lock(mutex_);
     batches_.erase(std::remove(batches_.begin(), batches_.end(), batch), batches_.end());
 }
 
 void WorkerPool::parallel_in_runs(std::size_t count, const std::function<void(std::size_t)>& work) {
-    constexpr std::size_t kRunItems = 256;
-    parallel((count + kRunItems - 1) / kRunItems, [&](std::size_t number) {
+    constexpr std::size_t kRunItems = 128;
+    const auto run = [&](std::size_t number) {
         for (std::size_t i = number * kRunItems; i < std::min(count, (number + 1) * kRunItems);
              ++i) {
             work(i);
         }
-    });
+    };
+    if (count <= kRunItems) {
+        run(0);
+    } else {
+        beside((count + kRunItems - 1) / kRunItems, run, [] {});
+    }
 }
 
 std::size_t WorkerPool::waiting() const {

@@ -5,6 +5,7 @@
 #pragma once
 
 #include <array>
+#include <chrono>
 #include <condition_variable>
 #include <cstddef>
 #include <cstdint>
@@ -49,7 +50,10 @@ class WorkerPool {
     // Runs work(0) ... work(count - 1) on the workers and the calling thread; returns when all are done. Ahead of
     // everything posted.
     void parallel(std::size_t count, const std::function<void(std::size_t)>& work);
-    // The same for items of a few microseconds. They are handed out in runs, and a single run wakes no worker.
+    // The same, but the calling thread runs `own` instead, and helps only if all workers stay busy with other tasks.
+    void beside(std::size_t count, const std::function<void(std::size_t)>& work,
+                const std::function<void()>& own);
+    // As beside(), for items of a few microseconds. They are handed out in runs, and a single run wakes no worker.
     void parallel_in_runs(std::size_t count, const std::function<void(std::size_t)>& work);
 
     [[nodiscard]] std::size_t waiting() const;
@@ -66,6 +70,9 @@ class WorkerPool {
         std::size_t bytes = 0;
     };
     void run();
+    // The caller runs `own`, and waits for `patience` before it takes its part of the work.
+    void share_out(std::size_t count, const std::function<void(std::size_t)>& work,
+                   const std::function<void()>& own, std::chrono::milliseconds patience);
     // The next task, the queues in turn; empty when none waits. Under the mutex.
     std::function<void()> take();
 

@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "consensus/leader_schedule.h"
+#include "contracts/core/weights.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/header_rules.h"
 #include "ledger/proof/merkle.h"
@@ -21,23 +22,25 @@ namespace {
 Status invalid(const std::string& what) { return fail(Code::kBlockInvalid, what); }
 
 // The pool's decoded copy of exactly these bytes, or nothing. A well-formed transaction begins with its body.
-SharedTransaction find_pooled(const TransactionRules& rules, ByteView raw) {
+Pooled find_pooled(const TransactionRules& rules, ByteView raw) {
     google::protobuf::io::CodedInputStream in(as_octets(raw), static_cast<int>(raw.size()));
     std::uint32_t length = 0;
     if (in.ReadTag() == 0 || !in.ReadVarint32(&length)) {
-        return nullptr;
+        return {};
     }
     const ByteView body = raw.substr(static_cast<std::size_t>(in.CurrentPosition()), length);
-    const SharedTransaction pooled = rules.pool.find(transaction_id(rules.chain, body));
-    return pooled != nullptr && pooled->raw == raw ? pooled : nullptr;
+    Pooled pooled = rules.pool.find_with_admission(transaction_id(rules.chain, body));
+    return pooled.transaction != nullptr && pooled.transaction->raw == raw ? std::move(pooled)
+                                                                           : Pooled();
 }
 
-Status check_ids_and_weight(const std::vector<SharedTransaction>& transactions) {
+Status check_ids_and_weight(const std::vector<SharedTransaction>& transactions,
+                            RulesVersion rules) {
     std::vector<TransactionId> ids;
     ids.reserve(transactions.size());
     std::size_t weight = 0;
     for (const SharedTransaction& transaction : transactions) {
-        weight += transaction->weight;
+        weight += contracts::weight_under(rules, *transaction);
         ids.push_back(transaction->id);
     }
     std::sort(ids.begin(), ids.end());
@@ -116,13 +119,12 @@ Result<std::vector<SharedTransaction>> check_transactions(
     }
     const auto context =
         contracts::block_on(*parent.state, rules.chain, block.header.height, block.header.time);
-    const contracts::SignatureCheck verified_before = was_verified;
     std::vector<SharedTransaction> decoded(block.transactions.size());
     std::mutex mutex;
     std::optional<Error> refusal;
     std::optional<Error> failure;
     std::atomic<bool> refused{false};
-    const auto admit = [&](std::size_t i) {
+    const auto admit = [&](std::size_t i, const Admission& earlier) {
         if (refused) {
             return;  // one is enough: a bad block must not buy more checks
         }
@@ -146,8 +148,10 @@ Result<std::vector<SharedTransaction>> check_transactions(
             if (*is_final) {
                 return fail(Code::kDuplicate, "final already");
             }
-            return contracts::check_admission(*decoded[i], context, admission_view(parent.state),
-                                              is_pooled ? verified_before : rules.signature_check);
+            const AdmissionView state(parent);
+            return is_pooled ? state.admit_again(*decoded[i], context, earlier)
+                             : contracts::check_admission(*decoded[i], context, state,
+                                                          rules.signature_check);
         };
         if (const Status status = check(); !status) {
             const std::lock_guard lock(mutex);
@@ -159,23 +163,23 @@ Result<std::vector<SharedTransaction>> check_transactions(
     };
     std::vector<std::size_t> unseen;  // each costs signature checks, and is worth waking a worker
     rules.workers.parallel_in_runs(decoded.size(), [&](std::size_t i) {
-        decoded[i] = find_pooled(rules, block.transactions[i]);
-        if (decoded[i] != nullptr) {
-            admit(i);
+        if (Pooled pooled = find_pooled(rules, block.transactions[i]); pooled.transaction) {
+            decoded[i] = std::move(pooled.transaction);
+            admit(i, pooled.admission);
         } else {
             const std::lock_guard lock(mutex);
             unseen.push_back(i);
         }
     });
     rules.workers.parallel(unseen.size(), [&](std::size_t i) {
-        if (admit(unseen[i]); !refused) {
+        if (admit(unseen[i], {}); !refused) {
             ask_disk_ahead(*decoded[unseen[i]], *parent.state);
         }
     });
     if (refused) {
         return tl::unexpected(failure ? *failure : *refusal);
     }
-    SANQUAN_TRY(check_ids_and_weight(decoded));
+    SANQUAN_TRY(check_ids_and_weight(decoded, context.rules));
     return decoded;
 }
 

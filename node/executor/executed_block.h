@@ -19,6 +19,8 @@ class BlockTrace;
 
 namespace sanquan::node {
 
+struct Signers;
+
 struct ExecutedBlock {
     BlockDigest digest;
     BlockHeader header;  // of genesis: genesis_header()
@@ -33,6 +35,7 @@ struct ExecutedBlock {
     MerkleFrontier history{
         HashAlgorithm::kSha256};  // digests of all blocks up to and with this one
     std::shared_ptr<const contracts::BlockTrace> trace = nullptr;  // only where it pays
+    std::shared_ptr<const Signers> signers = nullptr;              // of `state` (admission_view.h)
 
     [[nodiscard]] Height height() const { return header.height; }
     [[nodiscard]] TimeMs time() const { return header.time; }

@@ -1,18 +1,13 @@
 #include "node/executor/executor.h"
 
-#include <time.h>
-
 #include <algorithm>
 #include <mutex>
 #include <utility>
 
-#include "contracts/apply_block.h"
-#include "contracts/block_trace.h"
-#include "contracts/governance/restart.h"
 #include "ledger/base/limits.h"
 #include "node/base/log.h"
 #include "node/executor/admission_view.h"
-#include "node/executor/read_ahead.h"
+#include "node/executor/processor_watch.h"
 
 namespace sanquan::node {
 namespace {
@@ -23,31 +18,6 @@ constexpr std::size_t kBatchDivisorMax = 64;
 // Longer than a view takes that succeeds; after it a block that was not finalized counts as lost.
 constexpr auto kOnItsWayLimit = std::chrono::milliseconds(300);
 
-// Microseconds that this thread has computed: what a block costs, whoever else uses the machine.
-std::uint64_t processor_us() {
-    timespec now{};
-    ::clock_gettime(CLOCK_THREAD_CPUTIME_ID, &now);
-    return static_cast<std::uint64_t>(now.tv_sec) * 1'000'000 +
-           static_cast<std::uint64_t>(now.tv_nsec) / 1'000;
-}
-
-// Adds the processor time that a scope takes to a counter of microseconds.
-class Stopwatch {
-  public:
-    explicit Stopwatch(std::atomic<std::uint64_t>& total) : total_(total) {}
-    ~Stopwatch() { total_ += processor_us() - began_; }
-    Stopwatch(const Stopwatch&) = delete;
-    Stopwatch& operator=(const Stopwatch&) = delete;
-
-    [[nodiscard]] std::chrono::microseconds computed() const {
-        return std::chrono::microseconds(processor_us() - began_);
-    }
-
-  private:
-    std::atomic<std::uint64_t>& total_;
-    const std::uint64_t began_ = processor_us();
-};
-
 }  // namespace
 
 Executor::Executor(ExecutorParts parts, ExecutorEvents events)
@@ -56,9 +26,14 @@ Executor::Executor(ExecutorParts parts, ExecutorEvents events)
 Executor::~Executor() { stop(); }
 
 void Executor::start() {
+    committer_.start();
     strand_.start([this] { return build_when_due(); });
 }
-void Executor::stop() { strand_.stop(); }
+
+void Executor::stop() {
+    strand_.stop();
+    committer_.stop();
+}
 
 SharedExecution Executor::head() const {
     const std::lock_guard lock(head_mutex_);
@@ -66,7 +41,10 @@ SharedExecution Executor::head() const {
 }
 
 void Executor::look(std::function<void(const ExecutedBlock&)> look) {
-    strand_.post([this, look = std::move(look)] { look(*head_); });
+    strand_.post([this, look = std::move(look)] {
+        finish_commit();
+        look(*head());
+    });
 }
 
 void Executor::on_own_view_failed() {
@@ -98,7 +76,7 @@ SharedExecution Executor::find(const BlockDigest& digest) const {
 void Executor::with_parent(const BlockDigest& parent, Height height, Resume resume) {
     if (const auto executed = find(parent)) {
         resume(executed);
-    } else if (height <= head_->height() || impossible_.contains(parent)) {
+    } else if (height <= final_->height() || impossible_.contains(parent)) {
         resume(nullptr);
     } else {
         waiting_[parent].push_back({height, std::move(resume)});
@@ -174,15 +152,21 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
         return refuse("BLOCK_INVALID: epoch is not the proposal's");
     }
     // SPEC 1.5: counted from what is stored, which a power cut does not take back.
-    const std::uint64_t top = head_->height().value + limits::kUnfinalizedDepthMax;
-    if (block.header.height.value + (block.transactions.empty() ? 0 : 1) > top) {
+    const auto is_too_far = [&] {
+        return block.header.height.value + (block.transactions.empty() ? 0 : 1) >
+               head()->height().value + limits::kUnfinalizedDepthMax;
+    };
+    if (is_too_far()) {
+        committer_.wait();
+    }
+    if (is_too_far()) {
         return refuse("BLOCK_INVALID: too far above the last final block");
     }
     if (const Status known = contracts::check_rules_known(*parent.state, block.header.height);
         !known) {
         return refuse(to_string(known.error()));
     }
-    const Stopwatch watch(counters_.check_us);
+    const ProcessorWatch watch(counters_.check_us);
     auto transactions = validate(block, parent, /*is_certified=*/false);
     if (!transactions) {
         // It cannot vouch for the block, but follows if a quorum certifies it. The store has reported the fault.
@@ -228,19 +212,25 @@ Result<std::vector<SharedTransaction>> Executor::validate(const Block& block,
 }
 
 bool Executor::in_ancestors(const TransactionId& id, const ExecutedBlock& tip) const {
+    const auto holds = [&](const auto& block) {
+        return std::ranges::binary_search(block->ids, id);
+    };
     const ExecutedBlock* block = &tip;
-    while (block->height() > head_->height()) {
-        if (std::binary_search(block->ids.begin(), block->ids.end(), id)) {
+    while (block->height() > final_->height()) {
+        if (holds(block)) {
             return true;
         }
         block = tree_.at(block->header.parent).get();
     }
-    return false;
+    return std::ranges::any_of(committer_.blocks(), holds);
 }
 
 void Executor::execute(SharedBlock block, std::function<void(bool)> done) {
     strand_.post([this, block = std::move(block), done = std::move(done)]() mutable {
-        if (block->header.height <= head_->height()) {
+        if (block->header.height <= final_->height()) {
+            if (!finish_commit()) {
+                return;
+            }
             const auto stored = parts_.blocks.digest(block->header.height);
             if (!stored) {
                 fail_for_good(stored.error());
@@ -338,53 +328,6 @@ Result<bool> Executor::execute_now(const Block& block, const ExecutedBlock& pare
     return true;
 }
 
-Result<SharedExecution> Executor::run(const Block& block,
-                                      std::vector<SharedTransaction> transactions,
-                                      const ExecutedBlock& parent) {
-    const auto began = Strand::Clock::now();
-    const Stopwatch watch(counters_.execute_us);
-    std::vector<const Transaction*> pointers;
-    std::vector<TransactionId> ids;
-    std::shared_ptr<contracts::BlockTrace> trace;
-    for (const SharedTransaction& transaction : transactions) {
-        if (trace == nullptr && contracts::is_worth_tracing(*transaction)) {
-            trace = std::make_shared<contracts::BlockTrace>();
-        }
-        pointers.push_back(transaction.get());
-        ids.push_back(transaction->id);
-        counters_.operations += static_cast<std::uint64_t>(transaction->body.operations_size());
-        log_step(9, transaction->id, block.header.height, block.header.view);
-    }
-    std::sort(ids.begin(), ids.end());
-    KeptRecords& records = carried_.lend(parent.state->root());
-    contracts::BlockResult result = contracts::apply_block(
-        contracts::context_of(*parent.state, parts_.chain, block.header, pointers), pointers,
-        ReadAheadView(*parent.state, pointers, records, parts_.workers), {&records, trace.get()});
-    for (const std::string& alarm : result.alarms) {
-        ++counters_.alarms;
-        log(LogLevel::kError, "invariant_breach",
-            {{"height", block.header.height}, {"what", alarm}});
-    }
-    if (!result.valid) {
-        return fail(Code::kBlockInvalid, "an invariant breaks and no transaction is to blame");
-    }
-    SANQUAN_TRY_ASSIGN(auto state,
-                       parts_.state.extend(parent.state, block.header.height, result.writes));
-    carried_.settle(state->root());
-    auto epochs = EpochPlan::is_changed_by(result.writes) ? EpochPlan::read(parts_.chain, *state)
-                                                          : parent.epochs;
-    MerkleFrontier history = parent.history;
-    history.append(merkle_leaf_hash(parts_.chain.hash, block.digest.view()));
-    const MerkleRoot receipts_root = merkle_root_of_leaves(parts_.chain.hash, result.receipts);
-    gathering_.note_block(transactions.size(), began, Strand::Clock::now(), watch.computed());
-    ++counters_.executed;
-    counters_.transactions += transactions.size();
-    return std::make_shared<const ExecutedBlock>(ExecutedBlock{
-        block.digest, block.header, block.raw, std::move(transactions), std::move(ids),
-        std::move(result.receipts), receipts_root, std::move(result.writes), std::move(state),
-        std::move(epochs), std::move(history), std::move(trace)});
-}
-
 void Executor::build(const consensus::BuildPayload& request, ReplicaIndex proposer,
                      std::function<void(SharedBlock)> done) {
     auto build = [this, request, proposer, done = std::move(done)] {
@@ -424,10 +367,11 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
     if (request.empty_only) {
         return {};
     }
-    const BatchLimits limits = parts_.batch.for_block(batch_divisor_);
+    const auto context = contracts::block_on(*parent.state, parts_.chain, request.height, time);
+    BatchLimits limits = parts_.batch.for_block(batch_divisor_);
+    limits.rules = context.rules;
     auto candidates = parts_.pool.batch(
         limits, [&](const TransactionId& id) { return in_ancestors(id, parent); });
-    const auto context = contracts::block_on(*parent.state, parts_.chain, request.height, time);
     enum class Verdict : std::uint8_t { kFits, kNotHere, kFinalAlready, kRefused, kUnknown };
     std::vector<Verdict> verdicts(candidates.size(), Verdict::kNotHere);
     std::vector<Error> reasons(candidates.size(), Error{Code::kInternal, {}});
@@ -441,8 +385,9 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
         } else if (const Status ready = parts_.upgrade_gate.check(*candidates[i], parent); !ready) {
             verdicts[i] = Verdict::kRefused;
             reasons[i] = ready.error();
-        } else if (contracts::check_admission(*candidates[i], context, admission_view(parent.state),
-                                              was_verified)) {
+        } else if (AdmissionView(parent).admit_again(
+                       *candidates[i], context,
+                       parts_.pool.find_with_admission(candidates[i]->id).admission)) {
             verdicts[i] = Verdict::kFits;
         } else if (const auto lasting = lasting_refusal(*candidates[i])) {
             verdicts[i] = Verdict::kRefused;
@@ -476,8 +421,8 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
 std::optional<Error> Executor::lasting_refusal(const Transaction& transaction) const {
     const auto admitted = contracts::check_admission(
         transaction,
-        contracts::block_on(*head_->state, parts_.chain, head_->height().next(), head_->time()),
-        *head_->state, was_verified);
+        contracts::block_on(*final_->state, parts_.chain, final_->height().next(), final_->time()),
+        *final_->state, was_verified);
     // Times are judged by finalized time alone, in set_head(): this node's clock may be wrong, the head's time is old.
     if (admitted || admitted.error().code == Code::kExpired ||
         admitted.error().code == Code::kWindowTooLong) {

@@ -1,7 +1,8 @@
 // Executor: validates, builds, executes and commits blocks, ahead of finality, on its own strand.
 //
 // Holds the tree of executed blocks above the last finalized one (D8). Asked by the effects runner; answers come on the
-// executor's strand. Readers take head(), from any thread. A failed write is reported once and nothing is committed
+// executor's strand, but for that of commit(). Workers check and seal large blocks, and the committer stores them, so the
+// strand is left to the rules. Readers take head(), from any thread. A failed write is reported once and nothing is committed
 // afterwards: the node stops.
 #pragma once
 
@@ -17,11 +18,13 @@
 
 #include "consensus/block_time.h"
 #include "consensus/effects.h"
+#include "contracts/apply_block.h"
 #include "ledger/store/block_store.h"
 #include "ledger/store/state_store.h"
 #include "node/base/strand.h"
 #include "node/executor/block_rules.h"
 #include "node/executor/carried_records.h"
+#include "node/executor/committer.h"
 #include "node/executor/gathering.h"
 #include "node/executor/upgrade_gate.h"
 
@@ -53,7 +56,7 @@ struct GenesisBlock {
     StateWrites writes;
 };
 
-// Called on the executor's strand.
+// Called on the executor's strand or the committer's, and on_final never twice at once.
 struct ExecutorEvents {
     std::function<void(const SharedExecution&)> on_final;  // durable; in height order
     std::function<void(const std::vector<std::pair<TransactionId, Error>>&)> on_evicted;
@@ -108,7 +111,7 @@ class Executor {
     // Calls `look` with the last finalized block on the strand: the state stands still meanwhile, and so does this node.
     void look(std::function<void(const ExecutedBlock&)> look);
 
-    // The last finalized block; thread-safe.
+    // The last final block that is durable; thread-safe.
     [[nodiscard]] SharedExecution head() const;
     // Whether a pooled transaction, the seal of the last result or a decided epoch waits for a block that is not on its
     // way yet (SPEC 7.1). A block counts as on its way for a short while after it was executed; thread-safe.
@@ -144,6 +147,14 @@ class Executor {
                                  const ExecutedBlock& parent, TimeMs arrived);
     bool check_now(const consensus::Proposal& proposal, const Block& block,
                    const ExecutedBlock& parent);
+    // Hashes a block's result into `executed`: part 0 makes its state, and part 1 the root of its receipts.
+    void seal(std::size_t part, const contracts::BlockResult& result, const ExecutedBlock& parent,
+              ExecutedBlock& executed, Status& status);
+    using SealPart = std::function<void(std::size_t part, const contracts::BlockResult&)>;
+    contracts::BlockResult apply_and_seal(const BlockHeader& header,
+                                          const std::vector<const Transaction*>& transactions,
+                                          const ExecutedBlock& parent, contracts::BlockTrace* trace,
+                                          bool is_large, const SealPart& seal_part);
     Result<SharedExecution> run(const Block& block, std::vector<SharedTransaction> transactions,
                                 const ExecutedBlock& parent);
     // Whether the block is executed now; kStateTooDeep and kRulesUnknown are passed on, to try again later.
@@ -167,6 +178,12 @@ class Executor {
     Result<SharedExecution> make_restart(const SharedTransaction& order,
                                          const ExecutedBlock& parent);
     Result<SharedExecution> execute_certified(const Block& block, const ExecutedBlock& parent);
+    // A commit has three steps. The second runs on the committer's strand, unless the executor waits for it anyway.
+    void take_as_final(const std::vector<SharedExecution>& blocks);
+    Status store(const std::vector<SharedExecution>& blocks, const Bytes& certificate);
+    bool follow_up(const Status& stored);
+    // Waits for the commit that is under way and follows it up; false when the node has failed.
+    bool finish_commit();
     void set_head(const std::vector<SharedExecution>& blocks);
     void drop_conflicting();
     // Warns when the head has enacted rules that this program does not know; kRulesUnknown when they begin next.
@@ -182,15 +199,17 @@ class Executor {
     ExecutorEvents events_;
     Strand strand_{"executor"};
     bool failed_ = false;
-    std::map<BlockDigest, SharedExecution> tree_;  // the head and what stands above it
+    Committer committer_;
+    SharedExecution final_;  // the last final block; the head, once it is durable
+    std::map<BlockDigest, SharedExecution> tree_;  // that block and what stands above it
     std::map<BlockDigest, Checked> checked_;
     std::map<BlockDigest, Height> impossible_;             // cannot be executed here
     std::map<BlockDigest, std::vector<Waiting>> waiting_;  // by parent
     std::vector<std::function<void()>> too_deep_;          // to be tried again above a new head
     std::size_t batch_divisor_ = 1;
     std::optional<std::pair<Epoch, ReplicaIndex>>
-        built_as_;  // who this node was when it last made a block
-    TimeMs pool_expired_at_;
+        built_as_;            // who this node was when it last made a block
+    TimeMs pool_expired_at_;  // set_head() alone uses it
     TimeMs rules_warned_at_;
     CarriedRecords carried_;
     Gathering gathering_{parts_.gather_max};

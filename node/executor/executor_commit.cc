@@ -7,6 +7,7 @@
 #include "ledger/base/limits.h"
 #include "node/base/log.h"
 #include "node/executor/executor.h"
+#include "node/mempool/admission.h"
 
 namespace sanquan::node {
 namespace {
@@ -42,14 +43,14 @@ void Executor::commit(std::vector<BlockDigest> blocks, Bytes certificate,
                       std::function<void(bool)> done) {
     strand_.post([this, blocks = std::move(blocks), certificate = std::move(certificate),
                   done = std::move(done)] {
-        if (failed_) {
+        if (!finish_commit()) {
             return;
         }
         bool stored = false;
         std::vector<SharedExecution> ready;
         for (const BlockDigest& digest : blocks) {
             const auto block = find(digest);
-            if (block == nullptr || block->height() <= head_->height()) {
+            if (block == nullptr || block->height() <= final_->height()) {
                 // Caught up meanwhile; anything else would be a commit of what is not executed.
                 const auto place = parts_.blocks.find_block(digest);
                 if (!place && place.error().code != Code::kNotFound) {
@@ -70,10 +71,29 @@ void Executor::commit(std::vector<BlockDigest> blocks, Bytes certificate,
             }
             ready.push_back(block);
         }
-        if (commit_together(ready, certificate)) {
-            done(stored || !ready.empty());
+        if (ready.empty()) {
+            done(stored);
+            return;
         }
+        take_as_final(ready);
+        const auto tell = [this, last = ready.back()->digest, done](const Status& status) {
+            // ORDER: before the answer, so that whatever the answer sets off finds the commit followed up.
+            strand_.post([this, last] {
+                if (!committer_.blocks().empty() && final_->digest == last) {
+                    finish_commit();
+                }
+            });
+            if (status) {
+                done(true);
+            }
+        };
+        committer_.begin(
+            ready, [this, ready, certificate] { return store(ready, certificate); }, tell);
     });
+}
+
+bool Executor::finish_commit() {
+    return committer_.blocks().empty() ? !failed_ : follow_up(committer_.finish()) && !failed_;
 }
 
 bool Executor::commit_together(const std::vector<SharedExecution>& blocks,
@@ -81,6 +101,24 @@ bool Executor::commit_together(const std::vector<SharedExecution>& blocks,
     if (blocks.empty()) {
         return true;
     }
+    SANQUAN_ASSERT(committer_.blocks().empty());
+    take_as_final(blocks);
+    return follow_up(store(blocks, certificate));
+}
+
+// ORDER: before the blocks are stored. A rival that shares a transaction with one of them would otherwise be found invalid,
+// and a certified block that is invalid means that this node has diverged.
+void Executor::take_as_final(const std::vector<SharedExecution>& blocks) {
+    final_ = blocks.back();
+    for (const SharedExecution& block : blocks) {
+        if (built_as_ == std::pair{block->header.epoch, block->header.proposer}) {
+            batch_divisor_ = std::max<std::size_t>(1, batch_divisor_ / 2);
+        }
+    }
+    drop_conflicting();
+}
+
+Status Executor::store(const std::vector<SharedExecution>& blocks, const Bytes& certificate) {
     const auto began = Strand::Clock::now();
     // ORDER: the state log first, then one synced batch with everything else (D6): a crash between them leaves the
     // state ahead of the blocks, which recover() undoes.
@@ -90,19 +128,26 @@ bool Executor::commit_together(const std::vector<SharedExecution>& blocks,
         status = parts_.state.commit((*next)->state);
         stored.push_back(stored_form(**next, certificate));
     }
-    if (status) {
-        status = parts_.blocks.append(stored);
-    }
-    if (!status) {
-        fail_for_good(status.error());
-        return false;
-    }
+    SANQUAN_TRY(status);
+    SANQUAN_TRY(parts_.blocks.append(stored));
     counters_.commit_us += static_cast<std::uint64_t>(
         std::chrono::duration_cast<std::chrono::microseconds>(Strand::Clock::now() - began)
             .count());
+    const SharedExecution replaced = head();  // freed here, after the clients have their answers
     set_head(blocks);
     for (const SharedExecution& block : blocks) {
         events_.on_final(block);
+    }
+    return {};
+}
+
+bool Executor::follow_up(const Status& stored) {
+    if (!stored) {
+        fail_for_good(stored.error());
+        return false;
+    }
+    for (auto& retry : std::exchange(too_deep_, {})) {
+        retry();
     }
     if (const Status known = watch_rules(); !known) {
         fail_for_good(known.error());  // these blocks are durable, but no more follow
@@ -111,17 +156,17 @@ bool Executor::commit_together(const std::vector<SharedExecution>& blocks,
 }
 
 Status Executor::watch_rules() {
-    const auto upgrade = contracts::upgrade_after(*head_->state, head_->height());
+    const auto upgrade = contracts::upgrade_after(*final_->state, final_->height());
     if (!upgrade) {
         return {};
     }
-    const Status known = contracts::check_rules_known(*head_->state, upgrade->first);
-    if (!known && head_->time().value >= rules_warned_at_.value + kRulesWarningEveryMs) {
-        rules_warned_at_ = head_->time();
+    const Status known = contracts::check_rules_known(*final_->state, upgrade->first);
+    if (!known && final_->time().value >= rules_warned_at_.value + kRulesWarningEveryMs) {
+        rules_warned_at_ = final_->time();
         log(LogLevel::kWarn, "upgrade_needed",
             {{"stops_before_height", upgrade->first}, {"action", known.error().context}});
     }
-    return upgrade->first == head_->height().next() ? known : Status();
+    return upgrade->first == final_->height().next() ? known : Status();
 }
 
 // The last of `blocks` is the new head.
@@ -135,9 +180,6 @@ void Executor::set_head(const std::vector<SharedExecution>& blocks) {
     }
     for (const SharedExecution& one : blocks) {
         parts_.pool.remove(one->ids);
-        if (built_as_ == std::pair{one->header.epoch, one->header.proposer}) {
-            batch_divisor_ = std::max<std::size_t>(1, batch_divisor_ / 2);
-        }
     }
     // A look at the whole pool, so not at every block.
     if (block->time().value >= pool_expired_at_.value + kExpireEveryMs) {
@@ -149,10 +191,6 @@ void Executor::set_head(const std::vector<SharedExecution>& blocks) {
         if (!expired.empty()) {
             events_.on_evicted(expired);
         }
-    }
-    drop_conflicting();
-    for (auto& retry : std::exchange(too_deep_, {})) {
-        retry();
     }
 }
 
@@ -166,14 +204,14 @@ void Executor::drop_conflicting() {
     std::sort(blocks.begin(), blocks.end(),
               [](const auto& a, const auto& b) { return a->height() < b->height(); });
     std::map<BlockDigest, SharedExecution> kept;
-    kept[head_->digest] = head_;
+    kept[final_->digest] = final_;
     for (const SharedExecution& block : blocks) {
-        if (block->height() > head_->height() && kept.contains(block->header.parent)) {
+        if (block->height() > final_->height() && kept.contains(block->header.parent)) {
             kept[block->digest] = block;
         }
     }
     tree_ = std::move(kept);
-    const Height height = head_->height();
+    const Height height = final_->height();
     std::erase_if(checked_, [&](const auto& item) { return item.second.height <= height; });
     std::erase_if(impossible_, [&](const auto& item) { return item.second <= height; });
     std::vector<Resume> lost;
@@ -199,9 +237,12 @@ void Executor::append_certified(std::vector<SharedBlock> blocks, Bytes certifica
 }
 
 Status Executor::append_all(const std::vector<SharedBlock>& blocks, const Bytes& certificate) {
+    if (!finish_commit()) {
+        return fail(Code::kStopping, "storage failed");
+    }
     Status failure;
     auto next = std::find_if(blocks.begin(), blocks.end(), [&](const SharedBlock& block) {
-        return block->header.height > head_->height();
+        return block->header.height > final_->height();
     });
     while (next != blocks.end() && failure) {
         std::vector<SharedExecution> together;
@@ -209,7 +250,8 @@ Status Executor::append_all(const std::vector<SharedBlock>& blocks, const Bytes&
         for (; next != blocks.end() && together.size() < kBlocksPerSyncMax &&
                bytes < kBytesPerSyncMax;
              ++next) {
-            auto executed = execute_certified(**next, together.empty() ? *head_ : *together.back());
+            auto executed =
+                execute_certified(**next, together.empty() ? *final_ : *together.back());
             if (!executed) {
                 failure = tl::unexpected(executed.error());
                 break;
@@ -252,6 +294,7 @@ Status Executor::recover(const GenesisBlock& genesis) {
     tree_[head->digest] = head;
     log(LogLevel::kInfo, "ledger_open",
         {{"height", height}, {"state_root", head->state->root().hex()}});
+    final_ = head;
     const std::lock_guard lock(head_mutex_);
     head_ = std::move(head);
     return {};
@@ -364,6 +407,7 @@ Result<SharedExecution> Executor::load_stored(Height height, const GenesisBlock&
     block.state = parts_.state.head();
     block.epochs = EpochPlan::read(parts_.chain, *block.state);
     block.history = parts_.blocks.history_frontier();
+    block.signers = std::make_shared<const Signers>();
     return std::make_shared<const ExecutedBlock>(std::move(block));
 }
 

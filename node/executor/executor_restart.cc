@@ -67,21 +67,24 @@ Result<SharedExecution> Executor::make_restart(const SharedTransaction& order,
 
 Status Executor::restart(const std::vector<SharedBlock>& below, const Bytes& order,
                          const AcceptRestart& accept) {
+    if (!finish_commit()) {
+        return fail(Code::kStopping, "storage failed");
+    }
     SANQUAN_TRY_ASSIGN(auto decoded, decode_transaction(order, parts_.chain));
     const auto transaction = std::make_shared<const Transaction>(std::move(decoded));
     const auto* restart = contracts::restart_order(std::array{transaction.get()});
-    const bool on_head = below.empty() || below.back()->header.height <= head_->height();
-    const BlockDigest& last = on_head ? head_->digest : below.back()->digest;
+    const bool on_head = below.empty() || below.back()->header.height <= final_->height();
+    const BlockDigest& last = on_head ? final_->digest : below.back()->digest;
     if (restart == nullptr || restart->parent() != last.view()) {
         return fail(Code::kBlockInvalid,
                     "no order to restart the ledger above block " + last.hex());
     }
     // SECURITY: blocks that nobody certified are executed because the leading group names them: its signatures come first.
     // The rest of the order speaks of the state that those blocks lead to, with other validators perhaps.
-    SANQUAN_TRY(check_restart_signers(*transaction, parts_.chain, *head_, parts_.signature_check));
+    SANQUAN_TRY(check_restart_signers(*transaction, parts_.chain, *final_, parts_.signature_check));
     SANQUAN_TRY_ASSIGN(auto blocks, execute_above_head(below));
     SANQUAN_TRY_ASSIGN(auto made,
-                       make_restart(transaction, blocks.empty() ? *head_ : *blocks.back()));
+                       make_restart(transaction, blocks.empty() ? *final_ : *blocks.back()));
     SANQUAN_TRY(accept(*made));
     blocks.push_back(std::move(made));
     return commit_together(blocks, certificate_of(*blocks.back()))
@@ -93,14 +96,14 @@ Result<std::vector<SharedExecution>> Executor::execute_above_head(
     const std::vector<SharedBlock>& blocks) {
     std::vector<SharedExecution> executed;
     for (const SharedBlock& block : blocks) {
-        if (block->header.height <= head_->height()) {
+        if (block->header.height <= final_->height()) {
             continue;
         }
         if (executed.size() == limits::kUnfinalizedDepthMax) {
             return fail(Code::kBlockInvalid, "too many blocks above the last final one");
         }
-        SANQUAN_TRY_ASSIGN(auto next,
-                           execute_certified(*block, executed.empty() ? *head_ : *executed.back()));
+        SANQUAN_TRY_ASSIGN(
+            auto next, execute_certified(*block, executed.empty() ? *final_ : *executed.back()));
         executed.push_back(std::move(next));
     }
     return executed;

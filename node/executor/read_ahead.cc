@@ -1,12 +1,12 @@
 #include "node/executor/read_ahead.h"
 
+#include <algorithm>
 #include <atomic>
 #include <cstdint>
 #include <mutex>
 #include <utility>
 
 #include "contracts/read_ahead.h"
-#include "ledger/state/key_numbers.h"
 
 namespace sanquan::node {
 namespace {
@@ -20,34 +20,57 @@ constexpr std::size_t kBytesAheadMax = 8U << 20U;
 
 void ask_disk_ahead(const Transaction& transaction, const StateVersion& state) {
     if (state.has_cold_entries()) {
-        for (const Bytes& key : contracts::keys_to_read_ahead(transaction.body)) {
-            state.read_ahead(key);
+        for (const wire::Operation& operation : transaction.body.operations()) {
+            if (const auto key = contracts::key_to_read_ahead(operation)) {
+                state.read_ahead(key->joined());
+            }
         }
     }
 }
 
 struct ReadAheadView::Reads {
+    struct Read {
+        RecordKey key;
+        SharedValue value;
+        std::vector<std::pair<Bytes, SharedValue>> following;  // what the rules read next
+        bool is_made = false;
+    };
+
     std::mutex mutex;                  // held during each read
     std::atomic<bool> is_done{false};  // the block is executed
     const StateVersion* state = nullptr;
-    std::vector<Bytes> keys;  // in the order of first use
-    KeyNumbers numbers;       // positions in `keys`
-    std::vector<SharedValue> values;
-    std::size_t bytes = 0;  // of those values
-    // ORDER: the worker writes a value before it counts it here, and never touches it again.
+    std::vector<Read> reads;  // in the order of first use
+    std::size_t bytes = 0;    // of their values
+    // ORDER: the worker makes or skips a read before it counts it here, and never touches it again.
     std::atomic<std::size_t> ready{0};
+    std::atomic<std::size_t> overtaken{
+        0};  // the executor has made the reads before this one itself
 
-    // Reads the next value; false when there is no more to do.
+    SharedValue fetch(RecordKey key) {
+        SharedValue value = state->look_up(key);
+        bytes += value ? value->bytes().size() : 0;
+        return value;
+    }
+
+    // Makes the next read; false when there is no more to do.
     bool read_next() {
         const std::lock_guard lock(mutex);
-        if (is_done) {
+        const std::size_t next = std::max(ready.load(std::memory_order_relaxed), overtaken.load());
+        if (is_done || next == reads.size() || bytes >= kBytesAheadMax) {
             return false;
         }
-        const std::size_t next = ready.load(std::memory_order_relaxed);
-        values[next] = state->share(keys[next]);
-        bytes += values[next] ? values[next]->bytes().size() : 0;
+        Read& read = reads[next];
+        read.value = fetch(read.key);
+        for (const RecordKey key : read.value ? contracts::parse_ahead(read.key.table, *read.value)
+                                              : std::vector<RecordKey>()) {
+            if (const SharedValue& value =
+                    read.following.emplace_back(key.joined(), fetch(key)).second) {
+                contracts::parse_ahead(key.table, *value);
+            }
+        }
+        read.is_made = true;
         ready.store(next + 1, std::memory_order_release);
-        return next + 1 < keys.size() && bytes < kBytesAheadMax;
+        return true;
     }
 };
 
@@ -55,22 +78,20 @@ ReadAheadView::ReadAheadView(const StateVersion& parent,
                              const std::vector<const Transaction*>& transactions,
                              const KeptRecords& kept, WorkerPool& workers)
     : parent_(parent) {
-    if (!parent_.has_cold_entries()) {
-        return;
-    }
     auto reads = std::make_shared<Reads>();
     for (const Transaction* transaction : transactions) {
-        for (Bytes& key : contracts::keys_to_read_ahead(transaction->body)) {
-            if (!kept.holds(key) && reads->numbers.add(key) == reads->keys.size()) {
-                reads->keys.push_back(std::move(key));
+        for (const wire::Operation& operation : transaction->body.operations()) {
+            const auto key = contracts::key_to_read_ahead(operation);
+            if (key && kept.find(*key) == nullptr && numbers_.find(*key) == nullptr) {
+                numbers_[*key] = reads->reads.size();
+                reads->reads.emplace_back().key = *key;
             }
         }
     }
-    if (reads->keys.size() < kReadsAheadMin) {
+    if (reads->reads.size() < kReadsAheadMin) {
         return;
     }
     reads->state = &parent_;
-    reads->values.resize(reads->keys.size());
     reads_ = reads;
     workers.post(WorkClass::kReadAhead, 0, [reads] {
         while (reads->read_next()) {
@@ -86,14 +107,23 @@ ReadAheadView::~ReadAheadView() {
     }
 }
 
-std::optional<Bytes> ReadAheadView::get(ByteView key) const { return bytes_in(share(key)); }
-
-SharedValue ReadAheadView::share(ByteView key) const {
-    const std::uint32_t number = reads_ ? reads_->numbers.find(key) : KeyNumbers::kAbsent;
-    if (number != KeyNumbers::kAbsent && number < reads_->ready.load(std::memory_order_acquire)) {
-        return reads_->values[number];
+SharedValue ReadAheadView::look_up(RecordKey key) const {
+    if (const SharedValue* value = following_.find(key)) {
+        return *value;
     }
-    return parent_.share(key);
+    const std::size_t* number = reads_ ? numbers_.find(key) : nullptr;
+    if (number == nullptr) {
+        return parent_.look_up(key);
+    }
+    if (*number >= reads_->ready.load(std::memory_order_acquire)) {
+        reads_->overtaken = std::max(reads_->overtaken.load(), *number + 1);
+        return parent_.look_up(key);
+    }
+    Reads::Read& read = reads_->reads[*number];
+    for (auto& [whole, value] : std::exchange(read.following, {})) {
+        following_[split_key(whole)] = std::move(value);
+    }
+    return read.is_made ? read.value : parent_.look_up(key);
 }
 
 }  // namespace sanquan::node

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "ledger/proof/big_endian.h"
 #include "ledger/state/read_meter.h"
 #include "node/index/index_keys.h"
 #include "node/index/index_walk.h"
@@ -70,10 +71,16 @@ Result<std::optional<IndexExtent>> load_extent(const IndexStore& store,
 
 }  // namespace
 
+void append_place(Bytes& key, const HistoryPlace& place) {
+    append_u64(key, place.height.value);
+    append_u32(key, place.transaction);
+    append_u32(key, place.operation);
+}
+
 Bytes place_bytes(const HistoryPlace& place) {
-    using index_keys::with_number;
-    return with_number(with_number(with_number({}, place.height.value), place.transaction, 4),
-                       place.operation, 4);
+    Bytes bytes;
+    append_place(bytes, place);
+    return bytes;
 }
 
 std::string cursor_after(const HistoryPlace& place) { return to_hex(place_bytes(place)); }

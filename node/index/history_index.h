@@ -42,6 +42,7 @@ struct HistoryPage {
     Height indexed_from{1};  // blocks below are not on this node, which began later or prunes
 };
 
+void append_place(Bytes& key, const HistoryPlace& place);
 Bytes place_bytes(const HistoryPlace& place);
 // The cursor after `place`.
 std::string cursor_after(const HistoryPlace& place);

@@ -4,10 +4,10 @@
 #include <map>
 
 #include "ledger/model/block.h"
+#include "ledger/state/read_cache.h"
 #include "node/index/history_index.h"
 #include "node/index/index_keys.h"
 #include "node/index/subjects.h"
-#include "node/reports/journal/derive.h"
 #include "node/reports/journal/row_bytes.h"
 #include "node/reports/journal/row_table.h"
 
@@ -15,7 +15,8 @@ namespace sanquan::node {
 namespace {
 
 // The canonical form was checked before the block was stored.
-Result<journal::FinalBlock> parse_final_block(const LedgerService& ledger, Height height) {
+// Parsing into the messages of the last block saves most of their allocations.
+Status parse_final_block(const LedgerService& ledger, Height height, journal::FinalBlock& parsed) {
     SANQUAN_TRY_ASSIGN(const StoredBlock stored, ledger.block(height));
     wire::Block block;
     if (!block.ParseFromString(stored.block) ||
@@ -23,7 +24,8 @@ Result<journal::FinalBlock> parse_final_block(const LedgerService& ledger, Heigh
         return fail(Code::kCorrupt, "the block's receipts and transactions differ in number");
     }
     SANQUAN_TRY_ASSIGN(const BlockHeader header, decode_header(block.header()));
-    journal::FinalBlock parsed{height, header.time};
+    parsed.height = height;
+    parsed.time = header.time;
     parsed.transactions.resize(static_cast<std::size_t>(block.transactions_size()));
     wire::SignedTransaction envelope;
     for (std::size_t i = 0; i < parsed.transactions.size(); ++i) {
@@ -36,7 +38,7 @@ Result<journal::FinalBlock> parse_final_block(const LedgerService& ledger, Heigh
         }
         SANQUAN_TRY_ASSIGN(one.id, TransactionId::from_bytes(one.receipt.transaction_id()));
     }
-    return parsed;
+    return {};
 }
 
 // The ids that a result says were made or changed: a draft's last signature names them as facts, a freeze by their key.
@@ -60,9 +62,6 @@ std::map<std::string, HistoryList> lists_of(const ReadView& state,
                                             int index) {
     const wire::Operation& operation = transaction.body.operations(index);
     const bool is_done = transaction.code_of(index) == Code::kOk;
-    if (is_done && operation.has_trade_ownership()) {
-        return {{operation.trade_ownership().asset(), HistoryList::kPayments}};
-    }
     std::map<std::string, HistoryList> lists;
     const auto file = [&](const std::set<std::string>& subjects, HistoryList list) {
         for (const auto& subject : subjects) {
@@ -83,11 +82,23 @@ std::map<std::string, HistoryList> lists_of(const ReadView& state,
 }
 
 void add_history(const ReadView& state, const journal::FinalBlock& block, KvBatch& batch) {
+    Bytes key;  // reused
     for (std::uint32_t i = 0; i < block.transactions.size(); ++i) {
-        for (int j = 0; j < block.transactions[i].body.operations_size(); ++j) {
-            const Bytes place = place_bytes({block.height, i, static_cast<std::uint32_t>(j)});
-            for (const auto& [subject, list] : lists_of(state, block.transactions[i], j)) {
-                batch.put(index_keys::term(static_cast<char>(list), subject) + place, "");
+        const journal::BlockTransaction& transaction = block.transactions[i];
+        for (int j = 0; j < transaction.body.operations_size(); ++j) {
+            const auto file = [&](std::string_view subject, HistoryList list) {
+                key.clear();
+                index_keys::append_term(key, static_cast<char>(list), subject);
+                append_place(key, {block.height, i, static_cast<std::uint32_t>(j)});
+                batch.put(key, "");
+            };
+            const wire::Operation& operation = transaction.body.operations(j);
+            if (operation.has_trade_ownership() && transaction.code_of(j) == Code::kOk) {
+                file(operation.trade_ownership().asset(), HistoryList::kPayments);
+                continue;
+            }
+            for (const auto& [subject, list] : lists_of(state, transaction, j)) {
+                file(subject, list);
             }
         }
     }
@@ -107,11 +118,11 @@ std::uint64_t public_size(const journal::FinalBlock& block) {
 Status IndexWriter::add_block(KvBatch& batch) {
     const auto parent = replay_(extent_.to);
     extent_.to = extent_.to.next();
-    const auto block = parse_final_block(ledger_, extent_.to);
-    extent_.size += std::max<std::uint64_t>(1, block ? public_size(*block) : 0);
+    const Status block = parse_final_block(ledger_, extent_.to, block_);
+    extent_.size += std::max<std::uint64_t>(1, block ? public_size(block_) : 0);
     batch.put(index_keys::size(extent_.to.value), index_keys::with_number({}, extent_.size));
     if (block) {
-        add_history(*ledger_.state().view, *block, batch);
+        add_history(ReadCache(*ledger_.state().view), block_, batch);
     } else {
         extent_.history_from = extent_.to.next();
     }
@@ -124,7 +135,7 @@ Status IndexWriter::add_block(KvBatch& batch) {
         return extent_.rows_from.value > 1 || shared_assets_.contains(asset);
     };
     const auto trace = ledger_.take_trace(extent_.to);
-    SANQUAN_TRY_ASSIGN(const auto rows, journal::derive_rows(ledger_.chain(), *block, **parent,
+    SANQUAN_TRY_ASSIGN(const auto rows, journal::derive_rows(ledger_.chain(), block_, **parent,
                                                              may_be_shared, trace.get()));
     add_rows(rows, batch);
     return {};
@@ -157,14 +168,19 @@ void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch
             }
         }
     };
+    const journal::Row* previous = nullptr;
     for (const journal::Row& row : rows) {
-        file(index_keys::kKind, journal::word_of(row.kind), span);
+        const journal::Row* before = std::exchange(previous, &row);
+        if (before == nullptr || before->kind != row.kind || before->sender != row.sender) {
+            file(index_keys::kKind, journal::word_of(row.kind), span);
+            file(index_keys::kParty, row.sender, span);
+        }
         file(index_keys::kAsset, row.asset, span);
         file(index_keys::kReference, index_keys::reference_start(row.reference), span);
         for (const std::string& source : row.sources) {
             file(index_keys::kAsset, source, span);
         }
-        for (const std::string* party : {&row.sender, &row.seller, &row.buyer}) {
+        for (const std::string* party : {&row.seller, &row.buyer}) {
             file(index_keys::kParty, *party, span);
         }
         for (const std::string& party : row.others) {

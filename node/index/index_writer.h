@@ -9,7 +9,7 @@
 #include "ledger/state/key_numbers.h"
 #include "ledger/store/kv_store.h"
 #include "node/ledger_service.h"
-#include "node/reports/journal/row.h"
+#include "node/reports/journal/derive.h"
 
 namespace sanquan::node {
 
@@ -43,7 +43,8 @@ class IndexWriter {
     StateReplay replay_;
     IndexExtent extent_;
     std::set<std::string> shared_assets_;
-    KeyNumbers filed_;  // keys that the present span has written
+    journal::FinalBlock block_;  // the last one
+    KeyNumbers filed_;           // keys that the present span has written
 };
 
 }  // namespace sanquan::node

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "contracts/core/weights.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::node {
@@ -35,7 +36,7 @@ BatchLimits BatchLimits::for_block(std::size_t divisor) const {
     const std::size_t one_transaction = limits::kTransactionBytesMax + kFramingBytes;
     return {std::max<std::size_t>(1, transactions / divisor),
             std::max(one_transaction + kBlockOverheadBytes, bytes / divisor) - kBlockOverheadBytes,
-            std::max<std::size_t>(limits::kWeightPerTransactionMax, weight / divisor)};
+            std::max<std::size_t>(limits::kWeightPerTransactionMax, weight / divisor), rules};
 }
 
 Status TxPool::check_room(const Transaction& transaction) const {
@@ -66,7 +67,7 @@ Status TxPool::find_room(const Transaction& transaction) const {
     return {};
 }
 
-Status TxPool::add(SharedTransaction transaction) {
+Status TxPool::add(SharedTransaction transaction, Admission admission) {
     const std::lock_guard lock(mutex_);
     if (by_id_.contains(transaction->id)) {
         return fail(Code::kDuplicate, "it waits in the pool already");
@@ -77,7 +78,7 @@ Status TxPool::add(SharedTransaction transaction) {
     sender.bytes += size;
     bytes_ += size;
     sender.waiting.emplace(next_, transaction);
-    by_id_.emplace(transaction->id, Place{next_, transaction});
+    by_id_.emplace(transaction->id, Place{next_, transaction, std::move(admission)});
     ++next_;
     return {};
 }
@@ -86,6 +87,13 @@ SharedTransaction TxPool::find(const TransactionId& id) const {
     const std::lock_guard lock(mutex_);
     const auto found = by_id_.find(id);
     return found == by_id_.end() ? nullptr : found->second.transaction;
+}
+
+Pooled TxPool::find_with_admission(const TransactionId& id) const {
+    const std::lock_guard lock(mutex_);
+    const auto found = by_id_.find(id);
+    return found == by_id_.end() ? Pooled()
+                                 : Pooled{found->second.transaction, found->second.admission};
 }
 
 std::vector<SharedTransaction> TxPool::batch(
@@ -121,7 +129,8 @@ std::vector<SharedTransaction> TxPool::batch(
             }
             const SharedTransaction& transaction = turn.next->second;
             const std::size_t size = transaction->raw.size() + kFramingBytes;
-            if (bytes + size > limits.bytes || weight + transaction->weight > limits.weight) {
+            const std::size_t heavy = contracts::weight_under(limits.rules, *transaction);
+            if (bytes + size > limits.bytes || weight + heavy > limits.weight) {
                 // No overtaking within a sender either; the others' may be smaller.
                 if (!std::exchange(was_left, true)) {
                     begins_next = turn.name;
@@ -129,7 +138,7 @@ std::vector<SharedTransaction> TxPool::batch(
                 return true;
             }
             bytes += size;
-            weight += transaction->weight;
+            weight += heavy;
             taken.emplace_back(*turn.next);
             ++turn.next;
             return false;
@@ -152,7 +161,7 @@ void TxPool::erase(const TransactionId& id) {
     if (found == by_id_.end()) {
         return;
     }
-    const auto& [arrival, transaction] = found->second;
+    const auto& [arrival, transaction, admission] = found->second;
     const auto sender = senders_.find(transaction->body.sender());
     sender->second.waiting.erase(arrival);
     sender->second.bytes -= transaction->raw.size();

@@ -16,6 +16,7 @@
 #include "ledger/base/ids.h"
 #include "ledger/base/limits.h"
 #include "node/base/shared.h"
+#include "node/mempool/admission.h"
 
 namespace sanquan::node {
 
@@ -41,10 +42,16 @@ struct BatchLimits {
     std::size_t transactions = 2'000;
     std::size_t bytes = 2U << 20U;
     std::size_t weight = limits::kWeightPerBlockMax;
+    RulesVersion rules = kFirstRules;  // which say what a transaction weighs
 
     // These limits divided by `divisor`, for a block after a failed view, and less what a block holds besides its
     // transactions. A transaction of any size that admission lets in still fits.
     [[nodiscard]] BatchLimits for_block(std::size_t divisor) const;
+};
+
+struct Pooled {
+    SharedTransaction transaction;
+    Admission admission;
 };
 
 class TxPool {
@@ -53,11 +60,12 @@ class TxPool {
 
     // kDuplicate, kQuotaExceeded, kPoolFull. SECURITY: admission was checked by the caller, signatures included: they are
     // not verified again.
-    Status add(SharedTransaction transaction);
+    Status add(SharedTransaction transaction, Admission admission = {});
     // Whether add() would find room now; kQuotaExceeded, kPoolFull.
     [[nodiscard]] Status check_room(const Transaction& transaction) const;
     // The pooled transaction, or nothing.
     [[nodiscard]] SharedTransaction find(const TransactionId& id) const;
+    [[nodiscard]] Pooled find_with_admission(const TransactionId& id) const;
 
     // Transactions that fit, without those that `skip` names, in order of arrival; they stay in the pool. The
     // organisations take turns, each with its oldest: a flood of one delays no other's.
@@ -83,6 +91,7 @@ class TxPool {
     struct Place {
         std::uint64_t arrival = 0;
         SharedTransaction transaction;
+        Admission admission;
     };
     [[nodiscard]] Status find_room(const Transaction& transaction) const;
     void erase(const TransactionId& id);

@@ -34,7 +34,7 @@ bool can_extend(const Agenda& agenda, const wire::ListingRecord& listing, std::u
         agenda.state, keys::right(terms.asset(), listing.seller())));
     return std::ranges::any_of(held->grants(), [&](const std::string& id) {
         const auto chain = contracts::term_chain(agenda.state, id);
-        const wire::GrantRecord& grant = chain.front().record;
+        const wire::GrantRecord& grant = *chain.front().record;
         return grant.right() == wire::OPERATION_MANAGEMENT &&
                shortfall(terms.licence_term_ms(), grant.valid_until_ms()) > sale_ms &&
                chain_in_force(agenda.state, agenda.source.context, chain).passed();

@@ -77,7 +77,7 @@ std::string first_purchase_command(const ReadView& state, const std::string& lis
 
 std::uint64_t selling_right_end_ms(const ReadView& state, const wire::ListingRecord& listing) {
     const std::string& grant = listing.terms().grant();
-    return grant.empty() ? UINT64_MAX : contracts::load_term(state, grant).valid_until_ms();
+    return grant.empty() ? UINT64_MAX : contracts::peek_term(state, grant)->valid_until_ms();
 }
 
 std::optional<Renewal> renewal_on(const Agenda& agenda, const std::string& holder,

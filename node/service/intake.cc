@@ -40,19 +40,18 @@ bool may_be_early(Code refusal) {
 
 }  // namespace
 
-Status Intake::check(const Transaction& transaction) const {
+Result<Admission> Intake::check(const Transaction& transaction) const {
     const SharedExecution head = parts_.head();
     // An idle chain's last block is old: the next one will carry the present time.
     const TimeMs time{std::max(head->time().value + 1, parts_.wall_clock().value)};
-    const ReadView& state = admission_view(head->state);
+    const AdmissionView state(*head);
     const auto context = contracts::block_on(state, parts_.chain, head->height().next(), time);
-    const auto admitted = contracts::check_admission(
-        transaction, context, state,
-        [this](const PublicKey& key, ByteView message, ByteView signature) {
-            return parts_.verifier.check(key, message, signature);
-        });
-    return admitted ? parts_.upgrade_gate.check(transaction, *head)
-                    : Status(tl::unexpected(admitted.error()));
+    const auto verify = [this](const PublicKey& key, ByteView message, ByteView signature) {
+        return parts_.verifier.check(key, message, signature);
+    };
+    SANQUAN_TRY_ASSIGN(auto admission, state.admit(transaction, context, verify));
+    SANQUAN_TRY(parts_.upgrade_gate.check(transaction, *head));
+    return admission;
 }
 
 Result<IntakeAnswer> Intake::admit(const SharedTransaction& transaction, bool from_client,
@@ -87,10 +86,10 @@ Result<IntakeAnswer> Intake::admit(const SharedTransaction& transaction, bool fr
     }
     // A flood beyond its sender's share must not buy signature checks.
     SANQUAN_TRY(parts_.pool.check_room(*transaction));
-    SANQUAN_TRY(check(*transaction));
+    SANQUAN_TRY_ASSIGN(auto admission, check(*transaction));
     log_step(3, id, Height{}, View{});
     ask_disk_ahead(*transaction, *head->state);
-    if (const Status added = parts_.pool.add(transaction); !added) {
+    if (const Status added = parts_.pool.add(transaction, std::move(admission)); !added) {
         if (added.error().code == Code::kDuplicate) {
             return IntakeAnswer{id, true};
         }

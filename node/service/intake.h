@@ -68,7 +68,7 @@ class Intake {
     std::vector<std::vector<Bytes>> backlog();
 
     // Why the transaction may not stand in a block now, if so.
-    Status check(const Transaction& transaction) const;
+    Result<Admission> check(const Transaction& transaction) const;
 
   private:
     struct Conduct {

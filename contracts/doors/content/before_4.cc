@@ -5,7 +5,6 @@
 #include "contracts/core/records.h"
 #include "contracts/doors/content/guards.h"
 #include "contracts/policy/withdrawn_content.h"
-#include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts::content_door {
 
@@ -16,7 +15,7 @@ Verdict check_giving_before_4(const Passage& passage, const std::string& code,
         SANQUAN_TRY_PASS(
             require_sources_not_withdrawn(view, passage.context, code, asset, asset.content()));
     }
-    if (!exists(view, keys::content_ties(code))) {
+    if (!exists<tables::ContentTies>(view, code)) {
         return kPass;
     }
     if (twin_rests(view, code, asset)) {

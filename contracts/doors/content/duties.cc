@@ -46,7 +46,7 @@ void inherit_class(Passage& passage, const std::string& code, const wire::Conten
     store(overlay, keys::asset(code), asset);
 
     // Whoever registers a twin in the owners' name must not put duties on their other assets.
-    const auto dataset = peek_existing<wire::DatasetRecord>(overlay, keys::dataset(code));
+    const auto dataset = peek_existing<tables::Dataset>(overlay, code);
     const bool binds = twins.record.lead().empty() || share_of(asset, dataset->registered_by()) > 0;
     if (binds && !twins.record.lead().empty() && is_stricter(own, inherited)) {
         twins.record.set_class_of(code);
@@ -70,9 +70,9 @@ void inherit_duties(Passage& passage, const std::string& code, const wire::Conte
     inherit_class(passage, code, earlier, digest);
     Overlay& overlay = passage.overlay;
     const Twins theirs = twins_of(overlay, earlier.asset());
-    const auto channel = peek<wire::ChannelRecord>(
-        overlay, keys::channel(or_first(theirs.record.channel_of(), theirs)));
-    if (exists(overlay, keys::channel(code))) {
+    const auto channel =
+        peek<tables::Channel>(overlay, or_first(theirs.record.channel_of(), theirs));
+    if (exists<tables::Channel>(overlay, code)) {
         note_channel(passage, code);
     } else if (channel) {
         store(overlay, keys::channel(code), *channel);
@@ -88,7 +88,7 @@ void note_source_class(Passage& passage, const Written<wire::AssetRecord>& asset
     }
     // Owners may class their data as personal by themselves, which must not lift the fee ceiling.
     const bool leaves_public = was == wire::PUBLIC_DATA && is == wire::PERSONAL_DATA;
-    if (!leaves_public && !exists(passage.overlay, keys::content_ties(asset.id))) {
+    if (!leaves_public && !exists<tables::ContentTies>(passage.overlay, asset.id)) {
         return;
     }
     Twins twins = twins_of(passage.overlay, asset.id);
@@ -122,8 +122,8 @@ Verdict require_duties_of_twins(const ReadView& view, const std::string& code,
                       {fact("operation", "revise_dataset"),
                        fact("source_class", wire::SourceClass_Name(needed))});
     }
-    const auto channel = peek<wire::ChannelRecord>(view, keys::channel(twins.channel_of()));
-    if (channel && !exists(view, keys::channel(code))) {
+    const auto channel = peek<tables::Channel>(view, twins.channel_of());
+    if (channel && !exists<tables::Channel>(view, code)) {
         return refuse(Code::kTwinDiffers,
                       {fact("asset", code), fact("same_content_as", twins.channel_of())},
                       {fact("operation", "set_channel"),

@@ -7,14 +7,13 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
-#include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts::content_door {
 namespace {
 
 // An asset that an appeal can bring back brings its rights back too.
 bool is_over(const ReadView& view, const Context& context, const std::string& code) {
-    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(code));
+    const auto asset = peek_existing<tables::Asset>(view, code);
     return has_ended(asset->status()) && context.time.value >= asset->appeal_ends_ms();
 }
 
@@ -50,7 +49,7 @@ Verdict require_only_source(const ReadView& view, const Context& context, const 
 
 bool has_running_right(const ReadView& view, const Context& context, const std::string& code,
                        wire::Right right) {
-    const auto index = peek<wire::GrantIndexRecord>(view, keys::grants(code));
+    const auto index = peek<tables::Grants>(view, code);
     if (!index || is_over(view, context, code)) {
         return false;
     }
@@ -64,10 +63,10 @@ bool has_exclusive_right(const ReadView& view, const Context& context, const std
     if (!has_running_right(view, context, code, right)) {
         return false;
     }
-    const auto index = peek_existing<wire::GrantIndexRecord>(view, keys::grants(code));
+    const auto index = peek_existing<tables::Grants>(view, code);
     return (right == wire::USAGE && index->open_exclusive_deliveries() > 0) ||
            std::ranges::any_of(index->exclusive(), [&](const std::string& grant) {
-               return load_term(view, grant).right() == right &&
+               return peek_term(view, grant)->right() == right &&
                       context.time.value < running_term(view, context, grant).until;
            });
 }

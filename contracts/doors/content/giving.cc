@@ -7,7 +7,6 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/earlier_content.h"
-#include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts::content_door {
 namespace {
@@ -26,7 +25,7 @@ Verdict check_giving(Passage& passage, const GivenRight& giving, const wire::Ass
     if (!context.has(Change::kOneGate)) {
         SANQUAN_TRY_PASS(check_giving_before_4(passage, code, asset, giving.leaves_owners));
     }
-    const auto ties = peek<wire::ContentTiesRecord>(view, keys::content_ties(code));
+    const auto ties = peek<tables::ContentTies>(view, code);
     if (!ties) {
         return kPass;
     }
@@ -38,8 +37,7 @@ Verdict check_giving(Passage& passage, const GivenRight& giving, const wire::Ass
 Verdict check_new_giving(Passage& passage, const GivenRight& giving,
                          const wire::AssetRecord& asset) {
     SANQUAN_TRY_PASS(check_giving(passage, giving, asset));
-    const auto ties =
-        peek<wire::ContentTiesRecord>(passage.overlay, keys::content_ties(giving.code));
+    const auto ties = peek<tables::ContentTies>(passage.overlay, giving.code);
     return !ties || ties->released() ? kPass
                                      : require_duties_of_twins(passage.overlay, giving.code, asset);
 }
@@ -121,13 +119,13 @@ Verdict guard_ordered_content(Passage& passage, const Written<wire::OrderRecord>
         return kPass;
     }
     const ReadView& view = passage.overlay;
-    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(order.asset()));
+    const auto asset = peek_existing<tables::Asset>(view, order.asset());
     if (!written.before) {
         SANQUAN_TRY_PASS(tie_old_twin(passage, order.asset(), *asset));
         track_order(passage.overlay, order, *asset);
     }
-    if (asset->derived() || exists(view, keys::content_ties(order.asset()))) {
-        const auto listing = peek<wire::ListingRecord>(view, keys::listing(order.listing()));
+    if (asset->derived() || exists<tables::ContentTies>(view, order.asset())) {
+        const auto listing = peek<tables::Listing>(view, order.listing());
         const GivenRight giving{order.asset(), wire::USAGE,
                                 listing && listing->terms().exclusive()};
         SANQUAN_TRY_PASS(written.before ? check_giving(passage, giving, *asset)

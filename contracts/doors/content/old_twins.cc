@@ -15,7 +15,7 @@ namespace sanquan::contracts::content_door {
 namespace {
 
 bool began_without_doors(const ReadView& view) {
-    const auto rules = peek<wire::ParameterRecord>(view, keys::parameter(kRulesParameter));
+    const auto rules = peek<tables::Parameter>(view, kRulesParameter);
     return rules && (rules->versions(0).activation_height() > 0 ||
                      !has(static_cast<RulesVersion>(rules->versions(0).value()),
                           Change::kRightsFollowContent));

@@ -163,7 +163,7 @@ void open_appeals(Passage& passage, const std::set<std::string>& owners,
 // A sale looks for revisions only where an index of grants exists.
 void note_burden(Overlay& overlay, const Context& context, const std::string& code) {
     note_revision(overlay, context, code);
-    if (!exists(overlay, keys::grants(code))) {
+    if (!exists<tables::Grants>(overlay, code)) {
         wire::GrantIndexRecord index;
         index.set_usage_until_ms(context.time.value);
         store(overlay, keys::grants(code), index);
@@ -206,8 +206,7 @@ Verdict guard_copy_decision(Passage& passage, const wire::StatementRecord& decis
     if (has_ended(copy.asset.status())) {
         return refuse(Code::kAssetEnded, {fact("status", name_of(copy.asset.status()))});
     }
-    const auto permit =
-        peek<wire::CopyPermitRecord>(view, keys::copy_permit(copy.code, copy.digest));
+    const auto permit = peek<tables::CopyPermit>(view, copy.code, in_hex(copy.digest));
     if (copy.earlier.empty() || (permit && !copy.rests)) {
         return copy.refuse_needless();
     }

@@ -25,7 +25,7 @@ bool has_more_content(const ReadView& view, const std::string& code, ByteView di
     const wire::AssetRecord twin = load_asset(view, code);
     return !has_ended(twin.status()) && binds_twins(view, code) &&
            ((twin.processings() > 0 && twin.content() != digest) ||
-            exists(view, keys::collection(code)));
+            exists<tables::Collection>(view, code));
 }
 
 Verdict refuse_in_use(const std::string& code, const std::string& other) {
@@ -97,7 +97,7 @@ Verdict join_twins(Passage& passage, const std::string& code, const std::string&
             SANQUAN_TRY_PASS(note_licensed(passage, code));
         }
     }
-    return exists(overlay, keys::collection(code)) ? note_licensed(passage, code) : kPass;
+    return exists<tables::Collection>(overlay, code) ? note_licensed(passage, code) : kPass;
 }
 
 Verdict note_licensed(Passage& passage, const std::string& code) {
@@ -115,7 +115,7 @@ Verdict note_licensed(Passage& passage, const std::string& code) {
     const bool is_full = licensed.size() >= kTiedAssetsMax;
     const auto passes_stops_on = [&](const std::string& twin) {
         return passage.context.has(Change::kOneClock) &&
-               exists(passage.overlay, keys::stop_watch(keys::asset(twin))) &&
+               exists<tables::StopWatch>(passage.overlay, keys::asset(twin)) &&
                (!is_full ||
                 !trade_stops_for_strangers(passage.overlay, passage.context, twin).empty());
     };
@@ -145,7 +145,7 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
             overlay, passage.context, std::string(asset.id), sold, sold.content()));
     }
     SANQUAN_TRY_PASS(guard_old_sale(passage, asset));
-    const auto ties = peek<wire::ContentTiesRecord>(overlay, keys::content_ties(asset.id));
+    const auto ties = peek<tables::ContentTies>(overlay, asset.id);
     if (!ties) {
         return kPass;
     }

@@ -31,7 +31,7 @@ Way way_of_grant(const ReadView& view, const Written<wire::GrantRecord>& written
         return std::ranges::count(grant.actions(), wire::USE) > 0 ? Way::kFreeLicence
                                                                   : Way::kOperatingRight;
     }
-    return has_operand(grant.constraints(), "payAmount") || exists(view, keys::in_kind(written.id))
+    return has_operand(grant.constraints(), "payAmount") || exists<tables::InKind>(view, written.id)
                ? Way::kPricedLicence
                : Way::kFreeLicence;
 }
@@ -59,7 +59,7 @@ Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
     }
     const auto& chain = passage.used_chain(use.grant());
     Taking taking{.kind = Taking::Kind::kUse, .purpose = use.purpose()};
-    if (use.has_paid() && chain.front().record.right() == wire::USAGE) {
+    if (use.has_paid() && chain.front().record->right() == wire::USAGE) {
         taking.price = per_payee(use, chain, passage.context).paid();
     } else if (use.action() != wire::USE) {
         return kPass;  // an operator's work may be the remedy for a stop
@@ -91,7 +91,7 @@ void note_former_owner(Overlay& overlay, const Written<wire::AssetRecord>& asset
     const std::string& seller = largest_owner(*asset.before);
     const bool has_file = !asset.after->content().empty();
     if (seller != largest_owner(*asset.after) &&
-        (exists(overlay, keys::service(seller)) || (has_file && chosen_host(overlay, seller)))) {
+        (exists<tables::Service>(overlay, seller) || (has_file && chosen_host(overlay, seller)))) {
         wire::ReferenceRecord record;
         record.set_subject(seller);
         store(overlay, keys::former_owner(asset.id), record);

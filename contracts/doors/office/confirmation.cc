@@ -45,7 +45,7 @@ Verdict guard_seats(const Passage& passage, const wire::Panel& before, const wir
 }  // namespace
 
 Verdict require_confirmed(const ReadView& view, std::string_view organisation) {
-    return exists(view, keys::unconfirmed(organisation))
+    return exists<tables::Unconfirmed>(view, organisation)
                ? refuse(Code::kPartyUnconfirmed, {fact("organisation", organisation)},
                         {fact("first", "confirm_organisation")})
                : kPass;

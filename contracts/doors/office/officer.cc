@@ -75,7 +75,7 @@ Verdict guard_officer(Passage& passage, const Written<wire::AssetRecord>& asset)
     }
     const std::string& officer = asset.after->responsible_officer();
     if (asset.before && asset.before->responsible_officer().empty() &&
-        exists(passage.overlay, keys::named_officer(asset.id))) {
+        exists<tables::OfficerNamed>(passage.overlay, asset.id)) {
         passage.overlay.erase(keys::named_officer(asset.id));
     }
     if (share_of(*asset.after, officer) > 0 ||

@@ -58,7 +58,7 @@ Verdict guard_pilot_application(Passage& passage, const wire::StatementRecord& s
     if (!is_sector_shape(code) || !code.starts_with('P')) {
         return refuse(Code::kBadSectorCode, {fact("code", code)}, {fact("example", "P01")});
     }
-    return exists(passage.overlay, keys::sector(code))
+    return exists<tables::Sector>(passage.overlay, code)
                ? refuse(Code::kSectorExists, {fact("sector", code)}, {fact("code", "a new one")})
                : kPass;
 }

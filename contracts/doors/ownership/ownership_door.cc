@@ -29,7 +29,7 @@ bool is_plain_sale(const Passage& passage, const Written<wire::AssetRecord>& ass
     const wire::AssetRecord& before = *asset.before;
     return before.owners_size() == 1 && asset.after->owners_size() == 1 && !before.derived() &&
            can_consent(passage, before.owners(0).organisation()) &&
-           (before.stage() < wire::LICENSED || !exists(passage.overlay, keys::grants(asset.id)));
+           (before.stage() < wire::LICENSED || !exists<tables::Grants>(passage.overlay, asset.id));
 }
 
 Handover handover_of(const Written<wire::AssetRecord>& asset) {
@@ -64,7 +64,7 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
         })) {
         SANQUAN_TRY_PASS(check_displacement(passage, handover));
     }
-    if (exists(passage.overlay, keys::grants(handover.code))) {
+    if (exists<tables::Grants>(passage.overlay, handover.code)) {
         SANQUAN_TRY_PASS(guard_source_owners(passage, handover));
         take_sellers_rights(passage, handover);
         if (passage.context.has(Change::kOneSplit)) {

@@ -59,8 +59,8 @@ void note_source_change(Passage& passage, std::string_view code, wire::SourceRec
 
 bool promises_more(const ReadView& view, const std::string& old_grant,
                    const std::string& new_grant) {
-    const auto was = or_blank(peek<wire::PromiseRecord>(view, keys::promise(old_grant)));
-    const auto is = or_blank(peek<wire::PromiseRecord>(view, keys::promise(new_grant)));
+    const auto was = or_blank(peek<tables::RevenuePromise>(view, old_grant));
+    const auto is = or_blank(peek<tables::RevenuePromise>(view, new_grant));
     return is->minority_basis_points() > was->minority_basis_points() ||
            (is->has_call_price_min() &&
             (is->call_price_min().currency() != was->call_price_min().currency() ||

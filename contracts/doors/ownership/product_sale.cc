@@ -33,12 +33,12 @@ void pledge_chain(Overlay& overlay, const std::vector<GrantLink>& chain, const P
     for (const GrantLink& link : chain) {
         const Bytes key = keys::pledge(link.id);
         auto pledge = load<wire::PledgeRecord>(overlay, key).value_or(wire::PledgeRecord());
-        pledge.set_asset(link.record.asset());
+        pledge.set_asset(link.record->asset());
         pledge.set_owners_bound(pledge.owners_bound() || pledgers.owners);
         pledge.set_grantor_bound(
             pledge.grantor_bound() ||
-            (!link.record.parent().empty() &&
-             (pledgers.all_grantors || pledgers.parties.contains(link.record.grantor()))));
+            (!link.record->parent().empty() &&
+             (pledgers.all_grantors || pledgers.parties.contains(link.record->grantor()))));
         auto& sellers = *pledge.mutable_sellers();
         for (const std::string& party : pledgers.parties) {
             if (std::ranges::count(sellers, party) == 0) {
@@ -87,11 +87,9 @@ std::vector<UsedSource> used_sources(const ReadView& view, const std::string& pr
     std::vector<UsedSource> sources;
     std::vector<std::string> products{product};
     for (std::size_t next = 0; next < products.size(); ++next) {
-        const auto derivation =
-            peek_existing<wire::DerivationRecord>(view, keys::derivation(products[next]));
+        const auto derivation = peek_existing<tables::Derivation>(view, products[next]);
         for (const wire::AggregationInput& input : derivation->inputs()) {
-            sources.push_back(
-                {input, peek_existing<wire::AssetRecord>(view, keys::asset(input.asset()))});
+            sources.push_back({input, peek_existing<tables::Asset>(view, input.asset())});
             if (sources.back().record->derived() &&
                 std::ranges::count(products, input.asset()) == 0) {
                 products.push_back(input.asset());
@@ -116,8 +114,8 @@ std::set<std::string> parties_to(const Passage& passage, const Handover& handove
         willing_sellers(passage.overlay, passage.context, handover.before, handover.sellers);
     if (passage.operation
             .has_settle_order()) {  // those who signed the sale are bound, whoever settles it
-        const auto sale = peek_existing<wire::OwnershipOrderRecord>(
-            passage.overlay, keys::order_sale(passage.operation.settle_order().order()));
+        const auto sale = peek_existing<tables::OrderSale>(
+            passage.overlay, passage.operation.settle_order().order());
         parties.insert(sale->signers().begin(), sale->signers().end());
     } else {
         parties.insert(passage.context.signers.begin(), passage.context.signers.end());
@@ -206,7 +204,7 @@ Verdict end_sparing(Passage& passage, const std::string& id, const wire::GrantRe
 }
 
 void renew_pledge(Passage& passage, const std::string& old_grant, const std::string& new_grant) {
-    const auto old = peek<wire::PledgeRecord>(passage.overlay, keys::pledge(old_grant));
+    const auto old = peek<tables::GrantPledge>(passage.overlay, old_grant);
     const bool owners = old && old->owners_bound();
     pledge_chain(passage.overlay, source_chain(passage.overlay, new_grant),
                  {passage.context.signers, owners, /*all_grantors=*/owners});

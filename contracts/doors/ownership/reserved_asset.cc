@@ -36,7 +36,7 @@ bool comes_from_owners(const ReadView& view, const std::string& code, const std:
     const auto asset = peek_asset(view, code);
     return grant.empty() ||
            std::ranges::any_of(term_chain(view, grant), [&](const GrantLink& link) {
-               return share_of(*asset, link.record.holder()) > 0;
+               return share_of(*asset, link.record->holder()) > 0;
            });
 }
 

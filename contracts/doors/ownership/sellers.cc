@@ -48,7 +48,7 @@ void take_sellers_rights(Passage& passage, const Handover& handover) {
     std::uint64_t ended = 0;
     for (const std::string& seller : handover.sellers) {
         const SharesSold sold = shares_sold_by(seller, handover);
-        if (!exists(overlay, keys::right(handover.code, seller)) ||
+        if (!exists<tables::Right>(overlay, handover.code, seller) ||
             !gives_up_rights(overlay, passage.context, sold)) {
             continue;
         }
@@ -60,7 +60,7 @@ void take_sellers_rights(Passage& passage, const Handover& handover) {
         }
         for (const std::string& id :
              end_sellers_powers(overlay, passage.context, handover.code, seller)) {
-            spare_products(passage, id, load_term(overlay, id));
+            spare_products(passage, id, *peek_term(overlay, id));
             ++ended;
         }
     }

@@ -22,8 +22,7 @@ void count_open_meter(Passage& passage, const Written<wire::MeterRecord>& meter)
 }
 
 Verdict enter_draw_in_agreement(Passage& passage, const Written<wire::DepositRecord>& deposit) {
-    const auto link =
-        peek<wire::ReferenceRecord>(passage.overlay, keys::order_agreement(deposit.id));
+    const auto link = peek<tables::OrderAgreement>(passage.overlay, deposit.id);
     if (!link || !deposit.before ||
         deposit.before->drawn().amount() == deposit.after->drawn().amount()) {
         return kPass;

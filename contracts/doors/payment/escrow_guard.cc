@@ -25,7 +25,7 @@ void give_time_to_complain(Passage& passage, const wire::OrderRecord& order) {
                        parameter(passage.overlay, context, Parameter::kAcceptanceMsMin)};
     // The signature under an agreement is also its acceptance.
     if (order.acceptance_deadline_ms() >= least.value ||
-        exists(passage.overlay, keys::order_agreement(order.id()))) {
+        exists<tables::OrderAgreement>(passage.overlay, order.id())) {
         return;
     }
     wire::ComplaintTimeRecord record;

@@ -31,8 +31,8 @@ bool loses_scope(const wire::GrantRecord& before, const wire::GrantRecord& after
 
 // Both parties signed the period of notice, and it ends only a licence that cost no money.
 bool may_end_by_notice(const ReadView& view, const wire::GrantRecord& licence) {
-    return !licence.order().empty() && exists(view, keys::order_agreement(licence.order())) &&
-           !peek_existing<wire::OrderRecord>(view, keys::order(licence.order()))->has_price();
+    return !licence.order().empty() && exists<tables::OrderAgreement>(view, licence.order()) &&
+           !peek_existing<tables::Order>(view, licence.order())->has_price();
 }
 
 // An office that sold the licence, or earned from it, is a party like any other.
@@ -80,7 +80,7 @@ Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& 
 Verdict guard_channel(Passage& passage, const Written<wire::ChannelRecord>& channel) {
     const ReadView& view = passage.overlay;
     const Context& context = passage.context;
-    const auto index = peek<wire::GrantIndexRecord>(view, keys::grants(channel.id));
+    const auto index = peek<tables::Grants>(view, channel.id);
     if (!channel.after || channel.after->channel() != wire::CHANNEL_OPEN || !index) {
         return kPass;
     }
@@ -90,7 +90,7 @@ Verdict guard_channel(Passage& passage, const Written<wire::ChannelRecord>& chan
     }
     // BOUND: an asset has at most limits::kHolderGrantsMax running exclusive grants.
     for (const std::string& id : index->exclusive()) {
-        const wire::GrantRecord licence = load_term(view, id);
+        const wire::GrantRecord licence = *peek_term(view, id);
         const TimeMs ends{running_term(view, context, id).until};
         if (ends > context.time && !context.signers.contains(licence.holder()) &&
             is_paid(view, context, id, licence)) {

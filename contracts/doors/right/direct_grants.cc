@@ -24,7 +24,7 @@ Verdict reserve_contributed_uses(Overlay& overlay, std::string_view id,
     }
     auto usage =
         load<wire::UsageRecord>(overlay, keys::use(limit->id)).value_or(wire::UsageRecord());
-    const std::uint64_t most = most_uses(limit->record.constraints()).value_or(0);
+    const std::uint64_t most = most_uses(limit->record->constraints()).value_or(0);
     const std::uint64_t left = most - std::min(most, usage.count());
     const std::uint64_t uses = most_uses(licence.constraints()).value_or(most);
     if (uses > left) {
@@ -42,8 +42,8 @@ Verdict reserve_contributed_uses(Overlay& overlay, std::string_view id,
 // Shares name no price, so the licence that pays for them is worth its valuation. Without one, it is a barter.
 Verdict check_contributed(Passage& passage, const Written<wire::GrantRecord>& grant,
                           Licensing licensing) {
-    const auto valued = peek<wire::ContributionRecord>(
-        passage.overlay, keys::contribution(passage.operation.transfer_shares().valuation()));
+    const auto valued = peek<tables::Contribution>(passage.overlay,
+                                                   passage.operation.transfer_shares().valuation());
     licensing.mode = valued ? wire::TRADE_MODE : wire::EXCHANGE_MODE;
     licensing.price = valued ? valued->value() : wire::Money();
     SANQUAN_TRY_PASS(check_licensing(licensing, {"list", "order", "deliver"}, passage.operation,
@@ -60,7 +60,7 @@ Verdict guard_new_grant(Passage& passage, const Written<wire::GrantRecord>& writ
     }
     const Context& context = passage.context;
     const ReadView& view = passage.overlay;
-    const bool is_contributed = exists(view, keys::in_kind(written.id));
+    const bool is_contributed = exists<tables::InKind>(view, written.id);
     if (is_contributed || has_operand(grant.constraints(), "payAmount")) {
         const TimeMs from = std::max(context.time, TimeMs{grant.valid_from_ms()});
         SANQUAN_TRY_PASS(

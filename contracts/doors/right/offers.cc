@@ -37,7 +37,7 @@ Verdict require_grantable(const Passage& passage, const wire::ListingRecord& lis
 
 Verdict require_usable_offer(const Passage& passage, const wire::CreateListing& terms) {
     LicenceScope scope{passage.context.time,
-                       TimeMs{load_term(passage.overlay, terms.grant()).valid_until_ms()}};
+                       TimeMs{peek_term(passage.overlay, terms.grant())->valid_until_ms()}};
     Verdict verdict = require_some_use(terms.constraints(), scope);
     for (const std::string& purpose : terms.purposes()) {
         scope.purpose = purpose;
@@ -101,8 +101,7 @@ Verdict guard_ordered_right(Passage& passage, const Written<wire::OrderRecord>& 
     if (sells_ownership(order)) {
         return kPass;
     }
-    const auto listing =
-        peek_existing<wire::ListingRecord>(passage.overlay, keys::listing(order.listing()));
+    const auto listing = peek_existing<tables::Listing>(passage.overlay, order.listing());
     const wire::CreateListing& terms = listing->terms();
     if (!terms.constraints().empty() && (order.has_price() || needs_agreement(terms))) {
         const TimeMs from =

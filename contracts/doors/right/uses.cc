@@ -65,8 +65,7 @@ Verdict check_use_as_sale(const Passage& passage, const Use& use, const wire::Mo
     licensing.price = paid;
     licensing.order = use.grant.order();
     if (!licensing.order.empty()) {
-        licensing.listing =
-            peek_existing<wire::OrderRecord>(view, keys::order(licensing.order))->listing();
+        licensing.listing = peek_existing<tables::Order>(view, licensing.order)->listing();
     }
     return check_licensing(licensing, {"order", "deliver"}, passage.operation, passage.context,
                            view);
@@ -86,7 +85,7 @@ Verdict check_delegates_price(const ReadView& view, const Use& use) {
 }
 
 bool is_based_outside(const ReadView& view, const std::string& organisation) {
-    const auto record = peek<wire::OrganisationRecord>(view, keys::organisation(organisation));
+    const auto record = peek<tables::Organisation>(view, organisation);
     return record && policy::is_outside_mainland(record->region());
 }
 
@@ -127,8 +126,7 @@ Verdict check_recipient_channel(const Passage& passage, const Use& use) {
 // A package was paid in advance, but each of its calls hands over new data.
 Verdict check_calls_as_delivery(const Passage& passage, const Use& use,
                                 const wire::MeterRecord& meter) {
-    const auto order =
-        peek_existing<wire::OrderRecord>(passage.overlay, keys::order(meter.order()));
+    const auto order = peek_existing<tables::Order>(passage.overlay, meter.order());
     Licensing licensing = licensing_of_use(use, meter.seller(), meter.buyer());
     licensing.mode = order->has_price() ? wire::TRADE_MODE : wire::AUTHORISE_MODE;
     licensing.price = order->price();
@@ -146,7 +144,7 @@ Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
     }
     const wire::RecordUse stated = use_of(passage.overlay, *meter.after);
     const auto& chain = passage.used_chain(stated.grant());
-    const wire::GrantRecord& grant = chain.front().record;
+    const wire::GrantRecord& grant = *chain.front().record;
     const Use use{stated, chain, grant,
                   is_paid(passage.overlay, passage.context, stated.grant(), grant)};
     // After an entry fee, asking again whether calls may be sold would let the seller take the licence back.
@@ -170,7 +168,7 @@ Verdict guard_use(Passage& passage, const Written<wire::UsageRecord>& usage) {
         return kPass;
     }
     const auto& chain = passage.used_chain(usage.id);
-    const wire::GrantRecord& grant = chain.front().record;
+    const wire::GrantRecord& grant = *chain.front().record;
     const Use use{stated, chain, grant, is_paid(passage.overlay, passage.context, usage.id, grant)};
     SANQUAN_TRY_PASS(check_delegates_price(passage.overlay, use));
     if (paid) {

@@ -27,7 +27,7 @@ Verdict check_sale_before_4(Passage& passage, const Written<wire::AssetRecord>& 
         }
     }
     // A finding that is not yet overdue goes with the asset.
-    if (is_watched && exists(passage.overlay, keys::stop_watch(keys::asset(written.id)))) {
+    if (is_watched && exists<tables::StopWatch>(passage.overlay, keys::asset(written.id))) {
         for (const wire::OwnershipShare& owner : written.after->owners()) {
             watch_subject(passage.overlay, passage.context.time,
                           keys::organisation(owner.organisation()));
@@ -55,8 +55,7 @@ Verdict guard_grant(Passage& passage, const Written<wire::GrantRecord>& written)
                             grant.actions().end();
     if ((grant.right() != wire::USAGE && !allows_use) ||
         !has_order_requirements(view, passage.context) ||
-        share_of(*peek_existing<wire::AssetRecord>(view, keys::asset(grant.asset())),
-                 grant.holder()) > 0) {
+        share_of(*peek_existing<tables::Asset>(view, grant.asset()), grant.holder()) > 0) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_no_trade_stop(

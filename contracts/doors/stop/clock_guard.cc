@@ -113,9 +113,9 @@ void add_office_stops(const Passage& passage, const std::string& code, DataStops
 // The gate has the last word: if it passes, no stop that runs elsewhere reaches this asset any more.
 void note_releases(Passage& passage, const std::string& code, bool has_new_content = false) {
     const TimeMs now = passage.context.time;
-    DataStops running = data_stops_reaching(
-        passage.overlay, passage.context, code,
-        or_blank(peek<wire::AssetRecord>(passage.before(), keys::asset(code)))->content());
+    DataStops running =
+        data_stops_reaching(passage.overlay, passage.context, code,
+                            or_blank(peek<tables::Asset>(passage.before(), code))->content());
     std::erase_if(running, [&](const wire::DataStop& stop) {
         return now.value < stop.from_ms() || now.value >= stop.until_ms();
     });
@@ -136,11 +136,11 @@ void note_releases(Passage& passage, const std::string& code, bool has_new_conte
 void note_data_stops(Passage& passage, const std::string& code) {
     const Bytes subject = keys::asset(code);
     DataStops stops = standing_withdrawals(passage, subject);
-    if (!stops.empty() || exists(passage.overlay, keys::stop_watch(subject))) {
+    if (!stops.empty() || exists<tables::StopWatch>(passage.overlay, subject)) {
         add_statement_stops(passage, code, stops);
     }
     // An asset without grants has neither licences nor products.
-    const bool has_grants = exists(passage.overlay, keys::grants(code));
+    const bool has_grants = exists<tables::Grants>(passage.overlay, code);
     if (has_grants) {
         add_office_stops(passage, code, stops);
     }
@@ -151,7 +151,7 @@ void note_data_stops(Passage& passage, const std::string& code) {
 }
 
 Verdict clock_content(Passage& passage, const Written<wire::ContentVerdictsRecord>& written) {
-    const Bytes subject = keys::join({tables::Digest::kWord, written.id});
+    const Bytes subject = RecordKey{StateTable::kDigest, written.id}.joined();
     const auto verdicts = or_blank(written.after);
     const Span from_now{passage.context.time.value, kUntilDecided};
     DataStops stops = standing_withdrawals(passage, subject);
@@ -204,7 +204,7 @@ Verdict clock_asset(Passage& passage, const Written<wire::AssetRecord>& asset) {
                                 was.level() == is.level() && !has_other_ties &&
                                 was.certificate_until_ms() == is.certificate_until_ms();
     if (keeps_standing || was.certificate().empty() ||
-        !exists(passage.overlay, keys::grants(asset.id))) {
+        !exists<tables::Grants>(passage.overlay, asset.id)) {
         return kPass;
     }
     const std::string code(asset.id);
@@ -257,7 +257,7 @@ Verdict clock_statement(Passage& passage, const Written<wire::StatementRecord>& 
             note_withdrawal(passage, keys::content(content), statement);
         }
     }
-    if (is_withdrawal || exists(view, keys::stop_watch(subject))) {
+    if (is_withdrawal || exists<tables::StopWatch>(view, subject)) {
         note_data_stops(passage, statement.asset());
     }
     return kPass;

@@ -80,7 +80,7 @@ Verdict guard_revoked_grant(Passage& passage, const Written<wire::GrantRecord>& 
     if (grant.before->revoked_ms() == 0) {
         revocation.add_grants(std::string(grant.id));
         revocation.set_keeps_place(is_paid(view, passage.context, grant.id, *grant.after) ||
-                                   exists(view, keys::pledge(grant.id)));
+                                   exists<tables::GrantPledge>(view, grant.id));
     }
     return record_revocation(passage, keys::grant(grant.id), std::move(revocation));
 }
@@ -97,8 +97,8 @@ Verdict guard_revoked_agreement(Passage& passage, const Written<wire::AgreementR
     revocation.set_former_status(static_cast<std::uint32_t>(agreement.before->status()));
     revocation.set_former_until_ms(agreement.before->ends_ms());
     for (const wire::AgreedLicence& licence : agreement.after->licences()) {
-        if (load_term(passage.before(), licence.grant()).revoked_ms() !=
-            load_term(passage.overlay, licence.grant()).revoked_ms()) {
+        if (peek_term(passage.before(), licence.grant())->revoked_ms() !=
+            peek_term(passage.overlay, licence.grant())->revoked_ms()) {
             revocation.add_grants(licence.grant());
         }
     }
@@ -116,9 +116,9 @@ Verdict guard_revoked_listing(Passage& passage, const Written<wire::ListingRecor
 }
 
 Verdict guard_revoked_role(Passage& passage, const Written<wire::RoleRecord>& role) {
-    const Bytes subject = keys::join({tables::Role::kWord, role.id});
+    const Bytes subject = RecordKey{StateTable::kRole, role.id}.joined();
     // A role that is granted again leaves nothing to appeal.
-    if (role.after && exists(passage.overlay, keys::revocation(subject))) {
+    if (role.after && exists<tables::Revocation>(passage.overlay, subject)) {
         passage.overlay.erase(keys::revocation(subject));
     }
     // A vote of the leading group is final, and no office ends a franchise alone.

@@ -5,7 +5,6 @@
 #include "contracts/core/records.h"
 #include "contracts/doors/stop/guards.h"
 #include "contracts/policy/trade_stops.h"
-#include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts::stop_door {
 
@@ -14,7 +13,7 @@ Verdict check_inherited_stops(const Passage& passage, std::string_view code) {
     if (!has_order_requirements(view, passage.context)) {
         return kPass;
     }
-    const auto asset = peek_existing<wire::AssetRecord>(view, keys::asset(code));
+    const auto asset = peek_existing<tables::Asset>(view, code);
     return require_no_trade_stop(inherited_trade_stops(view, passage.context, code, *asset));
 }
 

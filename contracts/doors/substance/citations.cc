@@ -81,7 +81,7 @@ bool concerns_party(const ReadView& view, Bytes key, std::string_view id) {
             return true;
         }
         if (kind_of_key(key) == "asset") {
-            return exists(view, keys::right(std::string_view(key).substr(key.find('/') + 1), id));
+            return exists<tables::Right>(view, std::string_view(key).substr(key.find('/') + 1), id);
         }
         key = linked_key(view, key);
     }

@@ -80,7 +80,7 @@ Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& 
 // The first processing of personal data desensitises it, so that record names every digest of the raw data.
 Verdict guard_processing(Passage& passage, const Written<wire::ProcessingRecord>& written) {
     const std::string_view code = written.id.substr(0, written.id.find('/'));
-    const auto asset = peek_existing<wire::AssetRecord>(passage.overlay, keys::asset(code));
+    const auto asset = peek_existing<tables::Asset>(passage.overlay, code);
     if (asset->source_class() != wire::PERSONAL_DATA ||
         !policy_applies(passage.overlay, passage.context.height)) {
         return kPass;

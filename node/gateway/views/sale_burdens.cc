@@ -89,8 +89,8 @@ bool others_can_revoke(const ReadView& view, const contracts::Context& context,
     return std::ranges::any_of(chain, [&](const contracts::GrantLink& link) {
         const auto pledge = contracts::load<wire::PledgeRecord>(view, keys::pledge(link.id))
                                 .value_or(wire::PledgeRecord());
-        const bool grantor_pledges = link.record.parent().empty() || pledge.grantor_bound() ||
-                                     sellers.contains(link.record.grantor());
+        const bool grantor_pledges = link.record->parent().empty() || pledge.grantor_bound() ||
+                                     sellers.contains(link.record->grantor());
         return !grantor_pledges || !(owners_pledge || pledge.owners_bound());
     });
 }
@@ -125,7 +125,7 @@ void add_remaining_rights(const ReadView& sold, const contracts::Context& contex
         if (until <= context.time.value) {
             continue;
         }
-        const wire::GrantRecord grant = contracts::load_term(sold, id);
+        const wire::GrantRecord grant = *contracts::peek_term(sold, id);
         const bool revocable = owners_can_revoke(sold, context, id, grant);
         const bool operates = grant.right() == wire::OPERATION_MANAGEMENT;
         irrevocable = std::max(irrevocable, revocable ? 0 : until);
@@ -151,7 +151,7 @@ void add_owners_rights(const ReadView& view, const contracts::Context& context,
     std::uint64_t operation = 0;
     std::uint64_t exclusive = 0;
     for (const std::string& id : grants_to_show(view, code)) {
-        const wire::GrantRecord grant = contracts::load_term(view, id);
+        const wire::GrantRecord grant = *contracts::peek_term(view, id);
         if (contracts::share_of(asset, grant.holder()) > 0) {
             const std::uint64_t until = contracts::effective_term(view, id).until;
             operation = std::max(operation, grant.right() == wire::USAGE ? 0 : until);

@@ -29,7 +29,7 @@ boost::json::object burdens_json(const ReadView& view, const std::string& code, 
     std::uint64_t exclusive = 0;
     for (const std::string& id : index.grants()) {
         std::uint64_t& until =
-            contracts::load_term(view, id).right() == wire::USAGE ? usage : operation;
+            contracts::peek_term(view, id)->right() == wire::USAGE ? usage : operation;
         until = std::max(until, contracts::effective_term(view, id).until);
     }
     for (const std::string& id : index.exclusive()) {

@@ -4,7 +4,6 @@
 // operations reach the overlay only when somebody asks for more.
 #pragma once
 
-#include <algorithm>
 #include <optional>
 #include <vector>
 
@@ -23,8 +22,9 @@ class TracedState final : public ReadView {
     // For an operation that must be executed.
     [[nodiscard]] Overlay& overlay() const {
         for (const contracts::TracedOperation* operation : passed_) {
-            for (const auto& [key, value] : operation->writes) {
-                overlay_.write(key, value_from(value));
+            for (ByteView rest = operation->writes; !rest.empty();) {
+                const auto [key, value] = contracts::take_write(rest);
+                overlay_.write(key, value_from(std::optional<Bytes>(value)));
             }
         }
         passed_.clear();
@@ -32,12 +32,10 @@ class TracedState final : public ReadView {
     }
 
     [[nodiscard]] std::optional<Bytes> get(ByteView key) const override {
-        if (!passed_.empty()) {
-            const auto& writes = passed_.back()->writes;
-            const auto found =
-                std::ranges::find_if(writes, [&](const auto& write) { return write.first == key; });
-            if (found != writes.end()) {
-                return found->second;
+        for (ByteView rest = passed_.empty() ? ByteView() : passed_.back()->writes;
+             !rest.empty();) {
+            if (const auto write = contracts::take_write(rest); write.key == key) {
+                return std::optional<Bytes>(write.value);
             }
         }
         return overlay().get(key);

@@ -19,7 +19,7 @@ namespace {
 
 bool is_operating_grant(const ReadView& state, const contracts::Context& context,
                         const std::string& grant) {
-    return contracts::load_term(state, grant).right() == wire::OPERATION_MANAGEMENT &&
+    return contracts::peek_term(state, grant)->right() == wire::OPERATION_MANAGEMENT &&
            chain_in_force(state, context, contracts::term_chain(state, grant)).passed();
 }
 
@@ -31,7 +31,7 @@ std::string newest_operator(const Rehearsal& rehearsal) {
     // BOUND: the newest page holds at most limits::kGrantsPerPage.
     for (int place = index.grants_size() - 1; place >= 0; --place) {
         if (is_operating_grant(question.state, rehearsal.now(), index.grants(place))) {
-            return contracts::load_term(question.state, index.grants(place)).holder();
+            return contracts::peek_term(question.state, index.grants(place))->holder();
         }
     }
     return {};
@@ -93,7 +93,7 @@ contracts::Verdict check_selling_grant(const Rehearsal& rehearsal, const std::st
     const ReadView& state = rehearsal.question.state;
     const auto chain = contracts::term_chain(state, grant);
     SANQUAN_TRY_PASS(chain_in_force(state, rehearsal.now(), chain));
-    const wire::GrantRecord& record = chain.front().record;
+    const wire::GrantRecord& record = *chain.front().record;
     for (const wire::Action action : {wire::LIST, wire::PRICE, wire::SUBLICENSE}) {
         if (std::ranges::count(record.actions(), action) == 0) {
             return contracts::refuse(

@@ -153,7 +153,7 @@ class SellerSteps {
                          : find_selling_grant(rehearsal_, way_.seller, term_ms());
         grant_ = way_.grant;
         if (!grant_.empty()) {
-            way_.grant_until_ms = contracts::load_term(question_.state, grant_).valid_until_ms();
+            way_.grant_until_ms = contracts::peek_term(question_.state, grant_)->valid_until_ms();
             rehearsal_.done(Kind::kGrant);
             return;
         }

@@ -93,7 +93,7 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
     const auto rows = journal::derive_rows(context.chain, block, before, may_be_shared);
     REQUIRE(rows);
     BlockTrace trace;
-    trace.add(0, 0, after);
+    trace.add(0, 0, after.changes());
     const auto traced = journal::derive_rows(context.chain, block, before, may_be_shared, &trace);
     CHECK((traced && *traced == *rows));
     if (context.trade_log != nullptr) {
@@ -128,7 +128,7 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
         }
     }
     for (const Changes& changes : {after.changes(), booked.changes()}) {
-        for (const auto& [key, was, is] : changes) {
+        for (const auto& [key, was, is, table] : changes) {
             if (key.starts_with("balance/") && booked.get(key) != after.get(key)) {
                 FAIL_CHECK("the journal does not add up to " << key);
             }

@@ -210,11 +210,11 @@ TEST_CASE("a walk over grants leaves aside what they allow", "[contracts][source
     const auto terms = term_chain(world.state(), "leaf");
     REQUIRE(whole.size() == 2);
     REQUIRE(terms.size() == 2);
-    CHECK(whole.front().record.constraints_size() == 1);
-    CHECK(terms.front().record.constraints_size() == 0);
-    CHECK(terms.front().record.parent() == "root");
-    CHECK(terms.front().record.valid_until_ms() == kSourcesUntil);
-    CHECK(encode(terms.back().record) == encode(whole.back().record));
+    CHECK(whole.front().record->constraints_size() == 1);
+    CHECK(terms.front().record->constraints_size() == 0);
+    CHECK(terms.front().record->parent() == "root");
+    CHECK(terms.front().record->valid_until_ms() == kSourcesUntil);
+    CHECK(encode(*terms.back().record) == encode(*whole.back().record));
 }
 
 }  // namespace sanquan::contracts::testing

@@ -39,7 +39,7 @@ TEST_CASE("carried records answer for no other state", "[node][executor]") {
     }
     SECTION("a block that failed after it had changed them") {
         carried.settle(left->root());
-        carried.lend(left->root()).update("balance/a", value_from("3"));
+        carried.lend(left->root()).update(split_key("balance/a"), value_from("3"));
         CHECK(read(*left)->bytes() == "1");
     }
 }
@@ -71,7 +71,7 @@ TEST_CASE("traces wait within a bound, and are taken once", "[node][journal]") {
     Overlay overlay(*state);
     overlay.put("order/a", "x");
     const auto trace = std::make_shared<contracts::BlockTrace>();
-    trace->add(0, 0, overlay);
+    trace->add(0, 0, overlay.changes());
     RecentTraces recent(3 * trace->bytes());
     for (const std::uint64_t height : {1U, 2U, 4U, 5U}) {
         recent.add(Height{height}, trace);

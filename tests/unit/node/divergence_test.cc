@@ -1,5 +1,5 @@
 // Goal: a node that cannot agree with a certified block notices, names the block and what is wrong with it, and says so.
-// Method: the linker puts the functions below in front of contracts::apply_block and contracts::check_admission in this
+// Method: the linker puts the functions below in front of contracts::apply_block and of admission in this
 // program alone. One alters what one execution of one block writes; with the other all validators collude and let in what
 // they should refuse. The programs that ship have no such seam.
 #include <atomic>
@@ -8,6 +8,7 @@
 
 #include "contracts/admission.h"
 #include "contracts/apply_block.h"
+#include "ledger/base/assert.h"
 #include "tests/support/catch.h"
 #include "tests/support/logged_errors.h"
 #include "tests/support/test_network.h"
@@ -15,9 +16,11 @@
 #define APPLY_BLOCK                                                             \
     "_ZN7sanquan9contracts11apply_blockERKNS0_12BlockContextERKSt6vectorIPKNS_" \
     "11TransactionESaIS7_"                                                      \
-    "EERKNS_8ReadViewENS0_9BlockAidsE"
-#define CHECK_ADMISSION                                                                    \
-    "_ZN7sanquan9contracts15check_admissionERKNS_11TransactionERKNS0_12BlockContextERKNS_" \
+    "EERKNS_8ReadViewERKNS0_9BlockAidsE"
+#define CHECK_ADMISSION "_ZN7sanquan9contracts15check_admission" ADMISSION_PARAMETERS
+#define ADMIT "_ZN7sanquan9contracts5admit" ADMISSION_PARAMETERS
+#define ADMISSION_PARAMETERS                                                               \
+    "ERKNS_11TransactionERKNS0_12BlockContextERKNS_"                                       \
     "8ReadViewERKSt8functionIFbRKNS_9PublicKeyESt17basic_string_viewIcSt11char_traitsIcEE" \
     "SH_EE"
 
@@ -53,18 +56,33 @@ Status lenient_check_admission(const Transaction& transaction, const BlockContex
                      : honest_check_admission(transaction, block, parent, signature_check);
 }
 
+Result<contracts::LiveSpan> honest_admit(
+    const Transaction& transaction, const BlockContext& block, const ReadView& parent,
+    const contracts::SignatureCheck& signature_check) __asm__("__real_" ADMIT);
+Result<contracts::LiveSpan> lenient_admit(
+    const Transaction& transaction, const BlockContext& block, const ReadView& parent,
+    const contracts::SignatureCheck& signature_check) __asm__("__wrap_" ADMIT);
+
+Result<contracts::LiveSpan> lenient_admit(const Transaction& transaction, const BlockContext& block,
+                                          const ReadView& parent,
+                                          const contracts::SignatureCheck& signature_check) {
+    return collusion ? contracts::LiveSpan()
+                     : honest_admit(transaction, block, parent, signature_check);
+}
+
 BlockResult honest_apply_block(const BlockContext& context,
                                const std::vector<const Transaction*>& transactions,
                                const ReadView& parent,
-                               contracts::BlockAids aids) __asm__("__real_" APPLY_BLOCK);
+                               const contracts::BlockAids& aids) __asm__("__real_" APPLY_BLOCK);
 BlockResult altered_apply_block(const BlockContext& context,
                                 const std::vector<const Transaction*>& transactions,
                                 const ReadView& parent,
-                                contracts::BlockAids aids) __asm__("__wrap_" APPLY_BLOCK);
+                                const contracts::BlockAids& aids) __asm__("__wrap_" APPLY_BLOCK);
 
 BlockResult altered_apply_block(const BlockContext& context,
                                 const std::vector<const Transaction*>& transactions,
-                                const ReadView& parent, contracts::BlockAids aids) {
+                                const ReadView& parent, const contracts::BlockAids& aids) {
+    SANQUAN_ASSERT(!aids.meanwhile);  // it would see the result before it is altered
     BlockResult result = honest_apply_block(context, transactions, parent, aids);
     const std::lock_guard lock(alteration_mutex);
     if (alteration && alteration->height == context.height) {

@@ -5,6 +5,8 @@
 #include <future>
 #include <string>
 
+#include "ledger/codec/canonical.h"
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_meter.h"
 #include "ledger/store/memory_kv_store.h"
@@ -17,6 +19,12 @@ namespace {
 
 constexpr int kColdAssets = 200;
 
+Bytes asset_named(const std::string& number) {
+    wire::AssetRecord asset;
+    asset.set_responsible_officer(number);
+    return encode(asset);
+}
+
 std::unique_ptr<StateStore> store_with_cold_assets(Env& env) {
     StateOptions options;
     options.tombstones = std::make_shared<MemoryKvStore>();
@@ -26,7 +34,7 @@ std::unique_ptr<StateStore> store_with_cold_assets(Env& env) {
         for (int i = 0; i < kColdAssets; ++i) {
             const std::string number = std::to_string(i);
             if (height == 1) {
-                writes[keys::asset(number)] = number;
+                writes[keys::asset(number)] = asset_named(number);
             } else {
                 writes["filler/" + std::to_string(height) + "/" + number] = Bytes(50'000, 'v');
             }
@@ -40,7 +48,7 @@ std::unique_ptr<StateStore> store_with_cold_assets(Env& env) {
 std::uint64_t read_all_assets(const ReadView& view) {
     const ReadAllowance meter(0);
     for (int i = 0; i < kColdAssets; ++i) {
-        REQUIRE(view.get(keys::asset(std::to_string(i))) == std::to_string(i));
+        REQUIRE(view.get(keys::asset(std::to_string(i))) == asset_named(std::to_string(i)));
     }
     REQUIRE(view.share(keys::asset(std::to_string(kColdAssets))) == nullptr);
     return meter.bytes();

@@ -3,6 +3,7 @@
 #include "node/mempool/tx_pool.h"
 
 #include "ledger/base/limits.h"
+#include "ledger/model/weight.h"
 #include "tests/support/catch.h"
 
 using namespace sanquan;
@@ -64,6 +65,26 @@ TEST_CASE("a batch takes the oldest that fit and leaves them in the pool", "[nod
     CHECK(ids({.transactions = 2}, [](const TransactionId& id) { return id.octets[0] < 3; }) ==
           std::vector<int>{3, 4});
     CHECK(pool.size() == 5);
+}
+
+TEST_CASE("a block holds three times the licences from rules version 4 on", "[node][tx_pool]") {
+    TxPool pool({});
+    for (std::uint8_t id = 1; id <= 200; ++id) {
+        Transaction two = *make(id, "A", 100, 1'000, 0);
+        for (int licence = 0; licence < 2; ++licence) {
+            two.body.add_operations()->mutable_place_order();
+            two.body.add_operations()->mutable_deliver();
+            two.body.add_operations()->mutable_accept_delivery();
+            two.body.add_operations()->mutable_settle_order();
+        }
+        two.weight = weight_of(two.body);
+        for (const auto& operation : two.body.operations()) {
+            two.relief += relief_of(operation);
+        }
+        REQUIRE(pool.add(std::make_shared<const Transaction>(std::move(two))));
+    }
+    CHECK(2 * pool.batch({.rules = RulesVersion{3}}, kSkipNone).size() == 122);
+    CHECK(2 * pool.batch({.rules = RulesVersion{4}}, kSkipNone).size() >= 3 * 122);
 }
 
 TEST_CASE("one organisation takes neither the pool's bytes nor the block", "[node][tx_pool]") {

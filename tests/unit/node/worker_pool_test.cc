@@ -28,6 +28,22 @@ TEST_CASE("parallel work is done exactly once each, also while tasks wait", "[no
     }
 }
 
+TEST_CASE("work beside the caller's own is done even if every worker is busy",
+          "[node][worker_pool]") {
+    std::promise<void> gate;
+    WorkerPool workers(1, {{{10, 10}, {10, 10}, {10, 10}, {10, 10}}});
+    if (GENERATE(false, true)) {
+        REQUIRE(workers.post(WorkClass::kClient, 1,
+                             [opened = gate.get_future().share()] { opened.wait(); }));
+    }
+    std::atomic<int> done{0};
+    int own = 0;
+    workers.beside(3, [&](std::size_t) { ++done; }, [&] { ++own; });
+    gate.set_value();
+    CHECK(done == 3);
+    CHECK(own == 1);
+}
+
 TEST_CASE("what a task held may ask the pool when it goes", "[node][worker_pool]") {
     std::promise<std::size_t> gone;
     WorkerPool workers(1, {{{10, 10}, {10, 10}, {10, 10}, {10, 10}}});
