@@ -11,9 +11,13 @@ sanquan_program(bench_sealed SOURCES sealed_bench.cc DEPENDS sanquan_sealing san
 sanquan_program(bench_call_load SOURCES call_load.cc DEPENDS sanquan_client sanquan_bench_options OpenSSL::SSL)
 sanquan_program(bench_journal SOURCES journal_bench.cc journal_readers.cc DEPENDS sanquan_gateway sanquan_client sanquan_contracts sanquan_bench_options)
 sanquan_program(bench_doors SOURCES doors_bench.cc DEPENDS sanquan_contract_world sanquan_bench_options)
-foreach(bench contracts ledger invariants voucher sealed call_load journal doors)
+sanquan_program(bench_blocks SOURCES blocks_bench.cc DEPENDS sanquan_contract_world sanquan_bench_options)
+sanquan_program(train_market SOURCES train_market.cc DEPENDS sanquan_contract_world)
+foreach(bench contracts ledger invariants voucher sealed call_load journal doors blocks)
   sanquan_headers(bench_${bench} hot)
 endforeach()
-if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-  target_link_libraries(bench_doors PRIVATE ${JEMALLOC_LIBRARY}) # as the node does
-endif()
+sanquan_headers(train_market hot)
+foreach(bench bench_doors bench_blocks) # as the node does
+  target_link_libraries(${bench} PRIVATE ${JEMALLOC_LIBRARY})
+  set_target_properties(${bench} PROPERTIES SANQUAN_OWN_PROTOBUF ON)
+endforeach()

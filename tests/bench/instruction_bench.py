@@ -13,12 +13,15 @@ import shutil
 from harness import BATCHES, LICENCES, STRICT, bench, note, run, running, table, wait_for
 from released_cases import add_release_options, released_programs, with_client
 
-# Of two options with the same pattern, callgrind forgets one.
-COUNT_THE_RULES = ("--collect-atstart=no", "--toggle-collect=*::apply_block(*", "--dump-after=sanquan::contracts::apply_block(*")
+# Of two options with the same pattern, callgrind forgets one. Neither pattern matches a lambda inside the function.
+COUNT_THE_RULES = ("--collect-atstart=no", "--compress-strings=no", "--toggle-collect=?anquan::contracts::apply_block(*)",
+                   "--dump-after=sanquan::contracts::apply_block(*)")
+# A worker hashes the block's result. Under valgrind it often comes so late that the executor does that itself.
+HASHING = re.compile(r"^cfn=sanquan::node::Executor::seal\(.*\ncalls=.*\n\S+ (\d+)", re.MULTILINE)
 CATCH_UP_SECONDS = 900
 # The name of each load, its key in the answer of `sanquan bench`, its options, and the trades that it makes.
 LOADS = (
-    ("licence", LICENCES, "--phases licences --transactions 4000 --parties 600 --assets 600", 1_000),
+    ("licence", LICENCES, "--phases licences --transactions 4000 --parties 600 --assets 256", 1_000),
     ("sale in a batch", BATCHES, "--phases batches --batches 20 --assets 1000", 2_000),
 )
 TRIAL = (("licence", LICENCES, "--phases licences --transactions 16 --parties 4 --assets 256", 4),)
@@ -43,7 +46,8 @@ def execute_again(network, folder):
 
 
 def instructions_in(profile):
-    return int(re.search(r"^(?:summary|totals): (\d+)", profile.read_text(), re.MULTILINE)[1])
+    text = profile.read_text()
+    return int(re.search(r"^(?:summary|totals): (\d+)", text, re.MULTILINE)[1]) - sum(map(int, HASHING.findall(text)))
 
 
 def count(programs, client, load, keep):

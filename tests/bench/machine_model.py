@@ -48,17 +48,17 @@ class Sampler:
         return self._per_second(found, phase)["read"] / found[phase]
 
     def costs(self, found, phase):
-        """Processor seconds per sale: the total, ended threads included, and (seconds, name) of each thread, the busiest first."""
+        """Processor seconds per trade: the total, ended threads included, and (seconds, name) of each thread, the busiest first."""
         busy = self._per_second(found, phase)
         threads = sorted(((share / found[phase], key[0]) for key, share in busy.items() if isinstance(key, tuple) and share > 0),
                          reverse=True)
         return max(busy["process"] / found[phase], sum(seconds for seconds, _ in threads)), threads
 
 
-def limits(costs, blocks_per_second, sales_per_block):
-    """(sales per second, limit, its basis), the lowest first."""
+def limits(costs, blocks_per_second, trades_per_block):
+    """(trades per second, limit, its basis), the lowest first."""
     total, threads = costs
     serial = [(seconds, name) for seconds, name in threads if name != POOL][:3]
-    return sorted([(CORES / total, f"all {CORES} cores", f"{total * 1e6:.1f} µs per sale"),
-                   (blocks_per_second * sales_per_block, "full blocks", f"{blocks_per_second:.1f} blocks/s × {sales_per_block:,}"),
-                   *((1 / seconds, f"thread `{name}`", f"{seconds * 1e6:.1f} µs per sale") for seconds, name in serial)])
+    return sorted([(CORES / total, f"all {CORES} cores", f"{total * 1e6:.1f} µs per trade"),
+                   (blocks_per_second * trades_per_block, "full blocks", f"{blocks_per_second:.1f} blocks/s × {trades_per_block:,}"),
+                   *((1 / seconds, f"thread `{name}`", f"{seconds * 1e6:.1f} µs per trade") for seconds, name in serial)])

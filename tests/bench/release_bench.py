@@ -11,12 +11,17 @@ import pathlib
 from statistics import median
 
 from harness import ALL_RULES, BATCHES, LICENCES, MARKET, SINGLES, STRICT, bench, note, number, run, running, table, verdict
-from ratio_chart import make_chart
+from machine_model import Sampler
 from released_cases import add_release_options, released_programs, with_client
+from thread_chart import COLOURS, by_name, make_chart
 
 FIRST_RELEASE = "1e4ed69"  # It has no policy set and no journal.
-SECOND_RELEASE = "dc14a9b"  # A build should be faster than this one, and as fast as any later one.
 UNBUNDLED, BOTH_SIGNED = "unbundled_" + SINGLES, "both_signed_" + SINGLES
+EXECUTOR = "market_executor_us"
+# The ratios that a build should reach against a release. Where none is named, it should be no slower.
+GOALS = {"dc14a9b": {MARKET: 2, LICENCES: 2, BOTH_SIGNED: 2, UNBUNDLED: 1.5, BATCHES: 1.5},
+         "0985a185": {MARKET: 1.3, UNBUNDLED: 1.25, BATCHES: 1.3, EXECUTOR: 0.5}}
+CHARTED = {MARKET: "a trade in the market", UNBUNDLED: "a single sale", BATCHES: "a sale in a batch"}
 # For each network: its options, and the options of each benchmark on it.
 NETWORKS = (
     (ALL_RULES, ("--phases latency,unbundled --light 300 --light-rate 60", "--phases batches --seconds 5")),
@@ -42,17 +47,19 @@ class Figure:
 
 
 def figures_of(pairs, release):
-    def figure(name, key, goal=0, *, is_delay=False):
+    def figure(name, key, *, has_goal=False, is_delay=False):
+        goal = GOALS.get(release, {}).get(key, 1) if has_goal else 0
         return Figure(name, [old[key] for old, _ in pairs], [new[key] for _, new in pairs], goal, is_delay)
 
-    rates = (("market trades/s", MARKET, 2), ("licences/s in four transactions", LICENCES, 2),
-             ("sales/s among 2,048 parties", BOTH_SIGNED, 2), ("sales/s, one request each", UNBUNDLED, 1.5),
-             ("sales/s in batches, with journal", BATCHES, 1.5))
+    rates = (("market trades/s", MARKET), ("licences/s in four transactions", LICENCES),
+             ("sales/s among 2,048 parties", BOTH_SIGNED), ("sales/s, one request each", UNBUNDLED),
+             ("sales/s in batches, with journal", BATCHES))
     return [
-        *(figure(name, key, gain if release == SECOND_RELEASE else 1) for name, key, gain in rates),
-        figure("final at light load, p50, ms", "finality_ms_p50", 1, is_delay=True),
-        figure("final at light load, p99, ms", "finality_ms_p99", 1, is_delay=True),
-        *(figure("processor µs for each of: " + name, key + "_processor_us") for name, key, _ in rates),
+        *(figure(name, key, has_goal=True) for name, key in rates),
+        figure("µs of the executor's thread for a market trade", EXECUTOR, has_goal=True, is_delay=True),
+        figure("final at light load, p50, ms", "finality_ms_p50", has_goal=True, is_delay=True),
+        figure("final at light load, p99, ms", "finality_ms_p99", has_goal=True, is_delay=True),
+        *(figure("processor µs for each of: " + name, key + "_processor_us") for name, key in rates),
         figure("V, signature checks/s per core", "signature_verifications_per_second_per_core"),
     ]
 
@@ -64,9 +71,14 @@ def measure(label, programs, options):
         with running(programs, flags=flags) as network:
             for workload in workloads:
                 words = workload.format(seconds=options.seconds).split()
-                found |= bench(with_client(network, options.programs), *(words[:2] + TRIAL.split() if options.trial else words))
+                sampler = Sampler(network.validators[0])
+                answer = bench(with_client(network, options.programs), *(words[:2] + TRIAL.split() if options.trial else words),
+                               sample=sampler)
+                found |= answer | {("threads", key): sampler.costs(answer, key)[1] for key in CHARTED if key in answer}
+    # LevelDB's thread has the name of the thread that started it, so only the busiest of this name counts.
+    found[EXECUTOR] = max((seconds * 1e6 for seconds, name in found["threads", MARKET] if name == "executor"), default=1)
     note("  " + ", ".join(f"{key} {number(found[key])}" for key in (
-        MARKET, LICENCES, BOTH_SIGNED, UNBUNDLED, BATCHES, "finality_ms_p50", "finality_ms_p99")))
+        MARKET, LICENCES, BOTH_SIGNED, UNBUNDLED, BATCHES, EXECUTOR, "finality_ms_p50", "finality_ms_p99")))
     return found
 
 
@@ -74,12 +86,17 @@ def spread(values):
     return f"{number(median(values))} ({number(min(values))} to {number(max(values))})"
 
 
+def median_threads(runs, key):
+    found = [by_name(one["threads", key]) for one in runs]
+    return {name: median(one[name] for one in found) for name in COLOURS}
+
+
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", type=pathlib.Path, help="folder of sanquan and sanquan-node, built with the preset ci")
     parser.add_argument("--pairs", type=int, choices=range(1, 100), default=5, metavar="N", help="pairs of runs (default 5)")
     parser.add_argument("--seconds", type=int, default=10, help="how long each market lasts (default 10)")
-    parser.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="also draw the goals into this SVG file")
+    parser.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="also draw this build's threads into this SVG file")
     parser.add_argument("--trial", action="store_true", help="use tiny sizes, to try the script; the figures mean nothing")
     add_release_options(parser)
     options = parser.parse_args()
@@ -99,7 +116,8 @@ def main():
           [(one.name, spread(one.old), spread(one.new), spread(one.ratios),
             verdict(median(one.ratios), one.goal, at_most=one.is_delay) if one.goal else "") for one in figures])
     if options.chart:
-        options.chart.write_text(make_chart(release, [one for one in figures if one.goal]), encoding="utf-8")
+        loads = {name: median_threads([new for _, new in pairs], key) for key, name in CHARTED.items()}
+        options.chart.write_text(make_chart(loads), encoding="utf-8")
 
 
 if __name__ == "__main__":

@@ -16,7 +16,8 @@ from machine_model import Sampler, limits
 from proxy import CHUNK, Link, Mesh
 
 DELAY_MS = 30  # in each direction
-SALES_PER_BLOCK = {BATCHES: 6_000, SINGLES: 2_000}  # kWeightPerBlockMax, and the default of limits.block_transactions
+# A block holds a weight of 6,000, and by default 2,000 transactions. A sale weighs 1, and the four steps of a licence 16.
+TRADES_PER_BLOCK = {BATCHES: 6_000, SINGLES: 2_000, LICENCES: 375}
 
 
 class DelayedLink(Link):
@@ -63,10 +64,10 @@ def networks(options):
     table(("network", "sales/s in batches", "single sales/s", "singles ÷ L", "licence trades/s", "final at light load, p50, ms"), rows)
     # Single sales make small blocks, so their pace shows the delay and little else.
     pace = far.blocks_per_second(far_found, SINGLES)
-    table(("load", "limit", "basis", "sales/s at most"),
+    table(("load", "limit", "basis", "trades/s at most"),
           [(name, limit if at else f"**{limit}**", basis, f"{float(f'{rate:.2g}'):,.0f}")
-           for name, phase in (("batches", BATCHES), ("singles", SINGLES))
-           for at, (rate, limit, basis) in enumerate(limits(near.costs(near_found, phase), pace, SALES_PER_BLOCK[phase]))])
+           for name, phase in (("batches", BATCHES), ("singles", SINGLES), ("licences", LICENCES))
+           for at, (rate, limit, basis) in enumerate(limits(near.costs(near_found, phase), pace, TRADES_PER_BLOCK[phase]))])
 
 
 def peak_megabytes(node):
