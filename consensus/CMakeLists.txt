@@ -1,3 +1,5 @@
+add_compile_options(${SANQUAN_INLINING})
+
 set(SANQUAN_CONSENSUS_SOURCES
     abstain.cc answers.cc block_table.cc certificate_rules.cc certificates.cc commit.cc describe.cc epochs.cc
     leader_schedule.cc pacemaker.cc proposing.cc record_codec.cc replica.cc restore.cc view_state.cc vote.cc
