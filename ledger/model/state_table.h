@@ -72,7 +72,7 @@ inline constexpr std::array<StateTable, kPlaces> kTables = [] {
 
 // INVARIANT: split_key(key).joined() == key, whatever the key.
 inline RecordKey split_key(ByteView key) {
-    const ByteView prefix(key.data(), key.find('/') + 1);
+    const ByteView prefix(key.data(), key.find('/') + 1);  // NOLINT(*-data-usage): it has a size
     if (prefix.size() < 2) {
         return {StateTable::kNone, key};
     }

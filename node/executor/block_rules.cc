@@ -51,6 +51,16 @@ Status check_ids_and_weight(const std::vector<SharedTransaction>& transactions,
                                                : Status();
 }
 
+// `earlier` is null unless the transaction comes from the pool.
+Status admit_on(const ExecutedBlock& parent, const TransactionRules& rules,
+                const contracts::BlockContext& context, const Transaction& transaction,
+                const Admission* earlier) {
+    const AdmissionView state(parent);
+    return earlier != nullptr
+               ? state.admit_again(transaction, context, *earlier)
+               : contracts::check_admission(transaction, context, state, rules.signature_check);
+}
+
 }  // namespace
 
 BlockHeader child_header(const Chain& chain, const ExecutedBlock& parent, View view) {
@@ -124,13 +134,12 @@ Result<std::vector<SharedTransaction>> check_transactions(
     std::optional<Error> refusal;
     std::optional<Error> failure;
     std::atomic<bool> refused{false};
-    const auto admit = [&](std::size_t i, const Admission& earlier) {
+    const auto admit = [&](std::size_t i, const Admission* earlier) {
         if (refused) {
             return;  // one is enough: a bad block must not buy more checks
         }
         const auto check = [&]() -> Status {
-            const bool is_pooled = decoded[i] != nullptr;
-            if (!is_pooled) {
+            if (earlier == nullptr) {
                 SANQUAN_TRY_ASSIGN(auto fresh,
                                    decode_transaction(block.transactions[i], rules.chain));
                 decoded[i] = std::make_shared<const Transaction>(std::move(fresh));
@@ -148,10 +157,7 @@ Result<std::vector<SharedTransaction>> check_transactions(
             if (*is_final) {
                 return fail(Code::kDuplicate, "final already");
             }
-            const AdmissionView state(parent);
-            return is_pooled ? state.admit_again(*decoded[i], context, earlier)
-                             : contracts::check_admission(*decoded[i], context, state,
-                                                          rules.signature_check);
+            return admit_on(parent, rules, context, *decoded[i], earlier);
         };
         if (const Status status = check(); !status) {
             const std::lock_guard lock(mutex);
@@ -165,14 +171,14 @@ Result<std::vector<SharedTransaction>> check_transactions(
     rules.workers.parallel_in_runs(decoded.size(), [&](std::size_t i) {
         if (Pooled pooled = find_pooled(rules, block.transactions[i]); pooled.transaction) {
             decoded[i] = std::move(pooled.transaction);
-            admit(i, pooled.admission);
+            admit(i, &pooled.admission);
         } else {
             const std::lock_guard lock(mutex);
             unseen.push_back(i);
         }
     });
     rules.workers.parallel(unseen.size(), [&](std::size_t i) {
-        if (admit(unseen[i], {}); !refused) {
+        if (admit(unseen[i], nullptr); !refused) {
             ask_disk_ahead(*decoded[unseen[i]], *parent.state);
         }
     });
