@@ -15,6 +15,7 @@
 #include "ledger/codec/hosting.pb.h"
 #include "ledger/codec/invoice.pb.h"
 #include "ledger/codec/sealed.pb.h"
+#include "ledger/codec/split.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_content.pb.h"
 #include "ledger/codec/state_market.pb.h"
