@@ -147,6 +147,9 @@ void ExecutorBench::commit(const node::SharedBlock& block) {
     SANQUAN_ASSERT(answer_to<bool>([&](auto done) {
         executor->commit({block->digest}, node::encode_certificate(certificate), std::move(done));
     }));
+    // The answer comes before the executor has followed the commit up, which may add to `stops`.
+    (void)answer_to<Status>(
+        [&](auto done) { executor->append_certified({}, {}, std::move(done)); });
 }
 
 node::SharedBlock ExecutorBench::finalize(const Bytes& raw, View view) {
