@@ -188,6 +188,8 @@ def lost_packets_show(network, mesh, left, right):
         return
     becomes(node, "no_quorum")
     expect("it did not wait for a connection to end", node.log().count("peer_disconnected") == ended)
+    for other in network.nodes:  # each notices at its own time
+        becomes(other, "no_quorum")
     told = says(network, "status", "no quorum: 2 of 4 connected")
     expect(told, "well" not in told)
     mesh.lose_packets(left, right, lose=False)
