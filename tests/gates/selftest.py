@@ -8,6 +8,7 @@ Usage: tests/gates/selftest.py GATE
 import json
 import os
 import pathlib
+import re
 import shutil
 import subprocess
 import sys
@@ -86,6 +87,13 @@ def relink(name, old, new):
     return plant
 
 
+def definition(name, library):
+    """Where a CMakeLists.txt defines a library, as the gate prints it."""
+    text = (ROOT / name).read_text(encoding="utf-8")
+    line = 1 + text.count("\n", 0, re.search(rf"sanquan_library\(\s*{library}\s", text).start())
+    return f"{name}:{line}:"
+
+
 def allowed_code(code, reason):
     """One more entry of the list of untested codes."""
     def plant(garden):
@@ -152,9 +160,9 @@ GATES = {
         ("foreign library", planted("consensus/planted.cc", "#include <openssl/evp.h>\n"), ["consensus/planted.cc:1", "may not use"]),
         ("heavy header", planted("node/planted.h", "#include <boost/asio/io_context.hpp>\n"), ["node/planted.h:1", "heavy"]),
         ("forbidden link", relink("consensus/CMakeLists.txt", "DEPENDS sanquan_base PURE", "DEPENDS sanquan_base sanquan_contracts PURE"),
-         ["consensus/CMakeLists.txt:6", "consensus may not link contracts"]),
+         [definition("consensus/CMakeLists.txt", "consensus"), "consensus may not link contracts"]),
         ("forbidden private link", relink("client/lib/CMakeLists.txt", "PRIVATE_DEPENDS", "PRIVATE_DEPENDS sanquan_store"),
-         ["client/lib/CMakeLists.txt:2", "client may not link ledger/store"]),
+         [definition("client/lib/CMakeLists.txt", "client"), "client may not link ledger/store"]),
         ("forbidden link afterwards", planted("contracts/CMakeLists.txt", "\ntarget_link_libraries(sanquan_contracts PRIVATE sanquan_store)\n", True),
          ["contracts/CMakeLists.txt", "contracts may not link ledger/store"]),
         ("link to nobody", planted("node/CMakeLists.txt", "\nsanquan_library(planted SOURCES a.cc DEPENDS sanquan_gone)\n", True),
