@@ -16,6 +16,8 @@ from lint.tools import CACHE, complaints
 # Earlier versions also search the libraries' headers, which takes more than twice as long.
 PROGRAM = "clang-tidy-22"
 INCLUDE = re.compile(r'^\s*#\s*include "([^"]+)"', re.MULTILINE)
+# Files that are compiled separately may define the same name, such as main().
+CLASH = re.compile(r"error: .*(redefinition|ambiguous|overloaded|conflicting types)")
 # The static analyser follows included source files only if the main file has this name.
 UNIT = "UnifiedSource.cc"
 # The compiler's own warning finds reserved identifiers much faster than the check does.
@@ -61,8 +63,7 @@ class Tidy:
             return []
         print(f"clang-tidy: reading {len(names)} file(s) of {folder}\n", end="", flush=True)
         findings = self.run(names, flags)
-        if len(names) > 1 and any(re.search(r"error: .*(redefinition|ambiguous|overloaded)", text) for text in findings):
-            # Files that are compiled separately may define the same name, such as main().
+        if len(names) > 1 and any(CLASH.search(text) for text in findings):
             half = len(names) // 2
             findings = self.check_unit(names[:half]) + self.check_unit(names[half:])
         if not findings:

@@ -107,6 +107,8 @@ class Lint(unittest.TestCase):
         self.write("node/a.cc", "int main() { return ANSWER; }\n")
         self.write("node/b.cc", "int main() {}\n")
         self.lint("clang-tidy")
+        self.write("node/b.cc", "int main(int count, char** /*words*/) { return count; }\n")
+        self.lint("clang-tidy")
         self.write("node/b.cc", UNSET + "int main() {}\n")
         self.lint("clang-tidy", finds=["node/b.cc:1", "init-variables"])
 
