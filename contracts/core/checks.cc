@@ -229,8 +229,9 @@ std::string make_id(std::string_view prefix, const Context& context, std::uint32
         last = {context.transaction, context.operation_index, ordinal,
                 domain_digest(context.chain.hash, "id", context.chain.id, body)};
     }
-    std::string id(prefix.size() + 1 + (2 * kIdBytes), '-');
-    prefix.copy(id.data(), prefix.size());
+    std::string id;
+    id.reserve(prefix.size() + 1 + (2 * kIdBytes));
+    id.append(prefix).append(1 + (2 * kIdBytes), '-');
     write_hex(last->digest.view().substr(0, kIdBytes), &id[prefix.size() + 1]);
     return id;
 }
