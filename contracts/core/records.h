@@ -106,9 +106,9 @@ void store(Overlay& overlay, ByteView key, const Record& record) {
 }
 
 // As store(), and the invariants and later readers share `record` instead of parsing it.
-template <typename Record>
-Shared<Record> store_shared(Overlay& overlay, ByteView key, Record record) {
-    auto shared = std::make_shared<Record>(std::move(record));
+template <typename Given, typename Record = std::remove_cvref_t<Given>>
+Shared<Record> store_shared(Overlay& overlay, ByteView key, Given&& record) {
+    auto shared = std::make_shared<Record>(std::forward<Given>(record));
     overlay.write(key, std::make_shared<const StateValue>(encode(*shared), shared));
     return shared;
 }

@@ -86,7 +86,12 @@ class EscrowOfOrders final : public Invariant {
     }
 
     [[nodiscard]] std::optional<std::string> finalize(const ReadView& view) override {
-        std::ranges::sort(touched_);
+        // Keys come in order, so the ids of each table are sorted already.
+        for (auto end = std::ranges::is_sorted_until(touched_); end != touched_.end();) {
+            const auto next = std::is_sorted_until(end, touched_.end());
+            std::inplace_merge(touched_.begin(), end, next);
+            end = next;
+        }
         touched_.erase(std::unique(touched_.begin(), touched_.end()), touched_.end());
         for (const ByteView id : touched_) {
             if (auto flaw = flaw_of(view, id)) {

@@ -28,7 +28,7 @@ Verdict AcceptDeliveryContract::check(const Preflighted<Operation>& stage, const
 }
 
 Outcome AcceptDeliveryContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
-    auto order = find_order(overlay, stage.operation.order()).record;
+    wire::OrderRecord order = *peek_existing<tables::Order>(overlay, stage.operation.order());
     order.set_status(wire::DELIVERY_ACCEPTED);
     const std::string& id = stage.operation.order();
     store_shared(overlay, keys::order(id), std::move(order));

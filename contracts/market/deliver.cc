@@ -48,7 +48,7 @@ Verdict DeliverContract::check(const Preflighted<Operation>& stage, const ReadVi
 }
 
 Outcome DeliverContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
-    auto order = find_order(overlay, stage.operation.order()).record;
+    wire::OrderRecord order = *peek_existing<tables::Order>(overlay, stage.operation.order());
     hand_over(overlay, stage.context, order, stage.operation.delivered());
     return begin_acceptance(overlay, stage.context, std::move(order));
 }

@@ -92,11 +92,6 @@ void store_listing_split(Overlay& overlay, const Context& context,
     }
 }
 
-wire::Split split_of_listing(const ReadView& view, const wire::ListingRecord& listing) {
-    const auto stored = peek<tables::ListingSplit>(view, listing.id());
-    return stored ? *stored : written_split(listing);
-}
-
 Parts parts_of_order(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                      Amount amount) {
     if (sells_ownership(order)) {
@@ -105,10 +100,13 @@ Parts parts_of_order(const ReadView& view, const Context& context, const wire::O
     if (const auto of_fee = peek<tables::FirstFee>(view, order.id())) {
         return divide(amount, *of_fee);
     }
-    const wire::Split split =
-        split_of_listing(view, *peek_existing<tables::Listing>(view, order.listing()));
-    return context.has(Change::kOwnShares) ? divide(amount, split)
-                                           : parts_under_rules_1(amount, split);
+    const auto listing = peek_existing<tables::Listing>(view, order.listing());
+    const auto parts_by = [&](const wire::Split& split) {
+        return context.has(Change::kOwnShares) ? divide(amount, split)
+                                               : parts_under_rules_1(amount, split);
+    };
+    const auto stored = peek<tables::ListingSplit>(view, listing->id());
+    return stored ? parts_by(*stored) : parts_by(written_split(*listing));
 }
 
 }  // namespace sanquan::contracts

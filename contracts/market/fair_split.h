@@ -22,9 +22,6 @@ Verdict check_fair_split(const ReadView& view, const Context& context,
 void store_listing_split(Overlay& overlay, const Context& context,
                          const wire::ListingRecord& listing);
 
-// What an order on the listing pays: the written split, rounded for the owners.
-wire::Split split_of_listing(const ReadView& view, const wire::ListingRecord& listing);
-
 // Divides `amount` of a priced order's escrow. The payees of an order never change.
 Parts parts_of_order(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                      Amount amount);

@@ -50,7 +50,7 @@ void hand_over(Overlay& overlay, const Context& context, wire::OrderRecord& orde
     reserve(promised_licence(overlay, order), overlay);
 }
 
-Outcome begin_acceptance(Overlay& overlay, const Context& context, wire::OrderRecord order) {
+Outcome begin_acceptance(Overlay& overlay, const Context& context, wire::OrderRecord&& order) {
     order.set_status(wire::DELIVERED);
     order.set_acceptance_deadline_ms(acceptance_deadline(overlay, context, order).value);
     spend_negotiation(overlay, order.id());

@@ -16,6 +16,6 @@ void hand_over(Overlay& overlay, const Context& context, wire::OrderRecord& orde
                const Bytes& content);
 
 // Stores the order as delivered, which starts the buyer's time to accept or complain.
-Outcome begin_acceptance(Overlay& overlay, const Context& context, wire::OrderRecord order);
+Outcome begin_acceptance(Overlay& overlay, const Context& context, wire::OrderRecord&& order);
 
 }  // namespace sanquan::contracts

@@ -94,7 +94,7 @@ std::vector<Fact> pay_out(Overlay& overlay, const Context& context, wire::OrderR
 }
 
 Shared<wire::OrderRecord> mark_settled(Overlay& overlay, const Context& context,
-                                       wire::OrderRecord order) {
+                                       wire::OrderRecord&& order) {
     order.set_status(wire::SETTLED);
     order.set_settled_ms(context.time.value);
     const Bytes key = keys::order(order.id());
@@ -102,7 +102,7 @@ Shared<wire::OrderRecord> mark_settled(Overlay& overlay, const Context& context,
 }
 
 std::vector<Fact> settle_with_licence(Overlay& overlay, const Context& context,
-                                      wire::OrderRecord order) {
+                                      wire::OrderRecord&& order) {
     const auto ruling = pending_ruling(overlay, context, order);
     const auto terms = settlement_terms(overlay, order, context.time);
     order.set_usage_grant(write_grant({terms, order.seller(), 0, order.id()}, context, overlay));
@@ -151,7 +151,7 @@ Verdict SettleOrderContract::check(const Preflighted<Operation>& stage, const Re
 }
 
 Outcome SettleOrderContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
-    auto order = find_order(overlay, stage.operation.order()).record;
+    wire::OrderRecord order = *peek_existing<tables::Order>(overlay, stage.operation.order());
     std::vector<Fact> payments = pay_out(overlay, stage.context, order);
     Outcome outcome{order.id(), {}};
     Fact price = fact("price", price_text(order.price()));

@@ -34,9 +34,9 @@ std::vector<Amount> divide_price(Amount price, const std::vector<Portion>& porti
     for (const Portion& portion : portions) {
         shares.push_back(portion.basis_points);
     }
-    const auto nearest = split_by_basis_points(price, shares);
+    auto nearest = split_by_basis_points(price, shares);
     SANQUAN_ASSERT(nearest.has_value());
-    std::vector<Amount> parts = *nearest;
+    std::vector<Amount> parts = std::move(*nearest);
     for (std::size_t i = 0; i < parts.size(); ++i) {
         if (portions[i].kind != Portion::Kind::kOwner ||
             parts[i] == price.share_rounded_up(shares[i])) {

@@ -70,7 +70,7 @@ bool is_supported(Operand operand, Operator relation) {
     return false;
 }
 
-bool is_visible(char c) { return c > ' ' && c <= '~'; }
+constexpr auto is_visible = [](char c) { return c > ' ' && c <= '~'; };
 bool is_capital(char c) { return c >= 'A' && c <= 'Z'; }
 
 bool is_country(std::string_view name) {

@@ -8,6 +8,9 @@
 namespace sanquan::contracts::policy {
 namespace {
 
+// Comparing with a view looks at the lengths first, and calls no library.
+using std::string_view_literals::operator""sv;
+
 // By number.
 constexpr auto kLevelNames =
     std::to_array<std::string_view>({"LEVEL_UNSPECIFIED", "GENERAL", "IMPORTANT", "CORE"});
@@ -53,7 +56,7 @@ Truth compare(const Comparison& comparison, std::string_view value, const Bounds
         return Truth::kFalse;
     }
     const bool is_money =
-        comparison.left.name == "price" || value.find(' ') != std::string_view::npos;
+        comparison.left.name == "price"sv || value.find(' ') != std::string_view::npos;
     if (is_ordering(comparison.relation) || is_money) {
         Truth all = Truth::kTrue;
         const auto quantity = quantity_of(value);
@@ -68,7 +71,7 @@ Truth compare(const Comparison& comparison, std::string_view value, const Bounds
     }
     // Places nest as regions do, and all other names as paths.
     const bool is_place =
-        comparison.left.name == "destination" || comparison.left.field == "destination";
+        comparison.left.name == "destination"sv || comparison.left.field == "destination"sv;
     odrl::Parsed parsed;
     parsed.operand = is_place ? odrl::Operand::kSpatial : odrl::Operand::kPurpose;
     parsed.relation = comparison.relation;

@@ -1,6 +1,8 @@
 #include "contracts/policy/requirement_check.h"
 
 #include <algorithm>
+#include <array>
+#include <map>
 
 #include "contracts/core/explain.h"
 #include "contracts/core/rows.h"
@@ -14,13 +16,29 @@
 namespace sanquan::contracts::policy {
 namespace {
 
+using FormsByName = std::map<std::string_view, const wire::Form*>;
+
+// The forms that every version of the rules has by default, as version `rules` words them.
+const FormsByName& first_forms(RulesVersion rules) {
+    static const auto kVersions = [] {
+        std::array<FormsByName, kNewestRules + 1> versions;
+        for (RulesVersion version = 0; version <= kNewestRules; ++version) {
+            for (const auto& [name, row] : default_rows(kFirstRowRules, kFormTable)) {
+                versions[version][name] = &default_rows(version, kFormTable).at(name).form();
+            }
+        }
+        return versions;
+    }();
+    return kVersions[std::min(rules, kNewestRules)];
+}
+
 // A proposal cannot change how a default form is indexed, so those need no read.
 // A network may have its own form under the name of a later default.
 const wire::Form& indexed_form(const ReadView& view, const Context& context,
                                const std::string& name, std::optional<wire::Form>& room) {
-    static const RowsByKey& kFirstForms = default_rows(kFirstRowRules, kFormTable);
-    if (kFirstForms.contains(name)) {
-        return default_rows(context.rules, kFormTable).find(name)->second.form();
+    const FormsByName& forms = first_forms(context.rules);
+    if (const auto known = forms.find(name); known != forms.end()) {
+        return *known->second;
     }
     return room.emplace(find_row_version(view, context.height, kFormTable, name)
                             .value_or(wire::RuleRowVersion())

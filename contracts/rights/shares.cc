@@ -77,6 +77,7 @@ void spread_among_owners(wire::Split& split) {
 
 std::vector<Portion> portions_in(const Shares& shares, const std::string& seller) {
     std::vector<Portion> portions;
+    portions.reserve(static_cast<std::size_t>(shares.size()));
     for (const wire::SplitShare& share : shares) {
         auto kind = Portion::Kind::kFee;
         if (share.organisation() == seller) {

@@ -153,6 +153,8 @@ Earning passed_to_owners(const Earning& earning) {
 
 Parts divide(Amount price, const wire::Split& split, std::uint64_t turn) {
     Parts parts;
+    parts.reserve(static_cast<std::size_t>(split.shares_size()) +
+                  static_cast<std::size_t>(split.owners_size()));
     const auto add = [&](wire::SplitPart kind, const std::string& payee, Amount amount) {
         wire::SettlementPart& part = parts.emplace_back();
         part.set_part(kind);
