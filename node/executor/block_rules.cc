@@ -29,7 +29,7 @@ Pooled find_pooled(const TransactionRules& rules, ByteView raw) {
         return {};
     }
     const ByteView body = raw.substr(static_cast<std::size_t>(in.CurrentPosition()), length);
-    Pooled pooled = rules.pool.find_with_admission(transaction_id(rules.chain, body));
+    Pooled pooled = rules.pool.find(transaction_id(rules.chain, body));
     return pooled.transaction != nullptr && pooled.transaction->raw == raw ? std::move(pooled)
                                                                            : Pooled();
 }

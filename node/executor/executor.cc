@@ -376,20 +376,19 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
     std::vector<Verdict> verdicts(candidates.size(), Verdict::kNotHere);
     std::vector<Error> reasons(candidates.size(), Error{Code::kInternal, {}});
     parts_.workers.parallel_in_runs(candidates.size(), [&](std::size_t i) {
-        const auto place = parts_.blocks.find_transaction(candidates[i]->id);
+        const Transaction& candidate = *candidates[i].transaction;
+        const auto place = parts_.blocks.find_transaction(candidate.id);
         if (place) {
             verdicts[i] = Verdict::kFinalAlready;
         } else if (place.error().code != Code::kNotFound) {
             verdicts[i] = Verdict::kUnknown;
             reasons[i] = place.error();
-        } else if (const Status ready = parts_.upgrade_gate.check(*candidates[i], parent); !ready) {
+        } else if (const Status ready = parts_.upgrade_gate.check(candidate, parent); !ready) {
             verdicts[i] = Verdict::kRefused;
             reasons[i] = ready.error();
-        } else if (AdmissionView(parent).admit_again(
-                       *candidates[i], context,
-                       parts_.pool.find_with_admission(candidates[i]->id).admission)) {
+        } else if (AdmissionView(parent).admit_again(candidate, context, candidates[i].admission)) {
             verdicts[i] = Verdict::kFits;
-        } else if (const auto lasting = lasting_refusal(*candidates[i])) {
+        } else if (const auto lasting = lasting_refusal(candidate)) {
             verdicts[i] = Verdict::kRefused;
             reasons[i] = *lasting;
         }
@@ -403,9 +402,9 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
             return {};
         }
         if (verdicts[i] == Verdict::kFits) {
-            chosen.push_back(std::move(candidates[i]));
+            chosen.push_back(std::move(candidates[i].transaction));
         } else if (verdicts[i] != Verdict::kNotHere) {
-            gone.push_back(candidates[i]->id);
+            gone.push_back(candidates[i].transaction->id);
             if (verdicts[i] == Verdict::kRefused) {
                 evicted.emplace_back(gone.back(), reasons[i]);
             }

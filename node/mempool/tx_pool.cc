@@ -77,27 +77,21 @@ Status TxPool::add(SharedTransaction transaction, Admission admission) {
     Sender& sender = senders_[transaction->body.sender()];
     sender.bytes += size;
     bytes_ += size;
-    sender.waiting.emplace(next_, transaction);
-    by_id_.emplace(transaction->id, Place{next_, transaction, std::move(admission)});
+    Place& place = by_id_[transaction->id];
+    place = {next_, {std::move(transaction), std::move(admission)}};
+    sender.waiting.emplace(next_, &place.pooled);
     ++next_;
     return {};
 }
 
-SharedTransaction TxPool::find(const TransactionId& id) const {
+Pooled TxPool::find(const TransactionId& id) const {
     const std::lock_guard lock(mutex_);
     const auto found = by_id_.find(id);
-    return found == by_id_.end() ? nullptr : found->second.transaction;
+    return found == by_id_.end() ? Pooled() : found->second.pooled;
 }
 
-Pooled TxPool::find_with_admission(const TransactionId& id) const {
-    const std::lock_guard lock(mutex_);
-    const auto found = by_id_.find(id);
-    return found == by_id_.end() ? Pooled()
-                                 : Pooled{found->second.transaction, found->second.admission};
-}
-
-std::vector<SharedTransaction> TxPool::batch(
-    const BatchLimits& limits, const std::function<bool(const TransactionId&)>& skip) {
+std::vector<Pooled> TxPool::batch(const BatchLimits& limits,
+                                  const std::function<bool(const TransactionId&)>& skip) {
     const std::lock_guard lock(mutex_);
     struct Turn {
         const std::string* name;
@@ -116,18 +110,18 @@ std::vector<SharedTransaction> TxPool::batch(
     // a large transaction must not starve behind small ones.
     const std::string* begins_next = turns.size() > 1 ? turns[1].name : nullptr;
     bool was_left = false;
-    std::vector<std::pair<std::uint64_t, SharedTransaction>> taken;
+    std::vector<std::pair<std::uint64_t, const Pooled*>> taken;
     std::size_t bytes = 0;
     std::size_t weight = 0;
     while (!turns.empty() && taken.size() < limits.transactions) {
         std::erase_if(turns, [&](Turn& turn) {
-            while (turn.next != turn.end && skip(turn.next->second->id)) {
+            while (turn.next != turn.end && skip(turn.next->second->transaction->id)) {
                 ++turn.next;
             }
             if (turn.next == turn.end || taken.size() >= limits.transactions) {
                 return true;
             }
-            const SharedTransaction& transaction = turn.next->second;
+            const SharedTransaction& transaction = turn.next->second->transaction;
             const std::size_t size = transaction->raw.size() + kFramingBytes;
             const std::size_t heavy = contracts::weight_under(limits.rules, *transaction);
             if (bytes + size > limits.bytes || weight + heavy > limits.weight) {
@@ -148,12 +142,12 @@ std::vector<SharedTransaction> TxPool::batch(
     // What depends on another sender's transaction came after it.
     std::sort(taken.begin(), taken.end(),
               [](const auto& a, const auto& b) { return a.first < b.first; });
-    std::vector<SharedTransaction> transactions;
-    transactions.reserve(taken.size());
-    for (auto& [arrival, transaction] : taken) {
-        transactions.push_back(std::move(transaction));
+    std::vector<Pooled> in_order;
+    in_order.reserve(taken.size());
+    for (const auto& [arrival, pooled] : taken) {
+        in_order.push_back(*pooled);
     }
-    return transactions;
+    return in_order;
 }
 
 void TxPool::erase(const TransactionId& id) {
@@ -161,9 +155,9 @@ void TxPool::erase(const TransactionId& id) {
     if (found == by_id_.end()) {
         return;
     }
-    const auto& [arrival, transaction, admission] = found->second;
+    const SharedTransaction& transaction = found->second.pooled.transaction;
     const auto sender = senders_.find(transaction->body.sender());
-    sender->second.waiting.erase(arrival);
+    sender->second.waiting.erase(found->second.arrival);
     sender->second.bytes -= transaction->raw.size();
     bytes_ -= transaction->raw.size();
     if (sender->second.waiting.empty()) {
@@ -183,7 +177,7 @@ std::vector<TransactionId> TxPool::expire(TimeMs time) {
     const std::lock_guard lock(mutex_);
     std::vector<TransactionId> expired;
     for (const auto& [id, place] : by_id_) {
-        if (place.transaction->body.valid_until_ms() < time.value) {
+        if (place.pooled.transaction->body.valid_until_ms() < time.value) {
             expired.push_back(id);
         }
     }

@@ -63,14 +63,13 @@ class TxPool {
     Status add(SharedTransaction transaction, Admission admission = {});
     // Whether add() would find room now; kQuotaExceeded, kPoolFull.
     [[nodiscard]] Status check_room(const Transaction& transaction) const;
-    // The pooled transaction, or nothing.
-    [[nodiscard]] SharedTransaction find(const TransactionId& id) const;
-    [[nodiscard]] Pooled find_with_admission(const TransactionId& id) const;
+    // Its transaction is null if the pool has none with that id.
+    [[nodiscard]] Pooled find(const TransactionId& id) const;
 
     // Transactions that fit, without those that `skip` names, in order of arrival; they stay in the pool. The
     // organisations take turns, each with its oldest: a flood of one delays no other's.
-    [[nodiscard]] std::vector<SharedTransaction> batch(
-        const BatchLimits& limits, const std::function<bool(const TransactionId&)>& skip);
+    [[nodiscard]] std::vector<Pooled> batch(const BatchLimits& limits,
+                                            const std::function<bool(const TransactionId&)>& skip);
 
     void remove(const std::vector<TransactionId>& ids);
     // Removes what may no longer stand in a block of `time`, and returns it.
@@ -83,15 +82,14 @@ class TxPool {
     [[nodiscard]] bool empty() const { return size() == 0; }
 
   private:
-    using Arrivals = std::map<std::uint64_t, SharedTransaction>;
+    using Arrivals = std::map<std::uint64_t, const Pooled*>;  // they point into by_id_
     struct Sender {
         Arrivals waiting;
         std::size_t bytes = 0;
     };
     struct Place {
         std::uint64_t arrival = 0;
-        SharedTransaction transaction;
-        Admission admission;
+        Pooled pooled;
     };
     [[nodiscard]] Status find_room(const Transaction& transaction) const;
     void erase(const TransactionId& id);

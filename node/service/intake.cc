@@ -61,7 +61,7 @@ Result<IntakeAnswer> Intake::admit(const SharedTransaction& transaction, bool fr
         before_pool(id);
     }
     const SharedExecution head = parts_.head();
-    if (parts_.pool.find(id) != nullptr) {
+    if (parts_.pool.find(id).transaction != nullptr) {
         return IntakeAnswer{id, true};
     }
     const auto place = parts_.blocks.find_transaction(id);
@@ -262,7 +262,7 @@ std::vector<std::vector<Bytes>> Intake::backlog() {
     std::size_t frame_end = 0;
     const std::lock_guard lock(mutex_);
     for (auto sent = own_.begin(); sent != own_.end() && bytes < parts_.share.bytes;) {
-        const auto transaction = parts_.pool.find(sent->second.id);
+        const auto transaction = parts_.pool.find(sent->second.id).transaction;
         if (!transaction) {
             sent = own_.erase(sent);  // so that the next connection does not pay for it again
             continue;
@@ -292,7 +292,7 @@ std::vector<Bytes> Intake::take_waiting(Clock::time_point now) {
     std::size_t bytes = 0;
     while (!own_.empty() && own_.begin()->first <= now && bytes <= kBatchBytes) {
         Sent sent = own_.extract(own_.begin()).mapped();
-        if (const auto transaction = parts_.pool.find(sent.id)) {
+        if (const auto transaction = parts_.pool.find(sent.id).transaction) {
             bytes += transaction->raw.size();
             frame.push_back(transaction->raw);
             sent.interval = std::min(2 * sent.interval, kSlowdownMax * parts_.again_after);

@@ -225,7 +225,7 @@ Result<TransactionOutcome> LedgerServiceImpl::find_transaction(const Transaction
     TransactionOutcome outcome;
     outcome.id = id;
     // ORDER: the pool first: a transaction stands in its block before it leaves the pool.
-    const bool is_pooled = parts_.pool.find(id) != nullptr;
+    const bool is_pooled = parts_.pool.find(id).transaction != nullptr;
     const auto place = parts_.blocks.find_transaction(id);
     if (!place) {
         if (place.error().code == Code::kNotFound && is_pooled) {

@@ -55,11 +55,11 @@ TEST_CASE("gossip that another node's newer state let in is looked at again", "[
     };
     bench.intake->receive({}, {next.raw});
     let_look();
-    REQUIRE(bench.pool.find(next.id) == nullptr);
+    REQUIRE(bench.pool.find(next.id).transaction == nullptr);
     bench.finalize(sign(bench.genesis, order, {"X-DUO", "X-DUO-2"}), View{3});
     bench.intake->gossip_due(node::Intake::Clock::now() + 1s);
     let_look();
-    CHECK(bench.pool.find(next.id) != nullptr);
+    CHECK(bench.pool.find(next.id).transaction != nullptr);
 }
 
 TEST_CASE("a client's transaction has time to reach the other validators", "[node][intake]") {

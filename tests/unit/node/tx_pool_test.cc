@@ -53,7 +53,7 @@ TEST_CASE("a batch takes the oldest that fit and leaves them in the pool", "[nod
     }
     const auto ids = [&](const BatchLimits& limits, const auto& skip) {
         std::vector<int> found;
-        for (const auto& transaction : pool.batch(limits, skip)) {
+        for (const auto& [transaction, admission] : pool.batch(limits, skip)) {
             found.push_back(transaction->id.octets[0]);
         }
         return found;
@@ -102,7 +102,7 @@ TEST_CASE("one organisation takes neither the pool's bytes nor the block", "[nod
     // One each, then A's next; within the block in order of arrival.
     const auto taken = pool.batch({.transactions = 4}, kSkipNone);
     std::vector<int> ids;
-    for (const auto& transaction : taken) {
+    for (const auto& [transaction, admission] : taken) {
         ids.push_back(transaction->id.octets[0]);
     }
     CHECK(ids == std::vector<int>{1, 4, 10, 11});
@@ -118,7 +118,7 @@ TEST_CASE("a transaction that found no room begins the next batch", "[node][tx_p
     CHECK(pool.batch(limits, kSkipNone).size() == 4);
     const auto next = pool.batch(limits, kSkipNone);
     REQUIRE(next.size() == 1);
-    CHECK(next[0]->id.octets[0] == 10);
+    CHECK(next[0].transaction->id.octets[0] == 10);
 }
 
 TEST_CASE("the largest transaction fits a block after any number of failed views",
