@@ -111,7 +111,7 @@ def reproduced(_build, work):
     for checkout in (work / "one", work / "another/folder"):
         run("git", "clone", SOURCE, checkout)
         run("bash", "-ec", block(INSTALL, "Build the packages"), cwd=checkout)
-        checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.sha256") if ".ddeb" not in path.name))
+        checksums.append(sorted(path.read_text() for path in checkout.glob("build/package/packages/*.sha256")))
     assert checksums[0] and checksums[0] == checksums[1], checksums
 
 
