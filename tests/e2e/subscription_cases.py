@@ -41,6 +41,8 @@ def renew_at_a_new_price(trade: Trade, asset: str) -> Json:
     before, held = trade.balance(BUYER), trade.answer(BUYER, "holdings")
     successor = trade.answer(SELLER, "sell", "--asset", asset, "--plan", "quarter", "--price", "600.00:CNY")["listing"]
     trade.run("data-exchange", "approve", successor)
+    named = printed_command(trade.refused("PRICE_ABOVE_LIMIT", BUYER, "renew", asset, "--reference", "q2", "-o", "q2.csv"), 0)
+    expect(f"the advice keeps the buyer's own options: {named}", "--out q2.csv --reference q2" in " ".join(named))
     agree = printed_command(trade.refused("PRICE_ABOVE_LIMIT", BUYER, "renew", asset), 0)
     renewed, repeated = trade.answer(BUYER, *agree), trade.answer(BUYER, *agree)
     expect(f"a repeat finds the same renewal: {repeated}", repeated["order"] == renewed["order"] and not repeated["ordered"])

@@ -101,7 +101,8 @@ std::string agreeing_advice(const Context& context, const PurchaseFlags& flags,
                             const trade::Offer& offer) {
     const std::string command =
         flags.must_renew
-            ? renew_command(context, flags.as, offer, /*names_plan=*/true, /*names_price=*/true)
+            ? renew_command(context, flags.as, offer, /*names_plan=*/true, /*names_price=*/true) +
+                  flags.renew_options
             : buy_command(context, flags, offer.id, flags.reference) +
                   flag_with("max-price", money_flag_text(context, offer.price));
     return context.say("To agree:\n    {0}", "如同意，请运行：\n    {0}", command);

@@ -14,6 +14,8 @@ namespace sanquan::cli::buy {
 struct PurchaseFlags : FileFlags, trade::PurchaseOptions {
     // Takes the place of the advice to buy again under a new reference.
     std::optional<std::string> again_advice;
+    // The options of `renew` that its printed command must repeat.
+    std::string renew_options = {};
 };
 
 // The output's size in bytes, and a line that tells people about it.

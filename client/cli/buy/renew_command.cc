@@ -124,6 +124,9 @@ Status run_renew(Context& context, RenewFlags& flags, trade::Buyer& buyer) {
     PurchaseFlags purchase{static_cast<const FileFlags&>(flags), renewal.purchase,
                            context.say("To renew after all, run this command again.",
                                        "如仍需续订，请再次运行本命令。")};
+    purchase.renew_options =
+        visible(flag_with("out", flags.out.string()) + flag_with("reference", flags.reference) +
+                flag_with("purpose", flags.purpose) + flag_with("voucher", flags.voucher.string()));
     const auto dialogue = make_purchase_dialogue(context, purchase);
     const trade::PurchaseReport report = renewal.offer.calls
                                              ? trade::renew_calls(buyer, renewal, *dialogue)
