@@ -299,7 +299,7 @@ std::string LedgerServiceImpl::metrics() const {
     sheet.gauge("sanquan_pool_bytes", "Their bytes.", number(parts_.pool.bytes()));
     sheet.gauge("sanquan_waiters", "Clients waiting for an outcome.",
                 number(parts_.waiters.size()));
-    sheet.gauge("sanquan_worker_queue", "Tasks waiting for the signature workers.",
+    sheet.gauge("sanquan_worker_queue", "Tasks waiting for the workers.",
                 number(parts_.workers.waiting()));
     sheet.gauge("sanquan_consensus_queue", "Events waiting for the consensus strand.",
                 number(parts_.runner.waiting()));
