@@ -9,7 +9,7 @@ import time
 
 from epoch_cases import operate, report_ready
 from history import History
-from network import LONG, TLS, Network, expect, wait_for
+from network import LONG, TLS, Network, expect, pause, wait_for
 from power import Power
 from upgrade_cases import stop_and_verify, wait_until_connected
 
@@ -135,8 +135,7 @@ def common_pause(bin_dir):
             history.wait_for_blocks(3)
             for _ in range(4):
                 before = nodes[0].log().count("view_failed")
-                for node in nodes:
-                    node.process.send_signal(signal.SIGSTOP)
+                pause(*(node.process for node in nodes))
                 expect("a client gives up on the paused node", times_out(nodes[0], seconds=1.2))
                 for node in nodes:
                     node.process.send_signal(signal.SIGCONT)

@@ -11,7 +11,7 @@ from collections.abc import Iterator
 
 from guarantees.play import AUDITOR, BANK, EX, Play, cny
 from mirror_cases import command, cursor, same_journal, same_table, trade
-from network import Network, expect, wait_for
+from network import Network, expect, pause, wait_for
 from postgres import Postgres, program
 
 SCHEMA = pathlib.Path(__file__).resolve().parents[2] / "client/cli/mirror/sql"
@@ -153,8 +153,7 @@ def restored_while_following(bin_dir: str) -> None:
                     expect(f"an old state file goes on: {heard}", heard[-1]["data"]["reference"].startswith("caught-up"))
                     caught_up = "SELECT id FROM sanquan.journal WHERE reference LIKE 'caught%'"
                     wait_for("the mirror goes on", functools.partial(main.run, caught_up, database=database))
-                for one in (mirror, watcher):
-                    one.process.send_signal(signal.SIGSTOP)
+                pause(mirror.process, watcher.process)
                 swap_data(network, restore="backup")
                 pay(play, f"now-{database}", count)
                 for one in (mirror, watcher):

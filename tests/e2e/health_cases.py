@@ -5,7 +5,6 @@ import os
 import pathlib
 import re
 import shutil
-import signal
 import subprocess
 import urllib.parse
 import urllib.request
@@ -13,7 +12,7 @@ import urllib.request
 from clock_cases import skewed
 from epoch_cases import decide, operate, report_ready
 from manual import blocks, section
-from network import Network, Node, expect, wait_for
+from network import Network, Node, expect, pause, wait_for
 from ports import free_ports
 
 SOURCE = pathlib.Path(__file__).resolve().parents[2]
@@ -71,7 +70,7 @@ def quorum_margin(bin_dir):
                  "4 of 5 connected, 4 needed: one more failure stops the ledger")
         becomes(node, "ready")
 
-        second.process.send_signal(signal.SIGSTOP)
+        pause(second.process)
         becomes(node, "stalled")
         says(network, "status", f"{node.name}: stalled: no block for")
         second.kill()

@@ -15,6 +15,7 @@ import subprocess
 import tempfile
 import time
 import tomllib
+from typing import Any
 
 from ports import free_ports
 
@@ -34,6 +35,14 @@ def expect(what, holds):
 def processor_seconds(pid: int) -> float:
     fields = pathlib.Path(f"/proc/{pid}/stat").read_text().rsplit(")", 1)[1].split()
     return (int(fields[11]) + int(fields[12])) / os.sysconf("SC_CLK_TCK")
+
+
+def pause(*children: subprocess.Popen[Any]) -> None:
+    """Returns when all stand still. On a busy machine, a process goes on answering for a while after SIGSTOP."""
+    for child in children:
+        child.send_signal(signal.SIGSTOP)
+    for child in children:
+        os.waitid(os.P_PID, child.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
 
 
 def wait_for(what, condition, seconds=30):

@@ -5,11 +5,10 @@ import contextlib
 import json
 import os
 import shutil
-import signal
 import socket
 
 from guarantees.play import IA, KA, SA, digest, later
-from network import TLS, expect, wait_for
+from network import TLS, expect, pause, wait_for
 from serving import Service
 from stall import LARGE, Request, Stall, Ware, expect_cut, open_stall, read_until_cut
 
@@ -184,7 +183,7 @@ def serve_without_ledger(bin_dir: str) -> None:
         order = stall.order(ware)
         running = stall.begin(ware, order=order)
         nodes = stall.network.validators
-        nodes[0].process.send_signal(signal.SIGSTOP)
+        pause(nodes[0].process)
         expect("another node answers", stall.begin(ware, order=order, span="bytes=0-9").read() == ware.data[:10])
         expect("a running download goes on", running.read() == ware.data)
 

@@ -9,7 +9,7 @@ from buy_cases import size_of, start_slowly
 from call_fixture import WeatherService, sell_api
 from fast_clock import fast_clock
 from guarantees.play import later
-from network import expect, wait_for
+from network import expect, pause, wait_for
 from sealed_cases import SMALL, buying, copy_file, download_a_part, order_of, sell_sealed, set_parameters
 from trade_fixture import BUYER, SELLER, Trade
 
@@ -33,10 +33,10 @@ def leave_a_key_unreleased(trade, service, listing):
     log = trade.network.directory / "buyer.log"
     buyer = trade.start(BUYER, *buying(listing, "confirmed.csv"), "--limit-rate", "16K", log=log)
     wait_for("the copy begins", lambda: size_of(copy_file(trade, "confirmed.csv")) > 100)
-    buyer.send_signal(signal.SIGSTOP)
+    pause(buyer)
     order = order_of(trade, "confirmed.csv")["order"]["id"]
     wait_for("the copy is sent", lambda: any(line.get("order") == order and line["status"] == 200 for line in service.log()))
-    service.process.send_signal(signal.SIGSTOP)
+    pause(service.process)
     buyer.send_signal(signal.SIGCONT)
     wait_for("the copy is confirmed", lambda: "Confirmed" in log.read_text())
     buyer.kill()
