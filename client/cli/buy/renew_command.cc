@@ -126,7 +126,7 @@ Status run_renew(Context& context, RenewFlags& flags, trade::Buyer& buyer) {
                                        "如仍需续订，请再次运行本命令。")};
     purchase.renew_options =
         visible(flag_with("out", flags.out.string()) + flag_with("reference", flags.reference) +
-                flag_with("purpose", flags.purpose) + flag_with("voucher", flags.voucher.string()));
+                flag_with("purpose", flags.purpose));
     const auto dialogue = make_purchase_dialogue(context, purchase);
     const trade::PurchaseReport report = renewal.offer.calls
                                              ? trade::renew_calls(buyer, renewal, *dialogue)
