@@ -12,10 +12,12 @@ add_test(NAME released_ledgers COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOU
 set_tests_properties(released_ledgers PROPERTIES LABELS released TIMEOUT 120)
 if(CMAKE_CROSSCOMPILING)
   set_tests_properties(released_stories released_ledgers PROPERTIES TIMEOUT 1200)
-else() # it preloads a library of this machine into running programs
+else() # these preload a library of this machine into running programs
   add_test(NAME released_folders COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/folders_test.py
                                          ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  set_tests_properties(released_folders PROPERTIES LABELS "released;e2e" TIMEOUT 180)
+  add_test(NAME released_services COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/services_test.py
+                                          ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  set_tests_properties(released_folders released_services PROPERTIES LABELS "released;e2e" TIMEOUT 180)
 endif()
 
 add_custom_target(released_programs)

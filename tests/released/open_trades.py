@@ -45,12 +45,12 @@ def leave_a_key_unreleased(trade, service, listing):
     return order
 
 
-def save_folders(trade, folder):
-    """Keeps the node, the seller and the buyer. The authorities' keys stay behind."""
+def save_folders(trade, folder, aliases=(SELLER, BUYER)):
+    """Keeps the node and the named folders. All other keys stay behind."""
     [node] = trade.network.validators
     node.stop()
     shutil.copytree(node.folder, folder / "node", ignore=shutil.ignore_patterns("LOG", "LOG.old", "node.log", node.log_file.name))
-    for alias in (SELLER, BUYER):
+    for alias in aliases:
         shutil.copytree(trade.home(alias), folder / alias)
     here = bytes(trade.network.directory)
     for file in folder.rglob("*"):

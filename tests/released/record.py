@@ -24,7 +24,7 @@ class Recipe:
     units: dict  # the recorder's translation units and their files; table tests that share names stand apart
     tables: list  # played besides the release's own
     ledgers: dict  # end-to-end cases and their modules
-    folders: tuple = ()  # modules that leave a seller's and a buyer's business open
+    folders: tuple = ()  # modules that leave business open in the folders beside a ledger
 
 
 RECIPES = {
@@ -47,6 +47,14 @@ RECIPES = {
         [],
         {"upgraded": "trading_ledgers", "sm_suite": "trading_ledgers"},
         folders=("open_trades",)),
+    "83ee3b56": Recipe(
+        {"tables": ["../../support/catch_main", "../../support/sample_genesis", "world", "world_run", "script", "asset_words",
+                    "bank_words", "edition_words", "market_words", "meter_words", "node_words", "party_words", "sealed_words",
+                    "server_words", "party_table_test", "asset_table_test", "market_table_test", "agreement_test",
+                    "statements_test", "policy_set_test", "guarantees_test", "books_test", "gate_test"]},
+        [],
+        {"upgraded": "subscription_ledger"},
+        folders=("open_services",)),
 }
 
 
@@ -61,7 +69,7 @@ def build_recorder(release, out, work):
     subprocess.run([os.environ.get("CXX", "g++"), "-std=c++20", "-I.", f"-I{release}", f"-I{build}/generated",
                     '-DSANQUAN_SOURCE_DIR="."', *(f"{unit}.cc" for unit in units), "-o", "recorder",
                     "-Wl,--start-group", *(file for folder in LIBRARY_FOLDERS for file in (build / folder).rglob("*.a")),
-                    "-Wl,--end-group", "-lp11-kit", "-lprotobuf", "-lcrypto", "-lcrypto++"], cwd=work, check=True)
+                    "-Wl,--end-group", "-lp11-kit", "-lprotobuf", "-lcrypto", "-lcrypto++", "-lnettle"], cwd=work, check=True)
 
 
 def record_stories(release, out, work):
@@ -93,7 +101,7 @@ def save_vouchers(network, folder):
     for file in sorted(folder.glob("*.voucher")):
         verdict = json.loads(network.cli("--json", "verify", str(file), "--genesis-digest", digest, profile=False).stdout)
         if "trade" in verdict:  # another format, which the libraries verify with another function
-            trades[file.rename(file.with_suffix(".trade")).name] = {"trade": verdict["trade"]}
+            trades[file.rename(file.with_suffix(".trade")).name] = {part: verdict[part] for part in ("trade", "edition") if part in verdict}
             continue
         del verdict["file"], verdict["assumptions"]["sentence"]  # a temporary path, and wording that may improve
         verdicts[file.name] = verdict
