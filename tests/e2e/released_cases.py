@@ -11,7 +11,7 @@ import sys
 from clock_cases import correct_under_load, run_with_slow_clock
 from epoch_cases import decide, operate
 from network import Failure, Network, expect, heights_of, on_ledger, wait_for
-from released_trade import mixed_trade, trade_across_upgrade
+from released_trade import mixed_subscription, mixed_trade, newest_rules, trade_across_upgrade
 from upgrade_cases import (
     expect_behind,
     fetch_voucher,
@@ -22,10 +22,10 @@ from upgrade_cases import (
     wait_until_connected,
 )
 
-RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2, "0985a185": 3}  # the newest rules version that each knows
+RULES_OF_RELEASE = {"1e4ed69": 1, "dc14a9b": 2, "0985a185": 3, "83ee3b56": 4}  # the newest rules version that each knows
 # What a release that knows these rules says of data, and of blocks, under the next ones.
-REFUSAL_OF_RULES = {1: "another version", 2: "needs a newer program", 3: "needs a newer program"}
-STOP_OF_RULES = {1: "UNKNOWN_FIELD", 2: "RULES_UNKNOWN", 3: "RULES_UNKNOWN"}
+REFUSAL_OF_RULES = {1: "another version", 2: "needs a newer program", 3: "needs a newer program", 4: "needs a newer program"}
+STOP_OF_RULES = {1: "UNKNOWN_FIELD", 2: "RULES_UNKNOWN", 3: "RULES_UNKNOWN", 4: "RULES_UNKNOWN"}
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 
 
@@ -189,12 +189,6 @@ def wrong_clocks(old, new, rules):
             steps(network)
 
 
-def newest_rules(programs):
-    with Network(programs, validators=1) as network:
-        network.start()
-        return network.validators[0].status()["rules_known"]
-
-
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("programs", type=pathlib.Path, help="folder of today's sanquan and sanquan-node")
@@ -209,7 +203,9 @@ def main():
     cases = [rolling_upgrade, missed_upgrade] if rules < newest_rules(new) else []
     # A node cannot go back to the first release, which does not read today's data directory.
     cases += [rolling_programs] if rules > 1 else []
-    cases += [mixed_trade, trade_across_upgrade] if rules > 2 else []  # earlier releases have neither `buy` nor `serve`
+    cases += [mixed_trade] if rules > 2 else []  # earlier releases have neither `buy` nor `serve`
+    cases += [trade_across_upgrade] if rules == 3 else []  # it plays the step to version 4
+    cases += [mixed_subscription] if rules > 3 else []
     failed = False
     for case in (*cases, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):
         print(f"{case.__name__}: {case.__doc__}", flush=True)

@@ -21,7 +21,8 @@ case $call in
 esac
 """
 PARTS = {"all": "-LE long|bench", "long-tests": "-L long", "release-1e4ed69": "1e4ed69 /", "release-dc14a9b": "dc14a9b /",
-         "release-0985a185": "0985a185 /", "arm64": "-L released", "fuzz": "-L fuzz", "rebuilds": "-R ^install_"}
+         "release-0985a185": "0985a185 /", "release-83ee3b56": "83ee3b56 /",
+         "arm64": "-L released", "fuzz": "-L fuzz", "rebuilds": "-R ^install_"}
 
 
 class Long(unittest.TestCase):
