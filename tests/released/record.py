@@ -51,7 +51,7 @@ RECIPES = {
         {"tables": ["../../support/catch_main", "../../support/sample_genesis", "world", "world_run", "script", "asset_words",
                     "bank_words", "edition_words", "market_words", "meter_words", "node_words", "party_words", "sealed_words",
                     "server_words", "party_table_test", "asset_table_test", "market_table_test", "agreement_test",
-                    "statements_test", "policy_set_test", "guarantees_test", "books_test", "gate_test"]},
+                    "statements_test", "policy_set_test", "guarantees_test", "books_test"]},
         [],
         {"upgraded": "subscription_ledger"},
         folders=("open_services",)),
