@@ -28,15 +28,17 @@ PORTABLE = "client/python/sanquan/"
 Tool = Callable[[argparse.Namespace, list[str]], list[str]]
 
 
-def by_folder(names: list[str]) -> list[list[str]]:
+def by_import_root(root: Path, names: list[str]) -> list[list[str]]:
+    """Groups Python files by the nearest folder that is not a package."""
     folders: dict[Path, list[str]] = {}
     for name in names:
-        folders.setdefault(Path(name).parent, []).append(name)
+        folder = next(folder for folder in (root / name).parents if not (folder / "__init__.py").exists())
+        folders.setdefault(folder, []).append(name)
     return list(folders.values())
 
 
 def clang_tidy(options: argparse.Namespace, names: list[str]) -> list[str]:
-    return Tidy(options.root, (options.root / options.build).resolve()).check(by_folder(names))
+    return Tidy(options.root, (options.root / options.build).resolve(), names).check()
 
 
 def ruff(options: argparse.Namespace, names: list[str]) -> list[str]:
@@ -44,9 +46,9 @@ def ruff(options: argparse.Namespace, names: list[str]) -> list[str]:
 
 
 def mypy(options: argparse.Namespace, names: list[str]) -> list[str]:
-    """Checks one folder at a time, because scripts in different folders may share a module name."""
+    """Checks one folder and its packages at a time, because scripts in different folders may share a module name."""
     command = [f"{python_programs()}/mypy", "--cache-dir=build/mypy"]
-    findings = [finding for folder in by_folder(names) for finding in complaints(command + folder, options.root)]
+    findings = [finding for folder in by_import_root(options.root, names) for finding in complaints(command + folder, options.root)]
     portable = [name for name in names if name.startswith(PORTABLE)]
     return findings + (other_platforms(options, portable) if portable else [])
 

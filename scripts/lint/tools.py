@@ -11,12 +11,14 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 CACHE = Path(os.environ.get("XDG_CACHE_HOME") or Path.home() / ".cache") / "sanquan"
+# Linters walk large trees of small objects, and huge pages make that faster.
+HUGE_PAGES = {"GLIBC_TUNABLES": "glibc.malloc.hugetlb=1"}
 
 
 def complaints(command: list[str], folder: Path, **environment: str) -> list[str]:
     """Runs `command` in `folder`. Returns nothing if it succeeds, otherwise its output as one item."""
     try:
-        done = subprocess.run(command, cwd=folder, env=os.environ | environment, text=True, errors="replace",
+        done = subprocess.run(command, cwd=folder, env=os.environ | HUGE_PAGES | environment, text=True, errors="replace",
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, check=False)
     except FileNotFoundError:
         sys.exit(f"{command[0]} is missing; run scripts/install_deps.sh --test")

@@ -112,6 +112,14 @@ class Lint(unittest.TestCase):
         self.write("node/b.cc", UNSET + "int main() {}\n")
         self.lint("clang-tidy", finds=["node/b.cc:1", "init-variables"])
 
+    def test_tidy_reads_folders_together_unless_their_names_meet(self):
+        for other, runs in (("constexpr int kOther = 2;", 1), ("constexpr int kSame = 2;", 2), ("enum { kSame };", 3)):
+            self.write("node/one/a.cc", f"constexpr int kSame = 1;\n{UNSET}")
+            self.write("node/two/b.cc", other + "\nint f() { int* p = nullptr; return *p; }\n")
+            output = self.lint("clang-tidy", finds=["one/a.cc:2", "two/b.cc:2", "NullDereference"])
+            self.assertEqual(output.count("reading"), runs, output)
+            self.assertNotIn("redefinition", output)
+
     def test_tidy_skips_an_exempt_header_but_notices_its_change(self):
         self.write("scripts/lint/exempt.txt", "node/old.h\n")
         self.write("node/old.h", UNSET + "constexpr int kParts = 1;\n")
