@@ -59,6 +59,9 @@ set_tests_properties(install PROPERTIES LABELS gate TIMEOUT 60)
 add_test(NAME gate_long_is_red COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/long_test.py)
 set_tests_properties(gate_long_is_red PROPERTIES LABELS "gate;thorough" TIMEOUT 120)
 
+add_test(NAME processor_times COMMAND ${Python3_EXECUTABLE} -B ${CMAKE_CURRENT_SOURCE_DIR}/times_test.py)
+set_tests_properties(processor_times PROPERTIES LABELS "gate;thorough" TIMEOUT 120)
+
 option(SANQUAN_TIDY_TESTS "Register clang-tidy as a test (of a clang build)" OFF)
 if(SANQUAN_TIDY_TESTS)
   sanquan_gate(tidy scripts/check_tidy.sh ${PROJECT_BINARY_DIR})
