@@ -27,7 +27,7 @@ def certified_assets(play, ledger, count):
 def main():
     parser = argparse.ArgumentParser(description=__doc__)
     parser.add_argument("bin_dir")
-    with Network(parser.parse_args().bin_dir, kind="demo") as network, sanquan.Client(network.root, EX) as buyer:
+    with Network(parser.parse_args().bin_dir, validators=4, kind="demo") as network, sanquan.Client(network.root, EX) as buyer:
         print("Starting four validators and certifying 1,000 assets", flush=True)
         network.start()
         play = Play(network)

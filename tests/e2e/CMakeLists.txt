@@ -1,66 +1,65 @@
-# Real processes; each case makes its own networks on free loopback ports. Two processors: one case at a time.
-# Their cost starts them first, so that light tests run beside them and not before them.
-foreach(case sheets_as_seen agree kill_loop restart_all late_audit quorum_lost abstaining idle snapshot walk catalogue_search rules_upgrade overdue_complaints open_business open_trades_upgrade missing_protections guarantees policy alerts
-             usage bad_config bad_keys bad_directory wrong_network torn_and_flipped altered_state queries console cover_sheet
-             disk_full disk_faults read_only clock_skew clocks_corrected split_in_half split_off_one trade_doubts trade_oddities import_trades import_catalogue import_inventory journal books desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits
-             clocks_step_back slow_clock power_cut common_pause early_transaction http_standards second_address
-             plan_on_one_machine plan_on_several_machines founded_in_devices member_keeps_its_key node_keys_rotate machine_lost reloading renewal node_down service_down damaged_node
-             whole_trade subscription buy_choices bought_once licence_kinds cheating_seller killed_trade
-             sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file sealed_kills
-             whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
-             backup_restore zeroed_sectors pruning two_archives damaged_archive lost_history pruned_rejoin snapshot_after_epochs all_validators_lost
-             restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
-             serve_delivers serve_licences serve_changed_files serve_without_ledger serve_limits serve_on_a_server serve_faulty_store serve_calls serve_call_package
-             publish_and_serve corrected_file
-             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench bench_many_parties
-             approve approve_faults approve_many approve_every_proposal
-             edition_desk batch_quotas market_year bank_days bank_kills bank_guide books_routes month_end accountant_guide
-             sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder
-             portal_serves_members host_for_sellers notices tariff employee_powers employees_trade team_guide
-             sell sell_series sell_variations sell_many busy_node sm_trade sm_features
-             wrong_tables late_address
-             vote_key_in_token tls_key_in_token vote_key_behind_program
-             hostile_peers hostile_clients api_contract printed_examples notation start_script four_organisations fifth_validator quick_start validators_change lost_logs init_asks_peers)
-  add_test(NAME e2e_${case}
-           COMMAND ${CMAKE_COMMAND} -E env PYTHONPYCACHEPREFIX=${PROJECT_BINARY_DIR}/pycache python3
-                   ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${case})
-  set_tests_properties(e2e_${case} PROPERTIES LABELS e2e TIMEOUT 300 PROCESSORS 2 COST 1000)
-  if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
-    # Its allocator would keep 256 MiB of what was freed: nobody could tell what a node holds.
-    set_tests_properties(e2e_${case} PROPERTIES ENVIRONMENT "ASAN_OPTIONS=quarantine_size_mb=1;SANQUAN_SANITIZED=1")
-  endif()
-endforeach()
-# These mostly wait for one command after another, so two can run side by side.
-foreach(case sealed_trade sealed_cheating_seller sealed_cheating_buyer sealed_empty_file whole_trade subscription buy_choices bought_once licence_kinds cheating_seller guarantees alerts queries trade_doubts trade_oddities import_trades import_catalogue import_inventory journal desk statement_views policy_guide guides calls_and_sealed_guide reports mirror mirror_limits notation console cover_sheet
-             usage bad_config bad_keys bad_directory printed_examples quick_start catalogue_search
-             vote_key_in_token tls_key_in_token publish_and_serve corrected_file
-             quorum_margin old_vote_key key_used_twice clock_majority monitoring bench bench_many_parties
-             approve approve_faults approve_many approve_every_proposal
-             edition_desk batch_quotas market_year bank_days bank_kills bank_guide books_routes month_end accountant_guide
-             sell_table rest_calls sell_openapi sell_an_api_guide buy_through_web_proxy refused_pin_is_remembered serve_with_a_spare serve_rebuilds_its_folder
-             portal_serves_members host_for_sellers notices tariff employee_powers employees_trade team_guide
-             open_trades_upgrade sell sell_series sell_variations sell_many sm_trade sm_features whole_calls one_escrow call_limits calls_stopped lying_seller killed_calls
-             restored_ledger restored_while_following waits_are_named mirror_upgrade member_mirror
-             wrong_tables late_address slow_clock early_transaction http_standards second_address renewal node_down service_down)
-  set_tests_properties(e2e_${case} PROPERTIES PROCESSORS 1 COST 0)
-endforeach()
+# Python keeps its compiled modules in the build folder. If the environment forbade that, each case would compile them all again.
+set(SANQUAN_PYTHON_CACHE PYTHONPYCACHEPREFIX=${PROJECT_BINARY_DIR}/pycache PYTHONDONTWRITEBYTECODE= CACHE INTERNAL "")
+
+# sanquan_cases(everyday|thorough PROCESSORS CASES...): registers cases of run.py. One processor is enough for a case that
+# waits for one command after another. The others start first, so that light tests run beside them and not before them.
+function(sanquan_cases when processors)
+  foreach(case ${ARGN})
+    add_test(NAME e2e_${case} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${case})
+    set_tests_properties(e2e_${case} PROPERTIES LABELS e2e TIMEOUT 300 PROCESSORS ${processors} ENVIRONMENT "${SANQUAN_PYTHON_CACHE}")
+    if(processors GREATER 1)
+      set_tests_properties(e2e_${case} PROPERTIES COST 1000)
+    endif()
+    if(when STREQUAL "thorough")
+      sanquan_thorough(e2e_${case})
+    endif()
+    if(CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+      # Its allocator would keep 256 MiB of what was freed: nobody could tell what a node holds.
+      set_property(TEST e2e_${case} APPEND PROPERTY ENVIRONMENT ASAN_OPTIONS=quarantine_size_mb=1 SANQUAN_SANITIZED=1)
+    endif()
+  endforeach()
+endfunction()
+
+# ./check takes one real path through every feature. Where a guide plays that path, no second case does.
+sanquan_cases(everyday 1
+  alerts api_contract bank_guide books buy_through_web_proxy calls_and_sealed_guide catalogue_search console desk edition_desk
+  guides import_catalogue import_inventory import_trades journal mirror monitoring month_end one_escrow policy_guide
+  portal_serves_members publish_and_serve queries quick_start reports restored_ledger sell_openapi sell_series serve_delivers
+  sheets_as_seen sm_trade statement_views trade_doubts usage walk)
+sanquan_cases(everyday 2
+  agree backup_restore busy_node node_keys_rotate plan_on_one_machine restart_all rules_upgrade snapshot validators_change)
+
+# Details and faults wait for ./check --all.
+sanquan_cases(thorough 1
+  accountant_guide altered_state approve approve_every_proposal approve_faults approve_many bad_config bad_directory bad_keys
+  bank_days bank_kills batch_quotas bench bench_many_parties books_routes bought_once buy_choices call_limits calls_stopped
+  cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
+  host_for_sellers http_standards key_used_twice killed_calls late_address late_audit licence_kinds lying_seller market_year
+  member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key
+  open_business open_trades_upgrade overdue_complaints policy printed_examples quorum_margin read_only refused_pin_is_remembered
+  regions reloading renewal rest_calls restored_while_following sealed_cheating_buyer sealed_cheating_seller sealed_empty_file
+  sealed_trade second_address sell sell_an_api_guide sell_many sell_table sell_variations serve_changed_files serve_faulty_store
+  serve_on_a_server serve_rebuilds_its_folder serve_with_a_spare service_down slow_clock sm_features start_script subscription
+  tariff team_guide tls_key_in_token trade_oddities vote_key_in_token waits_are_named whole_calls whole_trade wrong_network
+  wrong_tables)
+sanquan_cases(thorough 2
+  abstaining all_validators_lost clock_skew clocks_corrected clocks_step_back common_pause damaged_archive damaged_node
+  disk_faults disk_full fifth_validator founded_in_devices four_organisations hostile_clients hostile_peers idle init_asks_peers
+  kill_loop killed_trade lost_history lost_logs machine_lost plan_on_several_machines power_cut pruned_rejoin pruning quorum_lost
+  sealed_kills serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
+  split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
+
 set_tests_properties(e2e_guarantees e2e_policy e2e_market_year PROPERTIES TIMEOUT 900 COST 2000)
 # Where this user may mount nothing, not even in a namespace of its own.
 set_tests_properties(e2e_disk_full e2e_read_only e2e_second_address PROPERTIES SKIP_RETURN_CODE 77)
 if(SANQUAN_LONG OR DEFINED ENV{SANQUAN_LONG})
-  add_test(NAME e2e_zeroed_everywhere
-           COMMAND ${CMAKE_COMMAND} -E env PYTHONPYCACHEPREFIX=${PROJECT_BINARY_DIR}/pycache python3
-                   ${CMAKE_CURRENT_SOURCE_DIR}/run.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} zeroed_everywhere)
-  set_tests_properties(e2e_zeroed_everywhere PROPERTIES LABELS e2e TIMEOUT 900 PROCESSORS 2)
+  sanquan_cases(thorough 2 zeroed_everywhere)
+  set_tests_properties(e2e_zeroed_everywhere PROPERTIES TIMEOUT 900)
   set_tests_properties(e2e_sealed_kills e2e_kill_loop e2e_killed_calls e2e_power_cut e2e_idle e2e_sm_features e2e_market_year PROPERTIES TIMEOUT 1800)
 endif()
 
-# ./check takes one real path through every feature. The other cases are mostly faults, and wait for ./check --all.
-set(everyday bank_guide month_end portal_serves_members sell_openapi buy_through_web_proxy sm_trade whole_calls one_escrow sealed_trade sheets_as_seen sell sell_series whole_trade approve edition_desk serve_delivers publish_and_serve agree walk quick_start usage queries api_contract guides calls_and_sealed_guide policy_guide desk journal books reports alerts statement_views console
-             catalogue_search import_catalogue import_inventory trade_doubts import_trades mirror monitoring plan_on_one_machine backup_restore snapshot
-             restored_ledger busy_node restart_all validators_change node_keys_rotate rules_upgrade)
-list(TRANSFORM everyday PREPEND e2e_)
-sanquan_thorough_except(${everyday})
+add_test(NAME kills_are_real COMMAND python3 -B ${CMAKE_CURRENT_SOURCE_DIR}/kills_test.py)
+set_tests_properties(kills_are_real PROPERTIES LABELS unit TIMEOUT 60)
 
 # It needs SeaweedFS, which micromamba installs into the build folder.
 add_test(NAME e2e_serve_from_seaweedfs

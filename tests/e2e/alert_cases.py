@@ -13,8 +13,9 @@ import socketserver
 import subprocess
 import threading
 
+from audited_network import audited_network
 from guarantees.play import AUDITOR, BANK, IA, KA, LEADERS, Play, cny, digest, later
-from network import Network, expect, wait_for
+from network import expect, wait_for
 
 MAIL_SCRIPT = pathlib.Path(__file__).resolve().parents[2] / "scripts/mail_event.py"
 SECRET = b"a secret of the test"
@@ -209,7 +210,7 @@ def check_restart(network):
 
 def alerts(bin_dir):
     """Planted trades raise the same alerts on every node, and each event reaches its destination."""
-    with Network(bin_dir, kind="demo") as network:
+    with audited_network(bin_dir, kind="demo") as network:
         network.start()
         play = Play(network)
         check_webhook(network, check_report(play))

@@ -466,7 +466,7 @@ def events(api, market):
 def api_contract(bin_dir):
     """Every path of docs/openapi.yaml on a running network: status, content type, schema; problems for bad input."""
     document = Document((ROOT / "docs/openapi.yaml").read_text(encoding="utf-8"))
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=1, kind="demo") as network:
         network.start()
         market = Market(network)
         api = Api(network, document)

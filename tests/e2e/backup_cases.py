@@ -44,7 +44,7 @@ def backup_restore(bin_dir):
     """A backup taken under load brings a validator back, which abstains before it votes again."""
     backup, verify = blocks(PAGE, "Back up a node")
     restore = block(PAGE, "Restore a node")
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         lost, *others = network.validators
         network.start()
         told = network.submit(5, node=lost)
@@ -106,7 +106,7 @@ def expect_voucher(network, node):
 def snapshot_after_epochs(bin_dir):
     """Two epochs and a vote key later, a node starts from a snapshot, votes, proves, and serves the next snapshot."""
     backup, _ = blocks(PAGE, "Back up a node")
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         late, rekeyed, third, fourth = network.validators
         network.start()
         network.submit(1)
@@ -146,7 +146,7 @@ def all_validators_lost(bin_dir):
     """The ledger goes on from an audit node alone, here restored from a validator's backup. Snapshots cross the restart."""
     backup, _ = blocks(PAGE, "Back up a node")
     new_key, order, sign, start = blocks(PAGE, "Restart a halted ledger")
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         [audit], first = network.audits, network.validators[0]
         network.start()
         told = network.submit(10, connections=1, node=first)

@@ -11,8 +11,10 @@ import subprocess
 from collections.abc import Callable
 from typing import Any
 
+from buy_cases import size_of
 from desk_cases import follow_guide
-from network import Network, expect, wait_for
+from kills import kill_when
+from network import Network, expect
 from simulated_bank import LAYOUTS, SimulatedBank
 
 BANK, MEMBER = "settlement-bank", "platform-company"
@@ -45,11 +47,6 @@ class Branch:
     def start(self, *words: object) -> subprocess.Popen[bytes]:
         command = [self.network.bin_dir / "sanquan", "--profile", self.network.root, "bank", *words, "--as", BANK]
         return subprocess.Popen([*map(str, command)], stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
-
-    def kill_when(self, is_time: Callable[[], bool], *words: object) -> None:
-        with self.start(*words) as process:
-            wait_for("the moment to kill", lambda: is_time() or process.poll() is not None, 120)
-            process.kill()
 
     def register(self, number: str) -> Any:
         return self.run("account", "--number", number, "--branch", "Harbour", "-o", self.account_file, who=MEMBER)
@@ -174,25 +171,35 @@ def bank_days(bin_dir: str) -> None:
 
 
 def killed_imports(branch: Branch) -> None:
-    for _ in range(4_000):
-        branch.bank.receive(branch.name, OWN, 100, "")
-    statement, notes = branch.statement("debit-credit"), branch.folder / "lines" / "2025-03-03.jsonl"
-    height = branch.network.height(branch.network.validators)
-    branch.kill_when(notes.exists, "import", statement)
+    statement, notes = branch.here / "statement.csv", branch.folder / "lines" / "2025-03-03.jsonl"
+
+    def more_lines(progress: Callable[[], int]) -> Callable[[], bool]:
+        for _ in range(2_000):
+            branch.bank.receive(branch.name, OWN, 100, "")
+        branch.statement("debit-credit")
+        before = progress()
+        return lambda: progress() > before
+
+    kill_when(lambda: more_lines(lambda: size_of(notes)), lambda: branch.start("import", statement))
     with notes.open("a", encoding="utf-8") as stream:
         stream.write('{"digest":"cut sho')
-    branch.kill_when(lambda: branch.network.height(branch.network.validators) > height, "import", statement)
+    kill_when(lambda: more_lines(branch.network.height), lambda: branch.start("import", statement))
     with branch.start("import", statement, "--folder", branch.here / "colleague") as colleague:
         branch.run("import", statement)
     expect("two clerks may import at once", colleague.returncode == 0)
-    branch.reconciles(balances=400_000)
+    branch.reconciles(balances=100 * len(branch.bank.lines))
 
 
 def killed_payouts(branch: Branch) -> None:
     other, memo = branch.here / "other.csv", branch.folder / "memos" / "filing-CNY"
     colleague = ("payouts", "-o", other, "--folder", branch.here / "colleague")
-    wanted = {branch.withdraw("10.00")}
-    branch.kill_when(memo.exists, "payouts", "-o", branch.payouts)
+    deposited, wanted = len(branch.bank.lines), set()
+
+    def another_payout() -> Callable[[], bool]:
+        wanted.add(branch.withdraw("10.00"))
+        return memo.exists
+
+    kill_when(another_payout, lambda: branch.start("payouts", "-o", branch.payouts))
     branch.run(*colleague)
     branch.run("payouts", "-o", branch.payouts)
     for file in (other, *branch.here.glob("payouts*.csv")):
@@ -205,8 +212,8 @@ def killed_payouts(branch: Branch) -> None:
     expect("its own folder finishes it", branch.run("payouts", "-o", branch.payouts)["unfinished"])
     branch.bank.pay(branch.payouts)
     expect("each was paid", branch.bank.paid == wanted)
-    branch.imports(earlier=4_000, payout=2)
-    branch.reconciles(balances=397_000, payouts=0)
+    branch.imports(earlier=deposited, payout=len(wanted))
+    branch.reconciles(balances=100 * deposited - 1_000 * (len(wanted) - 1) - 2_000, payouts=0)
 
 
 def bank_kills(bin_dir: str) -> None:

@@ -12,7 +12,7 @@ from collections.abc import Iterator
 from datetime import date, timedelta
 
 from account_requests import decide_account_requests
-from network import expect, wait_for
+from network import expect, kill, wait_for
 from trade_fixture import BUYER, PRICE, SELLER, TERMS, Json, Trade
 
 RAIN = b"day,millimetres\n" + b"".join(b"%d,%d\n" % (day, day * 7 % 31) for day in range(40_000))
@@ -196,8 +196,7 @@ def counted_licence(trade: Trade, sale: Json) -> None:
     trade.refused("ACCESS_USE_NEEDED", BUYER, "buy", listing, "-o", "elsewhere.csv")
     for name in ("first.csv", "last.csv"):
         child = start_slowly(trade, name, "fetch", listing)
-        child.kill()
-        child.wait()
+        kill(child)
         expect("resuming names the use", trade.answer(BUYER, "fetch", listing, "-o", name)["use"])
         has_rain(trade, name)
     trade.refused("USE_COUNT_EXCEEDED", BUYER, "fetch", listing, "-o", "third.csv")
@@ -277,8 +276,7 @@ def printed_command(advice: str, number: int) -> list[str]:
 def relisted(trade: Trade, sale: Json) -> None:
     before, first, second = trade.balance(BUYER), sale["listing"], trade.offer(sale)
     child = start_slowly(trade, "rain.csv", "buy", first)
-    child.kill()
-    child.wait()
+    kill(child)
     done = trade.answer(BUYER, "buy", second, "-o", "rain.csv")
     expect(f"it continues the first order: {done}", (done["listing"], done["status"], done["ordered"]) == (first, "SETTLED", False))
     advice = trade.refused("ALREADY_BOUGHT", BUYER, "buy", second, "-o", "rain.csv")

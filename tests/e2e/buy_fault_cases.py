@@ -3,12 +3,12 @@
 import itertools
 import json
 import pathlib
-import subprocess
 import time
 from collections.abc import Callable
 
 from buy_cases import RAIN, files_named, has_rain, on_terminal, rain_on_sale, size_of
 from mock_seller import MockSeller, Request, mock_seller
+from kills import Rounds, reach
 from network import LONG, expect
 from trade_fixture import BUYER, PRICE, SELLER, Trade
 
@@ -104,13 +104,6 @@ def steps_of_buy(out: pathlib.Path, log: pathlib.Path) -> dict[str, Callable[[],
             "accept": out.exists}
 
 
-def reach(has_begun: Callable[[], bool], buyer: subprocess.Popen[bytes]) -> None:
-    end = time.monotonic() + 60
-    while not has_begun() and buyer.poll() is None:
-        expect("the step begins", time.monotonic() < end)
-        time.sleep(0.001)
-
-
 def killed_trade(bin_dir: str) -> None:
     """kill -9 of buyer, service or node at every step loses no money and pays nothing twice."""
     with rain_on_sale(bin_dir) as (trade, sale):
@@ -120,8 +113,8 @@ def killed_trade(bin_dir: str) -> None:
         log = trade.network.directory / "buyer.log"
         # The delays spread the kills over the sending of a transaction, its block and its seal.
         delays = (0, 0.005, 0.01, 0.02, 0.04) if LONG else (0, 0.015)
-        rounds = itertools.product(("buyer", "buyer and its files", "service", "node"), steps_of_buy(log, log), delays)
-        for number, (victim, step, delay) in enumerate(rounds, start=1):
+        rounds = Rounds(itertools.product(("buyer", "buyer and its files", "service", "node"), steps_of_buy(log, log), delays))
+        for number, (victim, step, delay) in rounds:
             name = f"rain-{number}.csv"
             buy = ("buy", sale["listing"], "-o", name, "--reference", name)
             buyer = trade.start(BUYER, *buy, "--limit-rate", "2M", log=log)
@@ -134,7 +127,7 @@ def killed_trade(bin_dir: str) -> None:
                 node.kill()
                 trade.network.start([node])
             else:
-                buyer.kill()
+                rounds.kill(buyer)
             buyer.wait(timeout=90)
             for lost in files_named(trade, name) if victim == "buyer and its files" else []:
                 (trade.home(BUYER) / lost).unlink()

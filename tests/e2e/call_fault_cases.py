@@ -4,14 +4,16 @@ import concurrent.futures
 import itertools
 import json
 import re
+import subprocess
 import time
 from collections.abc import Callable
 
-from buy_fault_cases import publish, reach
+from buy_fault_cases import publish
 from call_cases import Proxy, close_and_count, meters, weather_on_sale
 from call_fixture import WeatherService
 from mock_seller import MockSeller, Request, mock_seller
-from network import LONG, expect, wait_for
+from kills import Rounds, reach
+from network import LONG, expect, kill, wait_for
 from trade_fixture import BUYER, SELLER, Trade
 
 WINDOW = 3
@@ -83,14 +85,13 @@ def restart(trade: Trade, victim: str) -> None:
 
 def cut_calls(trade: Trade, weather: WeatherService, listing: str) -> int:
     """The buyer dies while the service works. Returns the calls that were answered."""
-    def hold_and_kill(kill: Callable[[], None], seen: int) -> None:
+    def hold_and_kill(buyer: subprocess.Popen[bytes], seen: int) -> None:
         wait_for("the service has the call", lambda: len(weather.requests) > seen)
-        kill()
+        kill(buyer)
         weather.release.set()
 
     seen, call = len(weather.requests), ("call", listing, "trouble?hold=1")
-    hold_and_kill(trade.start(BUYER, *call, log=trade.network.directory / "buyer.log").kill, seen)
-    trade.children[-1].wait()
+    hold_and_kill(trade.start(BUYER, *call, log=trade.network.directory / "buyer.log"), seen)
     expect("the same command gets the stored answer, without any id", trade.answer(BUYER, *call)["replayed"])
     expect("and only once", trade.answer(BUYER, *call)["charged"])
 
@@ -98,7 +99,7 @@ def cut_calls(trade: Trade, weather: WeatherService, listing: str) -> int:
     proxy, curl = Proxy(trade, listing), ("trouble?hold=1", "-H", "Idempotency-Key: cut")
     with concurrent.futures.ThreadPoolExecutor() as pool:
         cut = pool.submit(proxy.curl, *curl)
-        hold_and_kill(proxy.process.kill, seen + 2)
+        hold_and_kill(proxy.process, seen + 2)
     expect("curl gets its answer from the next proxy", cut.result()[0] == 0 and Proxy(trade, listing).curl(*curl)[0] == 200)
     expect("the service worked three times", len(weather.requests) == seen + 3)
     return 3
@@ -125,10 +126,11 @@ def killed_calls(bin_dir: str) -> None:
     # With a window of one, a single answer that the buyer failed to count would stop every later call.
     with weather_on_sale(bin_dir, "--price", "1.00:CNY", "--call-price", "0.01:CNY", "--window", "1") as (trade, weather, sale):
         before, listing = trade.balance(BUYER), sale["listing"]
-        rounds = [("buyer", "order", 0.005), ("buyer", "open", 0.005), ("service", "answer", 0.0), ("node", "open", 0.0)]
+        moments = [("buyer", "order", 0.005), ("buyer", "open", 0.005), ("service", "answer", 0.0), ("node", "open", 0.0)]
         if LONG:
-            rounds = list(itertools.product(("buyer", "service", "node"), steps_of_call(trade, weather, ""), (0, 0.005, 0.02)))
-        for number, (victim, step, delay) in enumerate(rounds, start=1):
+            moments = list(itertools.product(("buyer", "service", "node"), steps_of_call(trade, weather, ""), (0, 0.005, 0.02)))
+        rounds = Rounds(moments)
+        for number, (victim, step, delay) in rounds:
             name = f"round-{number}."
             call = ("call", listing, "rain", "--reference", name, "--id", name, "--limit", "1000.00:CNY")
             has_begun = steps_of_call(trade, weather, name)[step]
@@ -136,7 +138,7 @@ def killed_calls(bin_dir: str) -> None:
             reach(has_begun, buyer)
             time.sleep(delay)
             if victim == "buyer":
-                buyer.kill()
+                rounds.kill(buyer)
             else:
                 restart(trade, victim)
             buyer.wait(timeout=90)
@@ -145,7 +147,7 @@ def killed_calls(bin_dir: str) -> None:
             wait_for(f"{victim} killed {delay} s into {step}: a licence and two calls are paid",
                      lambda paid=102 * number: trade.balance(SELLER) + rest_of_deposits(trade) == paid)
         calls = cut_calls(trade, weather, listing)
-        expect("no more is paid in the end", close_and_count(trade, before, rest_of_deposits(trade)) == 102 * len(rounds) + calls)
+        expect("no more is paid in the end", close_and_count(trade, before, rest_of_deposits(trade)) == 102 * rounds.played + calls)
         node = trade.network.validators[0]
         node.stop()
         code, output = node.verify_data()

@@ -9,6 +9,7 @@ import subprocess
 import time
 
 from api_cases import Keys
+from audited_network import audited_network
 from network import Failure, Network, expect, wait_for
 
 README = pathlib.Path(__file__).resolve().parents[2] / "README.md"
@@ -380,7 +381,7 @@ def printed_examples(bin_dir):
 
     The network hashes with SM3; all other cases have SHA-256.
     """
-    with Network(bin_dir, kind="demo", hashes="sm3") as network:
+    with Network(bin_dir, validators=4, kind="demo", hashes="sm3") as network:
         network.start()
         cli = Examples(network)
         parties(cli)
@@ -424,8 +425,8 @@ def printed_examples(bin_dir):
 
 def start_script(bin_dir):
     """start.sh and stop.sh work without `sanquan` in the PATH; a folder that holds no network is refused."""
-    with Network(bin_dir) as network:
-        for script, running in (("start.sh", 5), ("stop.sh", 0)):
+    with audited_network(bin_dir) as network:
+        for script, running in (("start.sh", 2), ("stop.sh", 0)):
             done = subprocess.run([str(network.root / script)], env={"PATH": "/usr/bin:/bin"}, capture_output=True,
                                   text=True, timeout=120, check=False)
             expect(f"{script}: {done.stdout}{done.stderr}", done.returncode == 0)

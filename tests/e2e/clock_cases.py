@@ -69,13 +69,13 @@ def run_with_slow_clock(network):
 
 def clocks_step_back(bin_dir):
     """All clocks are an hour ahead and are corrected under load, without a restart: blocks go on and views do not spin."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         correct_under_load(network)
 
 
 def slow_clock(bin_dir):
     """One clock is a second behind and another validator is down: every running leader still makes its block."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         run_with_slow_clock(network)
 
 

@@ -14,6 +14,7 @@ import tempfile
 import urllib.parse
 from pathlib import Path
 
+from audited_network import audited_network
 from guarantees.play import BANK, EX, Play, cny
 from network import Network, expect
 
@@ -90,7 +91,7 @@ def check_forwarding(network, port):
 
 def console(bin_dir):
     """Installed nodes and `sanquan console` serve the console, which works as long as any pinned node answers."""
-    with installation(bin_dir) as programs, Network(programs) as network, contextlib.ExitStack() as stack:
+    with installation(bin_dir) as programs, audited_network(programs) as network, contextlib.ExitStack() as stack:
         port = stack.enter_context(running_console(network))
         stack.callback(network.cli, "network", "stop", "--dir", str(network.root))
         started = network.cli("network", "start", "--dir", str(network.root)).stdout

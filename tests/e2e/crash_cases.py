@@ -28,7 +28,7 @@ def kill_loop(bin_dir):
     dice, kills, turns = seeded_dice(), 0, 0
     wanted = int(os.environ.get("E2E_KILLS", "14"))
     end = time.monotonic() + (600 if LONG and "E2E_KILLS" not in os.environ else 0)
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         network.start()
         history = History(network)
         with history.flowing():
@@ -84,7 +84,7 @@ def power_cut(bin_dir):
     An undisturbed change counts the syncs from the deciding vote to the new epoch. The cuts are spread over those.
     """
     dice, cuts = seeded_dice(), 20 if LONG else 2
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         power, history = Power(network), History(network)
         network.start(env=power.env)
         history.pay(1)
@@ -127,7 +127,7 @@ def times_out(node, seconds):
 
 def common_pause(bin_dir):
     """All validators stand still for longer than a view's timeout, as when their host pauses: they do not blame the leader."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         nodes, history, costly = network.validators, History(network), []
         network.start(nodes)
         wait_until_connected(nodes)
@@ -151,7 +151,7 @@ def early_transaction(bin_dir):
 
     The transaction expires before the periodic gossip would repeat it, and two validators cannot put it into a block.
     """
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         first, second, third, _ = network.validators
         network.start([first])
         payment = {"to": "X-DATA-EXCHANGE", "money": {"currency": "CNY", "amount": "1"}, "reference": "early"}

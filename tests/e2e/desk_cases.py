@@ -67,6 +67,7 @@ def quick_start(bin_dir):
     commands += series + "cmp fixed.csv my-tides/000001.3-fixed.csv\ncmp tides/2026-12-28.csv my-tides/000002-2026-12-28.csv\n"
     apart = re.sub(r"join (lake-\w+)", r"\g<0> --network net/client.toml --profile \1", commands)
     apart = "mkdir lake-weather lake-ferry\n" + re.sub(r"--as (lake-\w+)", r"\g<0> --profile \1", apart)
+    apart = apart.replace("--validators 4", "--validators 1")
     for script in (commands, apart + 'test -z "$(find net -iname "*lake*.pem")"\n'):
         printed = run_commands(bin_dir, "README.md", script + "cmp rain.csv bought.csv")
         missing = [line for line in output.splitlines() if any(piece.strip() not in printed for piece in line.split("…"))]

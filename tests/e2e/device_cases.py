@@ -91,7 +91,7 @@ def vote_key_in_token(bin_dir: str) -> None:
 
 def tls_key_in_token(bin_dir: str) -> None:
     """Both ports of a validator and of an audit node shake hands through a token, and again after it was away."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         node, audit = network.validators[0], network.audits[0]
         tokens = {one: Token(network.directory / one.name) for one in (node, audit)}
         for one, token in tokens.items():
@@ -148,7 +148,7 @@ def hears_more(node: Node) -> None:
 
 def vote_key_behind_program(bin_dir: str) -> None:
     """An SM2 card goes and hangs while its node follows the others. After a crash it signs the same votes with other bytes."""
-    with Network(bin_dir, flags=("--suite", "sm")) as network:
+    with Network(bin_dir, validators=4, flags=("--suite", "sm")) as network:
         node, witness, *others = network.validators
         hurry(network)
         card = move_to_card(node)

@@ -177,7 +177,7 @@ def check_recovery(victim, payments):
 
 def disk_faults(bin_dir):
     """Every disk fault on each store: the node tells, never answers wrongly, and keeps what is intact."""
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         victim = Victim(network)
         network.start(network.validators[1:])
         victim.start()

@@ -50,7 +50,7 @@ def report_ready(network, node, owner):
 
 def validators_change(bin_dir):
     """A new node follows, takes a validator's place under load, and the network bears a fault as before."""
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         network.start()
         final = network.submit(5)
         node = new_node(network)
@@ -89,7 +89,7 @@ def validators_change(bin_dir):
 
 def lost_logs(bin_dir):
     """Two of four validators lose disks and keys at once: the leading group restarts the ledger, and nothing final is lost."""
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         network.start()
         load = network.load(80, timeout_ms=1_000)
         wait_for("some are final", lambda: network.height() > 2)
@@ -132,7 +132,7 @@ def lost_logs(bin_dir):
 
 def init_asks_peers(bin_dir):
     """Plain init gives a founder an empty vote log only while no peer has a block."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         lost, witness, *others = network.validators
 
         def init(*flags):

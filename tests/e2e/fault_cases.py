@@ -36,7 +36,7 @@ def fill(file):
 
 def disk_full(bin_dir):
     """A validator on a full disk stops with code 7 and signs nothing more; others go on; with space it catches up."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         node = network.validators[0]
         small = network.directory / "small"
         small.mkdir()
@@ -74,7 +74,7 @@ def disk_full(bin_dir):
 
 def read_only(bin_dir):
     """A data directory on a read-only mount is refused at start, and nothing in it changes."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=1) as network:
         node = network.validators[0]
         with mounted("--bind", str(node.data), at=node.data):
             subprocess.run(["mount", "-o", "remount,ro,bind", str(node.data)], check=True)
@@ -92,7 +92,7 @@ def clock_skew(bin_dir):
     """One validator whose clock is five minutes off, either way: the others go on, block time stays true."""
     library = pathlib.Path(bin_dir).resolve() / "libskewed_clock.so"
     expect(f"{library} is built", library.exists())
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         skewed, honest = network.validators[0], network.validators[1]
         network.start(network.validators[1:] + network.audits)
         for offset in ("300", "-300"):
@@ -139,7 +139,7 @@ def clocks_corrected(bin_dir):
     def issue(reference):
         return {"issue_money": {"to": "X-DATA-EXCHANGE", "money": {"currency": "CNY", "amount": "1"}, "reference": reference}}
 
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         for node in network.nodes:
             node.start(env=ahead)
         for node in network.nodes:
@@ -197,7 +197,7 @@ def lost_packets_show(network, mesh, left, right):
 
 def split_in_half(bin_dir):
     """A silent 2|2 split stops finality without a fork; healed, the ledger goes on with what waited."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         mesh = Mesh(network.nodes)
         left, right = network.validators[:2], network.validators[2:] + network.audits
         network.start()
@@ -228,7 +228,7 @@ def split_in_half(bin_dir):
 
 def split_off_one(bin_dir):
     """Three go on while one is cut off; healed, it catches up to the same root."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         mesh = Mesh(network.nodes)
         alone, others = network.validators[0], network.validators[1:] + network.audits
         network.start()

@@ -90,7 +90,7 @@ def quorum_margin(bin_dir):
 
 def old_vote_key(bin_dir):
     """A validator that kept its old vote key says so, and the others notice without asking it."""
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         hurry(network)
         network.start()
         node, other, *_ = network.validators
@@ -115,7 +115,7 @@ def old_vote_key(bin_dir):
 
 def key_used_twice(bin_dir):
     """A copy of a validator's folder is named when it signs again, and when it runs beside the original."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         for node in network.nodes:  # a leader that times out first would never propose
             node.append("[consensus]\nheartbeat_ms = 500\nview_timeout_ms = 10000\n")
         nodes = {node.name: node for node in network.nodes}
@@ -144,7 +144,7 @@ def key_used_twice(bin_dir):
 
 def clock_majority(bin_dir):
     """The doctor blames the one wrong clock, whether it is the first node's or its own."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         def blamed(env):
             done = subprocess.run([network.bin_dir / "sanquan", "--profile", network.root, "--json", "doctor"],
                                   env={**os.environ, **env}, capture_output=True, check=False, timeout=60)
@@ -182,7 +182,7 @@ def monitoring(bin_dir):
     incidents = section("operating/monitor.md", "Incidents")
     for alert in re.findall(r"alert: (\w+)", (MONITORING / "alerts.yml").read_text()):
         expect(f"the table of incidents explains {alert}", alert in incidents)
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         network.start()
         network.submit(3)
         refused = {"issue_money": {"to": "X-NOBODY", "money": {"currency": "CNY", "amount": "1"}, "reference": "r"}}

@@ -112,7 +112,7 @@ class Watched:
 
 def hostile_peers(bin_dir):
     """Garbage, lying lengths, slowness and masses on the peer port: cut, bounded, and consensus goes on."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         node = network.validators[0]
         # Seats for strangers, else there is little to attack.
         node.append("[limits]\nsync_sessions = 16\n")
@@ -186,7 +186,7 @@ def hostile_peers(bin_dir):
 
 def hostile_clients(bin_dir):
     """Garbage, lies, slowness and masses on the client port: refused, bounded, and honest clients are served."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         network.start()
         network.submit(5)
         node = network.validators[0]

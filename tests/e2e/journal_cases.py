@@ -136,7 +136,7 @@ def check_late_node(network, late, height):
 
 def journal(bin_dir):
     """Statements add up under rules version 1, members see only their part, and five nodes give the same bytes."""
-    with Network(bin_dir, kind="demo", flags=("--rules", "1")) as network:
+    with Network(bin_dir, validators=4, kind="demo", flags=("--rules", "1")) as network:
         network.start()
         play, read = Play(network), Reader(network)
         maker, supplier, buyer = play.member("maker"), play.member("supplier"), play.member("buyer", 20_000)

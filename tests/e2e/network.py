@@ -45,7 +45,14 @@ def pause(*children: subprocess.Popen[Any]) -> None:
         os.waitid(os.P_PID, child.pid, os.WSTOPPED | os.WEXITED | os.WNOWAIT)
 
 
-def wait_for(what, condition, seconds=30):
+def kill(child: subprocess.Popen[Any]) -> None:
+    """kill -9 of a process that must still run. kills.py serves commands that may finish first."""
+    child.kill()
+    code = child.wait()
+    expect(f"{child.args} still runs when it is killed; it ended with {code}", code == -signal.SIGKILL)
+
+
+def wait_for(what, condition, seconds=30, poll_seconds=POLL_SECONDS):
     """The first true answer of `condition`; Failure naming `what` after the deadline."""
     end = time.monotonic() + seconds
     while True:
@@ -54,7 +61,7 @@ def wait_for(what, condition, seconds=30):
             return answer
         if time.monotonic() > end:
             raise Failure(f"not within {seconds} s: {what() if callable(what) else what}")
-        time.sleep(POLL_SECONDS)
+        time.sleep(poll_seconds)
 
 
 def _trusting_context():
@@ -121,8 +128,7 @@ class Node:
         return done.returncode, done.stdout + done.stderr
 
     def kill(self):
-        self.process.send_signal(signal.SIGKILL)
-        self.process.wait()
+        kill(self.process)
 
     def stop(self, seconds=20):
         """SIGTERM, after a signal that means nothing to a node; the exit code."""
@@ -299,7 +305,8 @@ class Network:
     def close(self):
         for node in self.nodes:
             if node.running():
-                node.kill()
+                node.process.kill()
+                node.process.wait()
         if os.environ.get("KEEP_E2E"):
             print("kept:", self.directory)
         else:

@@ -39,7 +39,8 @@ class Power:
     def cut(self):
         """Ends the nodes that still run; returns the number of bytes lost."""
         for node in self._nodes:
-            node.kill()
+            node.process.kill()
+            node.process.wait()
         self._fuse.unlink(missing_ok=True)
         synced, lost = dict(SYNC.iter_unpack(self._syncs.read_bytes())), 0
         for path, status in self._files():

@@ -5,6 +5,7 @@ import shutil
 import subprocess
 import time
 
+from audited_network import audited_network
 from health_cases import hurry, says
 from network import LONG, Network, expect, heights_of, on_ledger, wait_for
 
@@ -14,7 +15,7 @@ IDLE_SECONDS = 60 if LONG else 10
 
 def agree(bin_dir):
     """Four validators and an audit node take transactions and report equal roots; SIGTERM ends each with 0."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         network.start()
         answers = network.submit(20, wait="sealed")
         network.agreed(max(heights_of(answers)))
@@ -35,7 +36,7 @@ def agree(bin_dir):
 
 def restart_all(bin_dir):
     """All nodes killed at once come back to the same ledger and go on."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         network.start()
         final = network.submit(10)
         before = network.agreed(max(heights_of(final)))
@@ -53,7 +54,7 @@ def restart_all(bin_dir):
 
 def late_audit(bin_dir):
     """An audit node that starts late, from genesis, executes everything again and agrees."""
-    with Network(bin_dir) as network:
+    with audited_network(bin_dir) as network:
         network.start(network.validators)
         final = network.submit(60, connections=2)
         network.start(network.audits)
@@ -63,7 +64,7 @@ def late_audit(bin_dir):
 
 def quorum_lost(bin_dir):
     """With two of four gone the ledger halts; it resumes by itself when one returns."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         network.start()
         network.submit(3)
         network.validators[0].kill()
@@ -78,7 +79,7 @@ def quorum_lost(bin_dir):
 
 def abstaining(bin_dir):
     """A validator that lost its log is shown with the reason in /v1/status and both status commands until it votes."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         hurry(network)  # it waits for views to pass, which takes an idle ledger one heartbeat each
         lost, others = network.validators[0], network.validators[1:]
         shutil.rmtree(lost.data)
@@ -107,7 +108,7 @@ def abstaining(bin_dir):
 
 def idle(bin_dir):
     """An idle network uses under one percent of a core per node."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         network.start()
         final = network.submit(3, wait="sealed")
         network.agreed(max(heights_of(final)))
@@ -123,7 +124,7 @@ def idle(bin_dir):
 
 def snapshot(bin_dir):
     """A validator without stores begins with a snapshot, killed on the way, and ends where the others are."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         late, others = network.validators[0], network.validators[1:]
         late.append("[catch_up]\nsnapshot_blocks = 20\n")
         network.start(others + network.audits)
@@ -146,7 +147,7 @@ def snapshot(bin_dir):
 
 def walk(bin_dir):
     """At level debug the nodes' logs tell every one of a transaction's ten steps (docs/TRANSACTION_WALK.md)."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         for node in network.nodes:
             node.edit('level = "info"', 'level = "debug"')
         network.start()

@@ -205,7 +205,7 @@ def pruning(bin_dir: str) -> None:
 def pruned_rejoin(bin_dir: str) -> None:
     """A validator is killed while it prunes, stays away longer than the others keep, and loses nothing; a new one joins."""
     rounds = 8 if LONG else 1
-    with fast_clock(bin_dir, 3 * rounds + 3) as advance, Network(bin_dir, kind="demo") as network:
+    with fast_clock(bin_dir, 3 * rounds + 3) as advance, Network(bin_dir, validators=4, kind="demo") as network:
         victim, steady, _, fresh = network.validators
         [archive] = network.audits
         for node in network.validators:

@@ -8,9 +8,10 @@ import shutil
 import subprocess
 from xml.etree import ElementTree
 
+from audited_network import audited_network
 from guarantees.play import AUDITOR, DAY, EX, IA, Play, cny, digest, later
 from guarantees.shares import product_of
-from network import Network, expect, wait_for
+from network import expect, wait_for
 
 LICENCES = 70
 TITLE = 'Rain <b>& "snow" \\'
@@ -117,7 +118,7 @@ def auditing(network, first_root):
 
     expect("an auditor reads from its own node", json.loads(ask("get", "/v1/status").stdout)["name"] == audit.name)
     expect("honest nodes agree", ask("audit", "status").returncode == 0)
-    with Network(network.bin_dir) as other, (folder / "client.toml").open("a") as profile:
+    with audited_network(network.bin_dir) as other, (folder / "client.toml").open("a") as profile:
         other.start(other.audits)
         entry = (other.root / "client.toml").read_text().split("[[nodes]]")[-1].split("[[organisations]]")[0]
         print("[[nodes]]" + entry.replace(audit.name, "liar"), file=profile, flush=True)
@@ -132,7 +133,7 @@ def auditing(network, first_root):
 
 def queries(bin_dir):
     """Rights, provenance, states and audit findings are complete and current."""
-    with Network(bin_dir, kind="demo") as network:
+    with audited_network(bin_dir, kind="demo") as network:
         network.start(network.audits)
         first_root = network.audits[0].status()["state_root"]
         network.start(network.validators)

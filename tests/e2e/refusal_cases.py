@@ -10,6 +10,7 @@ import socket
 import struct
 import subprocess
 
+from audited_network import audited_network
 from network import Failure, Network, expect, heights_of, wait_for
 
 # Exit codes of node/commands/command.h.
@@ -47,7 +48,7 @@ def usage(bin_dir):
 
 def bad_config(bin_dir):
     """A bad configuration is refused with file, line and the fix."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=1) as network:
         node = network.validators[0]
         good = node.config_file.read_text()
         lines = good.splitlines()
@@ -76,7 +77,7 @@ def bad_config(bin_dir):
 
 def bad_keys(bin_dir):
     """Another node's key, a wrong passphrase, files that others may read, another genesis: each is refused."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         first, second = network.validators[:2]
         # All organisations' nodes of a test network have passphrases of their own: a key comes with its passphrase.
         with_passphrase = ["vote.pem", "passphrase"]
@@ -114,7 +115,7 @@ def bad_keys(bin_dir):
 
 def bad_directory(bin_dir):
     """Directories of another node or chain, without votes, in use; ports that are taken: each is refused."""
-    with Network(bin_dir) as network, Network(bin_dir) as other:
+    with Network(bin_dir, validators=4) as network, Network(bin_dir, validators=4) as other:
         first, second = network.validators[:2]
         stranger = other.validators[0]
         data = first.data
@@ -166,7 +167,7 @@ def bad_directory(bin_dir):
 
 def wrong_network(bin_dir):
     """A node that dials the validators of another chain gets nothing from them and says why."""
-    with Network(bin_dir) as network, Network(bin_dir) as other:
+    with audited_network(bin_dir) as network, audited_network(bin_dir) as other:
         network.start()
         stranger = other.audits[0]
         ours, theirs = network.validators[0], other.validators[0]
@@ -179,7 +180,7 @@ def wrong_network(bin_dir):
 
 def torn_and_flipped(bin_dir):
     """Truncated and flipped files: verify-data names the file, the node refuses or cuts an unconfirmed tail only."""
-    with Network(bin_dir) as network:
+    with Network(bin_dir, validators=4) as network:
         network.validators[0].append("[scrub]\nmegabytes_per_second = 0\n")  # scrub_cases.py tests the repairs
         network.start()
         network.agreed(max(heights_of(network.submit(30, wait="sealed"))))
@@ -296,7 +297,7 @@ def altered_record(content):
 
 def altered_state(bin_dir):
     """An audit node whose stored state was altered, checksums and all, says so: verify-data, start, CLI status."""
-    with Network(bin_dir) as network:
+    with audited_network(bin_dir) as network:
         network.start()
         network.agreed(max(heights_of(network.submit(10, wait="sealed"))))
         audit = network.audits[0]

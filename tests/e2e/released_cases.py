@@ -87,7 +87,7 @@ def replace_program(network, node, programs):
 
 def rolling_programs(old, new, _rules):
     """A network made by the release gets new programs node by node under load, and one node goes back to the release."""
-    with Network(old) as network:
+    with Network(old, validators=4) as network:
         network.start()
         before = fetch_voucher(network)
         with under_load(network) as answers:
@@ -105,7 +105,7 @@ def rolling_programs(old, new, _rules):
 
 def rolling_upgrade(old, new, rules):
     """A network made by the release gets new programs node by node, then new rules, under the old client's load."""
-    with Network(old) as network:
+    with Network(old, validators=4) as network:
         today = with_client(network, new)
         network.start()
         before = fetch_voucher(network)
@@ -137,7 +137,7 @@ def rolling_upgrade(old, new, rules):
 
 def missed_upgrade(old, new, rules):
     """An idle ledger adopts new rules while an old validator is down; that node needs only the new program."""
-    with Network(old, kind="demo") as network:
+    with Network(old, validators=4, kind="demo") as network:
         late, *others = network.nodes
         for node in others:
             node.program = new / "sanquan-node"
@@ -160,7 +160,7 @@ def missed_upgrade(old, new, rules):
 
 def old_nodes_on_a_new_genesis(old, new, rules):
     """`network create --rules` with the release's version makes a ledger that both programs run together."""
-    with Network(new, flags=("--rules", str(rules))) as network:
+    with Network(new, validators=4, flags=("--rules", str(rules))) as network:
         for node in network.nodes[::2]:
             node.program = old / "sanquan-node"
         network.start()
@@ -170,7 +170,7 @@ def old_nodes_on_a_new_genesis(old, new, rules):
 
 def old_client_on_new_rules(old, new, _rules):
     """The release's client submits, proves, verifies and trades on a ledger that began with the newest rules."""
-    with Network(new, kind="demo") as network:
+    with Network(new, validators=4, kind="demo") as network:
         network.start()
         released = with_client(network, old)
         released.cli("status")
@@ -183,7 +183,7 @@ def old_client_on_new_rules(old, new, _rules):
 def wrong_clocks(old, new, rules):
     """Three new validators carry an old one through corrected clocks, and a slow new one follows two old ones."""
     for steps, released in ((correct_under_load, 1), (run_with_slow_clock, 2)):
-        with Network(new, flags=("--rules", str(rules))) as network:
+        with Network(new, validators=4, flags=("--rules", str(rules))) as network:
             for node in network.validators[:released]:
                 node.program = old / "sanquan-node"
             steps(network)

@@ -12,7 +12,7 @@ from typing import Any
 from backup_cases import PAGE, begin_epoch, shell
 from fast_clock import HOUR, fast_clock
 from manual import block
-from network import Network, Node, expect, wait_for
+from network import Network, Node, expect, kill, wait_for
 from prune_cases import PRUNE, add_blocks, has_pruned, history, write_plan
 from scrub_cases import DAMAGED, SECTOR, data_check, largest, restart, zero_end, zero_sector
 from table_layout import filter_span
@@ -101,7 +101,7 @@ def fills_the_gap(network: Network, archive: Node, aside: pathlib.Path) -> None:
     expect("a dry run finds everything", repair(archive, "--dry-run")["outcome"] == "repairable")
     with subprocess.Popen([archive.program, "repair", "--config", archive.config_file], stderr=subprocess.PIPE, text=True) as killed:
         expect("it shows its progress", any("executing" in line for line in killed.stderr or ()))
-        killed.kill()
+        kill(killed)
     said = shell(network, block(PAGE, "Repair an archive"), archive)
     expect(f"the ledger is whole: {said}", "verifies from genesis" in said)
     expect("no source has changed", (contents(aside), contents(network.root / "backups")) == sources)

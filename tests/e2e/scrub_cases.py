@@ -117,7 +117,7 @@ def check_state_log(network: Network, node: Node) -> None:
 
 def zeroed_sectors(bin_dir: str) -> None:
     """A validator repairs blocks from its peer, and its state log by itself."""
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         node, peer, *others = network.validators
         network.start(network.validators)
         told = network.submit(2_000, connections=32)
@@ -254,7 +254,7 @@ def check_tombstones_under_journal(network: Network, node: Node) -> None:
 
 def zeroed_everywhere(bin_dir: str) -> None:
     """A validator repairs every kind of file, votes again each time, and loses nothing."""
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         node = network.validators[0]
         node.append("[history]\nstate_file_bytes = 65536\n")
         network.start(network.validators)

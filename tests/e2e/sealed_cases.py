@@ -9,7 +9,7 @@ import sealing
 from buy_cases import RAIN, files_named, size_of
 from cheating_seller import CheatingSeller, cheating_seller
 from guarantees.play import Play
-from network import LONG, expect, wait_for
+from network import LONG, expect, kill, wait_for
 from serving import Service
 from stall import open_stall
 from trade_fixture import BUYER, PRICE, SELLER, TERMS, Json, Trade
@@ -84,7 +84,7 @@ def expect_caught(trade: Trade, listing: str, name: str) -> None:
 
 
 def sealed_trade(bin_dir: str) -> None:
-    """Sealed files arrive and are paid; a plain order stays plain; wrong bytes are refunded."""
+    """Sealed files arrive and are paid, and a plain order stays plain."""
     with Trade(bin_dir) as trade:
         files = {"rain": RAIN, "one": b"1"}
         if LONG:
@@ -103,11 +103,7 @@ def sealed_trade(bin_dir: str) -> None:
         expect(f"a plain order is not sealed: {plain}", plain["status"] == "SETTLED" and "sealed" not in order_of(trade, "plain"))
         expect("each key was released once", len(service.log("released")) == len(files))
         wait_for("the keys are forgotten", lambda: not list(trade.home(SELLER).glob("serve/*/sealed/orders/*")))
-        service.stop()
-        with cheating_seller(trade.program, trade.home(SELLER), SELLER) as seller:
-            seller.data, seller.cheat = b"1", "bytes"
-            expect_caught(trade, listings["one"], "cheated")
-        expect("the seller is paid for right bytes only", trade.balance(SELLER) == (len(files) + 1) * PRICE)
+        expect("the seller is paid for each order", trade.balance(SELLER) == (len(files) + 1) * PRICE)
 
 
 def start_and_confirm(trade: Trade, listing: str, name: str) -> subprocess.Popen[bytes]:
@@ -121,8 +117,7 @@ def buyer_away(trade: Trade, seller: CheatingSeller, listing: str, name: str) ->
     """Returns when the key has come to a buyer that was killed."""
     seller.releasing.clear()
     buyer = start_and_confirm(trade, listing, name)
-    buyer.kill()
-    buyer.wait()
+    kill(buyer)
     seller.releasing.set()
     wait_for("the key is released", lambda: order_of(trade, name)["order"]["status"] == "DELIVERED")
 
@@ -148,7 +143,7 @@ def sealed_cheating_seller(bin_dir: str) -> None:
         files = {"small": SMALL, "one": b"1"}
         listings = sell_sealed(trade, files)
         before = trade.balance(BUYER)
-        rounds = [("small", "bytes"), ("small", "length"), ("small", "key"), ("one", "length")]
+        rounds = [("small", "bytes"), ("small", "length"), ("small", "key"), ("one", "bytes"), ("one", "length")]
         for name, cheat in rounds + [("small", "other"), ("small", "longer"), ("one", "longer"), ("one", "other")] * LONG:
             seller.data, seller.cheat = files[name], cheat
             expect_caught(trade, listings[name], f"{name}-{cheat}")
@@ -195,8 +190,7 @@ def forge_proofs(trade: Trade, shown: Json) -> None:
 def download_a_part(trade: Trade, listing: str, name: str, *flags: str) -> str:
     buyer = trade.start(BUYER, *buying(listing, name), "--limit-rate", "16K", *flags, log=trade.network.directory / "buyer.log")
     wait_for("the download begins", lambda: size_of(copy_file(trade, name)) > 100)
-    buyer.kill()
-    buyer.wait()
+    kill(buyer)
     expect("the copy is not the file", SMALL[:32] not in copy_file(trade, name).read_bytes())
     return str(order_of(trade, name)["order"]["id"])
 

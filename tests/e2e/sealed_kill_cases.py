@@ -8,8 +8,8 @@ import time
 from collections.abc import Callable
 
 from buy_cases import RAIN, files_named, size_of
-from buy_fault_cases import reach
 from cheating_seller import cheating_seller
+from kills import Moment, Rounds, reach
 from network import LONG, expect
 from sealed_cases import SMALL, buying, copy_file, download_a_part, expect_file, expect_invariants, order_of, sell_sealed
 from serving import Service
@@ -34,7 +34,7 @@ def has_begun(trade: Trade, step: str, name: str, log: pathlib.Path) -> Callable
             "accept": out.exists}[step]
 
 
-def kill_at(trade: Trade, service: Service, listing: str, name: str, moment: tuple[str, str, float]) -> None:
+def kill_at(trade: Trade, service: Service, listing: str, name: str, rounds: Rounds, moment: Moment) -> None:
     victim, step, delay = moment
     log = trade.network.directory / "buyer.log"
     buyer = trade.start(BUYER, *buying(listing, name), "--limit-rate", "2M", log=log)
@@ -52,7 +52,7 @@ def kill_at(trade: Trade, service: Service, listing: str, name: str, moment: tup
         trade.network.validators[0].kill()
         trade.network.start(trade.network.validators)
     else:
-        buyer.kill()
+        rounds.kill(buyer)
     buyer.wait(timeout=90)
     for lost in files_named(trade, name) if victim.endswith("files") else []:
         (trade.home(BUYER) / lost).unlink()
@@ -75,8 +75,9 @@ def killed_while_cheated(trade: Trade, service: Service, listing: str) -> None:
     before = trade.balance(BUYER)
     with cheating_seller(trade.program, trade.home(SELLER), SELLER) as seller:
         seller.data, seller.cheat = SMALL, "bytes"
-        for number, moment in enumerate(itertools.product(("buyer", "node"), ("ask", "release", "prove"), DELAYS)):
-            kill_at(trade, service, listing, f"cheated-{number}.csv", moment)
+        rounds = Rounds(itertools.product(("buyer", "node"), ("ask", "release", "prove"), DELAYS))
+        for number, moment in rounds:
+            kill_at(trade, service, listing, f"cheated-{number}.csv", rounds, moment)
             trade.refused("CHEAT_PROVEN", BUYER, *buying(listing, f"cheated-{number}.csv"))
             expect(f"{moment}: refunded", trade.balance(BUYER) == before and not files_named(trade, "cheated"))
 
@@ -89,9 +90,10 @@ def sealed_kills(bin_dir: str) -> None:
         before = trade.balance(BUYER)
         moments = itertools.product(VICTIMS, STEPS, DELAYS) if LONG else [
             ("buyer", "download", 0), ("buyer and its files", "release", 0), ("service and its caches", "download", 0)]
-        for number, moment in enumerate(moments, start=1):
+        rounds = Rounds(moments)
+        for number, moment in rounds:
             name = f"rain-{number}.csv"
-            kill_at(trade, service, listings["rain"], name, moment)
+            kill_at(trade, service, listings["rain"], name, rounds, moment)
             trade.run(BUYER, *buying(listings["rain"], name))
             expect_file(trade, name, RAIN)
             money = (before - trade.balance(BUYER), trade.balance(SELLER))

@@ -10,6 +10,7 @@ from http.client import HTTPSConnection
 from pathlib import Path
 from typing import Any
 
+from kills import reach, try_kill
 from network import TLS, Network, expect, wait_for
 from serving import Service
 
@@ -396,14 +397,14 @@ def sell_many(bin_dir: str) -> None:
             market.file(f"data/{name}")
         table = market.file("offers.csv", "文件;名称;价格（元）\n" + "".join(f"data/{name};雨量 {name};12,50\n" for name in names))
         arguments = ("--table", table, "--sector", "Tourism", "--term", "30d")
+        hits = []  # a run that finds nothing left to sign ends by itself
 
         def kill_and_race() -> None:
             for _ in range(3):
                 before = market.network.height()
                 with market.start_selling(*arguments) as run:
-                    wait_for("the run signs or ends",
-                             lambda run=run, before=before: run.poll() is not None or market.network.height() > before)
-                    run.kill()
+                    reach(lambda before=before: market.network.height() > before, run)
+                    hits.append(try_kill(run))
             for run in [market.start_selling(*arguments) for _ in range(2)]:
                 output = run.communicate(timeout=120)[0]
                 expect(f"a racing run succeeds: {output}", run.returncode == 0)
@@ -412,6 +413,7 @@ def sell_many(bin_dir: str) -> None:
         expect("each is registered once", len(market.get("/v1/assets")["assets"]) == len(names))
         market.decide("secrecy-authority", "sector-authority")
         kill_and_race()
+        expect("a run was killed", any(hits))
         with market.start_selling(str(market.network.directory / "data"), "--wait") as waiting:
             market.decide("data-exchange")
             sales = json.loads(waiting.communicate(timeout=120)[0])["sales"]

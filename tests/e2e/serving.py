@@ -8,7 +8,7 @@ import subprocess
 import tempfile
 from typing import Any, Self
 
-from network import Failure, wait_for
+from network import Failure, kill, wait_for
 
 
 class Service:
@@ -50,7 +50,8 @@ class Service:
         return self.process.wait(timeout=30)
 
     def kill(self) -> None:
-        self._end(signal.SIGKILL)
+        assert self.process
+        kill(self.process)
 
     def stop(self) -> int:
         """SIGTERM; the exit code."""
@@ -60,12 +61,12 @@ class Service:
         try:
             self.start()
         except BaseException:
-            self.kill()
+            self._end(signal.SIGKILL)
             raise
         return self
 
     def __exit__(self, kind: object, error: object, trace: object) -> None:
-        self.kill()
+        self._end(signal.SIGKILL)
         if kind is not None:
             print(f"--- serve\n{self.output()[-3000:]}")
         self._folder.cleanup()

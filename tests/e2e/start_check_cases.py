@@ -7,6 +7,7 @@ import pathlib
 import re
 import subprocess
 
+from audited_network import audited_network
 from health_cases import logs, says
 from network import Network, Node, expect
 
@@ -19,8 +20,8 @@ def expect_tables(node: Node, *, in_use: bool, alarm: str = "") -> None:
 
 def wrong_tables(bin_dir: pathlib.Path) -> None:
     """A wrong table refuses nobody, raises the alarm and is not used again. Audit nodes and verify-data use none."""
-    with Network(bin_dir) as network:
-        validator, *others = network.validators
+    with audited_network(bin_dir) as network:
+        [validator] = network.validators
         auditor = network.audits[0]
         fault = network.root / "wrong"
         spoiled = {"LD_PRELOAD": network.library("wrong_arithmetic"), "WRONG_WHILE": str(fault)}
@@ -29,7 +30,6 @@ def wrong_tables(bin_dir: pathlib.Path) -> None:
             validator.stop()
             network.start([validator], env=spoiled)
 
-        network.start(others)
         network.start([validator, auditor], env=spoiled)
         network.submit(100, node=validator)
         expect_tables(validator, in_use=True)

@@ -5,7 +5,7 @@ import pathlib
 import subprocess
 
 from buy_cases import printed_command
-from network import expect, wait_for
+from network import expect, kill, wait_for
 from trade_fixture import BUYER, PRICE, SELLER, Json, Trade
 
 TERM_MS = 90 * 86_400_000
@@ -27,7 +27,7 @@ def follow_and_correct(trade: Trade, asset: str) -> None:
     wait_for("the follower has the next edition", (folder / "000002-2026-12-28.csv").exists)
     trade.run(SELLER, "publish", asset, write_day(trade, "fixed.csv"), "--replaces", "1", "--note", "Gauge 4 corrected")
     wait_for("the follower has put the corrected edition away", lambda: '"replaced"' in log.read_text())
-    follower.kill()
+    kill(follower)
     events = [(event["event"], event["edition"]) for event in map(json.loads, log.read_text().splitlines())]
     expect(f"it tells of each step: {events}", events == [("received", 2), ("received", 3), ("replaced", 1)])
     expect("the top level holds the files to use", top_level(folder) == ["000001.3-fixed.csv", "000002-2026-12-28.csv"])

@@ -80,7 +80,7 @@ def stop_and_verify(nodes):
 
 def rules_upgrade(bin_dir):
     """A ledger of version 1 adopts version 2 under load; late nodes cross the upgrade by blocks and by snapshot."""
-    with Network(bin_dir, kind="demo", flags=("--rules", "1")) as network:
+    with Network(bin_dir, validators=4, kind="demo", flags=("--rules", "1")) as network:
         *early, late = network.validators
         network.start(early[:2])
         wait_until_connected(early[:2])
