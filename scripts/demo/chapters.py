@@ -1,10 +1,11 @@
-"""The chapters in order, with what a person reads of each; the figures are counted on the way."""
+"""What each chapter does, and what the transcript says of it; the figures are counted on the way. `outline.py` has their order."""
 
-from . import amounts, cast, catalogue, crash, desk, governance, market_replay, money, policy, production, proofs, refusals, stages
+from . import amounts, cast, catalogue, crash, desk, governance, last_screen, market_replay, money, policy, production, proofs, refusals, stages
+from .backstage import Backstage
 from .calls import Calls
 from .licences import Licences
 from .network import code_of, facts_of
-from .progress import Step, bold
+from .progress import bold
 from .sealed import SealedSale
 from .subscription import Subscription
 from .waiting import wait_for_block_time
@@ -15,35 +16,27 @@ VICTIM = "platform-company"
 class Stage:
     """Where the story plays: folders, the network, and what earlier chapters leave for later ones."""
 
-    def __init__(self, root, out, networks, market, short):
+    def __init__(self, root, out, networks, market, loads):
         self.root = root
         self.out = out
         self.market = market
         self.networks = networks
         self.network, self.production, self.load = networks
-        self.licences = Licences(self.network, out)
+        self.licences = Licences(self.network, out, loads)
+        self.backstage = Backstage()
         self.calls = Calls(self.licences)
         self.load_money = {}
-        self.short = short
+        self.loads = loads
         self.story = stages.Story(market.plot)
         self.imported = {}
         self.certifiable_ms = 0
         self.replayed = None
         self.files = {}
         self.screens = []
+        self.views = []
         self.genesis = ""
         self.has_market = False  # whether all sellers have their offers and honest services
         self.portal = ""
-
-
-def play(stage, figures):
-    """All chapters; fills `figures`."""
-    for number, (title, chapter) in enumerate(CHAPTERS, 1):
-        with Step(number, title) as step:
-            for network in stage.networks:
-                network.report = step.doing
-            chapter(stage, step, figures)
-        stage.has_market |= chapter is catch_cheat
 
 
 def start_network(stage, step, figures):
@@ -53,10 +46,12 @@ def start_network(stage, step, figures):
     network.raw("key", "wallet")
     step.doing("starting five nodes")
     network.start()
-    for node in network.status():
+    nodes = network.status()
+    for node in nodes:
         step.note(f"{node['name']:<26} {node['role']:<10} {node['address']}  pid {node['pid']}")
     step.note(f"genesis digest {stage.genesis}")
     figures["build"] = ", ".join(network.builds())
+    return {"nodes": len(nodes)}
 
 
 def sell(stage, step, figures):
@@ -97,6 +92,7 @@ def govern(stage, step, figures):
             if opening["tender"] == tender:
                 step.note(f"  sealed bid of {amounts.shown(**opening['price'])} from {bidder}")
         step.note(f"  {terms.winner} wins tender {tender} and the exclusive franchise for {terms.sector}.")
+    return {"bids": len(bids)}
 
 
 def import_catalogues(stage, step, figures):
@@ -177,6 +173,7 @@ def five_stages(stage, step, figures):
 def replay(stage, step, figures):
     stage.replayed = market_replay.play(stage.network, stage.market, step)
     figures.update(stage.replayed.figures)
+    return {"alert_count": sum(figures["alerts"].values())}
 
 
 def show_refusals(step, shown):
@@ -243,12 +240,14 @@ def provenance(stage, step, figures):
             step.note("  nobody else: no grant allowed its use at that height")
         step.note(f"  proven by {proven} records at that height, each saved as a proof file 附证明")
     stage.files = proofs.save(prover, story)
+    kinds = {name: fact["kind"] for name, fact in zip(stage.files, prover.facts(list(stage.files.values())))}
     for name, expected in (("right", "held"), ("right before", "absent-at"), ("no right", "absent")):
-        kind = prover.fact(stage.files[name])["kind"]
+        kind = kinds[name]
         if kind != expected:
             raise AssertionError(f"the proof of {name} says {kind}, not {expected}")
     step.note(f"proven: {cast.BUYER} holds a right, and held none before height {story.settled_height}; "
               f"{cast.OTHER_BUYER} was never granted one 证明从未获授权")
+    return {"right_height": story.settled_height}
 
 
 def kill(stage, step, figures):
@@ -257,7 +256,7 @@ def kill(stage, step, figures):
     network.create(4, "demo")
     network.start()
     step.note("This test and the next have a network of their own, so that they leave no trace in the market.")
-    outcomes, before, back = crash.kill_in_mid_load(network, VICTIM, 300 if stage.short else 1500)
+    outcomes, before, back = crash.kill_in_mid_load(network, VICTIM, stage.loads.crash_transactions)
     step.note(f"The {VICTIM} node was killed after {before} of {len(outcomes)} transactions and was back after {back}.")
     nodes = crash.wait_until_equal(network)
     acknowledged, lost = crash.lost_on(network, VICTIM, outcomes)
@@ -270,11 +269,8 @@ def kill(stage, step, figures):
 
 
 def measure(stage, step, figures):
-    transactions, batches, light = (1000, 20, 100) if stage.short else (4000, 60, 200)
     step.doing("measuring throughput and latency")
-    answer = stage.load.json(
-        "bench", "--transactions", str(transactions), "--batches", str(batches), "--assets", "3000",
-        "--batch-connections", "12", "--light", str(light), "--light-rate", "50", timeout=600)
+    answer = stage.load.json("bench", *stage.loads.bench_options(), timeout=600)
     for name, text in (("transactions_per_second", "sales per second, sent singly, under mandates"),
                        ("both_signed_transactions_per_second", "sales per second, sent singly, signed by both"),
                        ("operations_per_second", "sales per second, in batches of 100, under mandates"),
@@ -289,6 +285,7 @@ def measure(stage, step, figures):
     desk.check_reports(stage.load, stage.load_money)
     step.doing("stopping these nodes")
     stage.load.stop()
+    return {"sales": stage.loads.sales}
 
 
 def count_money(stage, step, figures):
@@ -313,6 +310,9 @@ def count_money(stage, step, figures):
     desk.check_reports(network, counted)
     step.note("The regulator's reports arrive at the same number of trades and the same balances.")
     stage.screens = desk.read_screens(network, figures)
+    stage.views = last_screen.read_views(stage)
+    return {"issued": amounts.shown("CNY", counted["money_issued"]["CNY"]),
+            "held": amounts.shown("CNY", counted["money_accounted_for"]["CNY"])}
 
 
 def offline(stage, step, figures):
@@ -327,7 +327,7 @@ def offline(stage, step, figures):
     step.note("  " + proofs.verify_text(network, vouchers[0], stage.genesis, "zh").splitlines()[0])
     for line in proofs.verify_text(network, vouchers[0], stage.genesis).splitlines():
         step.note("  " + line)
-    figures["voucher_verified"] = all(proofs.verify(network, path, stage.genesis)[0] for path in stage.files.values())
+    figures["voucher_verified"] = all(answer.get("verified") for answer in proofs.verify(network, stage.files.values(), stage.genesis))
     answers = proofs.changed_copies(network, stage.files["voucher"], stage.genesis, stage.out)
     (_, code, detail), *fields = answers
     step.note(f"A copy of the product's voucher with one changed byte is refused: {code}, {detail} 改动一字节即被拒绝")
@@ -344,25 +344,4 @@ def offline(stage, step, figures):
     refused = sum(1 for _, code, _ in answers if code != proofs.ACCEPTED)
     figures["tampered_copies"] = len(answers)
     figures["tampered_voucher_refused"] = len(fields) > 10 and refused == len(answers)
-
-
-CHAPTERS = (
-    ("Four validators and an audit node 四个验证节点与一个审计节点", start_network),
-    ("Companies offer their files 出售数据", sell),
-    ("Members buy licences, and the files arrive 购买许可，取得数据", buy),
-    ("A freeze stops a running download 冻结即中止下载", freeze),
-    ("A subscriber gets each day's file 订阅每日数据", subscribe),
-    ("An HTTP service is paid by the call 接口按次计费", sell_calls),
-    ("A cheating seller is caught, and the buyer refunded 卖方作弊，自动退款", catch_cheat),
-    ("Platform companies bid for franchises 治理与招标", govern),
-    ("Catalogue entries become registered assets 目录导入", import_catalogues),
-    ("Two datasets become a product in five stages 数据资产化的五个阶段", five_stages),
-    ("Ownership changes hands, and the regulator watches 所有权转让与交易预警", replay),
-    ("What the rules refuse, and why 违规操作及拒绝理由", refuse),
-    ("A production chain enforces full notice periods 生产链：期限未到", production_chain),
-    ("Where the data came from, and who could use it 溯源与历史权利查询", provenance),
-    ("A validator is killed under load (kill -9) 故障恢复", kill),
-    ("Speed 性能", measure),
-    ("All money is accounted for 资金对账", count_money),
-    ("Vouchers verify offline 离线验证凭证", offline),
-)
+    return {"vouchers": len(vouchers), "refused": refused}

@@ -12,7 +12,6 @@ from .yunnan_names import BRANDS, PLACES, invented, slug
 
 YEAR = 2025
 SEED = 530100
-PURCHASES_PER_BUYER = 8
 
 
 class Topic(NamedTuple):
@@ -130,8 +129,8 @@ def make_series() -> Dataset:
     return Dataset(seller, file, "Agriculture", title, description, 900_00, content)
 
 
-def choose_purchases(random: Random, datasets: list[Dataset]) -> list[tuple[Company, Dataset]]:
-    purchases = [(buyer, dataset) for buyer in BUYERS for dataset in random.sample(datasets, PURCHASES_PER_BUYER)]
+def choose_purchases(random: Random, datasets: list[Dataset], per_buyer: int) -> list[tuple[Company, Dataset]]:
+    purchases = [(buyer, dataset) for buyer in BUYERS for dataset in random.sample(datasets, per_buyer)]
     random.shuffle(purchases)
     return purchases
 

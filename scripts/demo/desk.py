@@ -1,4 +1,4 @@
-"""The last screen: a search, the market report, alerts and a statement, as the command line shows them to their readers."""
+"""The end of the transcript: a search, the market report, alerts and a statement, as the command line shows them to their readers."""
 
 import contextlib
 import os
@@ -8,7 +8,7 @@ import subprocess
 import termios
 from typing import Any
 
-from . import cast, datasets
+from . import cast, datasets, language
 from .progress import TERMINAL
 
 Screen = tuple[str, str, str]  # title, command, output
@@ -21,7 +21,8 @@ def on_terminal(network: Any, command: str) -> str:
     environment = os.environ | ({} if TERMINAL else {"NO_COLOR": "1"})
     output = b""
     with open(reader, "rb", buffering=0) as screen, network.started(
-            network.command(command.split()), stdout=writer, stderr=subprocess.PIPE, env=environment) as child:
+            network.command([*command.split(), "--lang", language.current]),
+            stdout=writer, stderr=subprocess.PIPE, env=environment) as child:
         os.close(writer)
         with contextlib.suppress(OSError):  # Linux reports the end of a terminal's output as EIO
             while piece := screen.read(65536):

@@ -9,7 +9,7 @@ from .yunnan_names import invented
 
 # The notice is two periods, which are seconds on a demo chain; bidding and reveal are as long as the tender says.
 NOTICE_MS = 2_000
-LEAD_MS = 400     # until the operation stands in a block
+LEAD_MS = 1_000   # until the operation stands in a block
 BIDDING_MS = 1_800
 REVEAL_MS = 1_800
 WINNING_BID = 880_000_00  # in fen, for the first tender

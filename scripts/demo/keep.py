@@ -44,11 +44,12 @@ def open_exchange(network: Any) -> str:
 
 def reopen_market(stage: Any) -> str:
     """Starts afresh, because a chapter that failed may have left anything running. Returns the portal's address."""
+    stage.backstage.end(stage.networks)
     for one in stage.networks:
-        one.end_children()
         one.stop()
     network = stage.network
     network.start()
+    network.for_each("adding samples", stage.licences.small[stage.loads.samples :], stage.licences.show_sample)
     stage.calls.start_service()
     services.serve(network.sanquan, network.directory, [*(seller.alias for seller in stage.licences.sellers), stages.PLATFORM_ALIAS])
     return open_exchange(network)

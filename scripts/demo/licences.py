@@ -12,6 +12,7 @@ from typing import Any
 
 from . import amounts, cast, datasets, services
 from .datasets import Company, Dataset
+from .loads import Loads
 from .network import Network, digest
 from .progress import Step
 
@@ -27,7 +28,7 @@ DEADLINE_SECONDS = 60
 class Licences:
     """Plays three chapters, in this order: `sell`, `buy` and `freeze`."""
 
-    def __init__(self, network: Network, out: str) -> None:
+    def __init__(self, network: Network, out: str, loads: Loads) -> None:
         random = Random(datasets.SEED)
         self.network = network
         self.folder = Path(out, "files")
@@ -35,7 +36,8 @@ class Licences:
         self.large = datasets.make_large_dataset(random)
         self.series = datasets.make_series()
         self.datasets = [*self.small, self.large]
-        self.purchases = datasets.choose_purchases(random, self.small)
+        self.purchases = datasets.choose_purchases(random, self.small, loads.purchases_per_buyer)
+        self.sampled = self.small[: loads.samples]
         self.sellers = list(datasets.SELLERS.values())
         self.ids: dict[Company, str] = {}
         self.offers: dict[str, Json] = {}  # what `sell` said of each file, by its name
@@ -112,8 +114,8 @@ class Licences:
         step.note("sanquan sell      the same command continues, and offers a year's licence for each, or a subscription 挂牌")
         self.approve(cast.EXCHANGE, [offer["listing"] for offer in self.offers.values()])
         step.note("sanquan approve   the exchange opens the listings 审核")
-        self.network.for_each("adding samples", self.small, self.show_sample)
-        step.note("sanquan sell      the shop shows every visitor the offers, each with a sample that its owner chose 公开挂牌与样例")
+        self.network.for_each("adding samples", self.sampled, self.show_sample)
+        step.note(f"sanquan sell      the shop shows every visitor the offers, {len(self.sampled)} of them with a sample 公开挂牌与样例")
         step.doing("starting the sellers' services")
         ready = services.serve(self.network.sanquan, self.network.directory, [seller.alias for seller in self.sellers])
         step.note("sanquan serve     each seller delivers its own files, with a key that can do nothing else 交付服务")
@@ -141,7 +143,7 @@ class Licences:
 
     def read_balances(self, holders: Iterable[str]) -> list[int]:
         answers = self.network.get_many([f"/v1/balances/{holder}" for holder in holders], cast.REGULATOR)
-        return [int(answer["balances"]["CNY"]) for answer in answers]
+        return [int(answer["balances"].get("CNY", 0)) for answer in answers]
 
     def balances(self, *companies: Company) -> list[int]:
         return self.read_balances(self.ids[company] for company in companies)

@@ -65,7 +65,7 @@ class Sale:
 @dataclass(frozen=True)
 class Market:
     kind: str  # "invented" or "real"
-    label: str
+    label: Name
     credits: list[str]
     catalogues: list[Catalogue]
     tenders: list[Tender]

@@ -15,7 +15,7 @@ import threading
 import time
 from concurrent.futures import ThreadPoolExecutor
 
-from . import ports, services
+from . import backstage, ports, services
 
 COMMANDS_AT_ONCE = 4
 
@@ -39,6 +39,7 @@ class Tally:
 
     def __init__(self):
         self.submitted = self.settled = self.denied = self.not_admitted = 0
+        self.lock = threading.Lock()
 
     def count(self, transaction, outcome):
         results = results_of(outcome)
@@ -46,19 +47,21 @@ class Tally:
         if results and len(results) != len(transaction["operations"]) and not stopped_early:
             raise AssertionError(f"{len(results)} results of {len(transaction['operations'])} operations")
         trades = sum(1 for operation in transaction["operations"] if any(kind in operation for kind in self.TRADES))
-        self.submitted += trades
-        if not results:
-            self.not_admitted += trades
-        for operation, result in zip(transaction["operations"], results):
-            accepted = result["code"] == "OK"
-            self.denied += not accepted and any(kind in operation for kind in self.TRADES)
-            self.settled += accepted and ("trade_ownership" in operation or "settle_order" in operation)
+        with self.lock:
+            self.submitted += trades
+            if not results:
+                self.not_admitted += trades
+            for operation, result in zip(transaction["operations"], results):
+                accepted = result["code"] == "OK"
+                self.denied += not accepted and any(kind in operation for kind in self.TRADES)
+                self.settled += accepted and ("trade_ownership" in operation or "settle_order" in operation)
 
     def add(self, submitted, settled):
         """Trades that `sanquan buy`, `call` or `bench` sent, in transactions that were all admitted."""
-        self.submitted += submitted
-        self.settled += settled
-        self.denied += submitted - settled
+        with self.lock:
+            self.submitted += submitted
+            self.settled += settled
+            self.denied += submitted - settled
 
 
 class Network:
@@ -74,6 +77,7 @@ class Network:
     @contextlib.contextmanager
     def started(self, command, **options):
         """A child process that is gone at the end, whatever happens."""
+        backstage.check()
         child = subprocess.Popen(command, text=True, **options)
         self.children.add(child)
         try:

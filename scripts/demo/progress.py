@@ -1,14 +1,19 @@
-"""What a person sees while the demo runs: a heading a chapter, its findings, and what is under way after two seconds."""
+"""What a person sees while the demo runs: two lines a chapter, and what is under way. The details go into the transcript."""
 
+import re
 import shutil
 import sys
 import threading
 import time
 import unicodedata
 
+from . import backstage
+from .language import say
+
 TERMINAL = sys.stdout.isatty()
 PATIENCE_SECONDS = 2.0        # what lasts longer is named
-PLAIN_INTERVAL_SECONDS = 10.0  # without a terminal: a line this often
+PLAIN_INTERVAL_SECONDS = 10.0  # without a terminal: a line of the transcript this often
+NOTES_BEFORE_FAILURE = 10
 INDENT = "    "
 
 
@@ -44,13 +49,28 @@ def wrap(text, width):
 
 
 class Screen:
-    """Standard output with one line at its end that comes and goes. Used by several threads."""
+    """Standard output with one line at its end that comes and goes, and the transcript. Used by several threads."""
 
     def __init__(self):
         self.lock = threading.Lock()
         self.drawn = False
+        self.verbose = False
+        self.transcript = None
 
     def print(self, text=""):
+        self.record(text)
+        self.show(text)
+
+    def detail(self, text=""):
+        """A line of the transcript, which only --verbose prints."""
+        (self.print if self.verbose else self.record)(text)
+
+    def record(self, text):
+        with self.lock:
+            if self.transcript:
+                print(re.sub("\033\\[[0-9;]*m", "", text), file=self.transcript, flush=True)
+
+    def show(self, text):
         with self.lock:
             self.clear()
             print(text, flush=True)
@@ -73,18 +93,19 @@ SCREEN = Screen()
 
 
 class Step:
-    """One chapter: its heading at once, notes as they come, the seconds at the end."""
+    """One chapter: its heading at once, and its result at the end. The transcript also gets its notes and its seconds."""
 
     def __init__(self, number, title):
         self.heading = f"{number:>2}. {title}"
         self.activity = ""
+        self.notes = []
         self.shown = None  # when the activity was last named
         self.since = self.start = time.monotonic()
         self.over = threading.Event()
         self.ticker = threading.Thread(target=self.tick, daemon=True)
 
     def __enter__(self):
-        SCREEN.print()
+        SCREEN.detail()
         SCREEN.print(bold(self.heading))
         self.since = self.start = time.monotonic()
         self.ticker.start()
@@ -92,6 +113,8 @@ class Step:
 
     def doing(self, text):
         """Names what is under way from now on; the same activity may report how far it is."""
+        if backstage.is_here():
+            return
         if text.split(":")[0] != self.activity.split(":")[0]:
             self.since = time.monotonic()
             self.shown = None
@@ -104,31 +127,51 @@ class Step:
         if not TERMINAL and self.shown is not None and now - self.shown < PLAIN_INTERVAL_SECONDS:
             return None
         self.shown = now
-        return f"{INDENT}... {self.activity} ({now - self.since:.0f} s)"
+        seconds = now - self.since
+        english = f"{INDENT}... {self.activity} ({seconds:.0f} s)"
+        return say(english, f"{INDENT}……进行中（{seconds:.0f} 秒）") if TERMINAL else english
 
     def tick(self):
         while not self.over.wait(0.2):
             line = self.line_due(time.monotonic())
             if line:
-                (SCREEN.draw if TERMINAL else SCREEN.print)(line)
+                (SCREEN.draw if TERMINAL else SCREEN.detail)(line)
 
     def note(self, text):
-        width = shutil.get_terminal_size().columns - len(INDENT) if TERMINAL else 10_000
+        width = shutil.get_terminal_size().columns - len(INDENT) if TERMINAL and SCREEN.verbose else 10_000
         for line in wrap(text, width):
-            SCREEN.print(INDENT + line)
+            self.notes.append(INDENT + line)
+            SCREEN.detail(INDENT + line)
+
+    def conclude(self, text):
+        SCREEN.print(INDENT + text)
 
     def __exit__(self, kind, value, trace):
         self.over.set()
         self.ticker.join()
         seconds = time.monotonic() - self.start
         mark = paint("32", "done") if kind is None else paint("31", "stopped")
-        SCREEN.print(f"{INDENT}{mark} in {seconds:.1f} s")
+        SCREEN.detail(f"{INDENT}{mark} in {seconds:.1f} s")
+        if isinstance(value, Exception) and not SCREEN.verbose:
+            for line in self.notes[-NOTES_BEFORE_FAILURE:]:
+                SCREEN.show(line)
         return False
 
 
+class EarlyStep:
+    """Keeps the notes of a chapter that plays before its turn."""
+
+    def __init__(self):
+        self.notes = []
+        self.note = self.notes.append
+
+    def doing(self, _text):
+        """The screen belongs to the chapter whose turn it is."""
+
+
 def table(rows):
-    """Aligned columns, wide characters counted as two."""
+    """Aligned columns in the transcript, wide characters counted as two."""
     widths = [max(columns(row[column]) for row in rows) for column in range(len(rows[0]) - 1)]
     for row in rows:
         cells = [pad(cell, width) for cell, width in zip(row, widths)] + [row[-1]]
-        SCREEN.print("  " + "  ".join(cells).rstrip())
+        SCREEN.detail("  " + "  ".join(cells).rstrip())

@@ -67,16 +67,14 @@ class Prover:
                          *(("--at", str(at)) if at else ()))
         return path
 
-    def fact(self, path):
-        """What the file shows; an exception when it does not verify."""
-        accepted, answer = verify(self.network, path, self.genesis)
-        if not accepted:
-            raise AssertionError(f"{path}: {answer}")
-        return answer["fact"]
+    def facts(self, paths):
+        """What each file shows; an exception when one does not verify."""
+        return [answer["fact"] for answer in verified(self.network, paths, self.genesis)]
 
-    def held_at(self, key, at):
-        """The record that stood under the key at that height, proven; None when the proof says that there was none."""
-        return self.fact(self.state(key, f"{key.replace('/', '-')}-at-{at}.sanquan", at)).get("value")
+    def held_at(self, keys, at):
+        """The record that stood under each key at that height, proven; None when the proof says that there was none."""
+        paths = self.network.for_each("fetching proofs", keys, lambda key: self.state(key, f"{key.replace('/', '-')}-at-{at}.sanquan", at))
+        return {key: fact.get("value") for key, fact in zip(keys, self.facts(paths))}
 
 
 def who_could_use(prover, asset, height):
@@ -87,7 +85,7 @@ def who_could_use(prover, asset, height):
     """
     answer = prover.network.get(f"/v1/rights?asset={asset}&at={height}", cast.REGULATOR)
     keys = list(dict.fromkeys(answer["proof_keys"]))
-    proven = dict(zip(keys, prover.network.for_each("verifying proofs", keys, lambda key: prover.held_at(key, height))))
+    proven = prover.held_at(keys, height)
 
     def check(what, told, shown):
         if told != shown:
@@ -116,10 +114,23 @@ def save(prover, story):
     }
 
 
-def verify(network, file, genesis):
-    """(accepted, the verifier's JSON); needs no profile and no network."""
-    done = network.raw("verify", file, "--genesis-digest", genesis, "--json", check=False, profile=False)
-    return done.returncode == 0, json.loads(done.stdout)
+def verify(network, files, genesis):
+    """The verifier's JSON for each file, accepted or refused; needs no profile and no network."""
+    done = network.raw("verify", *files, "--genesis-digest", genesis, "--json", check=False, profile=False)
+    answers = [json.loads(line) for line in done.stdout.splitlines()]
+    if len(answers) != len(files) or (done.returncode == 0) != all(answer.get("verified") for answer in answers):
+        raise AssertionError(f"{len(answers)} answers about {len(files)} files, and exit code {done.returncode}\n"
+                             f"{done.stdout[-2000:]}{done.stderr}")
+    return answers
+
+
+def verified(network, files, genesis):
+    """As verify, where every file must be accepted."""
+    answers = verify(network, files, genesis)
+    for file, answer in zip(files, answers):
+        if not answer.get("verified"):
+            raise AssertionError(f"{file}: {answer}")
+    return answers
 
 
 def verify_text(network, file, genesis, language="en"):
@@ -132,19 +143,20 @@ def changed_copies(network, file, genesis, out):
     one byte of the file, each field of the record that it proves, each field of the proof."""
     with open(file, "rb") as original:
         data = original.read()
-    record = verify(network, file, genesis)[1]["fact"]["value"]
+    record = verified(network, [file], genesis)[0]["fact"]["value"]
     copies = [("one byte", tamper.one_byte(data))]
     copies += [(f"voucher field {path}", copy) for path, copy in tamper.record_variants(data, record)]
     copies += [(f"proof field {path}", copy) for path, copy in tamper.variants(data)]
+    with tempfile.TemporaryDirectory(dir=out) as folder:
+        paths = [os.path.join(folder, f"{number}.sanquan") for number in range(len(copies))]
+        for path, (_, copy) in zip(paths, copies):
+            with open(path, "wb") as target:
+                target.write(copy)
+        answers = verify(network, paths, genesis)
 
-    def check(changed):
-        what, copy = changed
-        with tempfile.NamedTemporaryFile(dir=out, suffix=".sanquan") as target:
-            target.write(copy)
-            target.flush()
-            accepted, answer = verify(network, target.name, genesis)
-        error = {"code": ACCEPTED, "detail": ""} if accepted else answer["error"]
+    def finding(what, answer):
+        error = {"code": ACCEPTED, "detail": ""} if answer.get("verified") else answer["error"]
         detail = error["detail"].rpartition(".sanquan: ")[2]  # without the temporary file's name
         return what, error["code"], re.sub("[0-9a-f]{32,}", "...", detail)
 
-    return network.for_each("checking changed copies", copies, check)
+    return [finding(what, answer) for (what, _), answer in zip(copies, answers)]

@@ -71,7 +71,7 @@ def read_market(directory: Path, salt: bytes) -> Market:
         raise ValueError(f"{directory} does not contain {', '.join(missing)}")
     return Market(
         kind="real",
-        label="Real catalogues and sales of ownership; all else is invented. 目录与所有权成交记录为真实数据，其余均为虚构。",
+        label=Name("目录与所有权成交记录为真实数据，其余均为虚构。", "Real catalogues and sales of ownership; all else is invented."),
         credits=[f"{name}: {credit}" for name, credit in CREDITS.items()],
         catalogues=[
             Catalogue(Path(name).name, (directory / name).read_bytes(), layout, mapping)

@@ -1,25 +1,27 @@
-"""The end of the demo: summary.json, its table, where to look, and what to try next."""
+"""The end of the demo: summary.json, and for the transcript its table, where to look, and more to try."""
 
 import json
 import os
 import shlex
 
-from . import amounts
+from . import amounts, datasets
+from .language import say
 from .progress import SCREEN, bold, table
 
 # What must be so on every machine; everything else is measured.
 EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
-    "licence_listings": 50, "licences_bought": 65, "trades_not_admitted": 0, "requirement_refused": "price-quality",
+    "licence_listings": 50, "trades_not_admitted": 0, "requirement_refused": "price-quality",
     "calls_paid": 250, "sealed_settled": 1, "sealed_refunded": 1, "editions_published": 4, "editions_received": 4,
 }
 LEAST = {"denials_explained": 10, "denial_kinds": 10, "production_refusals": 2, "kill9_acknowledged": 300}
 
 
-def check(figures, market):
+def check(figures, market, loads):
     """An exception that names every figure that is not as it must be."""
-    wrong = [f"{name} is {figures.get(name)!r}, not {value!r}" for name, value in (EXACT | market.expected).items()
+    sized = {"licences_bought": len(datasets.BUYERS) * loads.purchases_per_buyer + 1}  # with the frozen download
+    wrong = [f"{name} is {figures.get(name)!r}, not {value!r}" for name, value in (EXACT | sized | market.expected).items()
              if figures.get(name) != value]
     wrong += [f"{name} is {figures.get(name)!r}, less than {least}" for name, least in LEAST.items()
               if figures.get(name, 0) < least]
@@ -72,29 +74,27 @@ def rows(figures):
 
 
 def show_origin(market):
-    SCREEN.print(market.label)
+    SCREEN.print(say(market.label.en, market.label.zh))
     for credit in market.credits:
         SCREEN.print(f"  {credit}")
 
 
 def show_screens(screens):
     for title, command, output in screens:
-        SCREEN.print()
-        SCREEN.print(bold(title))
+        SCREEN.detail()
+        SCREEN.detail(bold(title))
         for line in (f"$ sanquan {command}", *output.splitlines()):
             if line:
-                SCREEN.print(f"  {line}")
+                SCREEN.detail(f"  {line}")
 
 
 def show(figures, stage, out, sanquan, running):
-    SCREEN.print()
-    SCREEN.print(bold("What happened 结果"))
+    SCREEN.detail()
+    SCREEN.detail(bold("What happened 结果"))
     table(rows(figures))
-    SCREEN.print()
-    show_origin(stage.market)
     show_screens(stage.screens)
-    SCREEN.print()
-    SCREEN.print(bold("Where to look 查看"))
+    SCREEN.detail()
+    SCREEN.detail(bold("Where to look 查看"))
     table([(f"{out}/summary.json", "every figure above"),
            (f"{out}/files/", "each seller's files, and each buyer's copies and vouchers"),
            (f"{out}/import-*.report.jsonl", "how each catalogue entry was imported"),
@@ -102,15 +102,13 @@ def show(figures, stage, out, sanquan, running):
            (f"{out}/network/nodes/*/node.log", "what each node did"),
            (f"{out}/network/serve-*.log", "who downloaded or called what"),
            ("docs/guides/", "a working day of a member, a regulator and an owner; calls and sealed delivery")])
-    SCREEN.print()
-    SCREEN.print(bold("Try next 下一步"))
-    SCREEN.print(f"  {sanquan} verify {out}/{os.path.relpath(stage.files['purchase'], stage.out)} --genesis-digest {figures['genesis_digest']}")
+    SCREEN.detail()
+    SCREEN.detail(bold("More to try 更多命令"))
+    SCREEN.detail(f"  {sanquan} verify {out}/{os.path.relpath(stage.files['purchase'], stage.out)} --genesis-digest {figures['genesis_digest']}")
     if running:
-        buyer, listing = stage.licences.next_purchase()
-        SCREEN.print(f"  {sanquan} --profile {out}/network market search solar")
-        SCREEN.print(f"  {sanquan} --profile {out}/network buy {listing} -o {out}/files/mine.csv --as {buyer}")
-        SCREEN.print(f"  {sanquan} --profile {out}/network {shlex.join(stage.calls.call_command('Lijiang'))}")
-        SCREEN.print("  ./demo stop")
+        SCREEN.detail(f"  {sanquan} --profile {out}/network market search solar")
+        SCREEN.detail(f"  {sanquan} --profile {out}/network {shlex.join(stage.calls.call_command('Lijiang'))}")
+        SCREEN.detail("  ./demo stop")
     else:
-        SCREEN.print(f"  {sanquan} explain LEVEL_CORE --lang zh")
-        SCREEN.print(f"  ./demo --keep && {sanquan} --profile {out}/network market search solar")
+        SCREEN.detail(f"  {sanquan} explain LEVEL_CORE --lang zh")
+        SCREEN.detail(f"  ./demo --keep && {sanquan} --profile {out}/network market search solar")

@@ -2,6 +2,8 @@
 
 import time
 
+from . import backstage
+
 DEADLINE_SECONDS = 60
 MARGIN_MS = 200
 
@@ -14,4 +16,5 @@ def wait_for_block_time(network, moment_ms, what=""):
     while network.now_ms() <= moment_ms + MARGIN_MS:
         if time.monotonic() > deadline:
             raise TimeoutError(f"block time did not pass {moment_ms}")
+        backstage.check()
         time.sleep(0.05)

@@ -94,7 +94,7 @@ def make_market(seed: int = SEED) -> Market:
     valid = yunnan_sales.make_sales(random, owners, list(buyers), list(suspects))
     return Market(
         kind="invented",
-        label="An invented Yunnan market: no company, dataset or price is real. 云南模拟市场：机构、数据和价格均为虚构。",
+        label=Name("云南模拟市场：机构、数据和价格均为虚构。", "An invented Yunnan market: no company, dataset or price is real."),
         credits=[],
         catalogues=[make_catalogue(random)],
         tenders=[make_tender(theme) for theme in SECTORS],

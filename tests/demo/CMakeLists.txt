@@ -6,7 +6,7 @@ foreach(case story interrupt)
                    ${PROJECT_BINARY_DIR}/demo-test-${case})
   set_tests_properties(demo_${case} PROPERTIES LABELS demo TIMEOUT 600 PROCESSORS 2 RUN_SERIAL TRUE)
 endforeach()
-foreach(case parts market)
+foreach(case parts market screen)
   add_test(NAME demo_${case}
            COMMAND ${CMAKE_COMMAND} -E env PYTHONDONTWRITEBYTECODE=1 PYTHONPATH=${PROJECT_SOURCE_DIR} python3
                    ${CMAKE_CURRENT_SOURCE_DIR}/${case}_test.py)

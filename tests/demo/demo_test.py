@@ -20,12 +20,14 @@ import time
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 DEADLINE_SECONDS = 120
 POLL_SECONDS = 0.05
+LINES_MAX = 70  # of 100; the rest is for the build
+SCREEN_LINES = 24
 
 EXACT = {
     "validators": 4, "audit_nodes": 1, "state_roots_equal": True, "datasets_imported": 256,
     "market": "invented", "replay_currency": "CNY", "replay_settled": 47, "replay_refused": 3, "replay_value": "413746000",
     "editions_published": 4, "editions_received": 4, "subscription_value": "90000",
-    "licence_listings": 50, "licences_bought": 65, "licence_value": "15055000",
+    "licence_listings": 50, "licences_bought": 9, "licence_value": "2330000",
     "calls_paid": 250, "calls_value": "50", "sealed_settled": 1, "sealed_refunded": 1,
     "voucher_verified": True, "tampered_voucher_refused": True, "kill9_lost_transactions": 0,
     "kill9_acknowledged": 300, "replay_signed_by_both": 22, "trades_not_admitted": 0, "denials_explained": 15,
@@ -37,7 +39,7 @@ POSITIVE = ("height", "trades_submitted", "trades_settled", "trades_denied", "de
 
 
 def command(build, out, *more):
-    return [sys.executable, "-m", "scripts.demo.main", "--build", build, "--out", out, *more]
+    return [sys.executable, "-m", "scripts.demo.main", "--build", build, "--out", out, "--lang", "en", *more]
 
 
 def processes_under(out):
@@ -69,11 +71,12 @@ def story(build, out):
         text = told.read()
     print(text)
     assert done.returncode == 0, done.returncode
-    try_next(text)
+    transcript = pathlib.Path(out, "transcript.txt").read_text(encoding="utf-8")
+    try_next(transcript)
     assert console_answers(text) == pathlib.Path(build, "share/sanquan/console/index.html").exists()
     assert five_nodes_run(out) and not processes_under(f"{out}/load"), processes_under(out)
     market_is_clean(build, out)
-    calls_and_cheat_are_on_the_ledger(build, out, text)
+    calls_and_cheat_are_on_the_ledger(build, out, transcript)
     subscription_is_on_the_ledger(build, out)
     subprocess.run(command(build, out, "--stop", "1"), cwd=ROOT, check=True)
     assert not processes_under(out), processes_under(out)
@@ -91,13 +94,25 @@ def story(build, out):
     assert all(amount.isdigit() for amount in figures["money_issued"].values()), figures
     assert figures["build"], figures
     assert len(figures["planted_trades"]) == 6, figures
-    last_screen = text.partition("What happened")[2]
-    assert "An invented Yunnan market" in last_screen and "settled for CNY 4,137,460.00" in last_screen, last_screen
-    for shown in ("cut flower", "compared      CNY ", "CNY 15,250.00"):  # a listing, an alert, a closing balance
+    screen_is_readable(text, transcript)
+    reports = transcript.partition("What happened")[2]
+    for shown in ("settled for CNY 4,137,460.00", "cut flower", "compared      CNY ", "CNY 34,850.00"):  # the last is a closing balance
+        assert shown in reports, (shown, reports)
+    assert "debit" in reports.partition("$ sanquan statement")[2].splitlines()[1], "the statement is not a table"
+    assert "CNY 120,000.00" in transcript.partition("INSUFFICIENT_FUNDS")[2], "a refusal shows fen instead of yuan"
+    assert "大理州景区实时客流" in transcript.partition("Provenance of the sold asset")[2], "the ledger holds no Chinese title"
+
+
+def screen_is_readable(text, transcript):
+    """All chapters in few lines of one language, and then one screen with a seller's part, an owner's part and a jumped price."""
+    lines = text.splitlines()
+    assert len(lines) <= LINES_MAX and set(lines) <= set(transcript.splitlines()), text
+    assert "An invented Yunnan market" in lines[0] and len(re.findall(r"^[ 1]\d\. ", text, re.MULTILINE)) == 18, text
+    assert not [line for line in lines if "/" not in line and re.search("[一-鿿]", line)], text
+    last_screen = "\n".join(lines[-SCREEN_LINES:])
+    for shown in ("A member's purchase", "CNY 1,746.00 went to Baoshan", "made from “Dali", "received CNY 28,750.00",
+                  "CNY 28,080.00, and then for CNY 3,369,600.00", "transcript.txt", "network buy L-"):
         assert shown in last_screen, (shown, last_screen)
-    assert "debit" in last_screen.partition("$ sanquan statement")[2].splitlines()[1], "the statement is not a table"
-    assert "CNY 120,000.00" in text.partition("INSUFFICIENT_FUNDS")[2], "a refusal shows fen instead of yuan"
-    assert "大理州景区实时客流" in text.partition("Provenance of the sold asset")[2], "the ledger holds no Chinese title"
 
 
 def ask_regulator(build, out, *words):
@@ -142,11 +157,12 @@ def market_is_clean(build, out):
 def try_next(told):
     """The commands that the demo names at its end work on the network that it left running.
 
-    All but the last one, `./demo stop`, which would end the network of a user who played the demo before.
+    All but `./demo stop`, which would end the network of a user who played the demo before.
     """
-    commands = [line for line in told.partition("Try next")[2].splitlines()[1:] if line.startswith("  ")]
-    assert len(commands) == 5 and commands[-1] == "  ./demo stop", told
-    for line in commands[:-1]:
+    ending = told.partition("More to try")[2].splitlines()
+    commands = [line for line in ending if "bin/sanquan " in line]
+    assert len(commands) == 4 and "  ./demo stop" in ending, told
+    for line in commands:
         done = subprocess.run(line, shell=True, cwd=ROOT, stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True,
                               check=False)
         assert done.returncode == 0 and done.stdout, (line, done.stdout)
@@ -225,4 +241,8 @@ def interrupt_when(moment, build, out):
 
 
 if __name__ == "__main__":
-    {"story": story, "interrupt": interrupt}[sys.argv[1]](sys.argv[2], os.path.abspath(sys.argv[3]))
+    case, build_dir, out_dir = sys.argv[1], sys.argv[2], os.path.abspath(sys.argv[3])
+    try:
+        {"story": story, "interrupt": interrupt}[case](build_dir, out_dir)
+    finally:  # --keep leaves the market running after a failure too
+        subprocess.run(command(build_dir, out_dir, "--stop", "1"), cwd=ROOT, check=False)

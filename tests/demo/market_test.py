@@ -12,7 +12,7 @@ from itertools import pairwise
 from pathlib import Path
 from random import Random
 
-from scripts.demo import amounts, datasets, real_data, replay, yunnan
+from scripts.demo import amounts, datasets, loads, real_data, replay, yunnan
 
 ROOT = Path(__file__).resolve().parents[2]
 MARKETS = [yunnan.make_market(seed) for seed in (yunnan.SEED, *range(10))]
@@ -93,8 +93,8 @@ class Licences(unittest.TestCase):
             self.assertEqual({row["source"] for row in csv.DictReader(one.content.decode().splitlines())}, {"invented"})
             self.assertRegex(" ".join(one.description), "虚构.*Invented")
 
-    def test_licences_outnumber_the_sales_of_ownership(self):
-        purchases = datasets.choose_purchases(Random(datasets.SEED), self.FILES)
+    def test_under_the_large_loads_licences_outnumber_the_sales_of_ownership(self):
+        purchases = datasets.choose_purchases(Random(datasets.SEED), self.FILES, loads.LARGE.purchases_per_buyer)
         self.assertGreater(len(set(purchases)), len(MARKETS[0].sales))
 
 

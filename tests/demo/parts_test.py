@@ -44,7 +44,7 @@ class Activity(unittest.TestCase):
 class Keeping(unittest.TestCase):
     def test_a_failure_leaves_a_finished_market_running_if_that_was_asked(self):
         for keep, has_market in ((True, True), (True, False), (False, True)):
-            with (mock.patch.object(main.chapters, "play", side_effect=TimeoutError), mock.patch.object(progress.SCREEN, "print"),
+            with (mock.patch.object(main.outline, "play", side_effect=TimeoutError), mock.patch.object(progress.SCREEN, "print"),
                   mock.patch.object(main.keep, "reopen_market") as reopen, mock.patch.object(main, "clean_up") as clean_up):
                 code, _ = main.play(mock.Mock(keep=keep), mock.MagicMock(has_market=has_market, out="out"))
             self.assertEqual((code, reopen.called, not clean_up.called), (1, keep and has_market, keep and has_market))
