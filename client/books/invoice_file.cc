@@ -1,10 +1,10 @@
 #include "client/books/invoice_file.h"
 
 #include <algorithm>
-#include <set>
 #include <sstream>
 #include <utility>
 
+#include "client/books/invoice_total.h"
 #include "client/books/invoice_values.h"
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/cell_values.h"
@@ -25,6 +25,9 @@ constexpr const char* kNewTotalZh = "本次价税合计";
 std::vector<imports::SheetField> invoice_fields() {
     std::vector<imports::SheetField> fields;
     for (const WordRow& row : word_rows("invoice_headings")) {
+        if (row[0].ends_with("-words")) {
+            continue;
+        }
         fields.push_back({.name = std::string(row[0]),
                           .is_required = row[0] == "number",
                           .headings = {},
@@ -45,27 +48,32 @@ bool has_column_to_fill(const imports::Sheet& sheet) {
     });
 }
 
+// The tax system's export has one column for digital invoices, and one for those on paper.
+imports::SheetTable with_paper_numbers(imports::SheetTable table) {
+    const auto& headings = table.header.cells;
+    const auto paper = std::ranges::find(headings, "发票号码", &imports::SheetCell::text);
+    if (imports::plain_cell(table.cell(table.header, "number").text).starts_with("数电") &&
+        paper != headings.end()) {
+        table.columns["paper"] = static_cast<std::size_t>(paper - headings.begin());
+    }
+    return table;
+}
+
 class InvoiceTable {
   public:
     InvoiceTable(imports::SheetTable table, const Language& language)
-        : table_(std::move(table)), language_(language) {
-        std::set<char> signs;
-        for (const char* field : {"new-total", "total"}) {
-            if (table_.columns.contains(field)) {
-                imports::mark_doubtful_amounts(table_.rows, table_.columns.at(field));
-            }
-            for (const imports::SheetRow& row : table_.rows) {
-                signs.insert(imports::decimal_sign_of(text(row, field)));
-            }
+        : table_(with_paper_numbers(std::move(table))),
+          language_(language),
+          totals_(table_, language) {}
+
+    [[nodiscard]] imports::ColumnReport columns() const {
+        imports::ColumnReport report = imports::report_columns(table_);
+        // The guesses come from the headings of catalogues and sales, which do not fit invoices.
+        report.suggestion.clear();
+        for (auto& use : report.used) {
+            use.field = use.field == "paper" ? "number" : use.field;
         }
-        signs.erase('\0');
-        decimal_sign_ = signs.size() == 1 ? *signs.begin() : '\0';
-        // The tax system's export has one column for digital invoices, and one for those on paper.
-        const auto& headings = table_.header.cells;
-        const auto paper = std::ranges::find(headings, "发票号码", &imports::SheetCell::text);
-        if (text(table_.header, "number").starts_with("数电") && paper != headings.end()) {
-            table_.columns["paper"] = static_cast<std::size_t>(paper - headings.begin());
-        }
+        return report;
     }
 
     void read(InvoiceFile& file, RowFaults& faults) const {
@@ -77,7 +85,9 @@ class InvoiceTable {
                 continue;
             }
             if (imports::is_one_of(imports::upper_cell(text(row, "status")),
-                                   "VOID|CANCELLED|作废|已作废")) {
+                                   "VOID|CANCELLED|作废|已作废") ||
+                imports::is_one_of(imports::upper_cell(text(row, "void")),
+                                   "Y|YES|TRUE|1|是|VOID|CANCELLED|作废|已作废")) {
                 ++file.cancelled;
                 continue;
             }
@@ -109,31 +119,13 @@ class InvoiceTable {
     }
 
     Status read_total(const imports::SheetRow& row, TypedInvoice& invoice) const {
-        const char* field = text(row, "new-total").empty() ? "total" : "new-total";
-        if (imports::mentions(text(table_.header, field), "万|千|thousand")) {
-            return fail(Code::kBadAmount,
-                        language_.say("give the total in yuan", "价税合计请以元为单位"));
+        SANQUAN_TRY_ASSIGN(const InvoiceTotal total, totals_.read(row));
+        if (total.is_negative && imports::is_one_of(text(row, "document"), "invoice|蓝字发票")) {
+            return fail(Code::kBadAmount, language_.say("only a credit note can be negative",
+                                                        "只有红字发票的金额可以为负"));
         }
-        std::string total = imports::plain_cell(
-            imports::without_words(table_.cell(row, field).text, "¥|￥|元|CNY|RMB"));
-        if (total.starts_with('(') && total.ends_with(')')) {
-            total = '-' + total.substr(1, total.size() - 2);
-        }
-        if (total.starts_with('-') && total.size() > 1) {
-            if (!invoice.is_credit_note &&
-                imports::is_one_of(text(row, "document"), "invoice|蓝字发票")) {
-                return fail(Code::kBadAmount, language_.say("only a credit note can be negative",
-                                                            "只有红字发票的金额可以为负"));
-            }
-            invoice.is_credit_note = true;
-            total = imports::plain_cell(total.substr(1));
-        }
-        if (!total.empty()) {
-            const char sign = table_.cell(row, field).is_number ? '.' : decimal_sign_;
-            SANQUAN_TRY_ASSIGN(auto number, imports::read_cell_number(total, sign, language_));
-            number.fraction.erase(number.fraction.find_last_not_of('0') + 1);
-            invoice.total = number.whole + (number.fraction.empty() ? "" : ".") + number.fraction;
-        }
+        invoice.is_credit_note = invoice.is_credit_note || total.is_negative;
+        invoice.total = total.units;
         return {};
     }
 
@@ -179,7 +171,7 @@ class InvoiceTable {
 
     imports::SheetTable table_;
     Language language_;
-    char decimal_sign_ = '\0';
+    InvoiceTotals totals_;
 };
 
 }  // namespace
@@ -221,7 +213,8 @@ Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
             places.push_back({sheet});
         }
     }
-    if (places.empty()) {
+    const bool is_foreign = places.empty();
+    if (is_foreign) {
         places.push_back(std::move(sheets));
     }
     InvoiceFile file;
@@ -230,7 +223,11 @@ Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
         SANQUAN_TRY_ASSIGN(auto table,
                            imports::find_table(std::move(place), sheet_name, fields, language,
                                                {.prefers_earlier_heading = true}));
-        InvoiceTable(std::move(table), language).read(file, faults);
+        const InvoiceTable invoices(std::move(table), language);
+        invoices.read(file, faults);
+        if (is_foreign) {
+            file.columns = invoices.columns();
+        }
     }
     SANQUAN_TRY(faults.verdict());
     if (file.invoices.empty() && file.cancelled == 0) {

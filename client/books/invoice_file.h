@@ -7,6 +7,7 @@
 
 #include "client/books/invoice_plan.h"
 #include "client/books/report_sheet.h"
+#include "client/import/sheets/column_report.h"
 #include "client/import/sheets/sheet.h"
 
 namespace sanquan::books {
@@ -19,7 +20,8 @@ bool is_filled_in(const imports::Sheet& sheet);
 
 struct InvoiceFile {
     std::vector<TypedInvoice> invoices;
-    std::size_t cancelled = 0;  // rows that the file itself calls void
+    std::size_t cancelled = 0;      // rows that the file itself calls void
+    imports::ColumnReport columns;  // empty for our own workbook
 };
 
 // Rows without a number are skipped. `sheet_name` and the FIELD=HEADING `columns` may be empty.

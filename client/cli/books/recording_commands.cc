@@ -51,6 +51,9 @@ Result<std::vector<books::TypedInvoice>> load_invoice_file(Context& context,
     SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, flags.encoding, context));
     SANQUAN_TRY_ASSIGN(auto file, books::read_invoice_file(std::move(sheets), flags.sheet,
                                                            flags.columns, context));
+    for (const std::string& line : imports::column_lines(file.columns, context)) {
+        context.warn(visible(line));
+    }
     if (file.cancelled > 0) {
         context.warn(context.say("Rows left out because the file calls them void: {0}",
                                  "已略过文件中标为作废的 {0} 行", file.cancelled));
@@ -243,8 +246,9 @@ void add_record_options(Subcommand& command, RecordingFlags& flags) {
         {"--sheet", &flags.sheet, "The file's worksheet", "工作表名称", only_with("--file")},
         {"--encoding", &flags.encoding, "Its encoding, if not UTF-8, UTF-16 or GB18030",
          "文件编码（UTF-8、UTF-16、GB18030 可自动识别）", only_with("--file")},
-        {"--columns", &flags.columns, "FIELD=HEADING for number, customer, month, total or sale",
-         "字段=列名；字段有 number、customer、month、total、sale", only_with("--file")},
+        {"--columns", &flags.columns,
+         "FIELD=HEADING for number, customer, month, total, net, tax or sale",
+         "字段=列名；字段有 number、customer、month、total、net、tax、sale", only_with("--file")},
         {"--allow-excess", &flags.allows_excess, "Accept a total above what is missing",
          "允许价税合计超过待开票金额"},
         {"--dry-run", &flags.is_dry_run, "Show what would be recorded", "只显示将登记的内容"},

@@ -63,6 +63,36 @@ for (const [lines, expected] of [
   test(lines, async () => assert.match(await outcomeOf(lines), expected));
 }
 
+for (const [headings, cells, expected] of [
+  ['Invoice total', '212.00', / 21200$/],
+  ['Total amount', '212', / 21200$/],
+  ['发票金额', '-2.12', / -212$/],
+  ['Net,VAT', '1000.5,60.03', / 106053$/],
+  ['金额（不含税）,税额', '-0.5,-0.03', / -53$/],
+  ['金额（含税）,税额', '212,12', / 21200$/],
+  ['金额,税额,数量,Paid', '212,0.00,3,212', / 21200$/],
+  ['序号,Issued,Note', '4,20261203,room 12', / 150000$/],
+  ['金额,税额', '200,12', /“金额” may not be the total/],
+  ['Billed', '212', /“Billed” was not read/],
+  ['Note', '(¥2.12)', /“Note” was not read/],
+  ['大写', '贰佰元整', /“大写” was not read/],
+  ['价税合计,金额', ',200', /“金额” was not read/],
+  ['Total', 'N/A', /Write the total/],
+  ['Total', '-', /Write the total/],
+  ['Total (excl. VAT)', '200', /Give both/],
+  ['Net,VAT (%)', '200,6', /Give both/],
+  ['Net,VAT', '-2,0.12', /same sign/],
+]) {
+  test(`no total is guessed for ${cells} under ${headings}`, async () =>
+    assert.match(await outcomeOf(`Invoice,Customer,Month,${headings}|A1,X-INN,2026-10,${cells}`), expected));
+}
+
+test('void rows and unused columns are named', async () => {
+  const list = new File(['发票号码,客户,金额,价税合计,作废标志\nA1,X-INN,50,53,是\nA2,X-INN,50,53,否'], 'list.csv');
+  const { invoices, cancelled, unused } = readInvoices((await readSheets(list)).sheets);
+  assert.deepEqual([invoices.map(({ number }) => number), cancelled, unused], [['A2'], 1, ['金额']]);
+});
+
 test('texts and long sums come back from a workbook as they went in', async () => {
   const texts = ['=1+1', '@A1', '007', '26532000000012345671', '<b>&amp;', '_x0041_', 'constructor', '__proto__'];
   const cells = [...texts.map((text) => ({ text })), { text: '12,345,678,901,234,567.89', kind: 'money' }];

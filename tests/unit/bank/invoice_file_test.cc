@@ -34,10 +34,11 @@ boost::json::object invoices_answer() {
 }
 
 // The new invoices in short, or the refusal.
-std::string planned_invoices(const std::string& bytes, bool allows_excess = false) {
+std::string planned_invoices(const std::string& bytes, bool allows_excess = false,
+                             const std::vector<std::string>& columns = {}) {
     auto sheets = imports::read_sheets(bytes, "", {});
     REQUIRE(sheets);
-    const auto file = read_invoice_file(*sheets, "", {}, {});
+    const auto file = read_invoice_file(*sheets, "", columns, {});
     if (!file) {
         return file.error().context;
     }
@@ -97,6 +98,53 @@ TEST_CASE("a doubtful row stops the whole file", "[invoices]") {
         INFO(rows << ": " << said);
         CHECK(said.find(cause) != std::string::npos);
     }
+}
+
+TEST_CASE("no total is guessed beside money that was not read", "[invoices]") {
+    struct Listed {
+        std::string headings;
+        std::string cells;
+        std::string outcome;
+        std::vector<std::string> columns = {};
+    };
+    const Listed lists[] = {{"Invoice total", "212.00", " 21200;"},
+                            {"Total amount", "212", " 21200;"},
+                            {"发票金额", "-21.20", " -2120;"},
+                            {"Net,VAT", "1000.5,60.03", " 106053;"},
+                            {"金额（不含税）,税额", "-20,-1.2", " -2120;"},
+                            {"金额（含税）,税额", "212,12", " 21200;"},
+                            {"金额,税额,数量,Paid", "212,0.00,3,212", " 21200;"},
+                            {"序号,Issued,Note", "4,20261203,room 12", " 150000;"},
+                            {"金额,税额", "200,12", "net=金额"},
+                            {"金额,税额", "200,12", " 21200;", {"net=金额"}},
+                            {"金额,税额", "212,12", " 21200;", {"total=金额"}},
+                            {"Billed", "212", "'Billed' was not read"},
+                            {"Billed", "212", " 21200;", {"total=Billed"}},
+                            {"Billed", "212", " 150000;", {"total="}},
+                            {"Note", "(¥21.20)", "'Note' was not read"},
+                            {"大写", "贰佰元整", "'大写' was not read"},
+                            {"", "212.00", "'#3' was not read"},
+                            {"价税合计,金额", ",200", "'金额' was not read"},
+                            {"Total (excl. VAT)", "200", "give both"},
+                            {"Net,VAT (%)", "200,6", "give both"},
+                            {"Net,VAT", "-20,1.2", "same sign"}};
+    for (const Listed& list : lists) {
+        const std::string said = planned_invoices(
+            "Invoice,Customer," + list.headings + "\n1,X-A," + list.cells, false, list.columns);
+        INFO(list.headings << ": " << said);
+        CHECK(said.find(list.outcome) != std::string::npos);
+    }
+}
+
+TEST_CASE("a list's void rows and unused columns are named", "[invoices]") {
+    const auto sheets = imports::read_sheets(
+        "发票号码,客户,金额,价税合计,作废标志\n1,X-A,50,53,是\n2,X-A,50,53,否\n", "", {});
+    REQUIRE(sheets);
+    const auto file = read_invoice_file(*sheets, "", {}, {});
+    REQUIRE(file);
+    CHECK(file->cancelled == 1);
+    CHECK(file->invoices.at(0).number == "2");
+    CHECK(file->columns.unused == std::vector<std::string>{"金额"});
 }
 
 TEST_CASE("a month is read as people and spreadsheets write it", "[invoices]") {

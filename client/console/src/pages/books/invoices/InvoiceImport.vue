@@ -12,6 +12,7 @@ const [INVOICES_PER_SIGNATURE, FAULTS_SHOWN, MONTHS_MAX] = [200, 20, 24];
 const { month, months } = defineProps<{ month: string; months: number }>();
 const { busy, failure, attempt } = useAttempt();
 const faults = ref<string[]>([]);
+const unusedColumns = ref<string[]>([]);
 const counts = ref<Record<'done' | 'fresh' | 'known' | 'cancelled', number>>();
 
 /** A row without a month belongs to the period that the page shows. */
@@ -25,7 +26,8 @@ function periodOf(invoices: TypedInvoice[]) {
 
 async function record(file: File) {
   [faults.value, counts.value] = [[], undefined];
-  const { invoices, cancelled, faults: unread } = readInvoices((await readSheets(file)).sheets);
+  const { invoices, cancelled, unused, faults: unread } = readInvoices((await readSheets(file)).sheets);
+  unusedColumns.value = unused;
   const { fresh, known, faults: unmatched } = planInvoices(invoices, await loadBook('invoices', periodOf(invoices)));
   faults.value = [...unread, ...unmatched];
   if (faults.value.length) return;
@@ -65,5 +67,8 @@ async function record(file: File) {
     </p>
     <p v-if="counts.known">{{ t('此前已登记：', 'Recorded before: ') + count(counts.known) }}</p>
     <p v-if="counts.cancelled">{{ t('已作废而跳过：', 'Skipped as cancelled: ') + count(counts.cancelled) }}</p>
+    <p v-if="unusedColumns.length">
+      {{ t('未使用的列：', 'Columns not used: ') }}<span translate="no">{{ visible(unusedColumns.join(', ')) }}</span>
+    </p>
   </NoticeBar>
 </template>

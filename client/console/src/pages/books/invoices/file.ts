@@ -3,6 +3,7 @@ import { invoiceHeadings } from 'virtual:vocabulary';
 import { t, text } from '../../../frame';
 import { faultOf, isPlaceholder, isRoundedCode, plainCell, widthOf, type Row } from '../../../shared/sheets/cells';
 import type { Sheet } from '../../../shared/sheets/file';
+import { columnName, readTotal, unreadColumns, withMoneyChosen, type Layout } from './total';
 import { invoiceMonth, invoiceNumber, numberAdvice, upperCell } from './values';
 
 /** An empty text was not given. */
@@ -14,10 +15,7 @@ export type TypedInvoice = Record<
   isCredit: boolean;
 };
 
-interface Table extends Sheet {
-  header: Row;
-  columns: Record<string, number>;
-}
+type Table = Sheet & Layout;
 
 const HEADER_ROWS_MAX = 30;
 export const TO_FILL = [
@@ -30,11 +28,13 @@ const isOurs = ({ header, columns }: Table) =>
   Object.values(TO_FILL[0]).map(bare).includes(bare(header.cells[columns.number]));
 
 /** A field's earlier spelling wins. */
-function columnsOf({ cells }: Row): Table['columns'] {
-  const headings = cells.map((cell) => bare(cell).replace(/\(.*\)$/, ''));
+function columnsOf(header: Row): Table['columns'] {
+  const headings = header.cells.map((cell) => bare(cell).replace(/\(.*\)$/, ''));
   const first = (spellings: string[]) =>
     spellings.map((one) => headings.indexOf(bare(one))).find((at) => at >= 0) ?? -1;
-  const columns = Object.fromEntries([...invoiceHeadings].map(([field, spellings]) => [field, first(spellings)]));
+  const fields = [...invoiceHeadings].filter(([field]) => !field.endsWith('-words'));
+  const found = Object.fromEntries(fields.map(([field, spellings]) => [field, first(spellings)]));
+  const columns = withMoneyChosen(header, found);
   // The tax system's export has one column for digital invoices, and one for those on paper.
   return { ...columns, paper: headings[columns.number]?.startsWith('数电') ? first(['发票号码']) : -1 };
 }
@@ -82,14 +82,10 @@ function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'p
   if (month === undefined) return t('月份请写作 2026-12。', 'Write the month as 2026-12.');
   const customer = upperCell((!isRoundedCode(cell('customer')) && cell('customer')) || cell('name'));
   if (!customer && !cell('sale')) return t('缺少购买方。', 'The customer is missing.');
-  const totalField = cell('new-total') ? 'new-total' : 'total';
-  if (/万|千|thousand/i.test(cellAt(table, table.header, totalField)))
-    return t('金额请以元为单位。', 'Give the total in yuan.');
-  const total = cell(totalField)
-    .replace(/[¥￥元]|CNY|RMB/gi, '')
-    .trim()
-    .replace(/^\((.*)\)$/, '-$1');
-  const [isNegative, isNamedCredit] = [total.startsWith('-'), /credit|红/i.test(cell('document'))];
+  const reading = readTotal(table, row);
+  if ('fault' in reading) return reading.fault;
+  const { total } = reading;
+  const [isNegative, isNamedCredit] = [/^-./.test(total), /credit|红/i.test(cell('document'))];
   if (isNegative && cell('document') && !isNamedCredit)
     return t('只有红字发票的金额可以为负。', 'Only a credit note can be negative.');
   return {
@@ -99,21 +95,28 @@ function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'p
     issuer: upperCell(cell('issuer')),
     sale: cell('sale'),
     currency: upperCell(cell('currency')).replace(/RMB|人民币/, 'CNY'),
-    total: total.replace(/^-/, ''),
+    total: isNegative ? total.slice(1) : total,
     isCredit: isNegative || isNamedCredit,
   };
 }
 
+const isCancelled = (table: Table, row: Row) =>
+  /^(void|cancelled|已?作废)$/i.test(cellAt(table, row, 'status')) ||
+  /^(y|yes|true|1|是|void|cancelled|已?作废)$/i.test(cellAt(table, row, 'void'));
+
+/** `unused` names the columns of another program's list that hold something and were not read. */
 export function readInvoices(sheets: Sheet[]) {
-  const found = { invoices: [] as TypedInvoice[], faults: [] as string[], cancelled: 0 };
+  const found = { invoices: [] as TypedInvoice[], faults: [] as string[], cancelled: 0, unused: [] as string[] };
   for (const table of tablesIn(sheets)) {
+    const unread = new Set(isOurs(table) ? [] : table.rows.flatMap((row) => unreadColumns(table, row)));
+    found.unused.push(...[...unread].map((at) => columnName(table, at)));
     for (const row of table.rows) {
       const written = cellAt(table, row, 'number') || cellAt(table, row, 'paper');
       if (/^(|[合总小] ?计.*|total:?|备?注.*)$/i.test(written) || written === cellAt(table, table.header, 'number'))
         continue;
       const place = t(`${table.name} 第 ${row.number} 行：`, `${table.name}, row ${row.number}: `);
       const read = readRow(table, row, written);
-      if (/^(void|cancelled|已?作废)$/i.test(cellAt(table, row, 'status'))) found.cancelled++;
+      if (isCancelled(table, row)) found.cancelled++;
       else if (typeof read === 'string') found.faults.push(place + read);
       else found.invoices.push({ ...read, place });
     }

@@ -1,0 +1,100 @@
+// What a list says about each total, as in client/books/invoice_total.cc.
+// A row without a total covers all that is open, so a sum that went unread would be recorded as quite another one.
+import { invoiceHeadings } from 'virtual:vocabulary';
+import { t } from '../../../frame';
+import { isPlaceholder, plainCell, type Row } from '../../../shared/sheets/cells';
+
+/** A field that the table lacks has the column -1. */
+export interface Layout {
+  header: Row;
+  columns: Record<string, number>;
+}
+
+/** A total may have a minus sign. It is empty if the row holds no money. */
+type Reading = { total: string } | { fault: string };
+
+function headingHas(heading: string | undefined, kind: string): boolean {
+  const plain = plainCell(heading).toLowerCase();
+  const english = plain.split(/[^a-z]+/);
+  return (invoiceHeadings.get(kind) ?? []).some((word) => (/^[a-z]/.test(word) ? english : plain).includes(word));
+}
+
+/** A run of eight digits or more is a date or a code. */
+function looksLikeMoney(cell: string): boolean {
+  const number = cell.replace(/[¥￥$€£万元]|人民币|CNY|RMB|USD|EUR|HKD|yuan/gi, ' ');
+  return /^[-+( ]*[\d.,' )]+$/.test(number) && !/^(0\d*|\d{8,})$/.test(number);
+}
+
+/** A table's totals come from one source: `total`, or `net` with `tax`, or `amount`. */
+export function withMoneyChosen(header: Row, found: Layout['columns']): Layout['columns'] {
+  const columns = { ...found };
+  const says = (field: string, kind: string) => headingHas(header.cells[columns[field]], kind);
+  // Headings are matched without their notes, but the note of 金额（不含税） decides what it is.
+  for (const field of ['total', 'amount'].filter((one) => says(one, 'net-words'))) {
+    if (columns.net < 0) columns.net = columns[field];
+    columns[field] = -1;
+  }
+  if (columns.total < 0 && says('amount', 'gross-words')) columns.total = columns.amount;
+  if (says('tax', 'count-words')) columns.tax = -1;
+  if (columns.total >= 0) return { ...columns, net: -1, tax: -1, amount: -1 };
+  return { ...columns, [columns.net >= 0 ? 'amount' : 'tax']: -1 };
+}
+
+export const columnName = ({ header }: Layout, at: number) => plainCell(header.cells[at]) || `#${at + 1}`;
+
+export const unreadColumns = ({ columns }: Layout, { cells }: Row) =>
+  [...cells.keys()].filter((at) => plainCell(cells[at]) && !Object.values(columns).includes(at));
+
+function addTax(net: string, tax: string): Reading {
+  const [first, second] = [net, tax].map((sum) => /^(-?)(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(sum));
+  if (!first || !second || (first[1] !== second[1] && Number(tax) !== 0))
+    return {
+      fault: t(
+        '不含税金额和税额须同时填写，写作 1,250.00，且正负一致。',
+        'Give both the sum before VAT and the VAT, written as 1,250.00 and with the same sign.',
+      ),
+    };
+  const places = Math.max(...[first, second].map((parts) => parts[3]?.length ?? 0));
+  const scaled = ([, , whole, fraction = '']: string[]) =>
+    BigInt(whole.replaceAll(',', '') + fraction.padEnd(places, '0'));
+  const digits = String(scaled(first) + scaled(second)).padStart(places + 1, '0');
+  return { total: first[1] + (places ? `${digits.slice(0, -places)}.${digits.slice(-places)}` : digits) };
+}
+
+function doubtOfOtherMoney(layout: Layout, row: Row): string | undefined {
+  const amount = plainCell(row.cells[layout.columns.amount]);
+  const other = unreadColumns(layout, row).find((at) => {
+    const [cell, heading] = [plainCell(row.cells[at]), layout.header.cells[at]];
+    const isNamedMoney = headingHas(heading, 'money-words');
+    if (cell === amount || (!isNamedMoney && headingHas(heading, 'count-words'))) return false;
+    return /[1-9]/.test(cell) ? isNamedMoney || looksLikeMoney(cell) : !amount && /[元圆]整/.test(cell);
+  });
+  if (other === undefined) return undefined;
+  const [unread, vague] = [other, layout.columns.amount].map((at) => columnName(layout, at));
+  return amount
+    ? t(
+        `表中另有“${unread}”列，无法确定“${vague}”是否为价税合计。如已含税，请将其改名为“价税合计”；否则改名为“不含税金额”。`,
+        `Beside the column “${unread}”, “${vague}” may not be the total. Rename it “Total” if it includes VAT, and otherwise “Net”.`,
+      )
+    : t(
+        `该行没有价税合计，且“${unread}”列未被读取。请在“价税合计”列中填写含税金额。`,
+        `It has no total, and the column “${unread}” was not read. Give the sum with VAT in a column named “Total”.`,
+      );
+}
+
+export function readTotal(layout: Layout, row: Row): Reading {
+  const cell = (field: string, from = row) => plainCell(from.cells[layout.columns[field]]);
+  const isFilled = (field: string) => cell(field) && !isPlaceholder(cell(field));
+  const sum = (field: string) =>
+    cell(field)
+      .replace(/[¥￥元]|CNY|RMB/gi, '')
+      .trim()
+      .replace(/^\((.*)\)$/, '-$1');
+  const stated = isFilled('new-total') ? 'new-total' : 'total';
+  if ([stated, 'net', 'tax', 'amount'].some((field) => /万|千|thousand/i.test(cell(field, layout.header))))
+    return { fault: t('金额请以元为单位。', 'Give the total in yuan.') };
+  if (sum(stated)) return { total: sum(stated) };
+  if (isFilled('net') || isFilled('tax')) return addTax(sum('net'), sum('tax'));
+  const fault = doubtOfOtherMoney(layout, row);
+  return fault ? { fault } : { total: sum('amount') };
+}
