@@ -67,18 +67,25 @@ bool is_meant_as_code(const std::string& text) {
     return text.find_first_not_of("0123456789", 1) == std::string::npos;
 }
 
-Result<std::string> code_named(const Session& session, const NamesById& entries,
-                               const std::string& text, std::string_view list) {
-    const NamesById found = entries_named(entries, text);
+// Two letters in capitals, and empty for any other text.
+std::string as_country_code(std::string text) {
+    for (char& letter : text) {
+        letter = static_cast<char>(std::toupper(static_cast<unsigned char>(letter)));
+    }
+    const auto is_capital = [](char letter) { return letter >= 'A' && letter <= 'Z'; };
+    return text.size() == 2 && std::ranges::all_of(text, is_capital) ? text : "";
+}
+
+// `lists` are the commands that show all codes.
+Result<std::string> only_code_in(const Session& session, const NamesById& found,
+                                 const std::string& text, std::string_view lists) {
     if (found.size() == 1) {
         return found.begin()->first;
     }
     if (found.empty()) {
-        return fail(
-            Code::kBadRequest,
-            session.say("'{0}' is neither a code nor a known name; see sanquan record show {1}",
-                        "'{0}' 既不是代码，也不是已知名称；请查看 sanquan record show {1}", text,
-                        list));
+        return fail(Code::kBadRequest,
+                    session.say("'{0}' is neither a code nor a known name; see {1}",
+                                "'{0}' 既不是代码，也不是已知名称；请查看 {1}", text, lists));
     }
     std::string message = session.say("'{0}' is ambiguous; give one of these codes:",
                                       "'{0}' 对应多项，请填写其中一个代码：", text);
@@ -142,6 +149,19 @@ class Directory::Sources {
         }
     }
 
+    // Countries, and the regions that proposals have added, are rule rows.
+    void load_region_rows() {
+        if (std::exchange(has_tried_regions_, true)) {
+            return;
+        }
+        const auto answer = ask("/v1/rules/region");
+        for (const auto& entry : member_objects(answer, "rows")) {
+            regions.emplace(member_text(entry, "row.key"),
+                            name_in(member_object(entry, "row.title")));
+            has_region_rows = true;
+        }
+    }
+
     // Empty when there is no answer.
     boost::json::object ask(const std::string& target) {
         if (!connect()) {
@@ -165,6 +185,7 @@ class Directory::Sources {
     const SigningKey* reader = nullptr;
     std::size_t look_ups_left = kNameLookUpsMax;
     bool has_tried_genesis = false;
+    bool has_region_rows = false;
 
   private:
     bool connect() {
@@ -181,6 +202,7 @@ class Directory::Sources {
     Session& session_;
     std::optional<client::LedgerClient> ledger_;
     bool has_tried_sectors_ = false;
+    bool has_tried_regions_ = false;
 };
 
 Directory::Directory(Session& session)
@@ -261,7 +283,13 @@ std::string Directory::sector(const std::string& code) {
 
 std::string Directory::region(const std::string& code) {
     sources_->load_genesis();
-    return name_and_id(session_, sources_->regions[code], code);
+    if (!sources_->regions.contains(code) &&
+        (is_region_shape(code) || !as_country_code(code).empty())) {
+        sources_->load_region_rows();
+    }
+    const auto found = sources_->regions.find(code);
+    return found == sources_->regions.end() ? visible(code)
+                                            : name_and_id(session_, found->second, code);
 }
 
 Result<TypedMoney> Directory::parse_money(const std::string& text) {
@@ -296,7 +324,8 @@ Result<std::string> Directory::sector_code(const std::string& text) {
     SANQUAN_TRY(session_.profile());
     sources_->load_genesis();
     sources_->load_pilot_sectors();
-    return code_named(session_, sources_->sectors, text, "sector/");
+    return only_code_in(session_, entries_named(sources_->sectors, text), text,
+                        "sanquan record show sector/");
 }
 
 Result<std::string> Directory::region_code(const std::string& text) {
@@ -305,7 +334,22 @@ Result<std::string> Directory::region_code(const std::string& text) {
     }
     SANQUAN_TRY(session_.profile());
     sources_->load_genesis();
-    return code_named(session_, sources_->regions, text, "region/");
+    sources_->load_region_rows();
+    std::string country = as_country_code(text);
+    // Without a node's list, the ledger judges the code later.
+    if (!country.empty() && (sources_->regions.contains(country) || !sources_->has_region_rows)) {
+        return country;
+    }
+    // Two letters are never the start of a name. Otherwise Canada's CA would find Cambodia.
+    return only_code_in(
+        session_, country.empty() ? entries_named(sources_->regions, text) : NamesById(), text,
+        session_.say(
+            "sanquan record show region/, and for countries sanquan code-lists show region",
+            "sanquan record show region/；国家见 sanquan code-lists show region"));
+}
+
+std::string Directory::place_code(const std::string& text) {
+    return as_country_code(text) == text ? text : region_code(text).value_or(text);
 }
 
 }  // namespace sanquan::inline support

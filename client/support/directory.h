@@ -54,6 +54,8 @@ class Directory {
     // The code for a name in either language; a code stays as it is. kBadRequest names the candidates.
     Result<std::string> sector_code(const std::string& text);
     Result<std::string> region_code(const std::string& text);
+    // As region_code, but any other text stays as it is, because a licence may name a place that is not listed.
+    std::string place_code(const std::string& text);
 
   private:
     class Sources;

@@ -310,8 +310,9 @@ void add_join_command(Subcommand& app, Context& context) {
         ->one_of_any_case({"ENTERPRISE", "INSTITUTION", "ASSOCIATION", "GOVERNMENT_BODY"});
     command->add_options({
         {"--region", &flags->region,
-         "Region, by code or name (default: from the credit code, or the network's)",
-         "地区代码或名称（默认取自信用代码，或为本网络所在地区）"},
+         "Region, or country if abroad, by code or name (default: from the credit code, or the "
+         "network's)",
+         "地区代码或名称，境外机构填所在国家（默认取自信用代码，或为本网络所在地区）"},
         {"--network", &flags->network,
          "The network's public client.toml, if you have no profile yet",
          "网络的公开配置 client.toml（尚无本方配置时使用）"},

@@ -22,6 +22,7 @@
 #include "client/cli/queries/order_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/input.h"
+#include "client/support/directory.h"
 #include "client/support/open_file.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
@@ -205,6 +206,7 @@ Status call_offer(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
     SANQUAN_TRY(trade::check_request(context, *offer.calls, request));
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     SANQUAN_TRY_ASSIGN(flags.limit, buy::parse_money_flag(context, flags.limit_text));
+    flags.spatial = context.directory().place_code(flags.spatial);
     CallDialogue dialogue(context, flags);
     SANQUAN_TRY_ASSIGN(const auto caller, open_caller(context, buyer, flags, offer, dialogue));
     auto wait = std::make_unique<Wait>("waiting for the seller's answer", "正在等待卖方应答");

@@ -9,6 +9,7 @@
 #include "client/cli/call/call_dialogue.h"
 #include "client/cli/call/commands.h"
 #include "client/cli/shell/command.h"
+#include "client/support/directory.h"
 #include "client/support/http/loopback.h"
 #include "client/support/visible.h"
 #include "client/trade/call/caller.h"
@@ -141,6 +142,7 @@ Status run_proxy(Context& context, ProxyFlags& flags, trade::Buyer& buyer) {
     flags.listing = offer.id;
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     SANQUAN_TRY_ASSIGN(flags.limit, buy::parse_money_flag(context, flags.limit_text));
+    flags.spatial = context.directory().place_code(flags.spatial);
     CallDialogue dialogue(context, flags);
     SANQUAN_TRY_ASSIGN(const auto caller, open_caller(context, buyer, flags, offer, dialogue));
     if (offer.becomes_deposit) {

@@ -89,6 +89,7 @@ std::string typed_value(FieldKind kind, const json::value& value, const json::ob
         case FieldKind::kSubject:
         case FieldKind::kSector:
         case FieldKind::kRegion:
+        case FieldKind::kPlace:
         case FieldKind::kTime:
         case FieldKind::kDuration:
         case FieldKind::kFlag:

@@ -29,8 +29,8 @@ Result<std::string> ledger_operand(Context& context, const std::string& operand,
         SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
         return profile->organisation_id(text);
     }
-    if (operand == "spatial" && text != "CN") {
-        return context.directory().region_code(text).value_or(text);
+    if (operand == "spatial") {
+        return context.directory().place_code(text);
     }
     // No single moment equals a whole day, and a bare number such as 20261231 is hardly meant as milliseconds.
     if (operand != "dateTime" || relation == "eq" || relation == "neq" || parse_rfc3339(text) ||
@@ -145,6 +145,8 @@ Result<json::value> parse_value(Context& context, const FieldFlag& field, const 
             return context.directory().sector_code(text).map(as_json);
         case FieldKind::kRegion:
             return context.directory().region_code(text).map(as_json);
+        case FieldKind::kPlace:
+            return as_json(context.directory().place_code(text));
         case FieldKind::kDuration: {
             const auto duration_ms = parse_duration_ms(text);
             return as_json(duration_ms ? std::to_string(*duration_ms) : text);

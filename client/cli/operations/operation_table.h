@@ -20,6 +20,7 @@ enum class FieldKind {
     kSigners,       // one or more aliases or ids, in the order that the ledger asks for
     kSector,        // code or name
     kRegion,        // code or name
+    kPlace,         // likewise, or a place that is not listed
     kMoney,         // 125.00:CNY, or 12500:CNY in minor units
     kTime,          // a date, RFC 3339, +30d, or milliseconds since the epoch
     kDuration,      // 30d, or milliseconds

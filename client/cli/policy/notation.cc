@@ -102,8 +102,7 @@ Result<std::string> ledger_value(Context& context, const wire::FormField& field,
     if (field.list() == "sector") {
         return context.directory().sector_code(typed);
     }
-    return field.list() == "region" ? context.directory().region_code(typed).value_or(typed)
-                                    : typed;
+    return field.list() == "region" ? context.directory().place_code(typed) : typed;
 }
 
 std::string shown_value(const Context& context, const wire::FormField& field,

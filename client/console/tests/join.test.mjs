@@ -77,6 +77,7 @@ async function sellerSells() {
 
 async function applies() {
   await ferry.follow('Apply to join');
+  assert.equal(await ferry.form.getByLabel('Region').locator('[value=TH]').innerText(), 'Thailand');
   await ferry.fill({
     'Chinese name': '湖区轮渡',
     'English name': 'Lake Ferry',

@@ -1,6 +1,6 @@
-// Names of regions. The ledger has Chinese ones alone, so English names the province beside them.
+// Names of regions. Genesis has Chinese ones alone, so English names the province beside them.
 import { t } from './language';
-import { rowTitle } from './rules';
+import { rowsOf, rowTitle } from './rules';
 import { genesis } from './state';
 
 // By the first two digits of GB/T 2260.
@@ -14,9 +14,14 @@ const PROVINCES = new Map(
 );
 
 export function regionName(code = ''): string {
-  if (/^[A-Z]{2}$/.test(code)) return rowTitle('region', code);
   const chinese = genesis.value?.regions.find((region) => region.code === code)?.name_zh;
   const province = PROVINCES.get(code.slice(0, 2));
-  if (!chinese || !province) return chinese ?? code;
+  if (!chinese || !province) return chinese ?? (code && rowTitle('region', code));
   return t(chinese, code.endsWith('0000') ? province : `${chinese}, ${province}`);
+}
+
+/** Countries, and the regions that proposals have added, are rule rows. They follow those of genesis. */
+export function regionChoices(): { value: string; label: string }[] {
+  const founding = (genesis.value?.regions ?? []).map(({ code }) => code);
+  return [...founding, ...rowsOf('region').map(({ key }) => key)].map((value) => ({ value, label: regionName(value) }));
 }

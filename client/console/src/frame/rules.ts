@@ -27,10 +27,12 @@ export const loadRowsInForce = async (table: string) =>
   (await loadRules(table)).filter(({ status }) => status === 'in-force').map(({ row }) => row);
 
 /** Answers with nothing at first, and updates its callers when the table arrives. */
-export function findRow(table: string, key: string): decoded.RuleRow | undefined {
+export function rowsOf(table: string): decoded.RuleRow[] {
   if (!asked.has(table)) loadRules(table).catch(() => asked.delete(table));
-  return tables.get(table)?.find(({ row, status }) => row.key === key && status !== 'pending')?.row;
+  return (tables.get(table) ?? []).filter(({ status }) => status !== 'pending').map(({ row }) => row);
 }
+
+export const findRow = (table: string, key: string) => rowsOf(table).find((row) => row.key === key);
 
 export const rowTitle = (table: string, key: string) => text(findRow(table, key)?.title) || visible(key);
 

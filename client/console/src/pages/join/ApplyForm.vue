@@ -8,7 +8,7 @@ import {
   link,
   NoticeBar,
   portal,
-  regionName,
+  regionChoices,
   StoryLine,
   t,
   useAttempt,
@@ -47,9 +47,7 @@ const mistakes = computed(() => (wasTried.value ? mistakesIn(answers, purpose) :
 const { busy, failure, attempt } = useAttempt();
 
 const kinds = computed(() => KINDS.map((value) => ({ value, label: word(value) })));
-const regions = computed(() =>
-  (genesis.value?.regions ?? []).map(({ code }) => ({ value: code, label: regionName(code) })),
-);
+const regions = computed(regionChoices);
 // Most applicants are where the authority that registers them is.
 watchEffect(() => {
   const [authority] = officesWith('INFORMATISATION_AUTHORITY');
@@ -117,6 +115,7 @@ async function submit() {
         <LabelledInput
           v-model="answers.region"
           :label="t('所在地区', 'Region')"
+          :hint="t('境外机构请选择所在国家。', 'If you are abroad, choose your country.')"
           :choices="regions"
           :mistake="mistakes.region"
         />
