@@ -9,6 +9,7 @@ import subprocess
 import sys
 import unittest
 from datetime import timedelta
+from unittest import mock
 
 import sanquan
 from practice import SUBSCRIBER, examples, shared_market
@@ -129,6 +130,18 @@ class Subscription(unittest.TestCase):
         for _ in range(2):
             refunded = self.seller.orders.refund(renewal.order, money="30.00:CNY", reason="A day was late.")
         self.assertEqual((buyer.balances.get().minor - balance, str(refunded.refundable)), (3000, "CNY 300.00"))
+        self.repeat_refunds_in_other_programs(renewal.order.id)
+
+    def repeat_refunds_in_other_programs(self, order):
+        refund, balance = self.seller.orders.refund, self.buyer.balances.get().minor
+        refund(order, money="1.00:CNY", reference=f"refund-{order}-100")
+        refund(order, money="2.00:CNY", reference=f"refund-{order}-200CNY")
+        for money in ("1.00:CNY", "2.00:CNY", "4.00:CNY"):
+            self.market.run(SELLER, "refund", order, "--money", money)
+            refund(order, money=money)
+        self.assertEqual(self.buyer.balances.get().minor - balance, 700)
+        refund(order, money="2.00:CNY", reference="on-purpose")
+        self.assertEqual(self.buyer.balances.get().minor - balance, 900)
 
     def test_new_terms_follow_the_tariff(self):
         def publish(fee):
@@ -174,11 +187,26 @@ class Subscription(unittest.TestCase):
             async for _ in client.follow(self.asset, to=self.home / "brief", renew_up_to=limit, every=timedelta(milliseconds=100)):
                 pass
 
+        async def refuses(client, code, route, change):
+            """A real series takes a minute to become overdue, so the node's answer is changed instead."""
+            async def get(path, /, real=client.get, **query):
+                answer = await real(path, **query)
+                if route in path:
+                    change(answer)
+                return answer
+
+            with mock.patch.object(client, "get", get), self.assertRaisesRegex(sanquan.SanquanError, f"{code}.*not renewed"):
+                await follow(client, "1.00:CNY")
+
         async def play():
             async with sanquan.AsyncClient(self.profile, "lake-boats") as client, asyncio.timeout(60):
                 await client.buy(brief, to=self.home / "brief.csv")
                 with self.assertRaisesRegex(sanquan.SanquanError, "PRICE_ABOVE_LIMIT"):
                     await follow(client, "0.99:CNY")
+                await refuses(client, "SERIES_OVERDUE", "/editions", lambda answer: answer["series"].update(overdue=True))
+                await refuses(client, "GRANT_REVOKED", "/access", lambda answer: answer.update(code="GRANT_REVOKED"))
+                await refuses(client, "ORDER_DISPUTED", "/orders/", lambda answer: answer["deposit"].update(status="DEPOSIT_DISPUTED"))
+                self.assertEqual(str(await client.balances.get()), "CNY 99.00")
                 follower = asyncio.create_task(follow(client, "1.00:CNY"))
                 while not list((self.home / "brief").glob("vouchers/*.voucher")):
                     self.assertFalse((await asyncio.wait([follower], timeout=0.05))[0])

@@ -115,6 +115,7 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
         case trade::BuyObstacle::kWouldOverlap:
         case trade::BuyObstacle::kChoosePlan:
         case trade::BuyObstacle::kNotRenewedUnasked:
+        case trade::BuyObstacle::kSeriesOverdue:
             return holding_advice(context_, obstacle, facts, as_);
     }
     return {};

@@ -10,6 +10,7 @@
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/shell/command.h"
 #include "client/support/aliases.h"
+#include "client/support/directory.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/edition_folder.h"
@@ -93,6 +94,7 @@ Status run_fetch(Context& context, FetchFlags& flags, trade::Buyer& buyer) {
     SANQUAN_TRY_ASSIGN(flags.max_price, parse_money_flag(context, flags.max_price_text));
     SANQUAN_TRY_ASSIGN(flags.pay, parse_money_flag(context, flags.pay_text));
     SANQUAN_TRY_ASSIGN(flags.renew_up_to, parse_money_flag(context, flags.renew_text));
+    flags.spatial = context.directory().place_code(flags.spatial);
     if (!flags.from.empty()) {
         SANQUAN_TRY_ASSIGN(flags.from, organisation_named(context, flags.from));
     }
@@ -133,8 +135,10 @@ void add_fetch(Subcommand& app, Context& context) {
         {"--follow", &flags->follows, "Keep running, and fetch each edition as it appears",
          "持续运行，每有新版次即下载", not_with("--edition")},
         {"--renew-up-to", &flags->renew_text,
-         "Renew shortly before the licence ends, if that costs at most this",
-         "许可即将届满时自动续订，每次续订不超过此金额", not_with("--edition")},
+         "Renew shortly before the licence ends, if that costs at most this and the series is not "
+         "overdue",
+         "许可即将届满时自动续订，每次续订不超过此金额；系列逾期未更新时不续订",
+         not_with("--edition")},
         {"--from", &flags->from, "Who serves an open file (default: its largest owner)",
          "提供开放文件的机构（默认为份额最大的所有权人）"},
         {"--pay", &flags->pay_text, "Total for one use (default: the price that the licence names)",

@@ -199,6 +199,15 @@ std::string holding_advice(const Context& context, trade::BuyObstacle obstacle,
             facts.offer->id, overlap_reason(context, facts.offer->renewing),
             time_text(facts.offer->held_until.value_or(TimeMs()), context.zone));
     }
+    if (obstacle == trade::BuyObstacle::kSeriesOverdue) {
+        return context.say(
+            "the next edition was due on {3}. Ask the seller, or see `{0} waiting{2}` to complain. "
+            "To renew all the same:\n    {0} renew {1}{2}",
+            "下一版次应于 {3} 前发布。请联系卖方；如需投诉，见 `{0} waiting{2}`。"
+            "如仍需续订：\n    {0} renew {1}{2}",
+            program_words(context), facts.subject, flag_with("as", as),
+            time_text(facts.time, context.zone));
+    }
     if (obstacle == trade::BuyObstacle::kChoosePlan) {
         return facts.plans->empty()
                    ? context.say("the seller has no paid plan of {0} on sale now",

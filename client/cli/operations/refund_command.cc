@@ -1,9 +1,10 @@
 // `sanquan refund`: a seller gives back some of a settled order's price.
 //
-// The reference comes from the order and the sum, so the same command line can never pay twice.
+// The reference comes from the order and the sum, so a repeat pays nothing, whichever program made the refund.
 #include <boost/json/object.hpp>
 #include <memory>
 #include <string>
+#include <vector>
 
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/send_transaction.h"
@@ -56,23 +57,47 @@ Status check_refundable(const Context& context, const RefundFlags& flags, const 
     return {};
 }
 
+// Every program writes the first spelling. An earlier release of this command wrote the second.
+std::vector<std::string> refund_references(const RefundFlags& flags, const wire::Money& money) {
+    if (!flags.reference.empty()) {
+        return {flags.reference};
+    }
+    const std::string stem = "refund-" + flags.order + '-';
+    if (flags.money.empty()) {
+        return {stem + "rest"};
+    }
+    const std::string usual = stem + member_text(to_json(money), "amount");
+    return {usual, usual + money.currency()};
+}
+
+Result<bool> was_refunded_before(client::LedgerClient& ledger, const RefundFlags& flags,
+                                 const std::string& seller, wire::Operation operation) {
+    for (const std::string& reference :
+         refund_references(flags, operation.refund_order().money())) {
+        operation.mutable_refund_order()->set_reference(reference);
+        SANQUAN_TRY_ASSIGN(const std::string used_by,
+                           load_reference_use(ledger, seller, operation));
+        if (used_by == flags.order) {
+            return true;
+        }
+    }
+    return false;
+}
+
 Result<wire::Operation> make_refund(const Context& context, const RefundFlags& flags,
                                     const boost::json::object& answer) {
     wire::Operation operation;
     wire::RefundOrder& refund = *operation.mutable_refund_order();
     refund.set_order(flags.order);
     refund.set_reason(flags.reason);
-    std::string sum = "rest";
     if (flags.money.empty()) {
         SANQUAN_TRY(from_json(member_object(answer, "refundable"), *refund.mutable_money()));
     } else {
         SANQUAN_TRY_ASSIGN(const TypedMoney money, context.directory().parse_money(flags.money));
         refund.mutable_money()->set_currency(money.currency);
         refund.mutable_money()->set_amount(money.amount.encode());
-        sum = money.amount.to_string() + money.currency;
     }
-    refund.set_reference(flags.reference.empty() ? "refund-" + flags.order + '-' + sum
-                                                 : flags.reference);
+    refund.set_reference(refund_references(flags, refund.money()).front());
     return operation;
 }
 
@@ -102,9 +127,8 @@ Status run_refund(Context& context, const RefundFlags& flags) {
         get_page(ledger, "/v1/market/orders/" + client::percent_encode(flags.order)));
     SANQUAN_TRY(check_refundable(context, flags, seller, answer));
     SANQUAN_TRY_ASSIGN(const wire::Operation operation, make_refund(context, flags, answer));
-    SANQUAN_TRY_ASSIGN(const std::string used_by, load_reference_use(ledger, seller, operation));
-    if (used_by == flags.order ||
-        (flags.money.empty() && member_text(answer, "refundable.amount") == "0")) {
+    SANQUAN_TRY_ASSIGN(const bool is_repeat, was_refunded_before(ledger, flags, seller, operation));
+    if (is_repeat || (flags.money.empty() && member_text(answer, "refundable.amount") == "0")) {
         show_earlier_refund(context, flags, answer);
         return {};
     }

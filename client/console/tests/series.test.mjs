@@ -165,6 +165,23 @@ test('an old link leads to the new price, and a private offer renews the subscri
   await stage.shot(buyer.page, 'series-holdings');
 });
 
+test('a refund of another program is paid again only on request', async () => {
+  const [id, had] = [/O-[\w-]+/.exec(seller.page.url())[0], await balance()];
+  const refund = (...words) => stage.play('cli', ['refund', id, '--money', ...words, '--as', cast.seller]);
+  await refund('50.00:CNY');
+  assert.equal(await balance(), had);
+  await refund('2.00:CNY', '--reference', `refund-${id}-200CNY`);
+  await seller.click('Refund');
+  for (const Sum of ['50', '2']) {
+    await seller.fill({ Sum, Reason: 'A late day' });
+    await seller.click('Continue');
+    await seller.sees('Pay it a second time');
+    await seller.sees('This sum was refunded before');
+  }
+  await seller.submit({ 'Pay it a second time': { option: 'yes' } });
+  assert.equal((await balance()) - had, 400);
+});
+
 test('an office reviews each edition and stops one, and the seller appeals', async () => {
   const office = await openDesk(stage, 'X-SECRECY-AUTHORITY');
   await visit(office, `#/asset/${code}`);

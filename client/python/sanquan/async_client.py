@@ -166,7 +166,7 @@ class AsyncClient(LedgerClient):
 
         It renews shortly before that, if one renewal costs at most `renew_up_to`. `on_update` also hears of stopped and withdrawn
         editions. `on_retry` hears of each failure that it will try again, such as an absent seller or a renewal above the limit.
-        Both run on the client's event loop, so they must not wait for this client.
+        Both run on the client's event loop, so they must not wait for this client. An overdue series is not renewed.
         """
         require(duration_ms(every) > 0, "BAD_NUMBER", "`every` must be above zero")
         limit = await self._currencies.read_optional(renew_up_to)

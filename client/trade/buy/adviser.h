@@ -35,6 +35,7 @@ enum class BuyObstacle {
     kWouldOverlap,       // offer
     kChoosePlan,         // asset, plans
     kNotRenewedUnasked,  // asset
+    kSeriesOverdue,      // asset, time
 };
 
 enum class CallObstacle {

@@ -68,6 +68,16 @@ class Follower {
                    : Status();
     }
 
+    // A seller's export can die while its service runs on, and nobody watches an automatic renewal.
+    Status check_not_overdue() {
+        SANQUAN_TRY_ASSIGN(const SeriesHead series, load_series_head(buyer_, asset_));
+        if (!series.overdue_since) {
+            return {};
+        }
+        return buyer_.stop(Code::kSeriesOverdue, BuyObstacle::kSeriesOverdue,
+                           {.subject = asset_, .time = *series.overdue_since});
+    }
+
     Status renew_if_due() {
         if (!options_.renew_up_to) {
             return {};
@@ -83,6 +93,10 @@ class Follower {
         wish.purpose = options_.purpose;
         wish.is_due = true;
         SANQUAN_TRY_ASSIGN(const Renewal renewal, plan_renewal(buyer_, holding, wish));
+        // An order that an earlier run has placed is paid already, so it is finished.
+        if (renewal.order.empty()) {
+            SANQUAN_TRY(check_not_overdue());
+        }
         return listener_.renew(renewal.purchase);
     }
 

@@ -6,6 +6,7 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { decode, encode, toHex, verifyEdition, verifyFile } from "../dist/index.js";
 import { fingerprint, openProfile } from "../dist/node.js";
+import { Session } from "../dist/trade/session.js";
 import { sanquan } from "./support.mjs";
 
 const profile = process.env.SANQUAN_PROFILE;
@@ -118,6 +119,11 @@ test("a dearer successor is renewed with consent, and refunded once", async () =
   for (let round = 0; round < 2; round++)
     assert.equal(`${(await seller.orders.refund(order, { money: "30.00:CNY" })).refundable}`, "CNY 300.00");
   assert.equal((await buyer.balances.get()).minor - balance, 3000n);
+  // Neither another program nor the other released spelling of the reference pays twice.
+  cli("lake-weather", "refund", order.id, "--money", "30.00:CNY");
+  await seller.orders.refund(order, { money: "2.00:CNY", reference: `refund-${order.id}-200CNY` });
+  await seller.orders.refund(order, { money: "2.00:CNY" });
+  assert.equal((await buyer.balances.get()).minor - balance, 3200n);
 });
 
 test("a corrected file reaches its buyer", async () => {
@@ -139,7 +145,7 @@ test("a second package adds calls", async () => {
   assert.equal((await (await buyer.api(bundle)).close()).order, first.order.id);
 });
 
-test("the follower renews within its limit", async () => {
+test("the follower renews within its limit", async (context) => {
   const [river, folder] = [sales[2], beside("brief")];
   const brief = await approved(
     await seller.listings.addPlan(river.listing, { name: "brief", term: "2s", price: "1.00:CNY" }),
@@ -150,6 +156,22 @@ test("the follower renews within its limit", async () => {
       assert.ok(existsSync(file));
   };
   await assert.rejects(follow("0.99:CNY"), { code: "PRICE_ABOVE_LIMIT" });
+  // A real series takes a minute to become overdue, so the node's answers are changed instead.
+  const [{ get }, balance] = [Session.prototype, (await buyer.balances.get()).minor];
+  for (const [code, route, change] of [
+    ["SERIES_OVERDUE", "/editions", (answer) => (answer.series.overdue = true)],
+    ["GRANT_REVOKED", "/access", (answer) => (answer.code = "GRANT_REVOKED")],
+    ["ORDER_DISPUTED", "/orders/", (answer) => (answer.deposit.status = "DEPOSIT_DISPUTED")],
+  ]) {
+    const changed = context.mock.method(Session.prototype, "get", async function (path, query) {
+      const answer = await get.call(this, path, query);
+      if (path.includes(route)) change(answer);
+      return answer;
+    });
+    await assert.rejects(follow("1.00:CNY", AbortSignal.timeout(30_000)), { code, message: /not renewed/ });
+    changed.mock.restore();
+  }
+  assert.equal((await buyer.balances.get()).minor, balance);
   const stop = new AbortController();
   const watch = setInterval(() => existsSync(join(folder, "vouchers")) && stop.abort(), 20);
   await follow("1.00:CNY", stop.signal).finally(() => clearInterval(watch));

@@ -210,6 +210,25 @@ TEST_CASE_METHOD(Subscribed, "editions: a follower renews in time, once, and wit
         CHECK(pass() == "PRICE_ABOVE_LIMIT");
         CHECK(events == "got:2");
     }
+    SECTION("overdue, until the next edition comes") {
+        is_overdue = true;
+        CHECK(pass() == "SERIES_OVERDUE");
+        CHECK(events == "got:2");
+        CHECK(placed.size() == 1);
+        is_overdue = false;
+        CHECK(pass() == "OK");
+        CHECK(placed.size() == 2);
+    }
+    SECTION("overdue, until the licence ends") {
+        is_overdue = following.follows = true;
+        int pauses = 0;
+        waits = [&] {
+            ledger.clock.let_pass(std::chrono::days(1));
+            return ++pauses < 9;
+        };
+        CHECK(pass() == "SERIES_OVERDUE");
+        CHECK(placed.size() == 1);
+    }
     SECTION("disputed") {
         ledger.deposit["status"] = "DEPOSIT_DISPUTED";
         CHECK(pass() == "ORDER_DISPUTED");

@@ -37,6 +37,7 @@ struct Subscribing : Buying, FollowListener {
     std::map<std::string, Plan> plans{{"L-1", {}}};
     std::vector<Edition> editions;
     std::uint32_t revisions = 0;
+    bool is_overdue = false;
     boost::json::array licences;
     std::uint64_t until_ms = 0;
     std::string access = "OK";  // of every licence that runs
@@ -158,7 +159,10 @@ struct Subscribing : Buying, FollowListener {
     }
 
     [[nodiscard]] boost::json::object series_json() const {
-        return {{"live", true}, {"on_sale", editions.size()}, {"revisions", revisions}};
+        return {{"live", true},
+                {"on_sale", editions.size()},
+                {"revisions", revisions},
+                {"overdue", is_overdue}};
     }
 
     View listing_view(const std::string& id) {

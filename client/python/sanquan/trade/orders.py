@@ -73,6 +73,13 @@ async def renewal_of(session: Session, order: str) -> tuple[str, Order | None]:
     return reference, placed
 
 
+def _refund_references(order: str, part: Money | None) -> list[str]:
+    """Every program writes the first spelling. An earlier release of the command line wrote the second."""
+    if part is None:
+        return [f"refund-{order}-rest"]
+    return [f"refund-{order}-{part.minor}", f"refund-{order}-{part.minor}{part.currency}"]
+
+
 async def _reference_after_trial(session: Session, wanted: Listing) -> str | None:
     """A trial does not stand in the way of a paid plan, which continues it."""
     holding = await optional_holding(session, wanted.asset)
@@ -207,7 +214,7 @@ class AsyncOrders:
     async def refund(self, order: HasId | str, *, money: Price | None = None, reason: str = "", reference: str | None = None) -> Order:
         """Gives back `money`, or all that is left of a settled order's price, from your own balance. The licence runs on.
 
-        A repeat pays nothing. To give the same sum back a second time, pass a new `reference`.
+        A repeat pays nothing, in any program. To give the same sum back a second time, pass a new `reference`.
         """
         await self._session.require_editions("refunds")
         before = await self.get(order)
@@ -217,7 +224,10 @@ class AsyncOrders:
             if money is None and before.refunded:
                 return before
             raise SanquanError("BAD_AMOUNT", f"a refund must be above zero, and {before.id} has {before.refundable or 'nothing'} left")
-        chosen = reference or f"refund-{before.id}-{'rest' if money is None else amount.minor}"
+        chosen, *earlier = [reference] if reference else _refund_references(before.id, None if money is None else amount)
+        for spelling in earlier:
+            if await self._session.referenced("refund", spelling) == before.id:
+                return await self.get(order)
         try:
             return await self._step(order, {"refund_order": {"reference": chosen, "order": before.id, "money": amount.to_wire(),
                                                              "reason": reason}})

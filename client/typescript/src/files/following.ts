@@ -10,7 +10,7 @@ import { renew } from "./renewing.js";
 import { FolderPass, type FolderUpdate, type HeldEdition, type SyncOptions } from "./syncing.js";
 
 export interface FollowOptions extends SyncOptions {
-  /** Renews shortly before the licence ends, if one renewal costs at most this. */
+  /** Renews shortly before the licence ends, if one renewal costs at most this and the series is not overdue. */
   renewUpTo?: Price;
   /** How often it asks the ledger; every two seconds by default. */
   every?: Duration;

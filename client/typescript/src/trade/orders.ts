@@ -17,6 +17,7 @@ import { Listings } from "./listings.js";
 import { Money, type Price } from "./money.js";
 import { orderOperation, renewalReference } from "./purchase_operations.js";
 import { checkPrice, checkQuote, loadQuote, ownPurchase, type Quote } from "./quotes.js";
+import { refundReferences } from "./refund_references.js";
 import { firstUse, hasCode, type Plea, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, durationMs, type Id, idOf, optionalTimeOf, segment, timeOf } from "./values.js";
 
@@ -261,7 +262,9 @@ export class Orders {
     if (money === undefined && refunded && !refundable?.minor) return before;
     const sum = (await this.session.optionalMoney(money)) ?? refundable;
     check(sum?.minor, "BAD_AMOUNT", `a refund must be above zero, and order ${id} has ${refundable ?? "nothing"} left`);
-    const chosen = reference ?? `refund-${id}-${money === undefined ? "rest" : sum.minor}`;
+    const part = money === undefined ? undefined : sum.toJSON();
+    const [chosen, ...earlier] = reference === undefined ? refundReferences(id, part) : [reference];
+    for (const spelling of earlier) if ((await this.session.referenced("refund", spelling)) === id) return this.get(id);
     const refund_order = { reference: chosen, order: id, money: sum.toJSON(), reason };
     const outcome = await this.session.send({ refund_order }).catch((error) => {
       if (firstUse(error) !== id) throw error;

@@ -1,5 +1,6 @@
 // Which order continues a holding. In Node.js, `client.renew` places it and takes all its steps.
 import { check } from "../error.js";
+import { Editions } from "./editions.js";
 import { type Holding, Holdings } from "./holdings.js";
 import { type Listing, Listings } from "./listings.js";
 import { type Order, type OrderOptions, Orders, renewalOf } from "./orders.js";
@@ -56,6 +57,16 @@ async function choosePlan(session: Session, holding: Holding, last: Order, name?
   return chosen;
 }
 
+/** Nobody watches a follower, so only the buyer may decide to pay again after something has gone wrong. */
+async function checkRenewableUnasked(session: Session, { id, asset, grant, deposit }: Order): Promise<void> {
+  const advice = "so it is not renewed automatically; `renew` still does that";
+  check(deposit?.status !== "DISPUTED", "ORDER_DISPUTED", `order ${id} is disputed, ${advice}`);
+  const { code } = await session.get<{ code: string }>("/v1/access", { grant });
+  check(code !== "GRANT_REVOKED", "GRANT_REVOKED", `licence ${grant} is revoked, ${advice}`);
+  const { overdue, due } = await new Editions(session).series(asset);
+  check(!overdue, "SERIES_OVERDUE", `series ${asset} has been overdue since ${due?.toISOString()}, ${advice}`);
+}
+
 /**
  * Either the order that an earlier call has placed, or what to order now.
  * `due` is the order whose licence the caller has found to end soon. It is renewed once, however fresh it is.
@@ -75,6 +86,7 @@ export async function nextRenewal(
     : await renewalOf(session, renews);
   check(!placed || placed.asset === asset, "REFERENCE_USED", `"${reference}" belongs to an order of another asset`);
   if (placed) return { placed };
+  if (due) await checkRenewableUnasked(session, last);
   const known = await new Listings(session).get(last.listing);
   const isSameWish = [undefined, known.id, known.plan?.name].includes(options.plan);
   if (isSameWish && !options.reference && !due && (await isUnusedRenewal(session, holding, last)))
