@@ -3,7 +3,7 @@
 find_program(CCACHE ccache)
 if(CCACHE)
   # Paths below this checkout count by where they stand in it, so that every checkout of a machine takes from one cache.
-  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=true
+  set(CMAKE_CXX_COMPILER_LAUNCHER env CCACHE_BASEDIR=${PROJECT_SOURCE_DIR} CCACHE_NOHASHDIR=true CCACHE_PCH_EXTSUM=true
                                   CCACHE_SLOPPINESS=pch_defines,time_macros,include_file_mtime,include_file_ctime ${CCACHE})
   # Unity files include by absolute path. Every assertion would name this checkout, and no other could use the result.
   add_compile_options(-fmacro-prefix-map=${PROJECT_SOURCE_DIR}/=)
@@ -91,14 +91,15 @@ function(sanquan_units out)
   set(${out} ${all} PARENT_SCOPE)
 endfunction()
 
-# sanquan_library(NAME [SOURCES files...] [FOLDERS units... [COLD units...] [EXCEPT files...]] [DEPENDS targets...] [PURE] [HEADERS list]):
+# sanquan_library(NAME [SOURCES files...] [FOLDERS units... [COLD units...] [EXCEPT files...]] [DEPENDS targets...] [PURE] [HOTTEST] [HEADERS list]):
 # a static library `sanquan_NAME` over the source root. sanquan_units says what a unit is.
 # COLD units hold code that no transaction passes; a quick build does not optimise them. A file that FOLDERS names too stays optimised.
 # PURE libraries are compiled without exceptions; scripts/check_purity.sh inspects their symbols.
+# HOTTEST libraries hold the inner loops. A quick build gives -O2 to them alone, so they cannot name HEADERS.
 # ALONE names files that stay out of a unity build, because their private names clash with a neighbour's.
 # HEADERS names the precompiled headers that the library starts from (SanquanQuickBuild.cmake).
 function(sanquan_library name)
-  cmake_parse_arguments(ARG "PURE" "HEADERS" "SOURCES;FOLDERS;COLD;EXCEPT;ALONE;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
+  cmake_parse_arguments(ARG "PURE;HOTTEST" "HEADERS" "SOURCES;FOLDERS;COLD;EXCEPT;ALONE;DEPENDS;PRIVATE_DEPENDS" ${ARGN})
   sanquan_units(cold ${ARG_COLD})
   sanquan_units(hot ${ARG_FOLDERS})
   list(REMOVE_ITEM hot ${ARG_EXCEPT})
@@ -123,6 +124,9 @@ function(sanquan_archive target headers)
   target_link_libraries(${target} PUBLIC ${ARG_DEPENDS} PRIVATE ${ARG_PRIVATE_DEPENDS})
   if(ARG_PURE)
     target_compile_options(${target} PRIVATE -fno-exceptions)
+  endif()
+  if(ARG_HOTTEST AND SANQUAN_QUICK_BUILD)
+    target_compile_options(${target} PRIVATE -O2)
   endif()
   if(ARG_PURE AND headers STREQUAL "commands")
     sanquan_unoptimised(${target}) # those headers were compiled with exceptions
@@ -155,10 +159,10 @@ function(sanquan_protobuf target)
   add_custom_target(${target}_sources DEPENDS ${outputs})
   add_library(${target} STATIC ${outputs})
   add_dependencies(${target} ${target}_sources)
-  sanquan_headers(${target} hot)
+  sanquan_headers(${target} pure)
   sanquan_unite(${target})
   # protoc gives two tables the same name in every file.
-  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 12 UNITY_BUILD_UNIQUE_ID SANQUAN_FILE UNITY_BUILD_CODE_BEFORE_INCLUDE [[
+  set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0 UNITY_BUILD_UNIQUE_ID SANQUAN_FILE UNITY_BUILD_CODE_BEFORE_INCLUDE [[
 #include <google/protobuf/generated_message_reflection.h>
 #define SANQUAN_JOIN(name, file) name##file
 #define SANQUAN_OF(name, file) SANQUAN_JOIN(name, file)
@@ -170,7 +174,7 @@ function(sanquan_protobuf target)
   if(STATIC_PROTOBUF)
     set(library $<BUILD_INTERFACE:$<IF:$<BOOL:$<TARGET_PROPERTY:SANQUAN_OWN_PROTOBUF>>,${STATIC_PROTOBUF},${library}>> $<INSTALL_INTERFACE:${library}>)
   endif()
-  target_link_libraries(${target} PUBLIC ${library})
+  target_link_libraries(${target} PUBLIC ${library} sanquan_base)
 endfunction()
 
 # sanquan_program(NAME SOURCES... DEPENDS targets...): an executable with the project's warnings.

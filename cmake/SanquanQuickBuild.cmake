@@ -4,8 +4,9 @@
 cmake_dependent_option(SANQUAN_QUICK_BUILD "Precompile library headers and leave cold code unoptimised" OFF
                        "SANQUAN_PROGRAMS;CMAKE_CXX_COMPILER_ID STREQUAL GNU" OFF)
 
-# Only libraries and generated code belong in these lists. With one of our own headers, an edit would rebuild everything.
-set(SANQUAN_HEADERS_pure algorithm array charconv functional map memory optional set span string variant vector tl/expected.hpp)
+# Only libraries, their instances and generated code belong in these lists. With one of our own headers, an edit would rebuild everything.
+set(SANQUAN_HEADERS_pure algorithm array charconv functional map memory optional set span string variant vector tl/expected.hpp
+    ledger/base/instances.h)
 foreach(message agreement block genesis proof state_asset state_market state_party state_policy transaction)
   list(APPEND SANQUAN_HEADERS_pure ledger/codec/${message}.pb.h)
 endforeach()
@@ -20,6 +21,8 @@ set(SANQUAN_FLAGS_commands ${SANQUAN_UNOPTIMISED})
 set(SANQUAN_FLAGS_tests ${SANQUAN_UNOPTIMISED})
 
 if(SANQUAN_QUICK_BUILD)
+  # A node spends three quarters of its time in the kernel and the system's libraries, and -O2 takes half as long again to compile.
+  add_compile_options(-O1)
   # gcc would otherwise collect its garbage from 128 MB on, again and again in a large unit.
   add_compile_options(--param=ggc-min-heapsize=1048576)
   # It makes no function of each std::move and std::forward, even where it does not optimise.
@@ -38,7 +41,8 @@ function(sanquan_headers target list)
     add_library(${maker} OBJECT EXCLUDE_FROM_ALL ${PROJECT_BINARY_DIR}/empty.cc)
     list(TRANSFORM SANQUAN_HEADERS_${list} REPLACE ".+" "<\\0>" OUTPUT_VARIABLE headers)
     target_precompile_headers(${maker} PRIVATE ${headers})
-    set_property(TARGET ${maker} PROPERTY CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/cmake/fresh_header.sh ${CMAKE_CXX_COMPILER_LAUNCHER})
+    set_property(TARGET ${maker} PROPERTY CXX_COMPILER_LAUNCHER ${PROJECT_SOURCE_DIR}/cmake/header_sum.sh)
+    target_include_directories(${maker} PRIVATE ${PROJECT_SOURCE_DIR})
     add_dependencies(${maker} sanquan_wire_sources)
     sanquan_compile_as(${maker} ${list})
   endif()
@@ -69,7 +73,9 @@ function(sanquan_hot_first program)
   list(REMOVE_ITEM libraries ${program})
   foreach(library ${libraries})
     get_target_property(options ${library} COMPILE_OPTIONS)
-    if(NOT "-O0" IN_LIST options)
+    if("-O2" IN_LIST options)
+      target_link_options(${program} BEFORE PRIVATE $<TARGET_FILE:${library}>)
+    elseif(NOT "-O0" IN_LIST options)
       target_link_options(${program} PRIVATE $<TARGET_FILE:${library}>)
     endif()
   endforeach()

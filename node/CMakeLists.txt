@@ -1,12 +1,9 @@
 add_compile_options(${SANQUAN_INLINING})
 
-sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base sanquan_crypto PRIVATE_DEPENDS sanquan_codec HEADERS commands)
+sanquan_library(node_config SOURCES base/config.cc DEPENDS sanquan_base sanquan_crypto PRIVATE_DEPENDS sanquan_toml HEADERS commands)
 sanquan_library(node_log SOURCES base/log.cc DEPENDS sanquan_base PRIVATE_DEPENDS spdlog::spdlog)
-# Peers' and clients' listeners alike.
-sanquan_library(address_count SOURCES net/address_count.cc DEPENDS sanquan_base PRIVATE_DEPENDS Threads::Threads)
-sanquan_library(handler_loop SOURCES net/handler_loop.cc DEPENDS sanquan_node_log PRIVATE_DEPENDS Threads::Threads)
-sanquan_library(node_net SOURCES net/announced_rules.cc net/framing.cc net/name_lookup.cc net/silent_link.cc net/tls.cc net/penalty_box.cc net/peer_session.cc net/stream_opener.cc net/peer_network.cc net/peer_message.cc net/snapshot_wire.cc
-                DEPENDS sanquan_address_count sanquan_handler_loop sanquan_node_config sanquan_node_log sanquan_consensus sanquan_model OpenSSL::SSL Threads::Threads
+sanquan_library(node_net SOURCES net/address_count.cc net/handler_loop.cc net/announced_rules.cc net/framing.cc net/name_lookup.cc net/silent_link.cc net/tls.cc net/penalty_box.cc net/peer_session.cc net/stream_opener.cc net/peer_network.cc net/peer_message.cc net/snapshot_wire.cc
+                DEPENDS sanquan_node_config sanquan_node_log sanquan_consensus sanquan_model OpenSSL::SSL Threads::Threads
                 HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
@@ -20,10 +17,10 @@ if(NOT SANQUAN_COMMIT)
 endif()
 configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 # It changes with every commit, so it stands alone.
-set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 sanquan_library(node
                 FOLDERS runtime+base+executor+mempool+service+finality_check.cc+frames.cc+membership.cc+node.cc
-                COLD catchup+prune+scrub+. repair
+                COLD catchup+prune+scrub+.+repair
                 EXCEPT vectors.cc base/config.cc base/log.cc
                 SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc
                 DEPENDS sanquan_verifier sanquan_node_net sanquan_contracts sanquan_store sanquan_proof sanquan_voucher
@@ -36,7 +33,7 @@ sanquan_library(vectors
   SOURCES vectors.cc vectors/certificate_ops.cc vectors/http_ops.cc vectors/ledger_ops.cc vectors/merkle_ops.cc
           vectors/op.cc vectors/op_table.cc vectors/signature_ops.cc vectors/text_ops.cc vectors/x509_ops.cc
   DEPENDS sanquan_json
-  PRIVATE_DEPENDS sanquan_http_head sanquan_model sanquan_proof sanquan_state_proof sanquan_verifier sanquan_voucher
+  PRIVATE_DEPENDS sanquan_gateway sanquan_model sanquan_proof sanquan_state_proof sanquan_verifier sanquan_voucher
   HEADERS commands)
 file(GLOB commands CONFIGURE_DEPENDS commands/*.cc)
 sanquan_program(sanquan-node SOURCES ${commands} DEPENDS sanquan_node sanquan_gateway sanquan_json sanquan_vectors CLI11::CLI11)

@@ -23,7 +23,7 @@ if(NOT SANQUAN_COMMIT)
 endif()
 configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 # It changes with every commit, so it stands alone.
-set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc PROPERTIES UNITY_GROUP sell)
 
@@ -31,8 +31,8 @@ set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc ${CMAK
 sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CLI11)
 sanquan_library(
   cli
-  FOLDERS shell+policy+bench+mirror queries+operations+operations/table+desk founding+processes+health+proofs network+watch+import+console
-          sell+serve+approve+buy+call+. books+bank
+  FOLDERS shell+policy+bench+mirror+books+bank queries+operations+operations/table+desk founding+processes+health+proofs network+watch+import+console
+          sell+serve+approve+buy+call+.
   EXCEPT main.cc shell/subcommand.cc
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
           ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc

@@ -2,7 +2,7 @@
 sanquan_library(
   client
   FOLDERS .
-  DEPENDS sanquan_model sanquan_json_format sanquan_json sanquan_voucher
+  DEPENDS sanquan_model sanquan_json_format sanquan_json sanquan_toml sanquan_voucher
   PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads
   HEADERS hot)
 # gcc 12 takes Asio's recycling of coroutine frames for a mismatched delete.

@@ -1,9 +1,9 @@
 #include "client/trade/dated_name.h"
 
 #include <filesystem>
-#include <regex>
 #include <string>
 
+#include "client/support/pattern.h"
 #include "ledger/model/dataset_rules.h"
 
 namespace sanquan::trade {
@@ -16,15 +16,16 @@ struct DatedName {
 
 // Six digits alone are more often a number than a month, so a month needs a separator.
 DatedName split_dated_name(const std::string& file_name) {
-    static const std::regex kDate(
+    static const Pattern kDate(
         R"((?:^|[^0-9])(((?:19|20)\d\d)(?:(\d\d)(\d\d)|(?:[-_.]|年)(\d\d?)(?:(?:[-_.]|月)(\d\d?)(?:日)?|月)?))(?![0-9]))");
     const std::string stem = std::filesystem::path(file_name).stem().string();
-    std::smatch match;
-    if (!std::regex_search(stem, match, kDate)) {
+    const auto match = kDate.find(stem);
+    if (!match) {
         return {"", stem};
     }
-    std::string date = match.str(2);
-    for (const std::string& part : {match.str(3) + match.str(5), match.str(4) + match.str(6)}) {
+    std::string date = match->at(2).text;
+    for (const std::string& part :
+         {match->at(3).text + match->at(5).text, match->at(4).text + match->at(6).text}) {
         if (!part.empty()) {
             date += (part.size() == 1 ? "-0" : "-") + part;
         }
@@ -33,8 +34,9 @@ DatedName split_dated_name(const std::string& file_name) {
         return {"", stem};
     }
     constexpr const char* kJoints = "-_. ";
-    std::string before(stem.begin(), match[1].first);
-    const std::string after(match[1].second, stem.end());
+    const PatternGroup& written = match->at(1);
+    std::string before = stem.substr(0, written.offset);
+    const std::string after = stem.substr(written.offset + written.text.size());
     before.erase(before.find_last_not_of(kJoints) + 1);
     std::string rest = before + after;
     rest.erase(0, rest.find_first_not_of(kJoints));

@@ -1,1 +1,5 @@
-sanquan_library(base SOURCES amount.cc assert.cc bytes.cc checksum.cc error.cc host_name.cc rfc3339.cc text.cc DEPENDS tl::expected)
+sanquan_library(base SOURCES amount.cc assert.cc bytes.cc checksum.cc error.cc host_name.cc result_base.cc rfc3339.cc text.cc DEPENDS tl::expected HOTTEST)
+if(SANQUAN_QUICK_BUILD)
+  target_sources(sanquan_base PRIVATE instances.cc)
+  set_source_files_properties(instances.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()

@@ -31,6 +31,7 @@ sanquan_protobuf(
   block.proto
   genesis.proto
   peer.proto proof.proto)
-sanquan_library(codec SOURCES canonical.cc invisible_cause.cc wire_form.cc DEPENDS sanquan_base sanquan_wire HEADERS hot)
+sanquan_library(codec SOURCES canonical.cc invisible_cause.cc wire_form.cc DEPENDS sanquan_base sanquan_wire HOTTEST)
+sanquan_library(toml SOURCES toml_parser.cc DEPENDS sanquan_codec HEADERS commands)
 sanquan_library(json SOURCES strict_json.cc DEPENDS sanquan_base Boost::json HEADERS hot)
 sanquan_library(json_format SOURCES json_format.cc DEPENDS sanquan_codec Boost::json HEADERS hot)

@@ -1,5 +1,4 @@
 # The HTTP gateway: /v1 over TLS 1.3 (docs/openapi.yaml).
-sanquan_library(http_head SOURCES http/request_head.cc DEPENDS sanquan_base)
 # Every trade passes these routes and views, and every follower of the ledger.
 string(JOIN + trading routes/routes.cc routes/access_routes.cc routes/bundle.cc routes/submit_answers.cc routes/transaction_routes.cc
        views/block_event.cc views/receipt_json.cc views/transaction_view.cc views/viewer.cc)
@@ -7,8 +6,8 @@ sanquan_library(
   gateway
   FOLDERS http+.+${trading}
   COLD routes+views+catalogue
-  EXCEPT http/request_head.cc
-  DEPENDS sanquan_address_count sanquan_handler_loop sanquan_http_head sanquan_model sanquan_json_format sanquan_json sanquan_state_view
+  ALONE http/request_head.cc
+  DEPENDS sanquan_node_net sanquan_model sanquan_json_format sanquan_json sanquan_state_view
           sanquan_index sanquan_reports sanquan_store sanquan_console_files sanquan_fact_money sanquan_voucher
   PRIVATE_DEPENDS OpenSSL::SSL Threads::Threads
   HEADERS hot)

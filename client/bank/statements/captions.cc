@@ -1,15 +1,15 @@
 #include "client/bank/statements/captions.h"
 
 #include <algorithm>
-#include <regex>
 
 #include "client/bank/statements/cells.h"
 #include "client/bank/statements/layout.h"
+#include "client/support/pattern.h"
 
 namespace sanquan::bank::statements {
 namespace {
 
-// BOUND: std::regex recurses for each byte that it matches.
+// BOUND: a pattern recurses for each byte that it matches.
 constexpr std::size_t kCaptionBytesMax = 800;
 constexpr std::size_t kLabelColumnsMax = 40;
 
@@ -31,14 +31,13 @@ std::string caption_text(const imports::SheetRow& row, const imports::SheetRow* 
 }
 
 // A Chinese label may be followed by its translation.
-std::regex labelled(const std::string& chinese, const std::string& english,
-                    const std::string& value) {
-    return std::regex(fmt::format(
+Pattern labelled(const std::string& chinese, const std::string& english, const std::string& value) {
+    return Pattern(fmt::format(
         R"((?:(?:{})[a-z .'/\[\]]{{0,60}}?|\b(?:{}))(?: ?\([^)0-9]{{0,20}}\))?[ :|\[]{{0,20}}{})",
         chinese, english, value));
 }
 
-std::vector<std::pair<Measure, std::regex>> make_figure_patterns() {
+std::vector<std::pair<Measure, Pattern>> make_figure_patterns() {
     const std::string money =
         R"((?:\d+ ?笔[ ,|]*|\d+\|(?=\d+[.,]))?(?:¥|￥|\$|£|€|人民币|cny|rmb|usd)? ?([-+]?\d+(?:[,.']\d+| \d{3})*(?: ?dr\b)?)(?![\d/-]|[,.]\d| ?笔|年))";
     const std::string count = R"((\d+(?:,\d{3})*)(?!\d|[,.]\d|\|\d+\|))";
@@ -73,19 +72,18 @@ std::vector<std::pair<Measure, std::regex>> make_figure_patterns() {
 std::vector<std::string> period_in(const std::string& text) {
     static const std::string kDay =
         R"((20\d{6}|20\d\d(?:[-/.]|年)\d\d?(?:[-/.]|月)\d\d?|\d\d? [a-z]{3,9} 20\d\d|\d\d?[/.]\d\d?[/.]20\d\d)(?!\d))";
-    static const std::vector<std::regex> kPatterns = {
-        std::regex("(?:^|\\D)" + kDay +
-                   R"((?:日)?(?: \d\d:[\d:]+)?[ |\]]*(?:-|~|—|至|到|to){1,3}[ |:\[]*)" + kDay),
+    static const std::vector<Pattern> kPatterns = {
+        Pattern("(?:^|\\D)" + kDay +
+                R"((?:日)?(?: \d\d:[\d:]+)?[ |\]]*(?:-|~|—|至|到|to){1,3}[ |:\[]*)" + kDay),
         labelled("(?:起始|开始)(?:日期|时间|日)", "start date|from(?: date)?", kDay),
         labelled("(?:截止|截至|结束|终止)(?:日期|时间|日)|(?:账单|对账|交易|账务)日期",
                  "end date|to date|statement date", kDay)};
     std::vector<std::string> days;
-    for (const std::regex& pattern : kPatterns) {
-        std::smatch found;
-        std::regex_search(text, found, pattern);
+    for (const Pattern& pattern : kPatterns) {
+        const auto found = pattern.find(text).value_or(PatternMatch());
         for (std::size_t i = 1; i < found.size(); ++i) {
             if (const auto day =
-                    imports::read_cell_date(found.str(i), imports::DateOrder::kUnknown, {})) {
+                    imports::read_cell_date(found[i].text, imports::DateOrder::kUnknown, {})) {
                 days.push_back(*day);
             }
         }
@@ -97,54 +95,54 @@ std::vector<std::string> period_in(const std::string& text) {
 
 Caption read_caption(const imports::SheetRow& row, const imports::SheetRow* values) {
     static const auto kFigures = make_figure_patterns();
-    static const std::regex kAccount = labelled(
+    static const Pattern kAccount = labelled(
         "账号|账户号|账户(?=[:|])|卡号", R"(account(?: number| no\.?)?|a/c(?: no\.?)?|iban)",
         R"((\d[.,]\d+e\+\d+|(?:[a-z]{2}\d\d ?[a-z]{0,4} ?)?[\d*x](?:[\d*x-]| (?=[\d*]{1,4}(?![\d/-]|年))){5,40}))");
-    static const std::regex kCurrency =
-        labelled("币种|币别|货币|单位", "currency", "([^|: ]{3,15})");
-    static const std::regex kUnit(
+    static const Pattern kCurrency = labelled("币种|币别|货币|单位", "currency", "([^|: ]{3,15})");
+    static const Pattern kUnit(
         R"((?:单位[ :|]*|\()(?:人民币)? ?(?:(?:万|千|百万|亿)元|分[ )|])|in (?:thousands|millions))");
     const std::string text = caption_text(row, values);
     Caption caption;
-    std::smatch found;
-    if (std::regex_search(text, found, kAccount) && !found.prefix().str().ends_with("对方")) {
-        caption.scope.account = compact_account(found.str(1));
+    if (const auto found = kAccount.find(text);
+        found && !text.substr(0, found->at(0).offset).ends_with("对方")) {
+        caption.scope.account = compact_account(found->at(1).text);
     }
-    for (std::sregex_iterator it(text.begin(), text.end(), kCurrency);
-         it != std::sregex_iterator() && caption.scope.currency.empty(); ++it) {
-        caption.scope.currency = currency_in(text.substr(
-            static_cast<std::size_t>(it->position()), static_cast<std::size_t>(it->length()) + 16));
+    for (const PatternMatch& found : kCurrency.find_all(text)) {
+        if (caption.scope.currency.empty()) {
+            caption.scope.currency =
+                currency_in(text.substr(found[0].offset, found[0].text.size() + 16));
+        }
     }
-    caption.has_other_unit = std::regex_search(text, kUnit);
+    caption.has_other_unit = kUnit.find(text).has_value();
     if (!has_digit(text)) {
         return caption;
     }
     caption.days = period_in(text);
     for (const auto& [measure, pattern] : kFigures) {
-        if (std::regex_search(text, found, pattern) &&
-            !mentions(text, {"本年", "月累计", "year to date"})) {
-            caption.figures.emplace_back(measure, found.str(1));
+        if (const auto found = pattern.find(text);
+            found && !mentions(text, {"本年", "月累计", "year to date"})) {
+            caption.figures.emplace_back(measure, found->at(1).text);
         }
     }
     return caption;
 }
 
 RowLabel label_of(const imports::SheetRow& row) {
-    static const std::vector<std::pair<RowLabel, std::regex>> kLabels = {
-        {RowLabel::kOpening, std::regex("(期初|上期|起始)(余额|结余|结转)|(opening|beginning|"
-                                        "starting|previous)balance(as..)?")},
-        {RowLabel::kClosing, std::regex("(期末|本期)(余额|结余)|(closing|ending)balance(as..)?")},
+    static const std::vector<std::pair<RowLabel, Pattern>> kLabels = {
+        {RowLabel::kOpening, Pattern("(期初|上期|起始)(余额|结余|结转)|(opening|beginning|"
+                                     "starting|previous)balance(as..)?")},
+        {RowLabel::kClosing, Pattern("(期末|本期)(余额|结余)|(closing|ending)balance(as..)?")},
         {RowLabel::kBalance,
-         std::regex("(日终|本日|当日|上日|昨日|上页|承前)余额|承(前|上)(页)?|过次页|(balance)?("
-                    "brought|carried)forward|balance[bc]f|(endofday|daily)balance")},
-        {RowLabel::kOther, std::regex("本(年|月|季)累计.*|本年合计|yeartodate|.{0,12}笔数(合计)?|"
-                                      "count|第页(共页)?|page(of)?")},
-        {RowLabel::kTotal, std::regex(".{0,12}(合计|总计|小计|共计|汇总)(金额|发生额|共)?(笔|条)?|("
-                                      "grand|sub|page|daily)?totals?|sum")}};
+         Pattern("(日终|本日|当日|上日|昨日|上页|承前)余额|承(前|上)(页)?|过次页|(balance)?("
+                 "brought|carried)forward|balance[bc]f|(endofday|daily)balance")},
+        {RowLabel::kOther, Pattern("本(年|月|季)累计.*|本年合计|yeartodate|.{0,12}笔数(合计)?|"
+                                   "count|第页(共页)?|page(of)?")},
+        {RowLabel::kTotal, Pattern(".{0,12}(合计|总计|小计|共计|汇总)(金额|发生额|共)?(笔|条)?|("
+                                   "grand|sub|page|daily)?totals?|sum")}};
     for (std::size_t i = 0; i < std::min(row.cells.size(), kLabelColumnsMax); ++i) {
         const std::string key = word_key(row.cells[i].text);
         for (const auto& [label, pattern] : kLabels) {
-            if (!key.empty() && std::regex_match(key, pattern)) {
+            if (!key.empty() && pattern.match(key)) {
                 return label;
             }
         }

@@ -1,11 +1,11 @@
 #include "client/bank/statements/headings.h"
 
-#include <regex>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "client/import/sheets/cell_values.h"
+#include "client/support/pattern.h"
 
 namespace sanquan::bank::statements {
 namespace {
@@ -99,21 +99,21 @@ HeadingWords party_and_text_headings() {
 }
 
 // The patterns are matched byte by byte, so a character before "?" needs brackets.
-std::regex compile_heading(std::string pattern) {
+Pattern compile_heading(std::string pattern) {
     constexpr std::size_t kCharacterBytes = 3;
     for (auto at = pattern.find('?'); at != std::string::npos; at = pattern.find('?', at + 1)) {
         if (static_cast<unsigned char>(pattern[at - 1]) >= 0x80) {
             pattern.insert(at, ")").insert(at - kCharacterBytes, "(");
         }
     }
-    return std::regex(pattern, std::regex::nosubs);
+    return Pattern(pattern);
 }
 
 }  // namespace
 
 std::optional<HeadingMatch> match_heading(std::string_view heading) {
     static const auto kPatterns = [] {
-        std::vector<std::pair<Field, std::regex>> patterns;
+        std::vector<std::pair<Field, Pattern>> patterns;
         for (const HeadingWords& words : {time_and_money_headings(), party_and_text_headings()}) {
             for (const auto& [field, pattern] : words) {
                 patterns.emplace_back(field, compile_heading(pattern));
@@ -129,7 +129,7 @@ std::optional<HeadingMatch> match_heading(std::string_view heading) {
          {word_key(plain), word_key(bare), word_key(bare.substr(bare.rfind('/') + 1))}) {
         for (const auto& [field, pattern] : kPatterns) {
             ++rank;
-            if (!key.empty() && std::regex_match(key, pattern)) {
+            if (!key.empty() && pattern.match(key)) {
                 return HeadingMatch{field, rank};
             }
         }

@@ -2,10 +2,10 @@
 
 #include <CLI/CLI.hpp>
 #include <array>
-#include <regex>
 #include <string_view>
 
 #include "client/cli/shell/help_page.h"
+#include "client/support/pattern.h"
 
 namespace sanquan::cli {
 namespace {
@@ -42,9 +42,8 @@ constexpr std::array kMessages = {
 std::string chinese_usage(const CLI::ParseError& error) {
     const std::string text = error.what();
     for (const Phrase& phrase : kMessages) {
-        std::smatch found;
-        if (std::regex_match(text, found, std::regex(phrase.english))) {
-            return found.format(phrase.chinese);
+        if (const auto chinese = Pattern(phrase.english).rewrite(text, phrase.chinese)) {
+            return *chinese;
         }
     }
     return "命令行有误：" + text;

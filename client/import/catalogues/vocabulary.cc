@@ -3,16 +3,16 @@
 #include <unicode/locid.h>
 
 #include <map>
-#include <regex>
 
 #include "client/import/catalogues/text.h"
+#include "client/support/pattern.h"
 #include "ledger/display/word_tables.h"
 #include "ledger/model/dataset_rules.h"
 
 namespace sanquan::imports::forms {
 namespace {
 
-// BOUND: std::regex recurses once per character.
+// BOUND: a pattern recurses once per character.
 constexpr std::size_t kPatternBytesMax = 200;
 
 class Spellings {
@@ -40,29 +40,28 @@ std::string_view entry_name(std::string_view text) {
 }
 
 std::string creative_commons(const std::string& key) {
-    static const std::regex kLicence(
+    static const Pattern kLicence(
         "(?:creativecommonsorglicensesby|ccby|creativecommonsattribution)(nc|noncommercial)?"
         "(?:(sa|sharealike)|(nd|noderivatives|noderivs))?(?:([1-4])([05]))?(?:international)?");
-    std::smatch match;
-    if (key.size() > kPatternBytesMax || !std::regex_match(key, match, kLicence)) {
+    const auto match = key.size() <= kPatternBytesMax ? kLicence.match(key) : std::nullopt;
+    if (!match) {
         return "";
     }
+    const auto has = [&match](std::size_t group) { return !match->at(group).text.empty(); };
     std::string name = "CC BY";
-    name.append(match[1].matched ? "-NC" : "")
-        .append(match[2].matched ? "-SA" : "")
-        .append(match[3].matched ? "-ND" : "");
-    return match[4].matched ? name + " " + match.str(4) + "." + match.str(5) : name;
+    name.append(has(1) ? "-NC" : "").append(has(2) ? "-SA" : "").append(has(3) ? "-ND" : "");
+    return has(4) ? name + " " + match->at(4).text + "." + match->at(5).text : name;
 }
 
 }  // namespace
 
 std::optional<std::string> usual_period(std::string_view text) {
     static const Spellings kPeriods("periods");
-    static const std::regex kDuration(
+    static const Pattern kDuration(
         R"((?:R\d*/(?:\d[^/]*/)?)?(P(?=.)(?:\d+(?:[.,]\d+)?[YMWD]){0,4}(?:T(?:\d+(?:[.,]\d+)?[HMS]){1,3})?))");
     const std::string head = upper_cell(entry_name(text.substr(0, text.find('('))));
-    if (std::smatch match; head.size() <= 60 && std::regex_match(head, match, kDuration)) {
-        return std::string("R/").append(match.str(1));
+    if (const auto match = head.size() <= 60 ? kDuration.match(head) : std::nullopt) {
+        return std::string("R/").append(match->at(1).text);
     }
     const auto period = kPeriods.find(head);
     return period || !head.ends_with("更新") ? period

@@ -20,9 +20,9 @@ SocketEnd end_of(const boost::asio::ip::tcp::endpoint& end) {
 class LoopbackConnection final : public BlockingConnection {
   public:
     LoopbackConnection(TcpSocket accepted, const boost::asio::ip::tcp::endpoint& remote,
-                       const RequestLimits& limits)
+                       SocketEnd local, const RequestLimits& limits)
         : BlockingConnection(std::move(accepted), remote.address().to_string(), limits),
-          ends_{end_of(remote), end_of(socket().local_endpoint())} {}
+          ends_{end_of(remote), local} {}
 
     [[nodiscard]] bool is_own_user() const override { return is_own_connection(ends_); }
 
@@ -45,7 +45,8 @@ Status serve_loopback(std::uint16_t port, const std::function<void(std::uint16_t
                       std::optional<std::string_view> streamed_prefix) {
     boost::asio::io_context listening;
     SANQUAN_TRY_ASSIGN(TcpAcceptor acceptor, open_acceptor(listening, {"127.0.0.1", port}));
-    on_listening(acceptor.local_endpoint().port());
+    const auto local = acceptor.local_endpoint();
+    on_listening(local.port());
     std::mutex turn;
     const auto work = [&] {
         while (true) {
@@ -57,7 +58,7 @@ Status serve_loopback(std::uint16_t port, const std::function<void(std::uint16_t
                 acceptor.accept(socket, remote);
                 lock.unlock();
                 on_connection(*std::make_shared<LoopbackConnection>(
-                    std::move(socket), remote, blocking_limits(streamed_prefix)));
+                    std::move(socket), remote, end_of(local), blocking_limits(streamed_prefix)));
             } catch (const boost::system::system_error&) {
                 // The process is out of descriptors until another connection ends.
                 std::this_thread::sleep_for(std::chrono::seconds(1));

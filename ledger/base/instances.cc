@@ -1,0 +1,3 @@
+// Compiles what instances.h declares.
+#define SANQUAN_INSTANCE template
+#include "ledger/base/instances.h"

@@ -1,0 +1,3 @@
+// The one unit that compiles the functions of toml++.
+#define TOML_IMPLEMENTATION
+#include "ledger/codec/toml_parser.h"
