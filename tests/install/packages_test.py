@@ -93,7 +93,7 @@ def moved(_build, work):
     os.environ.pop("SANQUAN_BUILD_DIR", None)  # ./check sets it, and the demo would build nothing
     first = work / "first"
     (first / "scripts/demo").mkdir(parents=True)
-    for name in ("demo", "CMakePresets.json", "scripts/forget_moved_build.sh", "scripts/build.sh"):
+    for name in ("demo", "CMakePresets.json", "scripts/forget_moved_build.sh", "scripts/build.sh", "scripts/build_progress.py"):
         shutil.copy(SOURCE / name, first / name)
     (first / "scripts/install_deps.sh").symlink_to("/bin/true")
     (first / "scripts/demo/main.py").write_text("import os; os.remove('build/ci/sanquan.built')")
