@@ -23,8 +23,9 @@ add_subdirectory(demo)
 if(SANQUAN_CONSOLE)
   add_subdirectory(web)
 endif()
+sanquan_require_all_claimed()
 
-# What ./check builds. The benchmarks and the replayers of the fuzzers' inputs wait for ./check --all.
+# What ./check builds. The benchmarks and the replayer of the fuzzers' inputs wait for ./check --all.
 sanquan_targets_of(everyday unit sim game vectors scenarios released e2e)
 add_custom_target(everyday_checks)
 add_dependencies(everyday_checks sanquan sanquan-node ${everyday})

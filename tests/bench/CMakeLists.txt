@@ -1,23 +1,16 @@
 # Micro-benchmarks: each prints value, ceiling measured in the same run, and their ratio. Not run by ctest.
 sanquan_library(bench_options SOURCES options.cc PRIVATE_DEPENDS CLI11::CLI11)
-sanquan_program(bench_state SOURCES state_bench.cc DEPENDS sanquan_store sanquan_bench_options)
-sanquan_program(bench_contracts SOURCES contracts_bench.cc DEPENDS sanquan_contracts sanquan_sample_genesis sanquan_bench_options)
-sanquan_program(bench_crypto SOURCES crypto_bench.cc DEPENDS sanquan_proof sanquan_crypto OpenSSL::Crypto PkgConfig::CRYPTOPP)
-sanquan_program(bench_consensus SOURCES consensus_bench.cc DEPENDS sanquan_simulation sanquan_crypto sanquan_bench_options)
-sanquan_program(bench_ledger SOURCES ledger_bench.cc DEPENDS sanquan_store sanquan_model sanquan_bench_options)
-sanquan_program(bench_invariants SOURCES invariants_bench.cc DEPENDS sanquan_contracts sanquan_store sanquan_bench_options)
-sanquan_program(bench_voucher SOURCES voucher_bench.cc DEPENDS sanquan_voucher sanquan_bench_options)
-sanquan_program(bench_sealed SOURCES sealed_bench.cc DEPENDS sanquan_sealing sanquan_codec sanquan_bench_options)
-sanquan_program(bench_call_load SOURCES call_load.cc DEPENDS sanquan_client sanquan_bench_options OpenSSL::SSL)
-sanquan_program(bench_journal SOURCES journal_bench.cc journal_readers.cc DEPENDS sanquan_gateway sanquan_client sanquan_contracts sanquan_bench_options)
-sanquan_program(bench_doors SOURCES doors_bench.cc DEPENDS sanquan_contract_world sanquan_bench_options)
-sanquan_program(bench_blocks SOURCES blocks_bench.cc DEPENDS sanquan_contract_world sanquan_bench_options)
+sanquan_unoptimised(sanquan_bench_options)
+
+file(GLOB benchmarks CONFIGURE_DEPENDS *_bench.cc)
+sanquan_program(sanquan_measure SOURCES main.cc call_load.cc journal_readers.cc ${benchmarks}
+                DEPENDS sanquan_contract_world sanquan_simulation sanquan_store sanquan_voucher sanquan_sealing sanquan_gateway sanquan_client
+                        sanquan_bench_options OpenSSL::SSL PkgConfig::CRYPTOPP)
+sanquan_link_like_node(sanquan_measure)
+sanquan_unite_all(sanquan_measure)
+sanquan_headers(sanquan_measure hot)
+sanquan_hot_first(sanquan_measure)
+
+# The preset `package` builds this one alone, to take a profile of the rules.
 sanquan_program(train_market SOURCES train_market.cc DEPENDS sanquan_contract_world)
-foreach(bench contracts ledger invariants voucher sealed call_load journal doors blocks)
-  sanquan_headers(bench_${bench} hot)
-endforeach()
 sanquan_headers(train_market hot)
-foreach(bench bench_doors bench_blocks) # as the node does
-  target_link_libraries(${bench} PRIVATE ${JEMALLOC_LIBRARY})
-  set_target_properties(${bench} PROPERTIES SANQUAN_OWN_PROTOBUF ON)
-endforeach()

@@ -1,4 +1,4 @@
-// bench_blocks: how long the costliest block of each step of a licence takes, beside the costliest block of sales. A sale
+// sanquan_measure blocks: how long the costliest block of each step of a licence takes, beside the costliest block of sales. A sale
 // weighs 1 under every rules version, so no ratio may exceed 1. Every record is parsed anew, as if each operation of the block
 // concerned another asset. Figures are medians of the processor time of `apply_block`.
 #include <algorithm>
@@ -19,7 +19,7 @@ using contracts::testing::CountingView;
 using contracts::testing::Deep;
 using contracts::testing::kDepth;
 
-constexpr std::size_t kRounds = 101;
+constexpr std::size_t kBlockRounds = 101;
 
 struct Step {
     std::string sender;
@@ -37,7 +37,7 @@ double block_ms(Deep& deep, const Step& step) {
     const contracts::BlockContext block{deep.world().chain(), Height{2}, deep.world().time(),
                                         kNewestRules};
     std::vector<std::clock_t> took;
-    for (std::size_t round = 0; round < kRounds; ++round) {
+    for (std::size_t round = 0; round < kBlockRounds; ++round) {
         const std::clock_t start = std::clock();
         const auto result =
             contracts::apply_block(block, {&transaction}, CountingView(deep.state()));
@@ -51,7 +51,7 @@ double block_ms(Deep& deep, const Step& step) {
         std::abort();
     }
     const std::size_t steps = limits::kWeightPerBlockMax / done.weight;
-    return static_cast<double>(took[kRounds / 2]) * static_cast<double>(steps) * 1e3 /
+    return static_cast<double>(took[kBlockRounds / 2]) * static_cast<double>(steps) * 1e3 /
            CLOCKS_PER_SEC;
 }
 
@@ -143,7 +143,7 @@ class Comparison {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_blocks(int argc, char** argv) {
     bool json = false;
     sanquan::bench::parse_options(
         argc, argv, "Executes the costliest steps of a licence, and the costliest sale.",

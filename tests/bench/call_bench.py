@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Measures metered calls through `sanquan serve`, beside nginx as a TLS proxy to the same service.
 
-It needs nginx (Debian's nginx-light) and the target bench_call_load. A second nginx is the service. Each proxy has one thread
+It needs nginx (Debian's nginx-light) and the target sanquan_measure. A second nginx is the service. Each proxy has one thread
 for its connections and keeps them open on both sides. The runs alternate, and the figures are medians.
 """
 
@@ -79,7 +79,8 @@ class Load:
                  "pass": self.meter.secret, "received": self.received, "window": self.options.window,
                  "connections": connections, "milliseconds": int(seconds * 1000)}
         figures: dict[str, float] = json.loads(subprocess.check_output(
-            [pathlib.Path(self.options.bin) / "bench_call_load", *(f"--{name}={value}" for name, value in words.items())], timeout=60))
+            [pathlib.Path(self.options.bin) / "sanquan_measure", "call_load",
+             *(f"--{name}={value}" for name, value in words.items())], timeout=60))
         self.received += int(figures["calls"]) if port == self.serve else 0
         return figures
 

@@ -17,12 +17,11 @@
 #include "ledger/crypto/random.h"
 #include "ledger/crypto/signing_key.h"
 #include "ledger/model/meter_messages.h"
+#include "tests/bench/clocks.h"
 #include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
-
-using Clock = std::chrono::steady_clock;
 
 struct LoadOptions {
     std::uint32_t port = 0;
@@ -127,7 +126,7 @@ void run_load(const LoadOptions& options) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_call_load(int argc, char** argv) {
     sanquan::bench::LoadOptions options;
     sanquan::bench::parse_options(
         argc, argv, "Sends metered calls to a port on loopback; call_bench.py runs it",

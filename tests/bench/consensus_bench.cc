@@ -1,4 +1,4 @@
-// bench_consensus: the replicas alone, one thread, messages delivered at once, no disk, no execution.
+// sanquan_measure consensus: the replicas alone, one thread, messages delivered at once, no disk, no execution.
 //
 // The ceiling of both together is what the signatures of one block cost the same core: of a view's messages each
 // validator checks one proposal, and a quorum of notarize and of finalize votes.
@@ -10,18 +10,13 @@
 #include "ledger/crypto/signature.h"
 #include "ledger/crypto/signing_key.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/clocks.h"
 #include "tests/bench/options.h"
 #include "tests/sim/sim_node.h"
 #include "tests/sim/world.h"
 
 namespace sanquan::bench {
 namespace {
-
-double cpu_seconds() {
-    timespec now{};
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-    return static_cast<double>(now.tv_sec) + static_cast<double>(now.tv_nsec) / 1e9;
-}
 
 // First in, first out, without delay.
 class Wire final : public sim::Surroundings {
@@ -111,7 +106,7 @@ void measure(std::uint16_t nodes, std::uint32_t transactions, bool json) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_consensus(int argc, char** argv) {
     bool json = false;
     std::uint32_t transactions = 500;
     sanquan::bench::parse_options(argc, argv, "Measures the consensus replicas alone.",

@@ -1,4 +1,4 @@
-// bench_contracts: executing blocks of ownership trades under mandates, single-threaded, state in
+// sanquan_measure contracts: executing blocks of ownership trades under mandates, single-threaded, state in
 // memory.
 //
 //   trades   1,000 assets, 500 parties, one exchange with everybody's mandates; batches of 100
@@ -22,6 +22,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/state/overlay.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/clocks.h"
 #include "tests/bench/options.h"
 #include "tests/support/sample_genesis.h"
 
@@ -29,11 +30,10 @@ namespace sanquan::bench {
 namespace {
 
 // Processor time of this process: other load on the machine does not count.
-double cpu_seconds() { return static_cast<double>(std::clock()) / CLOCKS_PER_SEC; }
 
-constexpr std::size_t kAssets = 1'000;
+constexpr std::size_t kTradedAssets = 1'000;
 constexpr std::size_t kParties = 500;
-constexpr std::size_t kBatch = 100;
+constexpr std::size_t kTradesInBatch = 100;
 constexpr std::size_t kBatchesPerBlock = 10;
 
 class MapView final : public ReadView {
@@ -119,7 +119,7 @@ class TradeBench {
         for (std::size_t i = 0; i < kParties; ++i) {
             add_party(state_, i);
         }
-        for (std::size_t i = 0; i < kAssets; ++i) {
+        for (std::size_t i = 0; i < kTradedAssets; ++i) {
             owners_.push_back(i % kParties);
             add_asset(state_, i, party_id(owners_[i]));
         }
@@ -149,7 +149,7 @@ class TradeBench {
 
     // Settled trades a second; 0 when one was refused.
     double rate() const {
-        return settled_ == blocks_ * kBatchesPerBlock * kBatch
+        return settled_ == blocks_ * kBatchesPerBlock * kTradesInBatch
                    ? static_cast<double>(settled_) / seconds_
                    : 0;
     }
@@ -167,7 +167,7 @@ class TradeBench {
             }
         }
         const double seconds = cpu_seconds() - start;
-        return kRounds * static_cast<double>(kBatch * kBatchesPerBlock) / seconds;
+        return kRounds * static_cast<double>(kTradesInBatch * kBatchesPerBlock) / seconds;
     }
 
   private:
@@ -187,8 +187,8 @@ class TradeBench {
         wire::Signature signature;
         signature.set_key_id(testing::key_of("X-EX").id().bytes());
         transaction.signatures.push_back(signature);
-        for (std::size_t i = 0; i < kBatch; ++i) {
-            const std::size_t asset = random_() % kAssets;
+        for (std::size_t i = 0; i < kTradesInBatch; ++i) {
+            const std::size_t asset = random_() % kTradedAssets;
             const std::size_t buyer = (owners_[asset] + 1 + random_() % (kParties - 1)) % kParties;
             auto& trade = *transaction.body.add_operations()->mutable_trade_ownership();
             trade.set_asset(asset_id(asset));
@@ -226,7 +226,7 @@ class TradeBench {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_contracts(int argc, char** argv) {
     bool json = false;
     std::size_t blocks = 50;
     sanquan::bench::parse_options(argc, argv, "Executes blocks of ownership trades.",

@@ -1,4 +1,4 @@
-// bench_crypto [--json] [--seconds S]: signature checks and hashes per second on one core, each
+// sanquan_measure crypto [--json] [--seconds S]: signature checks and hashes per second on one core, each
 // beside what the bare library reaches in the same run. The rates bound the ledger: every signed
 // transaction is checked once per node.
 #include <cryptopp/donna.h>
@@ -22,7 +22,7 @@
 namespace sanquan::bench {
 namespace {
 
-struct Settings {
+struct CryptoSettings {
     bool json = false;
     double seconds = 1.0;
 };
@@ -33,16 +33,16 @@ double processor_seconds() { return static_cast<double>(std::clock()) / CLOCKS_P
 // Calls per processor second of `work`, measured over at least `seconds` of them.
 template <typename Work>
 double rate(double seconds, Work work) {
-    constexpr int kBatch = 20;
+    constexpr int kCallsInBatch = 20;
     work();
     const double start = processor_seconds();
     double elapsed = 0;
     std::size_t calls = 0;
     while (elapsed < seconds) {
-        for (int i = 0; i < kBatch; ++i) {
+        for (int i = 0; i < kCallsInBatch; ++i) {
             work();
         }
-        calls += kBatch;
+        calls += kCallsInBatch;
         elapsed = processor_seconds() - start;
     }
     return static_cast<double>(calls) / elapsed;
@@ -84,7 +84,7 @@ double openssl_rate(double seconds, const char* key_type, const char* digest, bo
     });
 }
 
-void bench_signatures(const Settings& settings) {
+void bench_signatures(const CryptoSettings& settings) {
     const Bytes message(300, 'm');
     for (const auto algorithm :
          {KeyAlgorithm::kEd25519, KeyAlgorithm::kEcdsaP256, KeyAlgorithm::kSm2}) {
@@ -127,7 +127,7 @@ void bench_signatures(const Settings& settings) {
 }
 
 // The signatures differ, because a single one would keep its few table entries in the cache.
-void bench_frequent_signer(const Settings& settings) {
+void bench_frequent_signer(const CryptoSettings& settings) {
     const SigningKey key = SigningKey::generate();
     TableAlarm alarm;
     FrequentSigners signers(alarm);
@@ -150,7 +150,7 @@ void bench_frequent_signer(const Settings& settings) {
                  settings.json);
 }
 
-void bench_memory(const Settings& settings) {
+void bench_memory(const CryptoSettings& settings) {
     const Bytes message(300, 'm');
     const SigningKey key = SigningKey::generate();
     const Bytes signature = key.sign(message);
@@ -174,7 +174,7 @@ double openssl_hash_rate(double seconds, const EVP_MD* digest, const Bytes& inpu
     });
 }
 
-void bench_hashes(const Settings& settings) {
+void bench_hashes(const CryptoSettings& settings) {
     const Bytes block(1U << 20U, 'b');
     const Digest digest = hash(HashAlgorithm::kSha256, {"node"});
     const Bytes node(1 + 2 * kDigestBytes, 'n');
@@ -194,7 +194,7 @@ void bench_hashes(const Settings& settings) {
     }
 }
 
-void bench_proofs(const Settings& settings) {
+void bench_proofs(const CryptoSettings& settings) {
     constexpr std::size_t kLeaves = 100'000;
     std::vector<Digest> leaves;
     for (std::size_t i = 0; i < kLeaves; ++i) {
@@ -217,7 +217,7 @@ void bench_proofs(const Settings& settings) {
 }
 
 int run(int argc, char** argv) {
-    Settings settings;
+    CryptoSettings settings;
     for (int i = 1; i < argc; ++i) {
         const std::string_view argument(argv[i]);
         if (argument == "--json") {
@@ -225,7 +225,7 @@ int run(int argc, char** argv) {
         } else if (argument == "--seconds" && i + 1 < argc) {
             settings.seconds = std::strtod(argv[++i], nullptr);
         } else {
-            std::fprintf(stderr, "usage: bench_crypto [--json] [--seconds S]\n");
+            std::fprintf(stderr, "usage: sanquan_measure crypto [--json] [--seconds S]\n");
             return 2;
         }
     }
@@ -240,4 +240,4 @@ int run(int argc, char** argv) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) { return sanquan::bench::run(argc, argv); }
+int measure_crypto(int argc, char** argv) { return sanquan::bench::run(argc, argv); }

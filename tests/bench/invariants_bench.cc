@@ -1,4 +1,4 @@
-// bench_invariants: every invariant over a whole state, as verify-data checks it.
+// sanquan_measure invariants: every invariant over a whole state, as verify-data checks it.
 //
 //   assets    20,000 assets with an exclusive operation right and 24 usage rights under it: about a million keys
 //   one       one asset with a million usage rights, each after the other, every tenth exclusive
@@ -16,16 +16,11 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/store/state_store.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/clocks.h"
 #include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
-
-using Clock = std::chrono::steady_clock;
-
-double seconds_since(Clock::time_point start) {
-    return std::chrono::duration<double>(Clock::now() - start).count();
-}
 
 class Ledger {
   public:
@@ -192,7 +187,7 @@ int run(const std::string& directory, const std::string& only, bool json) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_invariants(int argc, char** argv) {
     bool json = false;
     std::string only;
     std::string directory = "/var/tmp/sanquan_bench_invariants";

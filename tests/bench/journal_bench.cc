@@ -84,7 +84,7 @@ void measure(const std::filesystem::path& folder, int sales, bool json) {
 }  // namespace
 }  // namespace sanquan::node
 
-int main(int argc, char** argv) {
+int measure_journal(int argc, char** argv) {
     bool json = false;
     bool small = false;
     std::uint64_t rows = 0;

@@ -1,4 +1,4 @@
-// bench_ledger: decoding signed transactions, and making blocks of sales durable.
+// sanquan_measure ledger: decoding signed transactions, and making blocks of sales durable.
 //
 //   decode   canonical decoding of single sales and of batches of 100, with their ids; ceiling: protobuf's own
 //            parsing of the same bytes and one hash over them
@@ -19,22 +19,11 @@
 #include "ledger/store/env.h"
 #include "ledger/store/state_store.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/clocks.h"
 #include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
-
-using Clock = std::chrono::steady_clock;
-
-double cpu_seconds() {
-    timespec now{};
-    clock_gettime(CLOCK_PROCESS_CPUTIME_ID, &now);
-    return static_cast<double>(now.tv_sec) + static_cast<double>(now.tv_nsec) / 1e9;
-}
-
-double seconds_since(Clock::time_point start) {
-    return std::chrono::duration<double>(Clock::now() - start).count();
-}
 
 Bytes signed_sales(const Chain& chain, int operations) {
     wire::TransactionBody body;
@@ -159,7 +148,7 @@ void bench_commit(const std::string& directory, int sales, bool json) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_ledger(int argc, char** argv) {
     bool json = false;
     std::string directory = "/var/tmp/sanquan_bench_ledger";
     sanquan::bench::parse_options(argc, argv,

@@ -1,4 +1,4 @@
-// bench_sealed: sealing, fingerprinting and opening in memory, beside SHA-256 alone; size and judging of a proof for the
+// sanquan_measure sealed: sealing, fingerprinting and opening in memory, beside SHA-256 alone; size and judging of a proof for the
 // longest message that the rules allow.
 #include <ctime>
 
@@ -67,7 +67,7 @@ void bench_proof(bool json) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_sealed(int argc, char** argv) {
     bool json = false;
     std::uint64_t megabytes = 1'000;
     sanquan::bench::parse_options(argc, argv, "Sealed copies and proofs of a bad chunk",

@@ -1,4 +1,4 @@
-// bench_state: the authenticated state under load, with its bounded growth and with fdatasync.
+// sanquan_measure state: the authenticated state under load, with its bounded growth and with fdatasync.
 //
 //   updates   random updates of 300-byte values in blocks of 1,000 at 1 M (and with --large 10 M)
 //   keys restart   time to open the state after them proofs    size, time to make, time to verify
@@ -18,12 +18,11 @@
 #include "ledger/store/memory_kv_store.h"
 #include "ledger/store/state_store.h"
 #include "tests/bench/bench_report.h"
+#include "tests/bench/clocks.h"
 #include "tests/bench/options.h"
 
 namespace sanquan::bench {
 namespace {
-
-using Clock = std::chrono::steady_clock;
 
 struct Settings {
     bool json = false;
@@ -34,19 +33,6 @@ struct Settings {
     std::uint64_t past_updates =
         0;  // before the measured restart; 0: as many as the updates run made
 };
-
-double seconds_since(Clock::time_point start) {
-    return std::chrono::duration<double>(Clock::now() - start).count();
-}
-
-double cpu_seconds() {
-    rusage usage{};
-    getrusage(RUSAGE_SELF, &usage);
-    const auto seconds = [](const timeval& t) {
-        return static_cast<double>(t.tv_sec) + static_cast<double>(t.tv_usec) / 1e6;
-    };
-    return seconds(usage.ru_utime) + seconds(usage.ru_stime);
-}
 
 double resident_megabytes() {
     std::ifstream status("/proc/self/status");
@@ -300,7 +286,7 @@ int run(const Settings& settings) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_state(int argc, char** argv) {
     sanquan::bench::Settings settings;
     sanquan::bench::parse_options(
         argc, argv, "Measures the authenticated state: updates, restart, proofs, growth.",

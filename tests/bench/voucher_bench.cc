@@ -1,4 +1,4 @@
-// bench_voucher --genesis DIGEST FILE...: size and check of vouchers that `sanquan prove` wrote, each beside what its
+// sanquan_measure voucher --genesis DIGEST FILE...: size and check of vouchers that `sanquan prove` wrote, each beside what its
 // certificate's signature checks alone take in the same run. The size counts without the trust file, which a reader of many
 // vouchers needs once.
 #include <ctime>
@@ -17,16 +17,16 @@
 namespace sanquan::bench {
 namespace {
 
-constexpr int kRounds = 200;
+constexpr int kVoucherRounds = 200;
 
 // Processor milliseconds that `work` takes.
 template <typename Work>
 double milliseconds(Work work) {
     const std::clock_t start = std::clock();
-    for (int i = 0; i < kRounds; ++i) {
+    for (int i = 0; i < kVoucherRounds; ++i) {
         work();
     }
-    return static_cast<double>(std::clock() - start) * 1e3 / CLOCKS_PER_SEC / kRounds;
+    return static_cast<double>(std::clock() - start) * 1e3 / CLOCKS_PER_SEC / kVoucherRounds;
 }
 
 void bench_file(const ChainId& genesis, const std::string& file, bool json) {
@@ -62,7 +62,7 @@ void bench_file(const ChainId& genesis, const std::string& file, bool json) {
 }  // namespace
 }  // namespace sanquan::bench
 
-int main(int argc, char** argv) {
+int measure_voucher(int argc, char** argv) {
     std::string genesis;
     std::vector<std::string> files;
     bool json = false;

@@ -51,7 +51,7 @@ void judge_answer(const client::HttpResponse& response) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_answer(const std::uint8_t* data, std::size_t size) {
     client::HttpResponse response;
     response.body = fuzz::input(data, size);
     response.status = 400;

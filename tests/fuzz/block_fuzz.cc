@@ -2,7 +2,7 @@
 #include "ledger/model/block.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_block(const std::uint8_t* data, std::size_t size) {
     const auto bytes = sanquan::fuzz::input(data, size);
     if (const auto header = sanquan::decode_header(bytes)) {
         REQUIRE_THAT(sanquan::encode_header(*header) == bytes);

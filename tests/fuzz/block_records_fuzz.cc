@@ -63,7 +63,7 @@ void judge_heights(ByteView bytes) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_block_records(const std::uint8_t* data, std::size_t size) {
     const auto bytes = fuzz::input(data, size);
     judge_receipts(bytes);
     judge_heights(bytes);

@@ -79,7 +79,7 @@ void judge_mapping(const std::string& file) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_catalogue(const std::uint8_t* data, std::size_t size) {
     const auto text = fuzz::input(data, size);
     // Both are read from files; this one lies in memory.
     const int file = memfd_create("catalogue", 0);

@@ -103,7 +103,7 @@ bool judge(const Bytes& file) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_checkpoint(const std::uint8_t* data, std::size_t size) {
     static const Bytes genuine = genuine_checkpoint();
     static const bool sound = judge(genuine);
     REQUIRE_THAT(sound);

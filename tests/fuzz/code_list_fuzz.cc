@@ -10,7 +10,7 @@ namespace {
 
 using namespace sanquan;
 
-const std::string kHeader = "code,kind,name_zh,name_en";
+const std::string kCodeListHeader = "code,kind,name_zh,name_en";
 const std::string kPlace = "list.csv:";
 
 // The text with the line ends of Unix, the last one too, and without a byte order mark.
@@ -42,7 +42,7 @@ std::string written(std::vector<cli::CodeRow> rows) {
     std::sort(rows.begin(), rows.end(), [](const cli::CodeRow& left, const cli::CodeRow& right) {
         return left.line < right.line;
     });
-    std::string text = kHeader + "\n";
+    std::string text = kCodeListHeader + "\n";
     for (const cli::CodeRow& row : rows) {
         for (const std::string& cell : row.cells) {
             text += cell + ',';
@@ -54,9 +54,9 @@ std::string written(std::vector<cli::CodeRow> rows) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_code_list(const std::uint8_t* data, std::size_t size) {
     const auto text = fuzz::input(data, size);
-    const auto rows = cli::parse_code_list(text, kHeader, "list.csv");
+    const auto rows = cli::parse_code_list(text, kCodeListHeader, "list.csv");
     if (!rows) {
         const std::string& context = rows.error().context;
         REQUIRE_THAT(context.starts_with(kPlace));

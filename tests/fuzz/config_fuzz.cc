@@ -2,7 +2,7 @@
 #include "node/base/config.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_config(const std::uint8_t* data, std::size_t size) {
     const auto text = sanquan::fuzz::input(data, size);
     const auto config = sanquan::node::parse_config(text, "/fuzz/node.toml");
     if (!config) {

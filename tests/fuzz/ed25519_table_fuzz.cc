@@ -28,7 +28,7 @@ ByteView take(ByteView& rest, std::size_t bytes) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_ed25519_table(const std::uint8_t* data, std::size_t size) {
     ByteView message = fuzz::input(data, size);
     const ByteView key = take(message, kEd25519KeyBytes);
     const ByteView signature = take(message, kEd25519SignatureBytes);

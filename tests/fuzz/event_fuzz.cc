@@ -31,7 +31,7 @@ std::string fed_in_pieces(ByteView stream, std::size_t piece) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_event(const std::uint8_t* data, std::size_t size) {
     const auto stream = sanquan::fuzz::input(data, size);
     if (size == 0) {
         return 0;

@@ -1,7 +1,7 @@
 // What a fuzz target must hold: REQUIRE_THAT ends the process, so that libFuzzer keeps the input.
 //
-// Every target is one function of bytes. The preset `fuzz` links it with libFuzzer; every other preset links it with
-// replay_main.cc, which runs the committed corpus, so that a crash once found stays found.
+// Every target is one function of bytes: fuzz_NAME in NAME_fuzz.cc. The preset `fuzz` gives it libFuzzer's name for it. Every other
+// preset links all targets with replay_main.cc, which runs the committed corpus, so that a crash once found stays found.
 #pragma once
 
 #include <cstddef>

@@ -2,7 +2,7 @@
 #include "ledger/model/genesis.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_genesis(const std::uint8_t* data, std::size_t size) {
     const auto genesis = sanquan::decode_genesis(sanquan::fuzz::input(data, size));
     if (genesis) {
         REQUIRE_THAT(!sanquan::genesis_validators(*genesis).validators.empty());

@@ -9,7 +9,7 @@
 #include "ledger/codec/transaction.pb.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_json(const std::uint8_t* data, std::size_t size) {
     const auto value = sanquan::parse_strict_json(sanquan::fuzz::input(data, size));
     if (!value) {
         return 0;

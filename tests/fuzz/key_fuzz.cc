@@ -5,7 +5,7 @@
 #include "ledger/crypto/tls_certificate.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_key(const std::uint8_t* data, std::size_t size) {
     static const sanquan::SigningKey honest =
         sanquan::SigningKey::from_seed(sanquan::Bytes(32, 'k')).value();
     const auto bytes = sanquan::fuzz::input(data, size);

@@ -119,7 +119,7 @@ void judge(const Log& log, const Bytes& found) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_leveldb_tail(const std::uint8_t* data, std::size_t size) {
     static const Log log = genuine_log();
     const auto bytes = fuzz::input(data, size);
     judge(log, damaged(log.bytes, bytes));

@@ -6,7 +6,7 @@
 #include "ledger/proof/merkle_log.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_merkle(const std::uint8_t* data, std::size_t size) {
     constexpr auto kHash = sanquan::HashAlgorithm::kSha256;
     const auto bytes = sanquan::fuzz::input(data, size);
     if (const auto frontier = sanquan::MerkleFrontier::decode(bytes)) {

@@ -80,7 +80,7 @@ bool passes(const Verdict& verdict) { return verdict.passed(); }
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_odrl(const std::uint8_t* data, std::size_t size) {
     const auto text = fuzz::input(data, size);
     if (!check_utf8(text)) {
         return 0;  // protobuf refuses it before

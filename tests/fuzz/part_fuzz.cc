@@ -45,7 +45,7 @@ void check_signed(ByteView input) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_part(const std::uint8_t* data, std::size_t size) {
     const auto text = fuzz::input(data, size);
     if (const auto part = cli::parse_part(text); part && part->node) {
         check_as_peer(*part->node);

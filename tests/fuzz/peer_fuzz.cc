@@ -24,7 +24,7 @@ void read_all(sanquan::node::FrameReader& reader) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_peer(const std::uint8_t* data, std::size_t size) {
     const auto bytes = sanquan::fuzz::input(data, size);
     if (const auto certificate = sanquan::node::decode_certificate(bytes)) {
         REQUIRE_THAT(sanquan::node::encode_certificate(*certificate) == bytes);

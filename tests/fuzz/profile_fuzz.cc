@@ -2,7 +2,7 @@
 #include "client/lib/profile.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_profile(const std::uint8_t* data, std::size_t size) {
     using namespace sanquan::client;
     const auto profile = parse_profile(sanquan::fuzz::input(data, size), "client.toml");
     if (!profile) {

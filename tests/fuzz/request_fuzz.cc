@@ -94,7 +94,7 @@ void require_stranger(const RequestHead& head) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_request(const std::uint8_t* data, std::size_t size) {
     const auto bytes = sanquan::fuzz::input(data, size);
     if (const auto head = sanquan::node::parse_request_head(bytes)) {
         require_unambiguous(*head);

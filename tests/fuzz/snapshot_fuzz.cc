@@ -5,7 +5,7 @@
 #include "ledger/state/state_outline.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_snapshot(const std::uint8_t* data, std::size_t size) {
     if (size < 2) {
         return 0;
     }

@@ -4,7 +4,7 @@
 #include "ledger/state/record_format.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_state_log(const std::uint8_t* data, std::size_t size) {
     const auto bytes = sanquan::fuzz::input(data, size);
     if (const auto header = sanquan::parse_record_header(bytes)) {
         REQUIRE_THAT(header->body_bytes <= sanquan::kRecordBodyBytesMax);

@@ -3,7 +3,7 @@
 #include "ledger/proof/state_proof.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_state_proof(const std::uint8_t* data, std::size_t size) {
     constexpr auto kHash = sanquan::HashAlgorithm::kSha256;
     const auto bytes = sanquan::fuzz::input(data, size);
     const sanquan::StateRoot root{};

@@ -321,7 +321,7 @@ class Play {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_step(const std::uint8_t* data, std::size_t size) {
     if (size == 0) {
         return 0;
     }

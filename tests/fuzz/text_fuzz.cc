@@ -6,7 +6,7 @@
 #include "ledger/model/social_credit_code.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_text(const std::uint8_t* data, std::size_t size) {
     const auto text = sanquan::fuzz::input(data, size);
     if (const auto amount = sanquan::Amount::parse(text)) {
         REQUIRE_THAT(amount->to_string() == text);

@@ -4,7 +4,7 @@
 #include "ledger/base/rfc3339.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_time(const std::uint8_t* data, std::size_t size) {
     const auto text = sanquan::fuzz::input(data, size);
     constexpr std::int64_t kFirst = -62'167'219'200;  // 0000-01-01T00:00:00Z
     constexpr std::int64_t kLast = 253'402'300'799;   // 9999-12-31T23:59:59Z

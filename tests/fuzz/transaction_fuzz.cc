@@ -5,7 +5,7 @@
 #include "ledger/model/transaction.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_transaction(const std::uint8_t* data, std::size_t size) {
     const sanquan::Chain chain{};
     const auto bytes = sanquan::fuzz::input(data, size);
     const auto transaction = sanquan::decode_transaction(bytes, chain);

@@ -2,7 +2,7 @@
 #include "consensus/record_codec.h"
 #include "tests/fuzz/fuzz.h"
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_vote_log(const std::uint8_t* data, std::size_t size) {
     const auto bytes = sanquan::fuzz::input(data, size);
     if (const auto record = sanquan::consensus::decode_record(bytes)) {
         REQUIRE_THAT(sanquan::consensus::encode_record(*record) == bytes);

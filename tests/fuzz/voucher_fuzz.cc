@@ -142,7 +142,7 @@ void judge_trust(ByteView trust) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_voucher(const std::uint8_t* data, std::size_t size) {
     const Sample& chain = sample();
     static const bool sound =
         verify_voucher(chain.genesis.chain.id, chain.receipt_voucher).has_value();

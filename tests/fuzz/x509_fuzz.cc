@@ -88,7 +88,7 @@ void judge(const std::vector<Bytes>& chain) {
 
 }  // namespace
 
-int LLVMFuzzerTestOneInput(const std::uint8_t* data, std::size_t size) {
+int fuzz_x509(const std::uint8_t* data, std::size_t size) {
     static const bool sound =
         sanquan::verify_x509_path(
             {{kGenuineLeaf}, {kUnknownRoot}, kTimeSeconds, X509Purpose::kServer, "example.com"})

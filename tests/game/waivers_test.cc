@@ -5,13 +5,14 @@
 #include <string>
 
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 
 namespace sanquan::game {
 namespace {
 
 // The text between each "*Limits:*" and the next heading, on one line and without emphasis.
 std::string read_limits(const std::string& name) {
-    std::ifstream page(SANQUAN_SOURCE_DIR "/docs/" + name);
+    std::ifstream page(path_in_tree("docs/") + name);
     std::string limits;
     bool is_limit = false;
     for (std::string word; page >> word;) {
@@ -23,7 +24,7 @@ std::string read_limits(const std::string& name) {
 }
 
 std::string read_upgrades() {
-    std::ifstream page(SANQUAN_SOURCE_DIR "/docs/COMPATIBILITY.md");
+    std::ifstream page(path_in_tree("docs/COMPATIBILITY.md"));
     std::string words;
     for (std::string word; page >> word;) {
         words += word + ' ';

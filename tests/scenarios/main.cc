@@ -10,7 +10,6 @@
 #include <fstream>
 #include <iterator>
 #include <map>
-#include <regex>
 #include <set>
 #include <string>
 #include <vector>
@@ -100,10 +99,13 @@ const std::map<std::string, Rule>& rule_numbers() {
 std::size_t compare_with_spec(const std::string& path) {
     std::ifstream file(path);
     const std::string text((std::istreambuf_iterator<char>(file)), {});
-    const std::regex bold(R"(\*\*(\d+\.\d+)\*\*)");
     std::set<std::string> stated;
-    for (std::sregex_iterator at(text.begin(), text.end(), bold), end; at != end; ++at) {
-        stated.insert((*at)[1]);
+    for (auto at = text.find("**"); at != std::string::npos; at = text.find("**", at + 2)) {
+        const std::string bold = text.substr(at + 2, text.find("**", at + 2) - at - 2);
+        if (bold.size() > 2 && std::ranges::count(bold, '.') == 1 &&
+            bold.find_first_not_of("0123456789.") == std::string::npos) {
+            stated.insert(bold);
+        }
     }
     std::size_t failures = 0;
     for (const std::string& number : stated) {

@@ -39,10 +39,12 @@ foreach(rule drill IN ZIP_LISTS rules drills)
   sanquan_sim_test(without_${rule} "sim;slow" --without ${rule} --drill ${drill} --seeds 1)
 endforeach()
 
-# Three minutes of ./check --all: seeds beyond those above, both sizes at once. ./check --long goes on for an hour.
-foreach(nodes 4 7)
-  add_test(NAME sim_minutes_n${nodes} COMMAND sanquan_sim --seeds 1000..1000 --nodes ${nodes} --seconds 90)
-  set_tests_properties(sim_minutes_n${nodes} PROPERTIES TIMEOUT 300 LABELS "sim;slow;thorough")
+# ./check --all runs a fixed number of further seeds, so that a busy host does not test less. ./check --long goes on for an hour.
+set(sizes 4 7)
+set(ranges 1000..1999 1000..1499)
+foreach(nodes seeds IN ZIP_LISTS sizes ranges)
+  add_test(NAME sim_minutes_n${nodes} COMMAND sanquan_sim --seeds ${seeds} --nodes ${nodes})
+  set_tests_properties(sim_minutes_n${nodes} PROPERTIES TIMEOUT 1200 LABELS "sim;slow;thorough")
   add_test(NAME sim_crash_steps_n${nodes} COMMAND sanquan_sim --seeds 11..16 --nodes ${nodes} --ticks 400 --crash-steps)
   set_tests_properties(sim_crash_steps_n${nodes} PROPERTIES TIMEOUT 3600 LABELS "sim;long")
   add_test(NAME sim_hour_n${nodes} COMMAND sanquan_sim --seeds 100000..100000 --nodes ${nodes} --minutes 30)

@@ -1,4 +1,8 @@
-// The only place that names Catch2's header, so that a change of its major version touches one line.
+// Tests include Catch2 only through this file, so that a change of its major version touches none of them.
 #pragma once
 
 #include <catch2/catch.hpp>
+
+#if CATCH_VERSION_MAJOR == 2
+#include "tests/support/assertions.h"
+#endif

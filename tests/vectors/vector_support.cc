@@ -5,11 +5,12 @@
 
 #include "node/vectors.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 
 namespace sanquan::vectors_test {
 namespace {
 
-const std::filesystem::path kRoot = std::filesystem::path(SANQUAN_SOURCE_DIR) / "tests/vectors";
+const std::filesystem::path kRoot = path_in_tree("tests/vectors");
 
 }  // namespace
 

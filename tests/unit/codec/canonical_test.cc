@@ -10,7 +10,7 @@ using namespace sanquan;
 
 namespace {
 
-constexpr std::size_t kBytesMax = limits::kTransactionBytesMax;
+constexpr std::size_t kBodyBytesMax = limits::kTransactionBytesMax;
 
 Bytes tag(unsigned field, unsigned type) { return Bytes(1, static_cast<char>(field << 3U | type)); }
 
@@ -19,7 +19,7 @@ Bytes bytes_field(unsigned field, const Bytes& content) {
     return tag(field, 2) + Bytes(1, static_cast<char>(content.size())) + content;
 }
 
-wire::TransactionBody sample_body() {
+wire::TransactionBody canonical_body() {
     wire::TransactionBody body;
     body.set_chain_id(Bytes(32, 'c'));
     body.set_sender("X-A");
@@ -29,7 +29,7 @@ wire::TransactionBody sample_body() {
     return body;
 }
 
-struct Row {
+struct EncodingRow {
     const char* what;
     Bytes bytes;
     Code code;
@@ -39,8 +39,8 @@ struct Row {
 
 TEST_CASE("hostile encodings of a transaction body are refused, each with its code",
           "[codec][canonical]") {
-    const Bytes good = encode(sample_body());
-    REQUIRE(decode<wire::TransactionBody>(good, kBytesMax));
+    const Bytes good = encode(canonical_body());
+    REQUIRE(decode<wire::TransactionBody>(good, kBodyBytesMax));
     const Bytes sender = bytes_field(2, "X-A");
     REQUIRE(good.find(sender) != Bytes::npos);
     const auto replaced = [&](const Bytes& from, const Bytes& to) {
@@ -52,7 +52,7 @@ TEST_CASE("hostile encodings of a transaction body are refused, each with its co
     while (nested.size() < 120) {
         nested = bytes_field(6, nested);
     }
-    const std::vector<Row> rows = {
+    const std::vector<EncodingRow> rows = {
         {"cut in the middle", good.substr(0, good.size() - 3), Code::kBadEncoding},
         {"a length that lies", replaced(sender, tag(2, 2) + "\x7fX-A"), Code::kBadEncoding},
         {"a length of 4 GB", tag(2, 2) + "\xff\xff\xff\xff\x0f" + "X-A", Code::kBadEncoding},
@@ -70,11 +70,11 @@ TEST_CASE("hostile encodings of a transaction body are refused, each with its co
         {"a surrogate in text", replaced(sender, bytes_field(2, "\xed\xa0\x80")), Code::kBadUtf8},
         {"another wire type", replaced(sender, tag(2, 0) + "\x01"), Code::kNotCanonical},
         {"nested where there is nothing", good + nested, Code::kUnknownField},
-        {"too long", Bytes(kBytesMax + 1, '\0'), Code::kTooLong},
+        {"too long", Bytes(kBodyBytesMax + 1, '\0'), Code::kTooLong},
     };
-    for (const Row& row : rows) {
+    for (const EncodingRow& row : rows) {
         INFO(row.what);
-        const auto decoded = decode<wire::TransactionBody>(row.bytes, kBytesMax);
+        const auto decoded = decode<wire::TransactionBody>(row.bytes, kBodyBytesMax);
         REQUIRE_FALSE(decoded);
         INFO(to_string(decoded.error()));
         CHECK(decoded.error().code == row.code);
@@ -95,6 +95,6 @@ TEST_CASE("nesting beyond the parser's depth is refused, not followed", "[codec]
         }
         nested.insert(0, tag(6, 2) + length);
     }
-    const auto decoded = decode<wire::TransactionBody>(nested, kBytesMax);
+    const auto decoded = decode<wire::TransactionBody>(nested, kBodyBytesMax);
     CHECK_FALSE(decoded);
 }

@@ -25,7 +25,7 @@ using namespace sanquan;
 using google::protobuf::Descriptor;
 using google::protobuf::FieldDescriptor;
 using google::protobuf::FileDescriptor;
-using google::protobuf::Message;
+using AnyMessage = google::protobuf::Message;
 
 namespace {
 
@@ -67,10 +67,10 @@ std::vector<const Descriptor*> every_type() {
     return types;
 }
 
-std::unique_ptr<Message> new_message(const Descriptor& type) {
-    const Message* prototype =
+std::unique_ptr<AnyMessage> new_message(const Descriptor& type) {
+    const AnyMessage* prototype =
         google::protobuf::MessageFactory::generated_factory()->GetPrototype(&type);
-    return std::unique_ptr<Message>(prototype->New());
+    return std::unique_ptr<AnyMessage>(prototype->New());
 }
 
 std::uint64_t number(Random& random) {
@@ -86,9 +86,9 @@ std::string text(Random& random) {
     return kChoices[below(random, std::size(kChoices))];
 }
 
-void fill(Message& message, Random& random, int depth);
+void fill(AnyMessage& message, Random& random, int depth);
 
-void set_one(Message& message, const FieldDescriptor& field, Random& random, int depth) {
+void set_one(AnyMessage& message, const FieldDescriptor& field, Random& random, int depth) {
     const auto& reflection = *message.GetReflection();
     const bool add = field.is_repeated();
     switch (field.cpp_type()) {
@@ -137,7 +137,7 @@ void set_one(Message& message, const FieldDescriptor& field, Random& random, int
     }
 }
 
-void fill(Message& message, Random& random, int depth) {
+void fill(AnyMessage& message, Random& random, int depth) {
     const Descriptor& type = *message.GetDescriptor();
     for (int i = 0; i < type.field_count(); ++i) {
         const FieldDescriptor& field = *type.field(i);
@@ -270,7 +270,7 @@ Bytes mutate(const Bytes& bytes, Random& random) {
 }
 
 // The rule itself.
-Code by_encoding(const Bytes& bytes, Message& message) {
+Code by_encoding(const Bytes& bytes, AnyMessage& message) {
     google::protobuf::io::CodedInputStream coded(as_octets(bytes), static_cast<int>(bytes.size()));
     coded.SetRecursionLimit(kNestingMax);
     if (!message.ParseFromCodedStream(&coded) || !coded.ConsumedEntireMessage()) {
@@ -280,7 +280,7 @@ Code by_encoding(const Bytes& bytes, Message& message) {
     return encode(message) == bytes ? Code::kOk : Code::kNotCanonical;
 }
 
-Code by_form(const Bytes& bytes, Message& message) {
+Code by_form(const Bytes& bytes, AnyMessage& message) {
     const Status status = decode_canonical(bytes, kBytesMax, message);
     return status ? Code::kOk : status.error().code;
 }

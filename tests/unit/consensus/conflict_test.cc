@@ -24,7 +24,7 @@ Replica fresh() {
 }
 
 // Of the other three, so that no vote in it is this replica's own (SPEC 9.6).
-MessageReceived certificate(VoteKind kind, const BlockDigest& digest) {
+MessageReceived rival_certificate(VoteKind kind, const BlockDigest& digest) {
     Certificate certificate{{Epoch{0}, View{3}, kind, digest}, {}};
     for (std::uint16_t i = 1; i < 4; ++i) {
         certificate.signatures.emplace_back(ReplicaIndex{i}, Bytes(64, 's'));
@@ -32,7 +32,7 @@ MessageReceived certificate(VoteKind kind, const BlockDigest& digest) {
     return {PeerNumber{1}, VerifiedAccess::make(std::move(certificate))};
 }
 
-struct Row {
+struct ConflictRow {
     const char* name;
     VoteKind first;
     BlockDigest first_block;
@@ -47,19 +47,19 @@ TEST_CASE("contradicting certificates are evidence, and the last thing a replica
           "[consensus]") {
     const BlockDigest a = digest_of(1);
     const BlockDigest b = digest_of(2);
-    const std::vector<Row> rows{
+    const std::vector<ConflictRow> rows{
         {"two notarizations", VoteKind::kNotarize, a, VoteKind::kNotarize, b, true},
         {"notarized, another finalized", VoteKind::kNotarize, a, VoteKind::kFinalize, b, true},
         {"nullified and finalized", VoteKind::kNullify, {}, VoteKind::kFinalize, a, true},
         {"split, which is allowed", VoteKind::kNullify, {}, VoteKind::kNotarize, a, false},
     };
-    for (const Row& row : rows) {
+    for (const ConflictRow& row : rows) {
         INFO(row.name);
         Replica replica = fresh();
         (void)replica.start();
         (void)replica.step(WorkPending{true});
-        (void)replica.step(certificate(row.first, row.first_block));
-        const Effects effects = replica.step(certificate(row.second, row.second_block));
+        (void)replica.step(rival_certificate(row.first, row.first_block));
+        const Effects effects = replica.step(rival_certificate(row.second, row.second_block));
         CHECK(replica.status().halted == row.conflict);
         CHECK(effects.evidence.size() == (row.conflict ? 1U : 0U));
         if (row.conflict) {

@@ -14,12 +14,12 @@ using sanquan::testing::digest_of;
 
 namespace {
 
-Certificate certificate(VoteKind kind, View view, const BlockDigest& digest) {
+Certificate certificate_in_view(VoteKind kind, View view, const BlockDigest& digest) {
     return {{Epoch{0}, view, kind, digest},
             {{ReplicaIndex{1}, "a"}, {ReplicaIndex{2}, "b"}, {ReplicaIndex{3}, "c"}}};
 }
 
-Replica fresh() {
+Replica fresh_start() {
     RestoredState state;
     state.epoch = {Epoch{0}, 4, ReplicaIndex{0}, digest_of(1), Height{0}, std::nullopt};
     state.finalized.digest = state.epoch.base;
@@ -36,26 +36,27 @@ MessageReceived told(Certificate certificate) {
 TEST_CASE("a block out of reach is followed when it comes within reach", "[consensus]") {
     const BlockDigest parent = digest_of(2);
     const BlockDigest top = digest_of(3);
-    Replica replica = fresh();
+    Replica replica = fresh_start();
     const auto fetches_parent = [&](const Event& event) {
         const Effects effects = replica.step(event);
         return std::any_of(effects.fetch.begin(), effects.fetch.end(),
                            [&](const FetchBlock& fetch) { return fetch.digest == parent; });
     };
-    CHECK_FALSE(fetches_parent(told(certificate(VoteKind::kNotarize, View{90}, top))));
+    CHECK_FALSE(fetches_parent(told(certificate_in_view(VoteKind::kNotarize, View{90}, top))));
     CHECK_FALSE(fetches_parent(BlockAvailable{top, {Epoch{0}, View{90}, Height{80}, parent}}));
-    CHECK(fetches_parent(CaughtUp{certificate(VoteKind::kFinalize, View{20}, digest_of(4)),
+    CHECK(fetches_parent(CaughtUp{certificate_in_view(VoteKind::kFinalize, View{20}, digest_of(4)),
                                   {Epoch{0}, View{20}, Height{16}, digest_of(5)}}));
 }
 
 TEST_CASE("a block that was finalized again is built on", "[consensus]") {
     const BlockDigest block = digest_of(2);
-    Replica replica = fresh();
-    (void)replica.step(told(certificate(VoteKind::kFinalize, View{5}, block)));
+    Replica replica = fresh_start();
+    (void)replica.step(told(certificate_in_view(VoteKind::kFinalize, View{5}, block)));
     (void)replica.step(BlockAvailable{block, {Epoch{0}, View{5}, Height{1}, digest_of(1)}});
     CHECK(replica.step(PayloadExecuted{block, true}).commit.size() == 1);
-    CHECK(replica.step(told(certificate(VoteKind::kFinalize, View{6}, block))).commit.empty());
-    (void)replica.step(told(certificate(VoteKind::kNullify, View{7}, {})));
+    CHECK(replica.step(told(certificate_in_view(VoteKind::kFinalize, View{6}, block)))
+              .commit.empty());
+    (void)replica.step(told(certificate_in_view(VoteKind::kNullify, View{7}, {})));
     const Effects effects = replica.step(WorkPending{true});  // in view 8, which it leads
     REQUIRE(effects.build.size() == 1);
     CHECK(effects.build[0].parent == block);

@@ -13,10 +13,10 @@
 namespace sanquan::contracts {
 namespace {
 
-using testing::body_of;
-using testing::issue;
-using testing::MapView;
-using testing::sign;
+using sanquan::testing::body_of;
+using sanquan::testing::issue;
+using sanquan::testing::MapView;
+using sanquan::testing::sign;
 
 struct Case {
     const char* what;
@@ -33,7 +33,7 @@ bool check_signature(const PublicKey& key, ByteView message, ByteView signature)
 
 void change_key(MapView& state, const std::string& name,
                 const std::function<void(wire::KeyRecord&)>& change) {
-    const Bytes key = keys::key(testing::key_of(name).id().view());
+    const Bytes key = keys::key(sanquan::testing::key_of(name).id().view());
     auto record = load_existing<wire::KeyRecord>(state, key);
     change(record);
     state.apply({{key, encode(record)}});
@@ -48,7 +48,7 @@ ChainId chain_of(const wire::SignedTransaction& envelope) {
 // Replaces the bank's signature by one over the same bytes in another role.
 void sign_as(wire::SignedTransaction& envelope, std::string_view domain, const ChainId& chain) {
     envelope.mutable_signatures(0)->set_signature(
-        testing::key_of("X-BANK").sign(domain_message(domain, chain, envelope.body())));
+        sanquan::testing::key_of("X-BANK").sign(domain_message(domain, chain, envelope.body())));
 }
 
 std::string admit(const Genesis& genesis, const Case& row) {
@@ -134,7 +134,7 @@ const std::vector<Case>& cases() {
 }  // namespace
 
 TEST_CASE("admission answers as its table says", "[contracts][admission]") {
-    const Genesis genesis = testing::decoded_sample();
+    const Genesis genesis = sanquan::testing::decoded_sample();
     for (const Case& row : cases()) {
         INFO(row.what);
         CHECK(admit(genesis, row) == row.code);
@@ -142,7 +142,7 @@ TEST_CASE("admission answers as its table says", "[contracts][admission]") {
 }
 
 TEST_CASE("no signature is checked before the cheap questions", "[contracts][admission]") {
-    const Genesis genesis = testing::decoded_sample();
+    const Genesis genesis = sanquan::testing::decoded_sample();
     const MapView state(*genesis_state(genesis));
     const BlockContext block{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1},
                              kNewestRules};
@@ -152,7 +152,7 @@ TEST_CASE("no signature is checked before the cheap questions", "[contracts][adm
         return true;
     };
     auto body = body_of(genesis, "X-DUO", {issue("X-OW", 5, "r")});
-    const auto transaction = testing::signed_transaction(genesis, body, {"X-DUO"});
+    const auto transaction = sanquan::testing::signed_transaction(genesis, body, {"X-DUO"});
     CHECK_FALSE(check_admission(transaction, block, state, counting));
     CHECK(checks == 0);
 }

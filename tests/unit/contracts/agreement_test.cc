@@ -12,6 +12,7 @@
 #include "contracts/registry.h"
 #include "ledger/model/agreement_keys.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
@@ -99,8 +100,7 @@ TEST_CASE("Agreements behave as their table says", "[contracts][agreements]") {
         const auto agreement = find_agreement(world.state(), arguments.at(0)).record;
         return agreement.licences(std::stoi(arguments.at(1))).grant();
     };
-    CHECK_FALSE(
-        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/agreement.table", words).empty());
+    CHECK_FALSE(run_script(path_in_tree("tests/unit/contracts/agreement.table"), words).empty());
 }
 
 }  // namespace sanquan::contracts::testing

@@ -50,8 +50,8 @@ wire::Operation resolution(const std::string& reason) {
 }
 
 struct AppealFixture {
-    Genesis genesis = testing::decoded_sample();
-    testing::MapView state{*genesis_state(genesis)};
+    Genesis genesis = sanquan::testing::decoded_sample();
+    sanquan::testing::MapView state{*genesis_state(genesis)};
     std::uint64_t time = genesis.message.time_ms();
 
     AppealFixture() { state.apply(objected_asset()); }
@@ -59,14 +59,15 @@ struct AppealFixture {
     // The receipt of the only transaction of the next block, a millisecond later.
     wire::Receipt run(const std::string& sender, const std::vector<wire::Operation>& operations,
                       wire::Mode mode = wire::ATOMIC, const std::string& cosigner = {}) {
-        auto body = testing::body_of(genesis, sender, operations);
+        auto body = sanquan::testing::body_of(genesis, sender, operations);
         body.set_mode(mode);
         std::vector<std::string> signers = {sender};
         if (!cosigner.empty()) {
             body.add_cosigners(cosigner);
             signers.push_back(cosigner);
         }
-        const Transaction transaction = testing::signed_transaction(genesis, body, signers);
+        const Transaction transaction =
+            sanquan::testing::signed_transaction(genesis, body, signers);
         const BlockContext context{genesis.chain, Height{1}, TimeMs{++time}, kNewestRules};
         const BlockResult block = apply_block(context, {&transaction}, state);
         state.apply(block.writes);

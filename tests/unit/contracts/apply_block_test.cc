@@ -19,13 +19,13 @@
 namespace sanquan::contracts {
 namespace {
 
-using testing::body_of;
-using testing::issue;
-using testing::MapView;
-using testing::signed_transaction;
+using sanquan::testing::body_of;
+using sanquan::testing::issue;
+using sanquan::testing::MapView;
+using sanquan::testing::signed_transaction;
 
 struct BlockFixture {
-    Genesis genesis = testing::decoded_sample();
+    Genesis genesis = sanquan::testing::decoded_sample();
     MapView state{*genesis_state(genesis)};
 
     BlockResult apply(const std::vector<Transaction>& transactions, std::uint64_t height = 1) {
@@ -46,7 +46,7 @@ struct BlockFixture {
 
 // Of a key for X-BANK.
 wire::KeyRegistration registration(const BlockFixture& fixture, const std::string& name) {
-    const SigningKey key = testing::key_of(name);
+    const SigningKey key = sanquan::testing::key_of(name);
     wire::KeyRegistration registration;
     *registration.mutable_key() = to_wire(key.public_key());
     registration.set_possession(
@@ -172,7 +172,7 @@ TEST_CASE("a key that a block takes away signs nothing more, in it or in the nex
     fixture.state.apply(first.writes);
 
     wire::Operation revoke;
-    revoke.mutable_revoke_key()->set_key_id(testing::key_of("X-BANK").id().bytes());
+    revoke.mutable_revoke_key()->set_key_id(sanquan::testing::key_of("X-BANK").id().bytes());
     revoke.mutable_revoke_key()->set_reason("lost");
     const Transaction later = fixture.bank({issue("X-OW", 5, "a")}, wire::ATOMIC);
     const auto next = fixture.apply({fixture.bank({revoke}, wire::ATOMIC), later}, 2);
@@ -208,7 +208,7 @@ TEST_CASE("who stole a key cannot answer the claim that ends it", "[contracts][a
     for (const auto& result : receipts[2].results()) {
         CHECK(code_text(result.code()) == "KEY_REVOKED");
     }
-    CHECK_FALSE(block.writes.contains(keys::key(testing::key_of("thief").id().view())));
+    CHECK_FALSE(block.writes.contains(keys::key(sanquan::testing::key_of("thief").id().view())));
 }
 
 TEST_CASE("a threshold that a block raises holds for what follows in it",

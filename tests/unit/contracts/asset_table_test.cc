@@ -1,14 +1,14 @@
 // The tables of the asset contracts: every line is run through the registry; every code of this
 // area has a line that expects it.
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
 namespace {
 
 std::set<std::string> run_table(const std::string& name) {
-    return run_script(std::string(SANQUAN_SOURCE_DIR) + "/tests/unit/contracts/" + name,
-                      asset_words());
+    return run_script(path_in_tree("tests/unit/contracts/") + name, asset_words());
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "contracts/invoices/months.h"
 #include "contracts/invoices/vat.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/journal_check.h"
 #include "tests/unit/contracts/words.h"
 
@@ -91,7 +92,7 @@ TEST_CASE("The books follow every way to be paid to its invoice", "[books]") {
     words.questions["books"] = ask_books;
     words.commands["open_books"] = [](World&, const std::vector<std::string>&) { rows.clear(); };
     story_rows = &rows;
-    CHECK_FALSE(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/books.table", words).empty());
+    CHECK_FALSE(run_script(path_in_tree("tests/unit/contracts/books.table"), words).empty());
     story_rows = nullptr;
 }
 

@@ -16,6 +16,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/content_keys.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
@@ -116,7 +117,7 @@ Vocabulary gate_words() {
 }
 
 void play_every_way(const GateEvent& event) {
-    std::ifstream file(SANQUAN_SOURCE_DIR "/tests/unit/contracts/gate.steps");
+    std::ifstream file(path_in_tree("tests/unit/contracts/gate.steps"));
     const std::string steps(std::istreambuf_iterator<char>(file), {});
     const Vocabulary words = gate_words();
     for (std::size_t way = 0; way < kWayNames.size(); ++way) {

@@ -1,9 +1,10 @@
 // The rules keep what docs/GUARANTEES.md says: each table in guarantees/ plays the harms under every rules version.
-// To run one table: unit_guarantees_test -c orders
+// To run one table: ledger_test -# '[#guarantees_test]' -c orders
 #include <filesystem>
 #include <set>
 
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
@@ -17,8 +18,8 @@ TEST_CASE("The guarantees hold as their tables say", "[contracts][guarantees]") 
         all.functions.merge(more.functions);
     }
     std::set<std::filesystem::path> tables;
-    for (const auto& entry : std::filesystem::directory_iterator(
-             SANQUAN_SOURCE_DIR "/tests/unit/contracts/guarantees")) {
+    for (const auto& entry :
+         std::filesystem::directory_iterator(path_in_tree("tests/unit/contracts/guarantees"))) {
         if (entry.path().extension() == ".table") {
             tables.insert(entry.path());
         }

@@ -45,7 +45,7 @@ void put_escrow(Overlay& overlay, const std::string& currency, std::uint64_t amo
     store(overlay, keys::escrow(kOrder), escrow);
 }
 
-void put_grant(Overlay& overlay, const std::string& id, const std::string& order_id) {
+void put_sold_grant(Overlay& overlay, const std::string& id, const std::string& order_id) {
     wire::GrantRecord grant;
     grant.set_asset("530000S0100000001S");
     grant.set_right(wire::USAGE);
@@ -69,7 +69,7 @@ void open_order(World& world) {
 void settle(Overlay& overlay) {
     overlay.erase(keys::escrow(kOrder));
     credit(overlay, "OW1", "CNY", Amount(100));
-    put_grant(overlay, kGrant, kOrder);
+    put_sold_grant(overlay, kGrant, kOrder);
     store(overlay, keys::order(kOrder), settled());
 }
 
@@ -150,11 +150,14 @@ TEST_CASE("A second settlement of an order is found", "[contracts][invariants]")
     // Two grants for one order.
     CHECK(with([](Overlay& overlay) {
               settle(overlay);
-              put_grant(overlay, "G-2", kOrder);
+              put_sold_grant(overlay, "G-2", kOrder);
           }).starts_with(kName));
     // A grant in the name of an order that is not settled, and payments of one.
-    CHECK(with([](Overlay& overlay) { put_grant(overlay, kGrant, kOrder); }).starts_with(kName));
-    CHECK(with([](Overlay& overlay) { put_grant(overlay, kGrant, "O-none"); }).starts_with(kName));
+    CHECK(
+        with([](Overlay& overlay) { put_sold_grant(overlay, kGrant, kOrder); }).starts_with(kName));
+    CHECK(with([](Overlay& overlay) {
+              put_sold_grant(overlay, kGrant, "O-none");
+          }).starts_with(kName));
     CHECK(with([](Overlay& overlay) {
               auto record = settled();
               record.set_status(wire::DELIVERED);
@@ -163,7 +166,7 @@ TEST_CASE("A second settlement of an order is found", "[contracts][invariants]")
 
     settle(world.state());
     CHECK(with([](Overlay& overlay) {
-              put_grant(overlay, "G-2", kOrder);
+              put_sold_grant(overlay, "G-2", kOrder);
               auto again = settled();
               again.set_usage_grant("G-2");
               store(overlay, keys::order(kOrder), again);

@@ -24,14 +24,14 @@ TEST_CASE("times are written in ISO 8601", "[contracts][explain]") {
 }
 
 TEST_CASE("a demo period is a second", "[contracts][periods]") {
-    CHECK(add_periods(testing::MapView(StateWrites()), ChainProfile::kDemo, TimeMs{5}, 3).value ==
-          3'005);
+    CHECK(add_periods(sanquan::testing::MapView(StateWrites()), ChainProfile::kDemo, TimeMs{5}, 3)
+              .value == 3'005);
 }
 
 TEST_CASE("a production period is a working day in China", "[contracts][periods]") {
     const auto end = [](std::uint64_t from, std::uint64_t count) {
-        return iso_time(add_periods(testing::MapView(StateWrites()), ChainProfile::kProduction,
-                                    TimeMs{from}, count));
+        return iso_time(add_periods(sanquan::testing::MapView(StateWrites()),
+                                    ChainProfile::kProduction, TimeMs{from}, count));
     };
     // From Friday noon: one working day ends with Monday, midnight in China being 16:00 UTC.
     CHECK(end(kFridayNoonInChina, 1) == "2027-01-04T16:00:00.000Z");

@@ -7,6 +7,7 @@
 #include "contracts/core/rows.h"
 #include "contracts/policy/forms.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
@@ -93,25 +94,23 @@ Vocabulary policy_set_words() {
 }  // namespace
 
 TEST_CASE("Each default requirement accepts and refuses", "[contracts][policy]") {
-    CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/requirements.table",
-                     policy_set_words())
+    CHECK(run_script(path_in_tree("tests/unit/contracts/requirements.table"), policy_set_words())
               .contains("STATEMENT_MISSING"));
 }
 
 TEST_CASE("Default forms and stand-ins work as their table says", "[contracts][policy]") {
-    CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/forms.table", policy_set_words())
+    CHECK(run_script(path_in_tree("tests/unit/contracts/forms.table"), policy_set_words())
               .contains("STATEMENT_SIGNER"));
 }
 
 TEST_CASE("Statements are compared with the ledger", "[contracts][policy]") {
-    CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/substance.table", policy_set_words())
+    CHECK(run_script(path_in_tree("tests/unit/contracts/substance.table"), policy_set_words())
               .contains("CITATION_UNRELATED"));
 }
 
 TEST_CASE("An upgrade changes the default rows and leaves enacted ones alone",
           "[contracts][rows]") {
-    CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/row_versions.table",
-                     policy_set_words())
+    CHECK(run_script(path_in_tree("tests/unit/contracts/row_versions.table"), policy_set_words())
               .contains("ROW_MALFORMED"));
 }
 
@@ -131,7 +130,7 @@ TEST_CASE("A replaced default form still serves old statements and requirements"
 }
 
 TEST_CASE("Each currency of a new network has a threshold", "[contracts][policy]") {
-    std::ifstream file(SANQUAN_SOURCE_DIR "/network-config/codes/currencies.csv");
+    std::ifstream file(path_in_tree("network-config/codes/currencies.csv"));
     std::string line;
     REQUIRE(std::getline(file, line));
     while (std::getline(file, line)) {
@@ -144,9 +143,8 @@ TEST_CASE("Each currency of a new network has a threshold", "[contracts][policy]
 }
 
 TEST_CASE("Every way of giving a right meets the requirements of an order", "[contracts][right]") {
-    CHECK(
-        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/right_gates.table", policy_set_words())
-            .contains("STATEMENT_MISSING"));
+    CHECK(run_script(path_in_tree("tests/unit/contracts/right_gates.table"), policy_set_words())
+              .contains("STATEMENT_MISSING"));
 }
 
 TEST_CASE("Each default form is bilingual and names only lists that exist", "[contracts][policy]") {

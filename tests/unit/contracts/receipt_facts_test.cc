@@ -13,19 +13,19 @@ namespace sanquan::contracts {
 namespace {
 
 constexpr std::size_t kFactsBytes = 1'024;
-constexpr std::uint64_t kUntil = 2'000'000'000'000;
+constexpr std::uint64_t kFactsUntil = 2'000'000'000'000;
 
 // A certified asset and a right of X-BANK to license it for 16 purposes at once.
 StateWrites asset_with_grant(const std::string& code) {
     wire::AssetRecord asset;
     asset.set_status(wire::ASSET_CERTIFIED);
-    asset.set_certificate_until_ms(kUntil);
+    asset.set_certificate_until_ms(kFactsUntil);
     wire::GrantRecord grant;
     grant.set_asset(code);
     grant.set_holder("X-BANK");
     grant.set_right(wire::OPERATION_MANAGEMENT);
     grant.add_actions(wire::SUBLICENSE);
-    grant.set_valid_until_ms(kUntil);
+    grant.set_valid_until_ms(kFactsUntil);
     grant.set_delegation_depth(1);
     for (char letter = 'a'; letter < 'a' + 16; ++letter) {
         wire::Constraint& constraint = *grant.add_constraints();
@@ -39,8 +39,8 @@ StateWrites asset_with_grant(const std::string& code) {
 }  // namespace
 
 TEST_CASE("a receipt names as many facts as fit and no more", "[contracts][apply_block]") {
-    const Genesis genesis = testing::decoded_sample();
-    testing::MapView state(*genesis_state(genesis));
+    const Genesis genesis = sanquan::testing::decoded_sample();
+    sanquan::testing::MapView state(*genesis_state(genesis));
     const std::string code = format({"530000", "S01", 1});
     state.apply(asset_with_grant(code));
     wire::Operation operation;
@@ -52,8 +52,8 @@ TEST_CASE("a receipt names as many facts as fit and no more", "[contracts][apply
     terms.add_actions(wire::USE);
     terms.set_valid_from_ms(genesis.message.time_ms());
     terms.set_valid_until_ms(genesis.message.time_ms() + 60'000);
-    const Transaction transaction = testing::signed_transaction(
-        genesis, testing::body_of(genesis, "X-BANK", {operation}), {"X-BANK"});
+    const Transaction transaction = sanquan::testing::signed_transaction(
+        genesis, sanquan::testing::body_of(genesis, "X-BANK", {operation}), {"X-BANK"});
     const BlockContext context{genesis.chain, Height{1}, TimeMs{genesis.message.time_ms() + 1},
                                kNewestRules};
     const BlockResult block = apply_block(context, {&transaction}, state);

@@ -19,6 +19,7 @@
 #include "node/reports/remedies.h"
 #include "node/reports/steps/steps.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/words.h"
 
 namespace sanquan::contracts::testing {
@@ -206,8 +207,8 @@ std::string row_of(const World& world, const Words& given) {
 }  // namespace
 
 TEST_CASE("Reports follow the ledger step by step", "[reports]") {
-    CHECK_FALSE(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reports.table", report_words())
-                    .empty());
+    CHECK_FALSE(
+        run_script(path_in_tree("tests/unit/contracts/reports.table"), report_words()).empty());
 }
 
 TEST_CASE("Reports follow a series and its customers", "[reports]") {
@@ -216,8 +217,7 @@ TEST_CASE("Reports follow a series and its customers", "[reports]") {
     words.questions["rate"] = [](const World& world, const Words& /*given*/) {
         return cells(report_of(reports::targets, world), "targets", {"fraction"}).at(1);
     };
-    CHECK_FALSE(
-        run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/reminders.table", words).empty());
+    CHECK_FALSE(run_script(path_in_tree("tests/unit/contracts/reminders.table"), words).empty());
 }
 
 TEST_CASE("The market report counts each completed trade of its period once", "[reports]") {

@@ -8,6 +8,7 @@
 #include <sstream>
 
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 
 namespace sanquan::contracts::rights {
 namespace {
@@ -30,7 +31,7 @@ const std::map<std::string, AssetState> kStateNames = {
 using Cell = std::tuple<int, int, Holder, AssetState>;
 
 std::set<Cell> read_table(std::size_t& lines) {
-    std::ifstream file(std::string(SANQUAN_SOURCE_DIR) + "/tests/unit/contracts/rights.table");
+    std::ifstream file(path_in_tree("tests/unit/contracts/rights.table"));
     REQUIRE(file.good());
     std::set<Cell> allowed;
     for (std::string line; std::getline(file, line);) {

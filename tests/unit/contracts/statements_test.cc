@@ -12,6 +12,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/policy_keys.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/script.h"
 
 namespace sanquan::contracts::testing {
@@ -108,7 +109,7 @@ struct KeyedForm {
 }  // namespace
 
 TEST_CASE("Statements follow their forms", "[contracts][statements]") {
-    CHECK(run_script(SANQUAN_SOURCE_DIR "/tests/unit/contracts/statement.table", statement_words())
+    CHECK(run_script(path_in_tree("tests/unit/contracts/statement.table"), statement_words())
               .contains("OK"));
 }
 

@@ -14,7 +14,7 @@
 namespace sanquan::contracts::testing {
 namespace {
 
-const std::string kAsset = "530000S0100000001S";
+const std::string kStrangersAsset = "530000S0100000001S";
 
 template <typename Record>
 void put(World& world, const Bytes& key, const std::string& text) {
@@ -24,9 +24,9 @@ void put(World& world, const Bytes& key, const std::string& text) {
 }
 
 void put_trade(World& world) {
-    const std::string asset = "asset: '" + kAsset + "' ";
+    const std::string asset = "asset: '" + kStrangersAsset + "' ";
     put<wire::AssetRecord>(
-        world, keys::asset(kAsset),
+        world, keys::asset(kStrangersAsset),
         "status: ASSET_CERTIFIED owners { organisation: 'OW1' basis_points: 10000 } "
         "certificate_until_ms: 1900000000000");
     put<wire::OrderRecord>(world, keys::order("O"),
@@ -67,7 +67,7 @@ TEST_CASE("a refusal does not tell strangers who trades", "[contracts][market]")
         {"NEGOTIATION_STEP",
          "negotiate { negotiation: 'N' listing: 'L' message: TERMINATE reason: 'r' }"},
         {"NOT_GRANT_HOLDER", "record_use { grant: 'G' action: USE count: 1 }"},
-        {"NOT_GRANT_HOLDER", "grant_right { asset: '" + kAsset +
+        {"NOT_GRANT_HOLDER", "grant_right { asset: '" + kStrangersAsset +
                                  "' parent: 'G' holder: 'US' right: USAGE actions: USE "
                                  "valid_from_ms: 1800000000000 valid_until_ms: 1800000009000 }"},
         {"NOT_REVOKER", "revoke_right { grant: 'G' reason: 'r' }"},

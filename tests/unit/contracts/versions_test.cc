@@ -17,6 +17,7 @@
 #include "ledger/codec/proof.pb.h"
 #include "ledger/model/state_keys.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/signed_transaction.h"
 
 namespace sanquan::contracts {
@@ -68,7 +69,7 @@ Result<StateWrites> state_with_rules(std::uint64_t rules) {
 }
 
 TEST_CASE("every field and enum value since the release names its first version", "[versions]") {
-    std::ifstream file(SANQUAN_SOURCE_DIR "/tests/unit/contracts/released_schema.txt");
+    std::ifstream file(path_in_tree("tests/unit/contracts/released_schema.txt"));
     REQUIRE(file.is_open());
     for (std::string line; std::getline(file, line);) {
         std::istringstream words(line);

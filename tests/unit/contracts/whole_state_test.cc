@@ -63,8 +63,8 @@ wire::GrantRecord grant(std::uint64_t from, std::uint64_t until, bool exclusive 
 }
 
 // Writes the grant and lists it, on a full page when `page` is not 0.
-void put_grant(Overlay& overlay, const std::string& id, const wire::GrantRecord& record,
-               std::uint32_t page = 0) {
+void put_stated_grant(Overlay& overlay, const std::string& id, const wire::GrantRecord& record,
+                      std::uint32_t page = 0) {
     store(overlay, keys::grant(id), record);
     const auto add = [&](const Bytes& key, auto change) {
         auto index = load<wire::GrantIndexRecord>(overlay, key).value_or(wire::GrantIndexRecord());
@@ -108,7 +108,7 @@ void put_orders(World& world) {
     store(world.state(), keys::order("O-settled"), settled);
     wire::GrantRecord bought = grant(10, 20);
     bought.set_order("O-settled");
-    put_grant(world.state(), "G-settled", bought);
+    put_stated_grant(world.state(), "G-settled", bought);
 }
 
 template <typename Record, typename Change>
@@ -123,8 +123,8 @@ void change(World& world, const Bytes& key, Change edit) {
 TEST_CASE("A whole state in order passes, in pages of any size", "[contracts][whole_state]") {
     World world;
     put_orders(world);
-    put_grant(world.state(), "G-1", grant(100, 200, true));
-    put_grant(world.state(), "G-2", grant(200, 300), 1);
+    put_stated_grant(world.state(), "G-1", grant(100, 200, true));
+    put_stated_grant(world.state(), "G-2", grant(200, 300), 1);
     CHECK(planted(world) == "");
     CHECK(breach_by_pages(world.state(), 1) == "");
     CHECK(breach_by_pages(world.state(), 7) == "");
@@ -279,11 +279,11 @@ TEST_CASE("A parent that became narrower than its grants is found", "[contracts]
     World world;
     wire::GrantRecord parent = grant(100, 200);
     parent.set_delegation_depth(2);
-    put_grant(world.state(), "G-1", parent);
+    put_stated_grant(world.state(), "G-1", parent);
     wire::GrantRecord child = grant(100, 200);
     child.set_grantor("US");
     child.set_parent("G-1");
-    put_grant(world.state(), "G-2", child);
+    put_stated_grant(world.state(), "G-2", child);
     CHECK(planted(world) == "");
     SECTION("narrower") {
         parent.set_valid_until_ms(199);
@@ -313,37 +313,37 @@ TEST_CASE("A parent that became narrower than its grants is found", "[contracts]
 
 TEST_CASE("Exclusive grants that clash on any page are found", "[contracts][whole_state]") {
     World world;
-    put_grant(world.state(), "G-1", grant(100, 200), 1);
-    put_grant(world.state(), "G-2", grant(200, 300));
+    put_stated_grant(world.state(), "G-1", grant(100, 200), 1);
+    put_stated_grant(world.state(), "G-2", grant(200, 300));
     CHECK(planted(world) == "");
     SECTION("with a grant of an older page") {
         // The transaction that does it passes: it looks at the newest page.
         CHECK(breach_of(world, [&](Overlay& overlay) {
-                  put_grant(overlay, "G-3", grant(199, 200, true));
+                  put_stated_grant(overlay, "G-3", grant(199, 200, true));
               }).empty());
-        put_grant(world.state(), "G-3", grant(199, 200, true));
+        put_stated_grant(world.state(), "G-3", grant(199, 200, true));
         CHECK(is_breach(planted(world), "exclusive_grants", "grant/G-1"));
     }
     SECTION("of another action, after a revocation, or resting on the other") {
         wire::GrantRecord other = grant(100, 200, true);
         other.clear_actions();
         other.add_actions(wire::LIST);
-        put_grant(world.state(), "G-3", other);
+        put_stated_grant(world.state(), "G-3", other);
         wire::GrantRecord revoked = grant(100, 200, true);
         revoked.set_revoked_ms(100);
-        put_grant(world.state(), "G-4", revoked);
+        put_stated_grant(world.state(), "G-4", revoked);
         wire::GrantRecord top = grant(300, 400, true);
         top.set_delegation_depth(2);
-        put_grant(world.state(), "G-5", top);
+        put_stated_grant(world.state(), "G-5", top);
         wire::GrantRecord child = grant(300, 400, true);
         child.set_grantor("US");
         child.set_parent("G-5");
         child.set_delegation_depth(1);
-        put_grant(world.state(), "G-6", child);
+        put_stated_grant(world.state(), "G-6", child);
         CHECK(planted(world) == "");
         // Beside the child, which it does not rest on, though both rest on the same.
         child.set_delegation_depth(0);
-        put_grant(world.state(), "G-7", child);
+        put_stated_grant(world.state(), "G-7", child);
         CHECK(is_breach(planted(world), "exclusive_grants", "grant/G-6"));
     }
     SECTION("that no list names") {
@@ -358,7 +358,7 @@ TEST_CASE("Exclusive grants that clash on any page are found", "[contracts][whol
         CHECK(is_breach(planted(world), "exclusive_grants", "grant/G-3"));
     }
     SECTION("that the list of exclusive ones leaves out") {
-        put_grant(world.state(), "G-3", grant(300, 400, true));
+        put_stated_grant(world.state(), "G-3", grant(300, 400, true));
         change<wire::GrantIndexRecord>(world, keys::grants(kSampleAsset),
                                        [](auto& index) { index.clear_exclusive(); });
         CHECK(is_breach(planted(world), "exclusive_grants", "grants/" + kSampleAsset));
@@ -412,7 +412,7 @@ TEST_CASE("A settlement that does not hang together is found", "[contracts][whol
     SECTION("a second grant") {
         wire::GrantRecord second = grant(10, 20);
         second.set_order("O-settled");
-        put_grant(world.state(), "G-second", second);
+        put_stated_grant(world.state(), "G-second", second);
         CHECK(is_breach(planted(world), "one_settlement", "grant/G-second"));
     }
 }

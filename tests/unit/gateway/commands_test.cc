@@ -11,6 +11,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/asset_code.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/support/sample_genesis.h"
 #include "tests/unit/client/run_program.h"
 #include "tests/unit/client/temporary_folder.h"
@@ -140,7 +141,7 @@ TEST_CASE("lines whose outcome is open do not end with the code of a refusal", "
 
 TEST_CASE("a genuine voucher of something else is no answer", "[gateway][cli]") {
     Desk desk;
-    const std::string samples = std::string(SANQUAN_SOURCE_DIR) + "/tests/install/outside/";
+    const std::string samples = path_in_tree("tests/install/outside/");
     const auto read = [](const std::string& file) {
         std::ifstream stream(file, std::ios::binary);
         return Bytes(std::istreambuf_iterator<char>(stream), {});

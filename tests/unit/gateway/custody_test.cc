@@ -12,6 +12,7 @@
 #include "contracts/apply_block.h"
 #include "ledger/model/payment_reference.h"
 #include "node/gateway/views/split_at.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/script.h"
 #include "tests/unit/gateway/kept_ledger.h"
 
@@ -110,7 +111,7 @@ TEST_CASE("the routes show custody accounts as their table says", "[gateway][cus
                contracts::testing::escaped(Amount(std::stoull(given.at(0)) * 100).encode()) +
                R"(" })";
     };
-    const std::ifstream table(SANQUAN_SOURCE_DIR "/tests/unit/gateway/custody.table");
+    const std::ifstream table(path_in_tree("tests/unit/gateway/custody.table"));
     std::ostringstream lines;
     lines << table.rdbuf();
     run_text("custody.table", lines.str(), words);

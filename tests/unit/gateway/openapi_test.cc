@@ -4,8 +4,9 @@
 #include <boost/json/parse.hpp>
 #include <fstream>
 #include <map>
-#include <regex>
+#include <optional>
 #include <set>
+#include <sstream>
 
 #include "client/lib/http_client.h"
 #include "client/lib/transaction_builder.h"
@@ -22,6 +23,7 @@
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/viewer.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/support/sample_genesis.h"
 #include "tests/unit/gateway/fake_ledger.h"
 
@@ -34,20 +36,25 @@ struct DocumentedOperation {
     bool is_json = false;
 };
 
+// What stands between `start`, with which the line must begin, and the next `end`.
+std::optional<std::string> enclosed_by(const std::string& line, std::string_view start,
+                                       std::string_view end) {
+    const auto stop = line.find(end, start.size());
+    if (!line.starts_with(start) || stop == std::string::npos) {
+        return std::nullopt;
+    }
+    return line.substr(start.size(), stop - start.size());
+}
+
 // The part of YAML that the document uses: two blanks a level; a path, a method and a status begin lines of their own.
 std::map<std::string, DocumentedOperation> read_document() {
-    std::ifstream stream(std::string(SANQUAN_SOURCE_DIR) + "/docs/openapi.yaml");
+    std::ifstream stream(path_in_tree("docs/openapi.yaml"));
     std::map<std::string, DocumentedOperation> operations;
     std::string line;
     std::string path;
     std::string key;
     std::string status;
     bool in_paths = false;
-    std::smatch match;
-    static const std::regex kPath(R"(  (/\S*):)");
-    static const std::regex kMethod(R"(    (get|post|put|delete):)");
-    static const std::regex kStatus(R"-(        "(\d{3})":.*)-");
-    static const std::regex kRequired(R"(                required: \[(.*)\])");
     while (std::getline(stream, line)) {
         if (!line.empty() && line.front() != ' ') {
             in_paths = line == "paths:";
@@ -55,19 +62,20 @@ std::map<std::string, DocumentedOperation> read_document() {
         if (!in_paths) {
             continue;
         }
-        if (std::regex_match(line, match, kPath)) {
-            path = match[1];
-        } else if (std::regex_match(line, match, kMethod)) {
-            key = (match[1] == "get" ? "GET " : "POST ") + path;
+        const auto method = enclosed_by(line, "    ", ":").value_or("");
+        const auto required = enclosed_by(line, "                required: [", "]");
+        if (line.starts_with("  /") && line.ends_with(':')) {
+            path = line.substr(2, line.size() - 3);
+        } else if (method == "get" || method == "post" || method == "put" || method == "delete") {
+            key = (method == "get" ? "GET " : "POST ") + path;
             status.clear();
-        } else if (std::regex_match(line, match, kStatus)) {
-            status = match[1];
+        } else if (const auto number = enclosed_by(line, "        \"", "\":")) {
+            status = *number;
             operations[key].statuses.insert(status);
         } else if (status == "200" && line.find("application/json") != std::string::npos) {
             operations[key].is_json = true;
-        } else if (status == "200" && operations[key].required.empty() &&
-                   std::regex_match(line, match, kRequired)) {
-            std::istringstream names(match[1].str());
+        } else if (status == "200" && operations[key].required.empty() && required) {
+            std::istringstream names(*required);
             std::string name;
             while (std::getline(names, name, ',')) {
                 operations[key].required.push_back(name.substr(name.find_first_not_of(' ')));

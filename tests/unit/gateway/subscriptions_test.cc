@@ -12,6 +12,7 @@
 #include "ledger/codec/holding.pb.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/holding_keys.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/script.h"
 #include "tests/unit/contracts/words.h"
 #include "tests/unit/gateway/kept_ledger.h"
@@ -97,7 +98,7 @@ void run_route_table(const std::string& name) {
     words.functions["hexkey"] = [](const World&, const std::vector<std::string>& arguments) {
         return testing::key_of(arguments.at(0)).id().hex();
     };
-    const std::ifstream table(SANQUAN_SOURCE_DIR "/tests/unit/gateway/" + name);
+    const std::ifstream table(path_in_tree("tests/unit/gateway/") + name);
     std::ostringstream lines;
     lines << table.rdbuf();
     CHECK_FALSE(run_text(name, lines.str(), words).empty());

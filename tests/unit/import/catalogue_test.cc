@@ -5,6 +5,7 @@
 #include "client/import/datasets/normalise.h"
 #include "client/import/datasets/sector_mapping.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 #include "tests/unit/client/temporary_folder.h"
 
 namespace sanquan::imports {
@@ -55,8 +56,7 @@ TEST_CASE("an error in a mapping names its file and line", "[client][import]") {
 
 TEST_CASE("the reviewed mappings of the repository are well-formed", "[client][import]") {
     for (const char* name : {"us-energy.json", "firstdata.json"}) {
-        const auto file =
-            std::filesystem::path(SANQUAN_SOURCE_DIR) / "network-config" / "mapping" / name;
+        const auto file = std::filesystem::path(path_in_tree("network-config")) / "mapping" / name;
         const auto mapping = load_sector_mapping(file);
         REQUIRE(mapping);
         CHECK(mapping->unmapped == "P01");

@@ -12,6 +12,7 @@
 
 #include "node/base/config.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 
 using namespace sanquan;
 using namespace sanquan::node;
@@ -21,7 +22,7 @@ namespace {
 constexpr std::string_view kKnown = "known here: ";
 
 std::string example() {
-    std::ifstream file(std::string(SANQUAN_SOURCE_DIR) + "/network-config/node.example.toml");
+    std::ifstream file(path_in_tree("network-config/node.example.toml"));
     return {std::istreambuf_iterator<char>(file), {}};
 }
 

@@ -21,7 +21,7 @@ namespace sanquan::testing {
 namespace {
 
 constexpr auto kDeadline = std::chrono::seconds(20);
-constexpr std::uint16_t kValidators = 4;
+constexpr std::uint16_t kRunnerValidators = 4;
 constexpr Height kFar{1'000};
 
 struct NoEvents : node::PeerEvents {
@@ -154,7 +154,7 @@ class RunnerBench : public ExecutorBench {
         block.header = tip->header;
         block.header.height = height;
         block.header.parent = BlockDigest::from_bytes(random_bytes(32)).value();
-        block.header.proposer = consensus::leader_of(Epoch{}, tip->header.view, kValidators);
+        block.header.proposer = consensus::leader_of(Epoch{}, tip->header.view, kRunnerValidators);
         block.header.transactions_root = node::transactions_root(genesis.chain.hash, transactions);
         block.header_bytes = encode_header(block.header);
         block.digest = block_digest(genesis.chain, block.header_bytes);
@@ -172,7 +172,7 @@ class RunnerBench : public ExecutorBench {
         consensus::Certificate certificate;
         certificate.subject = {Epoch{}, block.header.view, consensus::VoteKind::kNotarize,
                                block.digest};
-        for (std::uint16_t i = 0; i + 1 < kValidators; ++i) {
+        for (std::uint16_t i = 0; i + 1 < kRunnerValidators; ++i) {
             certificate.signatures.emplace_back(
                 ReplicaIndex{i}, key_of("vote-" + std::to_string(i))
                                      .sign(node::signed_bytes(genesis.chain, certificate.subject)));

@@ -15,7 +15,7 @@ using namespace sanquan::testing;
 
 namespace {
 
-constexpr const char* kOwners[] = {"X-IA", "X-SA1", "X-PC1", "X-EX"};
+constexpr const char* kEpochOwners[] = {"X-IA", "X-SA1", "X-PC1", "X-EX"};
 
 class Governed {
   public:
@@ -122,7 +122,7 @@ TEST_CASE("a node that genesis does not list takes a validator's place", "[node]
     REQUIRE(network.all_agree(ledger.last()));
     ledger.report_ready(newcomer, "X-PC2");
     for (std::size_t i = 0; i < 3; ++i) {
-        ledger.report_ready(i, kOwners[i]);
+        ledger.report_ready(i, kEpochOwners[i]);
     }
     const auto before = network.submit(1, network.issue("X-EX", 7, "before"));
     REQUIRE(before);
@@ -222,7 +222,7 @@ TEST_CASE("a node replaces its TLS key without leaving, and its vote key with th
     ledger.act("X-EX", revoke);
     ledger.report_ready(spare, "X-EX");
     for (std::size_t i = 0; i < 3; ++i) {
-        ledger.report_ready(i, kOwners[i]);
+        ledger.report_ready(i, kEpochOwners[i]);
     }
     ledger.set_validators({"node-0", "node-1", "node-2", "node-3"});
     REQUIRE(in_epoch(network, 1));

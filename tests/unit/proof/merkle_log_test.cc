@@ -9,15 +9,15 @@
 namespace sanquan {
 namespace {
 
-constexpr HashAlgorithm kHash = HashAlgorithm::kSha256;
+constexpr HashAlgorithm kLogHash = HashAlgorithm::kSha256;
 
 struct StoredLog {
-    MerkleFrontier frontier{kHash};
+    MerkleFrontier frontier{kLogHash};
     std::map<MerkleNodePosition, Digest> nodes;
     std::vector<Digest> leaves;
 
     void append() {
-        leaves.push_back(merkle_leaf_hash(kHash, "leaf " + std::to_string(leaves.size())));
+        leaves.push_back(merkle_leaf_hash(kLogHash, "leaf " + std::to_string(leaves.size())));
         for (const MerkleNode& node : frontier.append(leaves.back())) {
             REQUIRE(nodes.emplace(node.position, node.digest).second);  // written once, never again
         }
@@ -35,27 +35,27 @@ struct StoredLog {
 
 TEST_CASE("a log agrees with the whole tree", "[proof][merkle_log]") {
     StoredLog log;
-    CHECK(log.frontier.root() == merkle_root(kHash, {}));
+    CHECK(log.frontier.root() == merkle_root(kLogHash, {}));
     for (std::size_t size = 1; size <= 70; ++size) {
         log.append();
-        const MerkleRoot root = merkle_root(kHash, log.leaves);
+        const MerkleRoot root = merkle_root(kLogHash, log.leaves);
         CAPTURE(size);
         CHECK(log.frontier.head() == MerkleTreeHead{size, root});
-        CHECK(log_root(kHash, log.reader(), size).value() == root);
+        CHECK(log_root(kLogHash, log.reader(), size).value() == root);
         for (std::size_t index = 0; index < size; ++index) {
-            CHECK(log_inclusion_proof(kHash, log.reader(), index, size).value() ==
-                  make_inclusion_proof(kHash, log.leaves, index));
+            CHECK(log_inclusion_proof(kLogHash, log.reader(), index, size).value() ==
+                  make_inclusion_proof(kLogHash, log.leaves, index));
         }
         for (std::size_t earlier = 1; earlier <= size; ++earlier) {
-            CHECK(log_consistency_proof(kHash, log.reader(), earlier, size).value() ==
-                  make_consistency_proof(kHash, log.leaves, earlier));
+            CHECK(log_consistency_proof(kLogHash, log.reader(), earlier, size).value() ==
+                  make_consistency_proof(kLogHash, log.leaves, earlier));
         }
     }
     // Proofs of the past come from the same store.
-    CHECK(log_inclusion_proof(kHash, log.reader(), 3, 10).value() ==
-          make_inclusion_proof(kHash, std::span(log.leaves).first(10), 3));
-    CHECK(log_consistency_proof(kHash, log.reader(), 10, 10).value().empty());
-    CHECK(log_consistency_proof(kHash, log.reader(), 0, 10).error().code == Code::kProofInvalid);
+    CHECK(log_inclusion_proof(kLogHash, log.reader(), 3, 10).value() ==
+          make_inclusion_proof(kLogHash, std::span(log.leaves).first(10), 3));
+    CHECK(log_consistency_proof(kLogHash, log.reader(), 10, 10).value().empty());
+    CHECK(log_consistency_proof(kLogHash, log.reader(), 0, 10).error().code == Code::kProofInvalid);
 }
 
 TEST_CASE("what lies outside the log has no proof", "[proof][merkle_log]") {
@@ -63,11 +63,11 @@ TEST_CASE("what lies outside the log has no proof", "[proof][merkle_log]") {
     for (int i = 0; i < 5; ++i) {
         log.append();
     }
-    CHECK(log_inclusion_proof(kHash, log.reader(), 5, 5).error().code == Code::kProofInvalid);
-    CHECK(log_inclusion_proof(kHash, log.reader(), 0, 0).error().code == Code::kProofInvalid);
-    CHECK(log_consistency_proof(kHash, log.reader(), 6, 5).error().code == Code::kProofInvalid);
-    CHECK(log_inclusion_proof(kHash, log.reader(), 0, 6).error().code == Code::kNotFound);
-    CHECK(log_root(kHash, log.reader(), UINT64_MAX).error().code == Code::kNotFound);
+    CHECK(log_inclusion_proof(kLogHash, log.reader(), 5, 5).error().code == Code::kProofInvalid);
+    CHECK(log_inclusion_proof(kLogHash, log.reader(), 0, 0).error().code == Code::kProofInvalid);
+    CHECK(log_consistency_proof(kLogHash, log.reader(), 6, 5).error().code == Code::kProofInvalid);
+    CHECK(log_inclusion_proof(kLogHash, log.reader(), 0, 6).error().code == Code::kNotFound);
+    CHECK(log_root(kLogHash, log.reader(), UINT64_MAX).error().code == Code::kNotFound);
 }
 
 TEST_CASE("a frontier continues from its encoding", "[proof][merkle_log]") {

@@ -9,12 +9,12 @@
 namespace sanquan {
 namespace {
 
-constexpr HashAlgorithm kHash = HashAlgorithm::kSha256;
+constexpr HashAlgorithm kTreeHash = HashAlgorithm::kSha256;
 
 std::vector<Digest> leaves_of(std::size_t count) {
     std::vector<Digest> leaves;
     for (std::size_t i = 0; i < count; ++i) {
-        leaves.push_back(merkle_leaf_hash(kHash, "leaf " + std::to_string(i)));
+        leaves.push_back(merkle_leaf_hash(kTreeHash, "leaf " + std::to_string(i)));
     }
     return leaves;
 }
@@ -40,33 +40,34 @@ TEST_CASE("roots of the reference tree", "[proof][merkle]") {
         "ddb89be403809e325750d3d263cd78929c2942b7942a34b77e122c9594a74c8c",
         "5dc9da79a70659a9ad559cb701ded9a2ab9d823aad2f4960cfe370eff4604328"};
     for (std::size_t size = 0; size < roots.size(); ++size) {
-        CHECK(merkle_root_of_leaves(kHash, std::span(leaves).first(size)).hex() == roots[size]);
+        CHECK(merkle_root_of_leaves(kTreeHash, std::span(leaves).first(size)).hex() == roots[size]);
     }
 }
 
 TEST_CASE("every inclusion proof verifies, for its leaf and place alone", "[proof][merkle]") {
     for (std::size_t size = 1; size <= 33; ++size) {
         const auto leaves = leaves_of(size);
-        const MerkleRoot root = merkle_root(kHash, leaves);
+        const MerkleRoot root = merkle_root(kTreeHash, leaves);
         for (std::size_t index = 0; index < size; ++index) {
-            const MerkleProof proof = make_inclusion_proof(kHash, leaves, index);
+            const MerkleProof proof = make_inclusion_proof(kTreeHash, leaves, index);
             CAPTURE(size, index);
-            REQUIRE(verify_inclusion(kHash, leaves[index], index, size, proof, root));
+            REQUIRE(verify_inclusion(kTreeHash, leaves[index], index, size, proof, root));
             for (std::size_t other = 0; other < size + 2; ++other) {
                 if (other != index) {
-                    CHECK_FALSE(verify_inclusion(kHash, leaves[index], other, size, proof, root));
+                    CHECK_FALSE(
+                        verify_inclusion(kTreeHash, leaves[index], other, size, proof, root));
                 }
             }
             MerkleProof longer = proof;
             longer.push_back(leaves[0]);
-            CHECK_FALSE(verify_inclusion(kHash, leaves[index], index, size, longer, root));
+            CHECK_FALSE(verify_inclusion(kTreeHash, leaves[index], index, size, longer, root));
             for (std::size_t i = 0; i < proof.size(); ++i) {
                 MerkleProof changed = proof;
                 changed[i].octets[i] ^= 1U;
-                CHECK_FALSE(verify_inclusion(kHash, leaves[index], index, size, changed, root));
+                CHECK_FALSE(verify_inclusion(kTreeHash, leaves[index], index, size, changed, root));
                 MerkleProof shorter = proof;
                 shorter.erase(shorter.begin() + static_cast<std::ptrdiff_t>(i));
-                CHECK_FALSE(verify_inclusion(kHash, leaves[index], index, size, shorter, root));
+                CHECK_FALSE(verify_inclusion(kTreeHash, leaves[index], index, size, shorter, root));
             }
         }
     }
@@ -77,28 +78,28 @@ TEST_CASE("every consistency proof verifies, for its sizes alone", "[proof][merk
     const auto leaves = leaves_of(kSizeMax);
     std::vector<MerkleRoot> roots;
     for (std::size_t size = 0; size <= kSizeMax; ++size) {
-        roots.push_back(merkle_root(kHash, std::span(leaves).first(size)));
+        roots.push_back(merkle_root(kTreeHash, std::span(leaves).first(size)));
     }
     for (std::size_t later = 1; later <= kSizeMax; ++later) {
         for (std::size_t earlier = 1; earlier <= later; ++earlier) {
             const MerkleProof proof =
-                make_consistency_proof(kHash, std::span(leaves).first(later), earlier);
+                make_consistency_proof(kTreeHash, std::span(leaves).first(later), earlier);
             const MerkleTreeHead from{earlier, roots[earlier]};
             const MerkleTreeHead to{later, roots[later]};
             CAPTURE(earlier, later);
-            REQUIRE(verify_consistency(kHash, from, to, proof));
-            CHECK_FALSE(verify_consistency(kHash, {earlier, roots[earlier - 1]}, to, proof));
-            CHECK_FALSE(verify_consistency(kHash, from, {later, roots[later - 1]}, proof));
+            REQUIRE(verify_consistency(kTreeHash, from, to, proof));
+            CHECK_FALSE(verify_consistency(kTreeHash, {earlier, roots[earlier - 1]}, to, proof));
+            CHECK_FALSE(verify_consistency(kTreeHash, from, {later, roots[later - 1]}, proof));
             MerkleProof longer = proof;
             longer.push_back(leaves[0]);
-            CHECK_FALSE(verify_consistency(kHash, from, to, longer));
+            CHECK_FALSE(verify_consistency(kTreeHash, from, to, longer));
             for (std::size_t i = 0; i < proof.size(); ++i) {
                 MerkleProof changed = proof;
                 changed[i].octets[31] ^= 0x80U;
-                CHECK_FALSE(verify_consistency(kHash, from, to, changed));
+                CHECK_FALSE(verify_consistency(kTreeHash, from, to, changed));
             }
             if (!proof.empty()) {
-                CHECK_FALSE(verify_consistency(kHash, from, to, std::span(proof).subspan(1)));
+                CHECK_FALSE(verify_consistency(kTreeHash, from, to, std::span(proof).subspan(1)));
             }
         }
     }
@@ -106,27 +107,28 @@ TEST_CASE("every consistency proof verifies, for its sizes alone", "[proof][merk
 
 TEST_CASE("the corners of consistency", "[proof][merkle]") {
     const auto leaves = leaves_of(3);
-    const MerkleTreeHead empty{0, merkle_root(kHash, {})};
-    const MerkleTreeHead three{3, merkle_root(kHash, leaves)};
-    CHECK_FALSE(verify_consistency(kHash, empty, three, {}));
-    CHECK(verify_consistency(kHash, empty, empty, {}));
-    CHECK_FALSE(verify_consistency(kHash, {0, three.root}, {0, three.root}, {}));
-    CHECK_FALSE(verify_consistency(kHash, empty, {0, three.root}, {}));
-    CHECK_FALSE(verify_consistency(kHash, {0, three.root}, three, {}));
-    CHECK_FALSE(verify_consistency(kHash, empty, three, leaves));
-    CHECK_FALSE(verify_consistency(kHash, three, empty, {}));
-    CHECK_FALSE(verify_consistency(kHash, three, {UINT64_MAX, three.root}, {}));
+    const MerkleTreeHead empty{0, merkle_root(kTreeHash, {})};
+    const MerkleTreeHead three{3, merkle_root(kTreeHash, leaves)};
+    CHECK_FALSE(verify_consistency(kTreeHash, empty, three, {}));
+    CHECK(verify_consistency(kTreeHash, empty, empty, {}));
+    CHECK_FALSE(verify_consistency(kTreeHash, {0, three.root}, {0, three.root}, {}));
+    CHECK_FALSE(verify_consistency(kTreeHash, empty, {0, three.root}, {}));
+    CHECK_FALSE(verify_consistency(kTreeHash, {0, three.root}, three, {}));
+    CHECK_FALSE(verify_consistency(kTreeHash, empty, three, leaves));
+    CHECK_FALSE(verify_consistency(kTreeHash, three, empty, {}));
+    CHECK_FALSE(verify_consistency(kTreeHash, three, {UINT64_MAX, three.root}, {}));
 }
 
 TEST_CASE("absurd sizes and lengths are refused at once", "[proof][merkle]") {
     const auto leaves = leaves_of(1);
-    const MerkleRoot root = merkle_root(kHash, leaves);
+    const MerkleRoot root = merkle_root(kTreeHash, leaves);
     const MerkleProof many(100'000, leaves[0]);
-    CHECK(verify_inclusion(kHash, leaves[0], 0, UINT64_MAX, many, root).error().code ==
+    CHECK(verify_inclusion(kTreeHash, leaves[0], 0, UINT64_MAX, many, root).error().code ==
           Code::kProofInvalid);
-    CHECK_FALSE(verify_inclusion(kHash, leaves[0], 0, 0, {}, root));
-    CHECK_FALSE(verify_inclusion(kHash, leaves[0], UINT64_MAX, UINT64_MAX, {}, root));
-    CHECK_FALSE(verify_inclusion(kHash, leaves[0], 0, UINT64_MAX, std::span(many).first(64), root));
+    CHECK_FALSE(verify_inclusion(kTreeHash, leaves[0], 0, 0, {}, root));
+    CHECK_FALSE(verify_inclusion(kTreeHash, leaves[0], UINT64_MAX, UINT64_MAX, {}, root));
+    CHECK_FALSE(
+        verify_inclusion(kTreeHash, leaves[0], 0, UINT64_MAX, std::span(many).first(64), root));
 }
 
 // CVE-2012-2459 doubled the last leaf; CVE-2023-46132 moved bytes between neighbours.
@@ -147,18 +149,18 @@ TEST_CASE("distinct lists have distinct roots", "[proof][merkle]") {
                                                    {"a", "b", "a", "b"}};
     std::set<MerkleRoot> roots;
     for (const auto& list : lists) {
-        CHECK(roots.insert(merkle_root_of_leaves(kHash, list)).second);
+        CHECK(roots.insert(merkle_root_of_leaves(kTreeHash, list)).second);
     }
     // An inner node offered as a leaf.
     const auto leaves = leaves_of(2);
     const Bytes joined = leaves[0].bytes() + leaves[1].bytes();
-    CHECK(merkle_leaf_hash(kHash, joined) != merkle_node_hash(kHash, leaves[0], leaves[1]));
+    CHECK(merkle_leaf_hash(kTreeHash, joined) != merkle_node_hash(kTreeHash, leaves[0], leaves[1]));
 }
 
 TEST_CASE("SM3 trees are other trees", "[proof][merkle]") {
     const std::vector<Bytes> leaves = {"a", "b", "c"};
     CHECK(merkle_root_of_leaves(HashAlgorithm::kSm3, leaves) !=
-          merkle_root_of_leaves(kHash, leaves));
+          merkle_root_of_leaves(kTreeHash, leaves));
 }
 
 }  // namespace

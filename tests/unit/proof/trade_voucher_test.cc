@@ -7,12 +7,14 @@
 
 #include "ledger/codec/canonical.h"
 #include "tests/support/catch.h"
+#include "tests/support/path_in_tree.h"
 
 namespace sanquan {
 namespace {
 
 Bytes sample_file(const std::string& name) {
-    const std::ifstream file(SANQUAN_TRADE_VOUCHERS + name, std::ios::binary);
+    const std::ifstream file(path_in_tree("tests/vectors/trade_vouchers/") + name,
+                             std::ios::binary);
     std::ostringstream bytes;
     bytes << file.rdbuf();
     return bytes.str();

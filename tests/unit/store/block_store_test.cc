@@ -15,16 +15,16 @@
 namespace sanquan {
 namespace {
 
-constexpr auto kHash = HashAlgorithm::kSha256;
+constexpr auto kBlockStoreHash = HashAlgorithm::kSha256;
 
 TransactionId id_of(std::uint64_t number) {
-    return TransactionId::from(hash(kHash, {"transaction", std::to_string(number)}));
+    return TransactionId::from(hash(kBlockStoreHash, {"transaction", std::to_string(number)}));
 }
 
 FinalizedBlock make_block(std::uint64_t height) {
     FinalizedBlock block;
     block.height = Height{height};
-    block.digest = BlockDigest::from(hash(kHash, {"block", std::to_string(height)}));
+    block.digest = BlockDigest::from(hash(kBlockStoreHash, {"block", std::to_string(height)}));
     block.block = "block " + std::to_string(height);
     block.certificate = "certificate " + std::to_string(height);
     for (std::uint64_t i = 0; i < height % 4; ++i) {
@@ -57,8 +57,8 @@ class SharedKv final : public KvStore {
     std::shared_ptr<MemoryKvStore> kv_;
 };
 
-std::unique_ptr<BlockStore> open(std::unique_ptr<KvStore> kv) {
-    auto store = BlockStore::open(std::move(kv), kHash);
+std::unique_ptr<BlockStore> open_blocks(std::unique_ptr<KvStore> kv) {
+    auto store = BlockStore::open(std::move(kv), kBlockStoreHash);
     REQUIRE(store.has_value());
     return *std::move(store);
 }
@@ -82,7 +82,7 @@ TEST_CASE("a transaction is remembered as absent only until its block is stored"
           "[store][blocks]") {
     auto kv = std::make_unique<SharedKv>(std::make_shared<MemoryKvStore>());
     auto& after_next_read = kv->after_next_read;
-    const auto store = open(std::move(kv));
+    const auto store = open_blocks(std::move(kv));
     CHECK_FALSE(store->find_transaction(id_of(10)));
     bool has_read = false;
     after_next_read = [&] { has_read = true; };
@@ -112,7 +112,7 @@ TEST_CASE("blocks are found by height, digest and transaction", "[store][blocks]
         return std::make_unique<SharedKv>(memory);
     };
     {
-        const auto store = open(make_kv());
+        const auto store = open_blocks(make_kv());
         CHECK_FALSE(store->height().has_value());
         for (std::uint64_t height = 1; height <= 40; ++height) {
             REQUIRE(store->append(make_block(height)));
@@ -128,7 +128,7 @@ TEST_CASE("blocks are found by height, digest and transaction", "[store][blocks]
             CHECK(second.error().code == Code::kDirectoryLocked);
         }
     }
-    const auto store = open(make_kv());
+    const auto store = open_blocks(make_kv());
     CHECK(store->height() == Height{50});
     CHECK(store->first_height() == Height{1});
     check_blocks(*store, 50);
@@ -147,7 +147,7 @@ TEST_CASE("blocks are found by height, digest and transaction", "[store][blocks]
 }
 
 TEST_CASE("history proofs verify", "[store][blocks]") {
-    const auto store = open(std::make_unique<MemoryKvStore>());
+    const auto store = open_blocks(std::make_unique<MemoryKvStore>());
     std::vector<MerkleTreeHead> heads{store->history()};
     for (std::uint64_t height = 1; height <= 20; ++height) {
         REQUIRE(store->append(make_block(height)));
@@ -158,13 +158,14 @@ TEST_CASE("history proofs verify", "[store][blocks]") {
         for (std::uint64_t index = 0; index < size; ++index) {
             const auto proof = store->history_inclusion(index, size);
             REQUIRE(proof.has_value());
-            const Digest leaf = merkle_leaf_hash(kHash, make_block(index + 1).digest.view());
-            REQUIRE(verify_inclusion(kHash, leaf, index, size, *proof, heads[size].root));
+            const Digest leaf =
+                merkle_leaf_hash(kBlockStoreHash, make_block(index + 1).digest.view());
+            REQUIRE(verify_inclusion(kBlockStoreHash, leaf, index, size, *proof, heads[size].root));
         }
         for (std::uint64_t older = 1; older <= size; ++older) {
             const auto proof = store->history_consistency(older, size);
             REQUIRE(proof.has_value());
-            REQUIRE(verify_consistency(kHash, heads[older], heads[size], *proof));
+            REQUIRE(verify_consistency(kBlockStoreHash, heads[older], heads[size], *proof));
         }
     }
     CHECK(store->history_root(21).error().code == Code::kNotFound);
@@ -172,7 +173,7 @@ TEST_CASE("history proofs verify", "[store][blocks]") {
 
 // As a node's own store: genesis stands at height 0, so that a block's height is its place in the history.
 std::unique_ptr<BlockStore> filled_to(std::uint64_t last) {
-    auto store = open(std::make_unique<MemoryKvStore>());
+    auto store = open_blocks(std::make_unique<MemoryKvStore>());
     for (std::uint64_t height = 0; height <= last; ++height) {
         REQUIRE(store->append(make_block(height)));
     }
@@ -184,7 +185,7 @@ std::vector<PastBlock> past_blocks(std::uint64_t first, std::uint64_t last) {
     for (std::uint64_t height = first; height <= last; ++height) {
         PastBlock& past = blocks.emplace_back();
         past.block = make_block(height);
-        past.receipts_root = merkle_root_of_leaves(kHash, past.block.receipts);
+        past.receipts_root = merkle_root_of_leaves(kBlockStoreHash, past.block.receipts);
         past.block.receipts.clear();
         past.block.certificate = height % 2 == 0 ? "" : past.block.certificate;
     }
@@ -197,22 +198,22 @@ TEST_CASE("a store that begins late goes on as a whole one does", "[store][block
     const auto kv = std::make_shared<MemoryKvStore>();
     const auto before = [&](std::uint64_t size) { return whole->history_frontier(size).value(); };
     {
-        const auto import = BlockImport::open(std::make_unique<SharedKv>(kv), kHash);
+        const auto import = BlockImport::open(std::make_unique<SharedKv>(kv), kBlockStoreHash);
         REQUIRE(import.has_value());
         CHECK_FALSE((*import)->first_height().has_value());
         REQUIRE((*import)->add(past_blocks(30, 30), before(30)));
     }
-    CHECK_FALSE(open(std::make_unique<SharedKv>(kv))->height().has_value());
+    CHECK_FALSE(open_blocks(std::make_unique<SharedKv>(kv))->height().has_value());
     {
         // After a stop it goes on below what is there.
-        const auto import = BlockImport::open(std::make_unique<SharedKv>(kv), kHash);
+        const auto import = BlockImport::open(std::make_unique<SharedKv>(kv), kBlockStoreHash);
         REQUIRE(import.has_value());
         CHECK((*import)->first_height() == Height{30});
         REQUIRE((*import)->add(past_blocks(first, 29), before(first)));
         CHECK((*import)->finish(make_block(0), {31, MerkleRoot{}}).error().code == Code::kCorrupt);
         REQUIRE((*import)->finish(make_block(0), whole->history()));
     }
-    const auto late = open(std::make_unique<SharedKv>(kv));
+    const auto late = open_blocks(std::make_unique<SharedKv>(kv));
     CHECK(late->first_height() == Height{first});
     CHECK(late->height() == Height{30});
     CHECK(late->verify());
@@ -247,7 +248,7 @@ TEST_CASE("a store that begins late goes on as a whole one does", "[store][block
 
 TEST_CASE("damage is found", "[store][blocks]") {
     const auto memory = std::make_shared<MemoryKvStore>();
-    const auto store = open(std::make_unique<SharedKv>(memory));
+    const auto store = open_blocks(std::make_unique<SharedKv>(memory));
     for (std::uint64_t height = 1; height <= 9; ++height) {
         REQUIRE(store->append(make_block(height)));
     }

@@ -17,9 +17,9 @@ namespace {
 
 using tests::VirtualDisk;
 using Values = std::map<Bytes, Bytes>;
-constexpr auto kHash = HashAlgorithm::kSha256;
+constexpr auto kProofHash = HashAlgorithm::kSha256;
 
-Bytes key_of(std::uint64_t number) { return "key/" + std::to_string(number); }
+Bytes proved_key(std::uint64_t number) { return "key/" + std::to_string(number); }
 
 // A chain of random blocks: enough entries that several twigs fill and the floor moves.
 struct History {
@@ -33,7 +33,7 @@ struct History {
         for (std::uint64_t height = 1; height <= 120; ++height) {
             StateWrites writes;
             for (int i = 0; i < 60; ++i) {
-                const Bytes key = key_of(random() % 300);
+                const Bytes key = proved_key(random() % 300);
                 if (random() % 3 == 0) {
                     writes[key] = std::nullopt;
                     values.erase(key);
@@ -61,22 +61,22 @@ TEST_CASE("claims about the present", "[state][proof]") {
     const auto version = history().store->snapshot();
     const Values& now = history().past.back();
     for (std::uint64_t i = 0; i < 310; ++i) {
-        const Bytes key = key_of(i);
+        const Bytes key = proved_key(i);
         const auto found = now.find(key);
         const auto held = version->prove_held(key);
         const auto absent = version->prove_absent(key);
         REQUIRE(held.has_value() == (found != now.end()));
         REQUIRE(absent.has_value() == (found == now.end()));
         if (held) {
-            const auto shown = verify_held(kHash, version->root(), key, *held);
+            const auto shown = verify_held(kProofHash, version->root(), key, *held);
             REQUIRE(shown.has_value());
             REQUIRE(shown->value == found->second);
-            REQUIRE_FALSE(verify_held(kHash, version->root(), key_of(i + 1), *held));
-            REQUIRE_FALSE(verify_absent(kHash, version->root(), key, *held));
+            REQUIRE_FALSE(verify_held(kProofHash, version->root(), proved_key(i + 1), *held));
+            REQUIRE_FALSE(verify_absent(kProofHash, version->root(), key, *held));
             REQUIRE(held->size() < 1'300);
         } else {
-            REQUIRE(verify_absent(kHash, version->root(), key, *absent));
-            REQUIRE_FALSE(verify_held(kHash, version->root(), key, *absent));
+            REQUIRE(verify_absent(kProofHash, version->root(), key, *absent));
+            REQUIRE_FALSE(verify_held(kProofHash, version->root(), key, *absent));
         }
     }
     CHECK(version->prove_held("").error().code == Code::kBadLength);
@@ -89,7 +89,7 @@ TEST_CASE("claims about the past", "[state][proof]") {
     const Height top = version->height();
     for (std::uint64_t at = 0; at <= top.value; at += 7) {
         for (std::uint64_t i = 0; i < 305; i += 3) {
-            const Bytes key = key_of(i);
+            const Bytes key = proved_key(i);
             const Values& then = history().past[at];
             const auto found = then.find(key);
             const auto value = version->get_at(key, Height{at});
@@ -100,7 +100,7 @@ TEST_CASE("claims about the past", "[state][proof]") {
                 const auto proof = version->prove_held_at(key, Height{at});
                 REQUIRE(proof.has_value());
                 REQUIRE(version->prove_absent_at(key, Height{at}).error().code == Code::kNotFound);
-                const auto shown = verify_held_at(kHash, root, top, key, Height{at}, *proof);
+                const auto shown = verify_held_at(kProofHash, root, top, key, Height{at}, *proof);
                 REQUIRE(shown.has_value());
                 REQUIRE(shown->value == found->second);
                 REQUIRE(shown->since <= Height{at});
@@ -108,7 +108,7 @@ TEST_CASE("claims about the past", "[state][proof]") {
                 const auto proof = version->prove_absent_at(key, Height{at});
                 REQUIRE(proof.has_value());
                 REQUIRE(version->prove_held_at(key, Height{at}).error().code == Code::kNotFound);
-                REQUIRE(verify_absent_at(kHash, root, top, key, Height{at}, *proof));
+                REQUIRE(verify_absent_at(kProofHash, root, top, key, Height{at}, *proof));
             }
         }
     }
@@ -145,7 +145,7 @@ TEST_CASE("absence before a great load of younger keys is proven in few steps", 
         const auto proof = version->prove_absent_at(key, at);
         INFO(key << " at " << at.value << (proof ? "" : to_string(proof.error())));
         REQUIRE(proof.has_value());
-        CHECK(verify_absent_at(kHash, version->root(), version->height(), key, at, *proof));
+        CHECK(verify_absent_at(kProofHash, version->root(), version->height(), key, at, *proof));
     }
     CHECK(version->prove_absent_at("asset/m", Height{1}).error().code == Code::kNotFound);
     const ReadAllowance allowance(3);
@@ -160,7 +160,7 @@ TEST_CASE("a proof of one time shows nothing of another", "[state][proof]") {
     const Height top = version->height();
     std::size_t refused = 0;
     for (std::uint64_t i = 0; i < 300; i += 11) {
-        const Bytes key = key_of(i);
+        const Bytes key = proved_key(i);
         for (std::uint64_t at = 5; at <= 115; at += 10) {
             const bool held = history().past[at].contains(key);
             const auto proof = held ? version->prove_held_at(key, Height{at})
@@ -170,20 +170,20 @@ TEST_CASE("a proof of one time shows nothing of another", "[state][proof]") {
                 const Values& then = history().past[other];
                 const auto found = then.find(key);
                 if (held) {
-                    const auto shown =
-                        verify_held_at(kHash, version->root(), top, key, Height{other}, *proof);
+                    const auto shown = verify_held_at(kProofHash, version->root(), top, key,
+                                                      Height{other}, *proof);
                     REQUIRE((!shown || (found != then.end() && found->second == shown->value)));
                     refused += shown ? 0U : 1U;
                 } else {
-                    const Status shown =
-                        verify_absent_at(kHash, version->root(), top, key, Height{other}, *proof);
+                    const Status shown = verify_absent_at(kProofHash, version->root(), top, key,
+                                                          Height{other}, *proof);
                     REQUIRE((!shown || found == then.end()));
                     refused += shown ? 0U : 1U;
                 }
             }
             const Height ahead{121};
-            REQUIRE_FALSE(verify_held_at(kHash, version->root(), top, key, ahead, *proof));
-            REQUIRE_FALSE(verify_absent_at(kHash, version->root(), top, key, ahead, *proof));
+            REQUIRE_FALSE(verify_held_at(kProofHash, version->root(), top, key, ahead, *proof));
+            REQUIRE_FALSE(verify_absent_at(kProofHash, version->root(), top, key, ahead, *proof));
         }
     }
     CHECK(refused > 1'000);
@@ -202,7 +202,7 @@ std::vector<Case> cases() {
     const Values& then = history().past[60];
     std::vector<Case> all;
     for (std::uint64_t i = 0; all.size() < 24; ++i) {
-        const Bytes key = key_of(i);
+        const Bytes key = proved_key(i);
         const Height at{60};
         if (now.contains(key)) {
             all.push_back({StateClaim::kHeld, key, at, *version->prove_held(key)});
@@ -224,13 +224,13 @@ bool holds(const Case& claim, ByteView proof) {
     const Height top = version->height();
     switch (claim.claim) {
         case StateClaim::kHeld:
-            return verify_held(kHash, root, claim.key, proof).has_value();
+            return verify_held(kProofHash, root, claim.key, proof).has_value();
         case StateClaim::kAbsent:
-            return verify_absent(kHash, root, claim.key, proof).has_value();
+            return verify_absent(kProofHash, root, claim.key, proof).has_value();
         case StateClaim::kHeldAt:
-            return verify_held_at(kHash, root, top, claim.key, claim.at, proof).has_value();
+            return verify_held_at(kProofHash, root, top, claim.key, claim.at, proof).has_value();
         case StateClaim::kAbsentAt:
-            return verify_absent_at(kHash, root, top, claim.key, claim.at, proof).has_value();
+            return verify_absent_at(kProofHash, root, top, claim.key, claim.at, proof).has_value();
     }
     return false;
 }
@@ -340,7 +340,7 @@ TEST_CASE("a forger without the tree finds no proof", "[state][proof]") {
         append_head(proof.place.head, head);
         proof.place.value = "mine";
         REQUIRE_FALSE(
-            verify_held(kHash, history().store->root(), claim.key, encode_state_proof(proof)));
+            verify_held(kProofHash, history().store->root(), claim.key, encode_state_proof(proof)));
     }
 }
 

@@ -17,11 +17,11 @@ namespace sanquan {
 namespace {
 
 using tests::VirtualDisk;
-constexpr auto kHash = HashAlgorithm::kSha256;
+constexpr auto kSnapshotHash = HashAlgorithm::kSha256;
 constexpr std::uint64_t kAnyLogBytes = UINT64_MAX;
-const StateHasher& kHasher = state_hasher(kHash);
+const StateHasher& kHasher = state_hasher(kSnapshotHash);
 
-StateOptions small_options() {
+StateOptions snapshot_options() {
     StateOptions options;
     options.tombstones = std::make_shared<MemoryKvStore>();
     options.segment_bytes = 64U << 10U;
@@ -29,14 +29,14 @@ StateOptions small_options() {
     return options;
 }
 
-std::unique_ptr<StateStore> open(Env& env, const std::string& directory) {
-    auto store = StateStore::open(env, directory, small_options());
+std::unique_ptr<StateStore> open_folder(Env& env, const std::string& directory) {
+    auto store = StateStore::open(env, directory, snapshot_options());
     INFO((store ? "" : to_string(store.error())));
     REQUIRE(store.has_value());
     return *std::move(store);
 }
 
-StateWrites writes_of(std::uint64_t height, std::uint64_t keys, std::size_t count) {
+StateWrites snapshot_writes(std::uint64_t height, std::uint64_t keys, std::size_t count) {
     std::mt19937_64 random(height);
     StateWrites writes;
     for (std::size_t i = random() % (count + 1); i > 0; --i) {
@@ -80,7 +80,7 @@ StateOutline sent(const StateOutline& outline, std::size_t page_bytes) {
 Status import(Env& env, const StateStore& from, const StateOutline& outline,
               std::size_t chunk_bytes) {
     SANQUAN_TRY_ASSIGN(const auto import,
-                       StateImport::open(env, "/joined", kHash, sent(outline, 1'000)));
+                       StateImport::open(env, "/joined", kSnapshotHash, sent(outline, 1'000)));
     while (const auto next = import->next()) {
         SANQUAN_TRY_ASSIGN(const StateChunk chunk, from.chunk(outline, *next, chunk_bytes));
         SANQUAN_TRY(import->add(chunk));
@@ -98,10 +98,10 @@ TEST_CASE("a state goes on from a snapshot as the original does", "[store][snaps
     // A few hot keys leave whole twigs without a current entry above the floor.
     const Load load = GENERATE(Load{6, 12, 2'500}, Load{60, 40, 400}, Load{3'000, 500, 120});
     VirtualDisk disk;
-    const auto store = open(disk, "/state");
+    const auto store = open_folder(disk, "/state");
     std::vector<StateRoot> roots{store->root()};
     for (std::uint64_t height = 1; height <= load.blocks; ++height) {
-        commit(*store, height, writes_of(height, load.keys, load.writes));
+        commit(*store, height, snapshot_writes(height, load.keys, load.writes));
         roots.push_back(store->root());
     }
     for (const std::uint64_t at :
@@ -111,19 +111,19 @@ TEST_CASE("a state goes on from a snapshot as the original does", "[store][snaps
         const Status status = import(disk, *store, outline, at % 2 == 0 ? 700 : 1U << 20U);
         INFO((status ? "" : to_string(status.error())));
         REQUIRE(status);
-        auto joined = open(disk, "/joined");
+        auto joined = open_folder(disk, "/joined");
         REQUIRE(joined->height() == Height{at});
         REQUIRE(joined->root() == roots[at]);
         for (std::uint64_t height = at + 1; height <= load.blocks; ++height) {
-            commit(*joined, height, writes_of(height, load.keys, load.writes));
+            commit(*joined, height, snapshot_writes(height, load.keys, load.writes));
             REQUIRE(joined->root() == roots[height]);
             if (height % 97 == 0) {
                 joined.reset();
-                joined = open(disk, "/joined");
+                joined = open_folder(disk, "/joined");
             }
         }
         CHECK(joined->head()->scan("", "", 10'000) == store->head()->scan("", "", 10'000));
-        const auto checked = verify_state(disk, "/joined", {kHash, nullptr, {}});
+        const auto checked = verify_state(disk, "/joined", {kSnapshotHash, nullptr, {}});
         INFO((checked ? "" : to_string(checked.error())));
         CHECK(checked);
         joined.reset();
@@ -138,24 +138,24 @@ TEST_CASE("a state goes on from a snapshot as the original does", "[store][snaps
 TEST_CASE("a state that began as a snapshot proves what it has and says what it lacks",
           "[store][snapshot]") {
     VirtualDisk disk;
-    const auto store = open(disk, "/state");
+    const auto store = open_folder(disk, "/state");
     for (std::uint64_t height = 1; height <= 100; ++height) {
-        commit(*store, height, writes_of(height, 500, 100));
+        commit(*store, height, snapshot_writes(height, 500, 100));
     }
     commit(*store, 101, {{"gone", "1"}, {"kept", "1"}});
     commit(*store, 102, {{"gone", std::nullopt}});
     REQUIRE(import(disk, *store, outline_of(*store, 102), 4'000));
-    const auto joined = open(disk, "/joined");
+    const auto joined = open_folder(disk, "/joined");
     commit(*joined, 103, {{"kept", "2"}});
     commit(*store, 103, {{"kept", "2"}});
     const StateRoot root = store->root();
     REQUIRE(joined->root() == root);
     const auto held = joined->head()->prove_held("kept");
     REQUIRE(held.has_value());
-    CHECK(verify_held(kHash, root, "kept", *held));
+    CHECK(verify_held(kSnapshotHash, root, "kept", *held));
     const auto before = joined->head()->prove_held_at("kept", Height{102});
     REQUIRE(before.has_value());
-    CHECK(verify_held_at(kHash, root, Height{103}, "kept", Height{102}, *before));
+    CHECK(verify_held_at(kSnapshotHash, root, Height{103}, "kept", Height{102}, *before));
     CHECK(joined->head()->get_at("kept", Height{102}).value() == "1");
     CHECK(joined->head()->get_at("gone", Height{102}).value() == std::nullopt);
     CHECK(joined->head()->get_at("gone", Height{101}).error().code == Code::kHistoryPruned);
@@ -180,9 +180,9 @@ TEST_CASE("a state that began as a snapshot proves what it has and says what it 
 
 TEST_CASE("no flipped bit of a snapshot passes", "[store][snapshot]") {
     VirtualDisk disk;
-    const auto store = open(disk, "/state");
+    const auto store = open_folder(disk, "/state");
     for (std::uint64_t height = 1; height <= 40; ++height) {
-        commit(*store, height, writes_of(height, 3'000, 200));
+        commit(*store, height, snapshot_writes(height, 3'000, 200));
     }
     const StateOutline outline = outline_of(*store, 39);
     const auto flip = [](Bytes& bytes, std::size_t at) {
@@ -236,9 +236,9 @@ TEST_CASE("an import goes on after a crash at any step", "[store][snapshot][cras
     using Loss = VirtualDisk::Loss;
     const Loss loss = GENERATE(Loss::kNothing, Loss::kUnsynced, Loss::kTorn, Loss::kReordered);
     VirtualDisk source;
-    const auto store = open(source, "/state");
+    const auto store = open_folder(source, "/state");
     for (std::uint64_t height = 1; height <= 60; ++height) {
-        commit(*store, height, writes_of(height, 200, 200));
+        commit(*store, height, snapshot_writes(height, 200, 200));
     }
     const StateOutline outline = outline_of(*store, 58);
     for (std::uint64_t step = 1;; ++step) {
@@ -254,17 +254,17 @@ TEST_CASE("an import goes on after a crash at any step", "[store][snapshot][cras
         const Status again = import(disk, *store, outline, 6'000);
         INFO("step " << step << (again ? "" : to_string(again.error())));
         REQUIRE(again);
-        REQUIRE(open(disk, "/joined")->root() == outline.root(kHasher));
+        REQUIRE(open_folder(disk, "/joined")->root() == outline.root(kHasher));
     }
 }
 
 TEST_CASE("a joined state opens after a restart cut off all that one commit made final",
           "[store][snapshot]") {
     VirtualDisk disk;
-    const auto store = open(disk, "/state");
+    const auto store = open_folder(disk, "/state");
     commit(*store, 1, {{"a", "1"}});
     REQUIRE(import(disk, *store, outline_of(*store, 1), 4'000));
-    StateOptions options = small_options();
+    StateOptions options = snapshot_options();
     options.checkpoint_bytes = 1;  // one for each block
     const auto joined = StateStore::open(disk, "/joined", options).value();
     for (std::uint64_t height = 2; height <= 9; ++height) {
@@ -276,13 +276,13 @@ TEST_CASE("a joined state opens after a restart cut off all that one commit made
 
 TEST_CASE("a state that is only half here is not opened", "[store][snapshot]") {
     VirtualDisk disk;
-    const auto store = open(disk, "/state");
+    const auto store = open_folder(disk, "/state");
     commit(*store, 1, {{"a", "1"}});
     const StateOutline outline = outline_of(*store, 1);
-    const auto import = StateImport::open(disk, "/joined", kHash, outline);
+    const auto import = StateImport::open(disk, "/joined", kSnapshotHash, outline);
     REQUIRE(import.has_value());
     REQUIRE((*import)->add(*store->chunk(outline, 0, SIZE_MAX)));
-    const auto opened = StateStore::open(disk, "/joined", small_options());
+    const auto opened = StateStore::open(disk, "/joined", snapshot_options());
     REQUIRE_FALSE(opened.has_value());
     CHECK(opened.error().code == Code::kCorrupt);
 }

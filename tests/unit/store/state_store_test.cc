@@ -52,12 +52,12 @@ class Interrupted final : public KvStore {
     MemoryKvStore store_;
 };
 
-Bytes key_of(std::uint64_t number) { return "k" + std::to_string(number); }
+Bytes stored_key(std::uint64_t number) { return "k" + std::to_string(number); }
 
 StateWrites random_writes(std::mt19937_64& random, std::uint64_t keys, std::size_t count) {
     StateWrites writes;
     for (std::size_t i = 0; i < count; ++i) {
-        const Bytes key = key_of(random() % keys);
+        const Bytes key = stored_key(random() % keys);
         if (random() % 4 == 0) {
             writes[key] = std::nullopt;
         } else {
@@ -84,7 +84,7 @@ VersionPtr extend(StateStore& store, const VersionPtr& parent, std::uint64_t hei
 void check_equal(const StateVersion& version, const StateModel& model, std::uint64_t keys) {
     REQUIRE(version.live_keys() == model.values().size());
     for (std::uint64_t i = 0; i < keys; ++i) {
-        const Bytes key = key_of(i);
+        const Bytes key = stored_key(i);
         const auto found = model.values().find(key);
         REQUIRE(version.get(key) ==
                 (found == model.values().end() ? std::nullopt : std::optional(found->second)));
@@ -270,13 +270,13 @@ TEST_CASE("small blocks write a large checkpoint in small steps", "[store][state
     auto store = open(disk, options);
     StateWrites writes;
     for (std::uint64_t number = 0; number < 10'000; ++number) {
-        writes[key_of(number) + Bytes(110, 'x')] = "v";
+        writes[stored_key(number) + Bytes(110, 'x')] = "v";
     }
     REQUIRE(store->commit(extend(*store, store->head(), 1, writes)));
     std::uint64_t height = 1;
     while (list_checkpoints(disk, "/state").value().empty()) {
         REQUIRE(++height < 30);
-        REQUIRE(store->commit(extend(*store, store->head(), height, {{key_of(height), "v"}})));
+        REQUIRE(store->commit(extend(*store, store->head(), height, {{stored_key(height), "v"}})));
     }
     CHECK(height > 20);  // 1.3 MB in steps of 64 KiB
     const StateRoot root = store->root();

@@ -13,10 +13,10 @@
 namespace sanquan {
 namespace {
 
-constexpr std::uint64_t kKeys = 40;
-constexpr std::uint64_t kBlocks = 250;
+constexpr std::uint64_t kRacedKeys = 40;
+constexpr std::uint64_t kRacedBlocks = 250;
 
-Bytes key_of(std::uint64_t number) { return "k" + std::to_string(number); }
+Bytes raced_key(std::uint64_t number) { return "k" + std::to_string(number); }
 
 enum class Seen { kConsistent, kMovedOn, kWrong };
 
@@ -28,16 +28,16 @@ Seen read_once(const StateStore& store, std::uint64_t turn) {
     if (version->height().value == 0) {
         return Seen::kConsistent;
     }
-    const Bytes key = key_of(turn % kKeys);
-    if (version->get(key) != height || version->get(key_of(kKeys)) != std::nullopt) {
+    const Bytes key = raced_key(turn % kRacedKeys);
+    if (version->get(key) != height || version->get(raced_key(kRacedKeys)) != std::nullopt) {
         return Seen::kWrong;
     }
-    const auto all = version->try_scan("k", "", kKeys + 1);
-    if (all && all->size() != kKeys) {
+    const auto all = version->try_scan("k", "", kRacedKeys + 1);
+    if (all && all->size() != kRacedKeys) {
         return Seen::kWrong;
     }
     const auto held = version->prove_held(key);
-    const auto absent = version->prove_absent(key_of(kKeys));
+    const auto absent = version->prove_absent(raced_key(kRacedKeys));
     const auto past = version->prove_held_at(key, Height{1});
     const auto moved_on = [](const Result<Bytes>& proof) {
         return !proof && proof.error().code == Code::kNotSealed;
@@ -50,7 +50,8 @@ Seen read_once(const StateStore& store, std::uint64_t turn) {
     }
     const auto shown = verify_held(HashAlgorithm::kSha256, version->root(), key, *held);
     return shown && shown->value == height &&
-                   verify_absent(HashAlgorithm::kSha256, version->root(), key_of(kKeys), *absent)
+                   verify_absent(HashAlgorithm::kSha256, version->root(), raced_key(kRacedKeys),
+                                 *absent)
                ? Seen::kConsistent
                : Seen::kWrong;
 }
@@ -74,10 +75,10 @@ TEST_CASE("readers beside the executor", "[store][threads]") {
             }
         });
     }
-    for (std::uint64_t height = 1; height <= kBlocks; ++height) {
+    for (std::uint64_t height = 1; height <= kRacedBlocks; ++height) {
         StateWrites writes;
-        for (std::uint64_t i = 0; i < kKeys; ++i) {
-            writes[key_of(i)] = std::to_string(height);
+        for (std::uint64_t i = 0; i < kRacedKeys; ++i) {
+            writes[raced_key(i)] = std::to_string(height);
         }
         const auto version = store->extend(store->head(), Height{height}, writes);
         REQUIRE(version.has_value());

@@ -17,7 +17,7 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::uint64_t kSectorBytes = 512;
+constexpr std::uint64_t kDiskSectorBytes = 512;
 constexpr std::uint64_t kKeys = 800;
 
 class StateFolder {
@@ -77,10 +77,10 @@ std::uint64_t delete_all(const StateFolder& folder) {
 }
 
 void zero_sector(const fs::path& path, std::uint64_t sector) {
-    REQUIRE(fs::file_size(path) > (sector + 2) * kSectorBytes);
+    REQUIRE(fs::file_size(path) > (sector + 2) * kDiskSectorBytes);
     std::fstream file(path, std::ios::binary | std::ios::in | std::ios::out);
-    file.seekp(static_cast<std::streamoff>(sector * kSectorBytes));
-    file << Bytes(kSectorBytes, '\0');
+    file.seekp(static_cast<std::streamoff>(sector * kDiskSectorBytes));
+    file << Bytes(kDiskSectorBytes, '\0');
 }
 
 TEST_CASE("a lost part of the tombstones comes again from the state log", "[store][state]") {
@@ -88,7 +88,7 @@ TEST_CASE("a lost part of the tombstones comes again from the state log", "[stor
     const std::uint64_t synced = delete_all(folder);
     SECTION("a page of an early write") { zero_sector(folder.tombstone_log(), 1); }
     SECTION("a page of a write after the checkpoint") {
-        zero_sector(folder.tombstone_log(), synced / kSectorBytes + 1);
+        zero_sector(folder.tombstone_log(), synced / kDiskSectorBytes + 1);
     }
     SECTION("all writes after the checkpoint") { fs::resize_file(folder.tombstone_log(), synced); }
     SECTION("the folder") { fs::remove_all(folder.tombstones()); }

@@ -20,14 +20,14 @@ VoteRecord vote(std::uint64_t number) {
             "vote " + Bytes(number * 37 % 1'500, 'v') + std::to_string(number)};
 }
 
-struct Outcome {
+struct LogOutcome {
     std::vector<VoteRecord> confirmed;  // what must be there
     std::vector<VoteRecord> offered;    // what may be there
     bool rewriting = false;
 };
 
 // Appends, syncs and rewrites until something fails.
-void run(Env& env, Outcome& outcome) {
+void run(Env& env, LogOutcome& outcome) {
     auto log = VoteLog::open(env, "/node");
     if (!log) {
         return;
@@ -57,7 +57,7 @@ bool starts_with(const std::vector<VoteRecord>& whole, const std::vector<VoteRec
     return front.size() <= whole.size() && std::equal(front.begin(), front.end(), whole.begin());
 }
 
-void check_after(VirtualDisk& disk, const Outcome& outcome) {
+void check_after(VirtualDisk& disk, const LogOutcome& outcome) {
     const auto log = VoteLog::open(disk, "/node");
     INFO((log ? "" : to_string(log.error())));
     REQUIRE(log.has_value());
@@ -79,7 +79,7 @@ TEST_CASE("a crash at every step loses nothing that was confirmed", "[store][vot
         VirtualDisk disk;
         REQUIRE(VoteLog::create(disk, "/node"));
         disk.arm(step);
-        Outcome outcome;
+        LogOutcome outcome;
         run(disk, outcome);
         if (!disk.power_is_off()) {
             CHECK(step > 50);

@@ -1,5 +1,0 @@
-file(GLOB tests CONFIGURE_DEPENDS *_test.cc)
-file(GLOB sales CONFIGURE_DEPENDS sale_*.cc)
-list(REMOVE_ITEM tests ${sales})
-sanquan_test(unit_trade SOURCES ${tests} DEPENDS sanquan_trade LABELS unit)
-sanquan_test(unit_sell SOURCES ${sales} DEPENDS sanquan_cli sanquan_contract_script sanquan_gateway LABELS unit)
