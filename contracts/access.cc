@@ -114,7 +114,7 @@ AccessTerms terms_of_order(const ReadView& view, const Context& now,
     terms.until_ms = promised_licence(view, order).valid_until_ms();
     terms.calls = find_call_offer(view, order.listing());
     // A server records the delivery and asks again before it sends a byte. The buyer then settles and pays for a use.
-    terms.is_paid_by_use = now.has(Change::kOnePaid) && !terms.seal &&
+    terms.is_paid_by_use = now.has(Change::kFirstDownloadPaysFee) && !terms.seal &&
                            fee_exceeds_price(listing_of(view, order)->terms(), order.price());
     terms.is_metered = terms.is_paid_by_use && !terms.must_deliver;
     return terms;
@@ -225,7 +225,7 @@ Verdict try_use(const std::string& grant, Taking taking, const Context& now, Ove
         taking.price = least_payment(chain.front().record->constraints());
     }
     taking.purpose = use.purpose();
-    return now.has(Change::kOneGate) ? may_take(scratch, now, chain, taking) : kPass;
+    return now.has(Change::kGateDecidesGiving) ? may_take(scratch, now, chain, taking) : kPass;
 }
 
 // Takes the steps that a sealed order still lacks. Without a real copy, any root and key will do.
@@ -259,10 +259,11 @@ Verdict check_new_owner(const ReadView& view, const Context& now, const AccessTe
 // A buyer that complains needs the delivered bytes as evidence. The buyer of an asset gets them while it is an owner.
 Verdict require_delivered(const ReadView& view, const Context& now,
                           const wire::OrderRecord& order) {
-    const bool is_delivered = order.status() == wire::DELIVERY_ACCEPTED ||
-                              (order.status() == wire::COMPLAINED && now.has(Change::kOneClock)) ||
-                              (order.status() == wire::SETTLED &&
-                               share_of(*peek_asset(view, order.asset()), order.buyer()) > 0);
+    const bool is_delivered =
+        order.status() == wire::DELIVERY_ACCEPTED ||
+        (order.status() == wire::COMPLAINED && now.has(Change::kDownloadDuringComplaint)) ||
+        (order.status() == wire::SETTLED &&
+         share_of(*peek_asset(view, order.asset()), order.buyer()) > 0);
     return is_delivered ? kPass : require_order_status(order, wire::DELIVERED);
 }
 
@@ -336,7 +337,7 @@ Verdict check_licensed_file(const ReadView& view, const Context& now, const Acce
         .kind = has_paid_fee ? Taking::Kind::kDownloadOfPaidUse : Taking::Kind::kDownload,
         .content = terms.fingerprint};
     Overlay scratch(view);
-    if (has_paid_fee && terms.basis == AccessBasis::kGrant && now.has(Change::kOnePaid)) {
+    if (has_paid_fee && terms.basis == AccessBasis::kGrant && now.has(Change::kPaidUsesKept)) {
         overlook_sellers_revocation(terms.grant, now, scratch);
     }
     SANQUAN_TRY_PASS(terms.basis == AccessBasis::kOrder
@@ -405,12 +406,12 @@ Verdict may_publish_before_4(const ReadView& view, const Context& now, const Acc
 Verdict check_open_file(const ReadView& view, const Context& now, const AccessTerms& terms,
                         const std::string& server, Way way) {
     SANQUAN_TRY_PASS(require_active(view, now, server));
-    SANQUAN_TRY_PASS(now.has(Change::kOneGate) ? may_give(view, now,
-                                                          {.way = way,
-                                                           .asset = terms.asset,
-                                                           .seller = server,
-                                                           .content = terms.fingerprint})
-                                               : may_publish_before_4(view, now, terms));
+    SANQUAN_TRY_PASS(now.has(Change::kGateDecidesGiving) ? may_give(view, now,
+                                                                    {.way = way,
+                                                                     .asset = terms.asset,
+                                                                     .seller = server,
+                                                                     .content = terms.fingerprint})
+                                                         : may_publish_before_4(view, now, terms));
     return terms.fingerprint.empty() ? refuse(Code::kAccessNoContent) : kPass;
 }
 
@@ -484,7 +485,7 @@ Verdict choose_edition(const ReadView& view, const Context& now, std::uint32_t n
 // SECURITY: a server sends the file to anybody if a question without a key is allowed, so that one is only about the open channel.
 Verdict judge_owners_file(const ReadView& view, const Context& now, const AccessQuestion& question,
                           Access& access) {
-    if (!now.has(Change::kOneGate) || !access.signer) {
+    if (!now.has(Change::kOwnersDownload) || !access.signer) {
         return refuse(Code::kAccessNotOpen);
     }
     const std::string owner = access.signer->organisation();
@@ -612,11 +613,11 @@ Code decide_edition(const ReadView& view, const BlockContext& block,
     const Context now = question_context(block);
     const std::string nobody;
     Verdict verdict = IncludedEditions::all(TimeMs{}).check(view, edition);
-    if (verdict.passed() && now.has(Change::kOneGate)) {
+    if (verdict.passed() && now.has(Change::kWithdrawalsReachFurther)) {
         // A withdrawal of consent bars these bytes for ever, so it is named before any stop that may end.
         verdict = require_not_withdrawn(view, now, edition.asset(), edition.content());
     }
-    if (verdict.passed() && now.has(Change::kOneGate)) {
+    if (verdict.passed() && now.has(Change::kGateDecidesGiving)) {
         verdict = may_give(view, now,
                            {.way = Way::kPaidDownload,
                             .asset = edition.asset(),

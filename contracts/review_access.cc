@@ -90,7 +90,7 @@ Verdict check_reviewed_data(const ReadView& view, const Context& now, const Acce
 
 std::optional<Access> access_for_review(const ReadView& view, const Context& now,
                                         const AccessQuestion& question) {
-    if (question.names_licence() || !question.key || !now.has(Change::kOneGate) ||
+    if (question.names_licence() || !question.key || !now.has(Change::kReviewersDownload) ||
         require_asset(view, question.asset).refused()) {
         return std::nullopt;
     }

@@ -24,7 +24,7 @@ constexpr int kAgreementEntriesMax = 256;
 
 Found<std::vector<Portion>> revenue_portions(const wire::AgreedLicence& licence,
                                              const Context& context, const ReadView& view) {
-    if (!context.has(Change::kOneSplit)) {
+    if (!context.has(Change::kPromisedSharesPaid)) {
         return revenue_portions_before_4(licence, context, view);
     }
     const wire::CreateListing terms = find_listing(view, licence.listing()).record.terms();

@@ -82,7 +82,7 @@ Outcome AppealStopContract::apply(const Checked<Operation>& stage, Overlay& over
     appeal.set_evidence(operation.evidence());
     appeal.set_time_ms(context.time.value);
     appeal.set_decide_by_ms(decide_by.value);
-    if (context.has(Change::kOwnAppeals)) {
+    if (context.has(Change::kEachPartyAppeals)) {
         store(overlay, keys::stop_appeal(stop.case_key, context.sender), appeal);
     }
     if (first == nullptr) {

@@ -48,7 +48,7 @@ bool ends_overdue_appeal(const ReadView& view, const Context& context, const Sto
     const wire::StopCaseRecord stop_case = load_stop_case(view, stop.case_key);
     const wire::StopAppeal* appeal = open_appeal(view, context, stop, stop_case);
     if (appeal == nullptr || context.time.value < appeal->decide_by_ms() ||
-        (context.has(Change::kOwnAppeals) && is_upheld_now(context, stop, stop_case))) {
+        (context.has(Change::kEachPartyAppeals) && is_upheld_now(context, stop, stop_case))) {
         return false;
     }
     if (stop.kind == StopKind::kFinding ||

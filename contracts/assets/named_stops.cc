@@ -171,7 +171,7 @@ std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& conte
                    : find_inherited_stop(view, context, rest.substr(0, slash),
                                          rest.substr(slash + 1));
     }
-    if (kind == "revocation" && context.has(Change::kOwnAppeals)) {
+    if (kind == "revocation" && context.has(Change::kRevocationsAppealable)) {
         return find_revocation_stop(view, context, rest);
     }
     if (kind == "asset" || kind == "organisation" || kind == "listing") {
@@ -306,7 +306,7 @@ bool is_upheld_now(const Context& context, const Stop& stop,
 Verdict require_own_appeal_left(const ReadView& view, const Context& context, const Stop& stop,
                                 const std::string& party) {
     const wire::StopCaseRecord stop_case = load_stop_case(view, stop.case_key);
-    const bool is_shared = !context.has(Change::kOwnAppeals);
+    const bool is_shared = !context.has(Change::kEachPartyAppeals);
     const auto own = peek<wire::StopAppeal>(view, keys::stop_appeal(stop.case_key, party));
     const Fact named = fact("stop", stop.name);
     const wire::StopAppeal* first = open_appeal(view, context, stop, stop_case);

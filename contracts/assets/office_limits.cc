@@ -138,7 +138,7 @@ bool replaces_silent_office(const ReadView& view, const Context& context,
 
 bool loses_right_with(const ReadView& view, const Context& context, const std::string& code,
                       const std::string& product) {
-    if (!context.has(Change::kOwnAppeals) ||
+    if (!context.has(Change::kHoldersAppealObjections) ||
         (!product.empty() && std::ranges::count(sources_of_asset(view, product), code,
                                                 &wire::AggregationInput::asset) == 0)) {
         return false;
@@ -151,7 +151,8 @@ bool loses_right_with(const ReadView& view, const Context& context, const std::s
 bool leaves_owners_appeal(const ReadView& view, const Context& context,
                           const wire::AssetRecord& asset, const wire::ObjectionRecord& objection) {
     const std::string& appellant = objection.appeal().appealed_by();
-    return context.has(Change::kOwnAppeals) && objection.state() == wire::OBJECTION_UPHELD &&
+    return context.has(Change::kHoldersAppealObjections) &&
+           objection.state() == wire::OBJECTION_UPHELD &&
            objection.appeal().against() == wire::OBJECTION_UPHELD &&
            share_of(asset, appellant) < share_of(asset, largest_owner(asset)) &&
            !holds_role(view, context, appellant, wire::LEADING_GROUP);

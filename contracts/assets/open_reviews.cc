@@ -153,7 +153,7 @@ std::vector<std::uint32_t> editions_awaiting(const ReadView& view, const Context
 }
 
 bool is_reviewing(const ReadView& view, const Context& office, const std::string& code) {
-    return office.has(Change::kOneGate) &&
+    return office.has(Change::kReviewersDownload) &&
            (awaits_office(view, office, code, file_request_of(view, office, code).terms) ||
             !editions_awaiting(view, office, code).empty());
 }

@@ -91,14 +91,14 @@ void publish_processed(Overlay& overlay, const Context& context, const std::stri
 }  // namespace
 
 void note_series_grading(Overlay& overlay, const Context& context, const std::string& code) {
-    if (context.has(Change::kEditions) && is_live_data(overlay, code)) {
+    if (context.has(Change::kEditionsNumbered) && is_live_data(overlay, code)) {
         approve_series(overlay, context, code, &wire::SeriesRecord::mutable_graded_as);
     }
 }
 
 void note_series_review(Overlay& overlay, const Context& context,
                         const wire::RecordReview& review) {
-    if (!context.has(Change::kEditions) || !review.passed()) {
+    if (!context.has(Change::kEditionsNumbered) || !review.passed()) {
         return;
     }
     if (review.kind() == wire::SECRECY && is_live_data(overlay, review.asset())) {

@@ -75,20 +75,20 @@ Verdict may_decide_alone(const ReadView& view, const Context& context,
 
 bool decision_awaits_appeal(const ReadView& view, const Context& context,
                             const wire::OrderRecord& order) {
-    return context.has(Change::kBothSidesHeard) && order.has_price() &&
+    return context.has(Change::kDecisionsAwaitAppeal) && order.has_price() &&
            (context.sender != order.exchange() || are_panels_required(view, context) ||
             is_referred(view, order) || dispute_of(view, order).has_panel());
 }
 
 Verdict require_second_office(const Context& context, const wire::DisputeRecord& dispute) {
-    return context.has(Change::kBothSidesHeard) && dispute.has_appeal()
+    return context.has(Change::kAppealPanelsIndependent) && dispute.has_appeal()
                ? require_new_to_dispute(dispute, context.sender)
                : kPass;
 }
 
 Verdict require_independent_seat(const ReadView& view, const Context& context,
                                  const wire::DisputeRecord& dispute, const std::string& member) {
-    if (!context.has(Change::kBothSidesHeard) || !dispute.has_appeal()) {
+    if (!context.has(Change::kAppealPanelsIndependent) || !dispute.has_appeal()) {
         return kPass;
     }
     SANQUAN_TRY_PASS(require_new_to_dispute(dispute, member));

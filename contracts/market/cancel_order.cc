@@ -47,7 +47,7 @@ Verdict CancelOrderContract::check(const Preflighted<Operation>& stage, const Re
         return kPass;
     }
     SANQUAN_TRY_PASS(require_buyer(order, context));
-    if (context.has(Change::kOnePaid) && !is_paid(view, context, order)) {
+    if (context.has(Change::kUnpaidOrdersDoNotBind) && !is_paid(view, context, order)) {
         return kPass;
     }
     return require_after(context, TimeMs{order.delivery_deadline_ms()});

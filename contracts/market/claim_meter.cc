@@ -82,7 +82,7 @@ Verdict ClaimMeterContract::check(const Preflighted<Operation>& stage, const Rea
                         claim.signature())) {
         return refuse(Code::kMeterSignature, {fact("signed_total", claim.total())});
     }
-    if (context.has(Change::kOneSplit)) {
+    if (context.has(Change::kMetersKeepTheirSplit)) {
         return require_timely_claim(view, meter, context.time);
     }
     // The owners may have changed since the opening, and their dues must still fit into a price.
@@ -107,7 +107,7 @@ Outcome ClaimMeterContract::apply(const Checked<Operation>& stage, Overlay& over
     if (!paid.is_zero()) {
         const std::string& currency = meter.deposit().currency();
         outcome.facts.push_back(fact("paid", price_text(make_money(currency, paid))));
-        const auto split = context.has(Change::kOneSplit)
+        const auto split = context.has(Change::kMetersKeepTheirSplit)
                                ? std::optional(split_of_meter(overlay, context, meter))
                                : std::nullopt;
         const auto parts_of = [&](Amount sum) {

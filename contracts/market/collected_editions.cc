@@ -44,7 +44,7 @@ std::vector<wire::Role> reviewers_of_batch(const ReadView& view, const Context& 
 bool is_edition_without_note(const ReadView& view, const Context& context,
                              const wire::RecordCollection& batch) {
     const std::string& code = batch.asset();
-    if (!context.has(Change::kEditions) || edition_with(view, code, batch.content()) != 0 ||
+    if (!context.has(Change::kEditionsNumbered) || edition_with(view, code, batch.content()) != 0 ||
         batch.content() == peek_asset(view, code)->content()) {
         return false;
     }

@@ -62,7 +62,7 @@ bool splits_later_payments(const wire::CreateListing& listing, const Context& co
     if (listing.mode() == wire::COOPERATION_MODE) {
         return context.has(Change::kAgreements);
     }
-    return context.has(Change::kOneSplit) && listing.mode() == wire::AUTHORISE_MODE &&
+    return context.has(Change::kFeesFollowListedSplit) && listing.mode() == wire::AUTHORISE_MODE &&
            !listing.split().empty() && charges_by_use(listing);
 }
 

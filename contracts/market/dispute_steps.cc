@@ -103,7 +103,7 @@ Verdict hear_appeal(const Hearing& hearing, wire::DisputeRecord& dispute) {
             {fact("signers", "buyer, seller")});
     }
     // The parties chose the exchange, but no stand-in. Otherwise one office and the others' silence would decide for good.
-    const bool must_be_heard = context.has(Change::kBothSidesHeard) &&
+    const bool must_be_heard = context.has(Change::kStandInAppealsNeverLapse) &&
                                (dispute.panel().convened_by() != dispute.exchange() ||
                                 is_referred(hearing.view, hearing.order));
     dispute.set_appeal_lapses_ms(must_be_heard ? kUntilDecided

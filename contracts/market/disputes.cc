@@ -190,7 +190,7 @@ bool needs_panel(const ReadView& view, const Context& context, const wire::Order
         return true;
     }
     const bool is_small =
-        context.has(Change::kBothSidesHeard) && is_small_sum(view, context, dispute.price());
+        context.has(Change::kSmallSumsNeedNoPanel) && is_small_sum(view, context, dispute.price());
     return !is_small && (dispute.has_panel() || are_panels_required(view, context));
 }
 

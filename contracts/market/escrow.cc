@@ -150,7 +150,7 @@ void end_refunded_licence(Overlay& overlay, const Context& context,
 }  // namespace
 
 bool becomes_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
-    return context.has(Change::kOneEscrow) && order.has_price() &&
+    return context.has(Change::kPrepaymentsStayInEscrow) && order.has_price() &&
            (find_call_offer(view, order.listing()) != nullptr || is_subscription(view, order));
 }
 

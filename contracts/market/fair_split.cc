@@ -82,7 +82,7 @@ Verdict check_fair_split(const ReadView& view, const Context& context,
 void store_listing_split(Overlay& overlay, const Context& context,
                          const wire::ListingRecord& listing) {
     const wire::CreateListing& terms = listing.terms();
-    if (!context.has(Change::kOneSplit) || terms.split().empty()) {
+    if (!context.has(Change::kPromisedSharesPaid) || terms.split().empty()) {
         return;
     }
     const wire::Split split =

@@ -11,7 +11,7 @@ namespace sanquan::contracts {
 namespace {
 
 bool takes_only_fees(const Context& context, const wire::CreateListing& terms) {
-    return terms.mode() == wire::AUTHORISE_MODE && context.has(Change::kOneEscrow);
+    return terms.mode() == wire::AUTHORISE_MODE && context.has(Change::kFirstDownloadPaysFee);
 }
 
 Earning earning_of_fee(const wire::ListingRecord& listing) {
@@ -30,7 +30,7 @@ bool fee_exceeds_price(const wire::CreateListing& terms, const wire::Money& pric
 bool adds_first_fee(const Context& context, const wire::CreateListing& terms,
                     const wire::Money& agreed, const wire::Money& offered) {
     const auto fee = least_payment(terms.constraints());
-    if (!context.has(Change::kOneEscrow) || !fee || needs_agreement(terms) ||
+    if (!context.has(Change::kFirstDownloadPaysFee) || !fee || needs_agreement(terms) ||
         fee->currency() != offered.currency() ||
         (!agreed.currency().empty() && agreed.currency() != offered.currency())) {
         return false;

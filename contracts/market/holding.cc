@@ -155,7 +155,7 @@ wire::HoldingRecord place_in_holding(const ReadView& view, const Context& contex
                                      const wire::ListingRecord& listing,
                                      const wire::PlaceOrder& order) {
     wire::HoldingRecord place;
-    if (!context.has(Change::kHoldings)) {
+    if (!context.has(Change::kOrdersContinueLicences)) {
         return place;
     }
     if (orders_an_edition(view, listing, order)) {
@@ -174,7 +174,7 @@ wire::HoldingRecord place_in_holding(const ReadView& view, const Context& contex
 
 Verdict check_holding(const ReadView& view, const Context& context,
                       const wire::ListingRecord& listing, const wire::PlaceOrder& order) {
-    if (!context.has(Change::kHoldings)) {
+    if (!context.has(Change::kOrdersContinueLicences)) {
         return kPass;
     }
     const std::string& code = listing.terms().asset();

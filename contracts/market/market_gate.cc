@@ -9,7 +9,7 @@
 namespace sanquan::contracts {
 
 Verdict may_list(const ReadView& view, const Context& context, const wire::CreateListing& terms) {
-    if (!context.has(Change::kOneGate)) {
+    if (!context.has(Change::kGateDecidesGiving)) {
         return may_list_before_4(view, context, terms);
     }
     return may_give(view, context,
@@ -23,7 +23,7 @@ Verdict may_list(const ReadView& view, const Context& context, const wire::Creat
 
 Verdict may_order(const ReadView& view, const Context& context, const wire::ListingRecord& listing,
                   const wire::PlaceOrder& order, ByteView content) {
-    if (!context.has(Change::kOneGate)) {
+    if (!context.has(Change::kGateDecidesGiving)) {
         return may_order_before_4(view, context, listing, order.purpose());
     }
     const wire::CreateListing& terms = listing.terms();
@@ -43,7 +43,7 @@ Verdict may_order(const ReadView& view, const Context& context, const wire::List
 
 Verdict may_hand_over(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                       const wire::CreateListing& terms, ByteView content) {
-    if (!context.has(Change::kOneGate)) {
+    if (!context.has(Change::kGateDecidesGiving)) {
         return tradable(view, context, order.asset(), purposes_of(terms, order.purpose()));
     }
     return may_give(view, context,
@@ -60,7 +60,7 @@ Verdict may_hand_over(const ReadView& view, const Context& context, const wire::
 Verdict may_sell(const ReadView& view, const Context& context, const std::string& code,
                  const wire::AssetRecord& asset, const std::string& seller,
                  const std::string& buyer, std::size_t source_grants_max) {
-    if (!context.has(Change::kOneGate)) {
+    if (!context.has(Change::kGateDecidesGiving)) {
         return ownership_tradable(view, context, code, asset, source_grants_max);
     }
     return may_give(view, context,

@@ -138,7 +138,7 @@ Verdict require_arbiter(const ReadView& view, const Context& context,
                            context.time.value > order.acceptance_deadline_ms() ||
                            is_party(view, order, order.exchange()) ||
                            (is_complaint && has_hosted(view, order.exchange(), order));
-    const bool is_asked = context.has(Change::kBothSidesHeard) &&
+    const bool is_asked = context.has(Change::kComplaintsReferable) &&
                           (is_referred(view, order) || dispute_of(view, order).has_appeal());
     return (is_absent || is_asked) && is_stand_in(view, context, sender)
                ? kPass

@@ -108,7 +108,7 @@ Verdict OpenMeterContract::check(const Preflighted<Operation>& stage, const Read
     SANQUAN_TRY_PASS(check_metered_use(use_of(view, meter), context, view));
     SANQUAN_TRY_PASS(require_calls_covered(view, order.id()));
     if (offer->has_price()) {
-        if (!context.has(Change::kOneGate)) {
+        if (!context.has(Change::kGateDecidesGiving)) {
             SANQUAN_TRY_PASS(may_sell_calls_before_4(view, context, order.listing()));
         }
         SANQUAN_TRY_PASS(require_funds(view, context.sender, operation.deposit()));

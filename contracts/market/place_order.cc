@@ -169,7 +169,8 @@ Verdict PlaceOrderContract::check(const Preflighted<Operation>& stage, const Rea
     }
     if (!operation.sealed_content().empty()) {
         SANQUAN_TRY_PASS(check_sealed_offer(view, context, listing, operation.sealed_content()));
-    } else if (context.has(Change::kBothSidesHeard) && is_sealed_only(view, listing.id())) {
+    } else if (context.has(Change::kListingsMayRequireSealing) &&
+               is_sealed_only(view, listing.id())) {
         return refuse(Code::kSealingRequired, {fact("listing", listing.id())},
                       {fact("field", "sealed_content")});
     }
@@ -212,7 +213,8 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
     if (!operation.sealed_content().empty()) {
         seal_order(overlay, *placed, operation.sealed_content());
     }
-    if (!stage.context.has(Change::kOnePaid) || is_paid(overlay, stage.context, *placed)) {
+    if (!stage.context.has(Change::kUnpaidOrdersDoNotBind) ||
+        is_paid(overlay, stage.context, *placed)) {
         note_offer(overlay, stage.context, placed->asset(), placed->seller(),
                    TimeMs{placed->delivery_deadline_ms()});
     }

@@ -101,7 +101,7 @@ class HoldSearch {
 
     // A stand-in may decide after the review period, so the term outlasts that period however late the objection comes.
     [[nodiscard]] TimeMs term_end(TimeMs since, bool is_upheld) const {
-        if (!is_upheld && context_.has(Change::kBothSidesHeard)) {
+        if (!is_upheld && context_.has(Change::kPriceHeldUntilDecided)) {
             return TimeMs{kUntilDecided};
         }
         const TimeMs overdue = period_end(view_, context_, Parameter::kReviewPeriods, since);

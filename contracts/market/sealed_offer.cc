@@ -134,7 +134,7 @@ Verdict check_sealed_offer(const ReadView& view, const Context& context,
         return refuse(Code::kSealedNotAllowed, {fact("subscription", "yes")});
     }
     // The key would open the file before any use is paid.
-    if (context.has(Change::kOnePaid) &&
+    if (context.has(Change::kFirstDownloadPaysFee) &&
         fee_exceeds_price(listing.terms(), listing.terms().price())) {
         return refuse(Code::kSealedNotAllowed, {}, {fact("price", "at least the fee per use")});
     }

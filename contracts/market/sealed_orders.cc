@@ -50,7 +50,8 @@ Verdict check_copy(ByteView root, std::uint64_t length) {
 }
 
 bool is_key_out(const ReadView& view, const Context& context, const std::string& order) {
-    const auto seal = context.has(Change::kOneEscrow) ? find_seal(view, order) : nullptr;
+    const auto seal =
+        context.has(Change::kReleasedKeyBarsRefund) ? find_seal(view, order) : nullptr;
     return seal && !seal->key().empty();
 }
 

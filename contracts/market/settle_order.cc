@@ -109,7 +109,8 @@ std::vector<Fact> settle_with_licence(Overlay& overlay, const Context& context,
     fulfil(terms, overlay);
     const auto settled = mark_settled(overlay, context, std::move(order));
     const std::string& grant = settled->usage_grant();
-    if (context.has(Change::kOneClock) && ruling && ruling->refund_basis_points != 0) {
+    if (context.has(Change::kLicencesRegainLostTime) && ruling &&
+        ruling->refund_basis_points != 0) {
         note_upheld_complaint(overlay, context, grant, complained_at(overlay, *settled));
     }
     note_settlement(overlay, context, grant);

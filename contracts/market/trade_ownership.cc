@@ -141,7 +141,7 @@ void pay_sellers(Overlay& overlay, const Context& context, const wire::TradeOwne
     const wire::Money& price = sale.price();
     if (asset.owners_size() == 1 && !asset.derived()) {  // nearly every sale has nothing to divide
         credit(overlay, sale.seller(), price.currency(), amount_of(price));
-    } else if (context.has(Change::kOneSplit)) {
+    } else if (context.has(Change::kPromisedSharesPaid)) {
         pay_parts(
             overlay, price.currency(),
             by_payee(divide(amount_of(price), split_of_sale(overlay, context, sale, Shares()))));

@@ -98,7 +98,7 @@ Found<std::vector<Portion>> portions_of_transfer(const wire::TransferShares& tra
                        {fact("price", "in money only")})};
     }
     const auto portions =
-        context.has(Change::kOneSplit) && !dues.empty()
+        context.has(Change::kPromisedSharesPaid) && !dues.empty()
             ? portions_in(
                   split_of(view, context, {transfer.asset(), "", transfer.seller()}).shares(),
                   transfer.seller())
@@ -125,7 +125,7 @@ Verdict check_shares_of_asset(const wire::TransferShares& transfer, const Contex
     const std::string& code = transfer.asset();
     const auto asset = peek<tables::Asset>(view, code);
     SANQUAN_TRY_PASS(
-        asset && context.has(Change::kOneGate)
+        asset && context.has(Change::kGateDecidesGiving)
             ? may_sell(view, context, code, *asset, transfer.seller(), transfer.buyer())
             : ownership_tradable(view, context, code));
     SANQUAN_TRY_PASS(require_owner_signatures(view, context, load_asset(view, code)));

@@ -48,7 +48,7 @@ Verdict IssueMoneyContract::check(const Preflighted<Operation>& preflighted, con
 Outcome IssueMoneyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {
     const auto& [operation, context] = checked;
     const auto made = issue_to(overlay, operation.to(), operation.money(), context.time);
-    if (context.has(Change::kCreditsKept)) {
+    if (context.has(Change::kCreditsCorrectable)) {
         store(overlay, keys::credit(context.sender, operation.reference()), made);
     }
     use_reference(overlay, context, kIssueReference, operation.reference(), operation.to());

@@ -104,7 +104,7 @@ void note_purchase(Overlay& overlay, const std::string& code, const Purchase& pu
 
 std::uint64_t paid_until(const ReadView& view, const Context& context, std::string_view id,
                          const wire::GrantRecord& grant) {
-    if (!context.has(Change::kOneClock)) {
+    if (!context.has(Change::kLicencesRegainLostTime)) {
         return paid_until_before_4(view, context, grant);
     }
     if (grant.revoked_ms() != 0 || !is_paid(view, context, id, grant)) {
@@ -130,7 +130,7 @@ std::uint64_t sold_until(const ReadView& view, const Context& context, std::stri
                          const wire::GrantIndexRecord& index) {
     const std::uint64_t of_older_licences = sold_until_before_4(view, code, index);
     const std::uint64_t end = index.sold_until_ms();
-    if (end == 0 || !context.has(Change::kOneClock)) {
+    if (end == 0 || !context.has(Change::kLicencesRegainLostTime)) {
         return of_older_licences;
     }
     Purchase longest;
@@ -144,7 +144,7 @@ std::uint64_t sold_until(const ReadView& view, const Context& context, std::stri
 }
 
 void note_settlement(Overlay& overlay, const Context& context, std::string_view grant) {
-    if (!context.has(Change::kOneClock)) {
+    if (!context.has(Change::kLicencesRegainLostTime)) {
         note_settlement_before_4(overlay, context, grant);
         return;
     }
@@ -172,7 +172,7 @@ void note_settlement(Overlay& overlay, const Context& context, std::string_view 
 
 void note_upheld_complaint(Overlay& overlay, const Context& context, std::string_view grant,
                            TimeMs complained) {
-    if (context.has(Change::kOneClock)) {
+    if (context.has(Change::kLicencesRegainLostTime)) {
         note_past_stop(overlay, keys::grant(grant), {complained.value, context.time.value});
         note_settlement(overlay, context, grant);
     }

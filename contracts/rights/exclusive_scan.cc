@@ -101,8 +101,8 @@ Verdict check_exclusive_clash(const wire::GrantRight& terms, TimeMs begins, cons
     const std::uint64_t over_by = may_outlast ? 0 : begins.value;
     if ((operation ? index->operation_until_ms() : index->usage_until_ms()) <= over_by) {
         // The asset's records do not show the time that one holder has gained alone.
-        const bool was_sold =
-            !operation && context.has(Change::kOneClock) && index->sold_until_ms() != 0;
+        const bool was_sold = !operation && context.has(Change::kLicencesRegainLostTime) &&
+                              index->sold_until_ms() != 0;
         return was_sold ? scan.over(index->grants()) : kPass;
     }
     SANQUAN_TRY_PASS(scan.over(index->grants()));

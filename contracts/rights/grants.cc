@@ -241,7 +241,7 @@ Verdict check_franchise(const wire::GrantRight& terms, const Context& context,
 Verdict check_paid_usage(const GrantRequest& request, const Context& context,
                          const ReadView& view) {
     const wire::GrantRight& terms = request.terms;
-    if (context.has(Change::kOneGate) || terms.right() != wire::USAGE ||
+    if (context.has(Change::kGateDecidesGiving) || terms.right() != wire::USAGE ||
         !has_operand(terms.constraints(), "payAmount")) {
         return kPass;
     }

@@ -21,7 +21,7 @@ bool is_paid(const ReadView& view, const Context& context, std::string_view id,
 
 Verdict require_binding(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order) {
-    if (!context.has(Change::kOnePaid) || is_paid(view, context, order)) {
+    if (!context.has(Change::kUnpaidOrdersDoNotBind) || is_paid(view, context, order)) {
         return kPass;
     }
     const auto listing = peek_existing<tables::Listing>(view, order.listing());

@@ -25,7 +25,7 @@ Verdict check_payout(const Payout& payout, const Context& context, const ReadVie
     if (payout.grant.empty()) {  // the price of a use was judged when its licence was granted
         SANQUAN_TRY_PASS(require_least_price(stakes, payout.price));
     }
-    if (!context.has(Change::kOneSplit)) {
+    if (!context.has(Change::kPromisedSharesPaid)) {
         return check_payout_before_4(payout, stakes, context, view);
     }
     // A licence of rules version 1 keeps its price, however small.
@@ -39,7 +39,7 @@ Verdict check_payout(const Payout& payout, const Context& context, const ReadVie
 }
 
 PayoutParts payout_parts(const Payout& payout, const Context& context, const ReadView& view) {
-    if (!context.has(Change::kOneSplit)) {
+    if (!context.has(Change::kPromisedSharesPaid)) {
         return payout_parts_before_4(payout, context, view);
     }
     const auto stakes = stakes_in(view, payout.asset, payout.grant);

@@ -155,7 +155,7 @@ Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& contex
         grant.per_calls() != 0) {
         SANQUAN_TRY_PASS(check_stated_terms(grant, context, view));
     }
-    if (context.has(Change::kOneSplit) && grant.parent().empty()) {
+    if (context.has(Change::kGrantsKeepOwnersPact) && grant.parent().empty()) {
         SANQUAN_TRY_PASS(require_pact_kept(view, context, grant, can_earn(grant)));
     }
     if (grant.right() == wire::USAGE) {
@@ -188,7 +188,7 @@ void write_revenue_terms(const wire::GrantRight& grant, const std::string& id,
         terms->set_holder(grant.holder());
         store(overlay, keys::revenue(id), *terms);
     }
-    if (context.has(Change::kOneSplit)) {
+    if (context.has(Change::kPromisedSharesPaid)) {
         write_promise(grant, id, context, overlay);
     }
 }

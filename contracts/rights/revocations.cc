@@ -16,7 +16,7 @@ Shared<wire::RevocationRecord> open_revocation(const ReadView& view, TimeMs now,
 
 bool keeps_its_place(const ReadView& view, const Context& context, std::string_view id,
                      const wire::GrantRecord& grant) {
-    if (grant.revoked_ms() == 0 || !context.has(Change::kOwnAppeals)) {
+    if (grant.revoked_ms() == 0 || !context.has(Change::kRevocationsAppealable)) {
         return false;
     }
     auto revocation = open_revocation(view, context.time, keys::grant(id));

@@ -78,8 +78,9 @@ Verdict RevokeRightContract::check(const Preflighted<Operation>& stage, const Re
     const Context& context = stage.context;
     const bool is_owner =
         owner_may(view, context, context.sender, grant.asset(), wire::VETO).passed();
-    const bool is_protected = is_paid(view, context, id, grant) ||
-                              (!context.has(Change::kOnePaid) && !grant.order().empty());
+    const bool is_protected =
+        is_paid(view, context, id, grant) ||
+        (!context.has(Change::kUnpaidLicencesRevocable) && !grant.order().empty());
     if (!may_revoke(view, context, grant, is_protected, is_owner)) {
         return refuse(Code::kNotRevoker,
                       {fact("sender", stage.context.sender), fact("order", grant.order())},

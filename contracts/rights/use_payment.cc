@@ -92,7 +92,7 @@ Verdict check_sale(const wire::RecordUse& operation, const std::vector<GrantLink
     if (pays_agreed_fee(view, context, chain.front(), operation.paid())) {
         return usable_by_buyer(view, context, grant.asset(), operation.purpose());
     }
-    if (grant.right() == wire::USAGE && context.has(Change::kOneGate)) {
+    if (grant.right() == wire::USAGE && context.has(Change::kGateDecidesGiving)) {
         return kPass;  // a door takes the use to the gate
     }
     // A price that the licence names was judged when it was granted, perhaps before the franchise.

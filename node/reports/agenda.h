@@ -79,7 +79,7 @@ class Agenda {
     [[nodiscard]] bool is_news(std::uint64_t since_ms) const;
     // Whether the ledger has series and holdings. Before that, the rows stay as they were released.
     [[nodiscard]] bool has_holdings() const {
-        return source.context.has(contracts::Change::kHoldings);
+        return source.context.has(contracts::Change::kOrdersContinueLicences);
     }
     // The context for asking the rules what `party` may do; `party` must outlive it.
     [[nodiscard]] contracts::Context as(const std::string& party) const;

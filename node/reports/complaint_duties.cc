@@ -38,7 +38,7 @@ void add_owners_appeals(Agenda& agenda, const wire::OrderRecord& order,
 // Adds a kComplaint or a kPanel for each office that may do it now.
 void add_for_offices(Agenda& agenda, Duty duty, const wire::OrderRecord& order, Item item) {
     std::set offices{order.exchange(), agenda.governance.informatisation_authority()};
-    if ((agenda.is_paged() || agenda.source.context.has(contracts::Change::kBothSidesHeard)) &&
+    if ((agenda.is_paged() || agenda.source.context.has(contracts::Change::kComplaintsReferable)) &&
         leading_group_hears(agenda.state, order)) {
         offices.insert(agenda.governance.members().begin(), agenda.governance.members().end());
     }
@@ -60,7 +60,8 @@ void add_for_offices(Agenda& agenda, Duty duty, const wire::OrderRecord& order, 
 // Warns the side that loses if nobody decides by the item's deadline.
 void add_referral(Agenda& agenda, const wire::OrderRecord& order,
                   const wire::DisputeRecord& dispute, const Item& item) {
-    if (!agenda.source.context.has(contracts::Change::kBothSidesHeard) || item.deadline_ms == 0) {
+    if (!agenda.source.context.has(contracts::Change::kComplaintsReferable) ||
+        item.deadline_ms == 0) {
         return;
     }
     std::string side =

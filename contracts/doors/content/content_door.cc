@@ -37,7 +37,8 @@ Verdict guard_statement(Passage& passage, const Written<wire::StatementRecord>& 
         return kPass;
     }
     // A stop reaches the other twins only through their list. A full list must not refuse an office's statement.
-    if (passage.context.has(Change::kOneGate) && binds_twins(passage.overlay, statement.asset())) {
+    if (passage.context.has(Change::kStopsReachTwins) &&
+        binds_twins(passage.overlay, statement.asset())) {
         std::ignore = note_licensed(passage, statement.asset());
     }
     if (form == "deletion-certificate") {

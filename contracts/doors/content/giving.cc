@@ -22,7 +22,7 @@ Verdict check_giving(Passage& passage, const GivenRight& giving, const wire::Ass
     const ReadView& view = passage.overlay;
     const Context& context = passage.context;
     const std::string& code = giving.code;
-    if (!context.has(Change::kOneGate)) {
+    if (!context.has(Change::kGateDecidesGiving)) {
         SANQUAN_TRY_PASS(check_giving_before_4(passage, code, asset, giving.leaves_owners));
     }
     const auto ties = peek<tables::ContentTies>(view, code);

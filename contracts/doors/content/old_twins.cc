@@ -64,7 +64,7 @@ Verdict tie_old_twin(Passage& passage, const std::string& code, const wire::Asse
         return kPass;
     }
     SANQUAN_TRY_PASS(join_twins(passage, code, claim.earlier));
-    if (!passage.context.has(Change::kOneGate) || passage.operation.has_grant_right()) {
+    if (!passage.context.has(Change::kGateDecidesGiving) || passage.operation.has_grant_right()) {
         return kPass;
     }
     // The market has asked the gate before this tie was known. A direct grant passes it afterwards.

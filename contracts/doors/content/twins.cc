@@ -114,7 +114,7 @@ Verdict note_licensed(Passage& passage, const std::string& code) {
     // In a full list it stays only while an office's stop runs, because a seller could otherwise fill the list for good.
     const bool is_full = licensed.size() >= kTiedAssetsMax;
     const auto passes_stops_on = [&](const std::string& twin) {
-        return passage.context.has(Change::kOneClock) &&
+        return passage.context.has(Change::kLicencesRegainLostTime) &&
                exists<tables::StopWatch>(passage.overlay, keys::asset(twin)) &&
                (!is_full ||
                 !trade_stops_for_strangers(passage.overlay, passage.context, twin).empty());
@@ -139,7 +139,7 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
     }
     Overlay& overlay = passage.overlay;
     const wire::AssetRecord& sold = *asset.after;
-    const bool has_passed_gate = passage.context.has(Change::kOneGate);
+    const bool has_passed_gate = passage.context.has(Change::kGateDecidesGiving);
     if (sold.derived() && !has_passed_gate) {
         SANQUAN_TRY_PASS(require_sources_not_withdrawn(
             overlay, passage.context, std::string(asset.id), sold, sold.content()));

@@ -132,7 +132,7 @@ Verdict note_statement(Passage& passage, const Written<wire::StatementRecord>& s
 }  // namespace gate_door
 
 Verdict pass_gate_door(Passage& passage) {
-    if (!passage.context.has(Change::kOneGate)) {
+    if (!passage.context.has(Change::kGateDecidesGiving)) {
         return kPass;
     }
     SANQUAN_TRY_PASS(passage.each<tables::Asset>(gate_door::note_asset));

@@ -67,7 +67,7 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
     if (exists<tables::Grants>(passage.overlay, handover.code)) {
         SANQUAN_TRY_PASS(guard_source_owners(passage, handover));
         take_sellers_rights(passage, handover);
-        if (passage.context.has(Change::kOneSplit)) {
+        if (passage.context.has(Change::kMetersKeepTheirSplit)) {
             note_owners_change(passage.overlay, passage.context, handover.code, handover.before);
         }
     }
@@ -104,8 +104,10 @@ Verdict keep_meter_split(Passage& passage, const Written<wire::MeterRecord>& met
 }  // namespace
 
 Verdict pass_ownership_door(Passage& passage) {
-    if (passage.context.has(Change::kOneSplit)) {
+    if (passage.context.has(Change::kAssetsSoldByOrder)) {
         SANQUAN_TRY_PASS(guard_reserved_assets(passage));
+    }
+    if (passage.context.has(Change::kMetersKeepTheirSplit)) {
         SANQUAN_TRY_PASS(passage.each<tables::Meter>(keep_meter_split));
     }
     SANQUAN_TRY_PASS(passage.each<tables::Asset>(guard_owners));

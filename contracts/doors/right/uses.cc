@@ -149,7 +149,7 @@ Verdict guard_meter(Passage& passage, const Written<wire::MeterRecord>& meter) {
                   is_paid(passage.overlay, passage.context, stated.grant(), grant)};
     // After an entry fee, asking again whether calls may be sold would let the seller take the licence back.
     const bool is_sale =
-        stated.has_paid() && !(use.is_bought && passage.context.has(Change::kOnePaid));
+        stated.has_paid() && !(use.is_bought && passage.context.has(Change::kPaidUsesKept));
     SANQUAN_TRY_PASS(is_sale ? check_use_as_sale(passage, use, stated.paid())
                              : check_calls_as_delivery(passage, use, *meter.after));
     SANQUAN_TRY_PASS(check_recipient_channel(passage, use));

@@ -320,7 +320,7 @@ Verdict clock_contribution(Passage& passage, const Written<wire::ReferenceRecord
 }  // namespace
 
 Verdict keep_clocks(Passage& passage) {
-    if (!passage.context.has(Change::kOneClock)) {
+    if (!passage.context.has(Change::kLicencesRegainLostTime)) {
         return kPass;
     }
     SANQUAN_TRY_PASS(passage.each<tables::DigestVerdicts>(clock_content));

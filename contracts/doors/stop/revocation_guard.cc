@@ -152,7 +152,7 @@ Verdict guard_corrected_credit(Passage& passage,
 }  // namespace
 
 Verdict guard_revocations(Passage& passage) {
-    if (!passage.context.has(Change::kOwnAppeals)) {
+    if (!passage.context.has(Change::kRevocationsAppealable)) {
         return kPass;
     }
     if (passage.operation.has_revoke_right()) {

@@ -13,7 +13,9 @@ Verdict pass_stop_door(Passage& passage) {
     SANQUAN_TRY_PASS(stop_door::guard_revocations(passage));
     SANQUAN_TRY_PASS(stop_door::keep_clocks(passage));
     SANQUAN_TRY_PASS(passage.each<tables::Asset>(stop_door::guard_asset));
-    return passage.context.has(Change::kOneGate) ? kPass : stop_door::check_trade_before_4(passage);
+    return passage.context.has(Change::kGateDecidesGiving)
+               ? kPass
+               : stop_door::check_trade_before_4(passage);
 }
 
 }  // namespace sanquan::contracts

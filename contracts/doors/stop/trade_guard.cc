@@ -26,7 +26,8 @@ Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& written)
     if (written.before->certificate().empty() && !written.after->certificate().empty()) {
         return check_inherited_stops(passage, written.id);
     }
-    return passage.context.has(Change::kOneGate) ? kPass : check_sale_before_4(passage, written);
+    return passage.context.has(Change::kGateDecidesGiving) ? kPass
+                                                           : check_sale_before_4(passage, written);
 }
 
 }  // namespace sanquan::contracts::stop_door

@@ -168,7 +168,7 @@ contracts::Context next_block(const StateSnapshot& state, const RouteContext& co
                               const Call& call) {
     contracts::Context now = contracts::question_context(
         contracts::block_on(*state.view, context.ledger.chain(), state.height.next(), state.time));
-    if (now.has(contracts::Change::kOneEscrow)) {
+    if (now.has(contracts::Change::kPrepaymentsStayInEscrow)) {
         now.time = std::max(now.time, call.received);
     }
     return now;

@@ -207,7 +207,7 @@ json::object shown_grant(const RightsQuestion& question, const NotingView& view,
     if (shown.contains("call_price_min")) {
         view.note(keys::promise(grant.id));
     }
-    if (block.has(contracts::Change::kOnePaid)) {
+    if (block.has(contracts::Change::kUnpaidLicencesRevocable)) {
         shown["paid"] = contracts::is_paid(view.unnoted(), contracts::question_context(block),
                                            grant.id, grant.record);
     }

@@ -39,7 +39,7 @@ boost::json::object hearing_json(const ReadView& view, const contracts::Context&
     if (now.has(contracts::Change::kStrandedOrdersRefunded)) {
         add_end("decision_deadline_ms", decision_deadline(view, now, order), hearing);
     }
-    if (now.has(contracts::Change::kBothSidesHeard)) {
+    if (now.has(contracts::Change::kComplaintsReferable)) {
         hearing["on_silence"] = result_of_silence(view, now, order);
         hearing["referred"] = contracts::is_referred(view, order);
         hearing["may_refer"] = may_refer(view, now, order).passed();

@@ -83,14 +83,15 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
         {"sealed", text(contracts::decide_sealed_offer(view, block, listing))},
         {"sealed_required", contracts::is_sealed_only(view, listing.id())},
         {"deposit", (sells_calls || plan->plan().subscription()) && listing.terms().has_price() &&
-                        block.has(contracts::Change::kOneEscrow)},
+                        block.has(contracts::Change::kPrepaymentsStayInEscrow)},
         {"has_service", !host.empty() || contracts::exists(view, keys::service(listing.seller()))}};
     if (!host.empty()) {
         about["host"] = host;
     }
     const auto fee = contracts::least_payment(listing.terms().constraints());
-    if (fee && !contracts::amount_of(*fee).is_zero() && block.has(contracts::Change::kOnePaid) &&
-        !sells_calls && !contracts::needs_agreement(listing.terms())) {
+    if (fee && !contracts::amount_of(*fee).is_zero() &&
+        block.has(contracts::Change::kFirstDownloadPaysFee) && !sells_calls &&
+        !contracts::needs_agreement(listing.terms())) {
         about["first_fee"] = to_json(*fee);
     }
     add_listing_vat(view, listing, about);

@@ -109,7 +109,7 @@ void add_order_details(const ReadView& view, const contracts::Context& now,
     if (const auto refund = contracts::peek<wire::RefundRecord>(view, keys::refund(order.id()))) {
         body["refund"] = to_json(*refund);
     }
-    if (order.status() == wire::SETTLED && now.has(contracts::Change::kOneEscrow)) {
+    if (order.status() == wire::SETTLED && now.has(contracts::Change::kSellersRefund)) {
         body["refundable"] = to_json(
             contracts::make_money(order.price().currency(), contracts::refundable(view, order)));
     }
@@ -132,10 +132,10 @@ json::object order_answer(const ReadView& view, const contracts::Context& now,
         body["hold"] = hold_json(*hold, now.time);
     }
     add_order_details(view, now, order, body);
-    if (now.has(contracts::Change::kOneClock) && !order.usage_grant().empty()) {
+    if (now.has(contracts::Change::kLicencesRegainLostTime) && !order.usage_grant().empty()) {
         body["licence"] = ordered_licence_json(view, now, order);
     }
-    if (now.has(contracts::Change::kBothSidesHeard)) {
+    if (now.has(contracts::Change::kComplaintsReferable)) {
         body["remedies"] = remedies_json(view, now, order);
     }
     return body;

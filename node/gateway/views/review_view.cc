@@ -29,7 +29,7 @@ std::string likeliest_seller(const ReadView& view, const contracts::Context& now
 
 void add_review(const ReadView& view, const contracts::BlockContext& block, const std::string& code,
                 const MaybeViewer& viewer, boost::json::object& body) {
-    if (!viewer || !block.has(contracts::Change::kOneGate)) {
+    if (!viewer || !block.has(contracts::Change::kReviewersDownload)) {
         return;
     }
     const contracts::Context office = asked_by(contracts::question_context(block), *viewer);

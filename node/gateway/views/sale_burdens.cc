@@ -49,7 +49,7 @@ std::set<std::string> grants_to_show(const ReadView& view, const std::string& co
 
 bool owners_can_revoke(const ReadView& view, const contracts::Context& context,
                        const std::string& id, const wire::GrantRecord& grant) {
-    if (context.has(contracts::Change::kOnePaid)) {
+    if (context.has(contracts::Change::kUnpaidLicencesRevocable)) {
         return !contracts::is_paid(view, context, id, grant);
     }
     return grant.order().empty() && !contracts::exists(view, keys::in_kind(id));
@@ -99,8 +99,9 @@ bool others_can_revoke(const ReadView& view, const contracts::Context& context,
 std::uint64_t share_of_sources(const ReadView& view, const contracts::Context& context,
                                const std::vector<contracts::Stake>& sources) {
     std::uint64_t total = 0;
-    const auto rounded = context.has(contracts::Change::kOneSplit) ? contracts::DuesRounded::kUp
-                                                                   : contracts::DuesRounded::kDown;
+    const auto rounded = context.has(contracts::Change::kPromisedSharesPaid)
+                             ? contracts::DuesRounded::kUp
+                             : contracts::DuesRounded::kDown;
     for (const auto& [owner, due] : contracts::dues_of(view, context, {}, sources, "", rounded)) {
         total += due;
     }

@@ -115,7 +115,8 @@ boost::json::object sale_json(const ReadView& view, const contracts::BlockContex
     body["carries_data"] = false;
     wire::CreateListing offered;
     offered.set_asset(code);
-    const bool has_content = block.has(contracts::Change::kOneEscrow) && !asset.content().empty();
+    const bool has_content =
+        block.has(contracts::Change::kAssetsSoldByOrder) && !asset.content().empty();
     body["delivery_possible"] =
         has_content &&
         contracts::decide_listed_file(view, block, offered) != Code::kAccessRawPublicData;

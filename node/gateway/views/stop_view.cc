@@ -78,7 +78,7 @@ boost::json::object stop_json(const StateSnapshot& state, const contracts::Conte
     if (stop.until_ms != contracts::kNoStopEnd) {
         shown["until_ms"] = std::to_string(stop.until_ms);
     }
-    if (context.has(contracts::Change::kOwnAppeals)) {
+    if (context.has(contracts::Change::kEachPartyAppeals)) {
         add_own_appeal(*state.view, context, stop, viewer, shown);
     }
     if (!sees_stop(state, stop, viewer)) {
@@ -116,7 +116,7 @@ void add_open_appeals(const LedgerService& ledger, const StateSnapshot& state,
     const wire::StopCaseRecord stop_case = contracts::load_stop_case(*state.view, stop.case_key);
     const wire::StopAppeal* first = contracts::open_appeal(*state.view, context, stop, stop_case);
     // SECURITY: the first appellant reads the case, but must not learn who else is a customer.
-    if (first == nullptr || !context.has(contracts::Change::kOwnAppeals) ||
+    if (first == nullptr || !context.has(contracts::Change::kEachPartyAppeals) ||
         !(answers_appeals(state, context, stop, viewer) ||
           oversees(state, shape_of(stop.case_key), viewer))) {
         return;

@@ -29,7 +29,7 @@ contracts::Verdict check_orderable(const ReadView& state, const contracts::Conte
     const wire::CreateListing& terms = listing.terms();
     const std::string& seller = listing.seller();
     SANQUAN_TRY_PASS(require_open(state, context, listing));
-    const bool has_gate = context.has(contracts::Change::kOneGate);
+    const bool has_gate = context.has(contracts::Change::kGateDecidesGiving);
     const contracts::Giving order{.way = contracts::Way::kOrder,
                                   .asset = terms.asset(),
                                   .seller = seller,
@@ -50,7 +50,7 @@ contracts::Verdict check_orderable(const ReadView& state, const contracts::Conte
     // The exchange stands in for the buyer, because it is registered and is never the seller.
     const auto licence = contracts::usage_terms(listing, terms.exchange(), context.time);
     SANQUAN_TRY_PASS(contracts::check_grant({licence, seller, 0, "any order"}, context, state));
-    if (context.has(contracts::Change::kEditions)) {
+    if (context.has(contracts::Change::kOrdersContinueLicences)) {
         const contracts::Context as_buyer{context.chain,    context.height,  context.time, {}, 0,
                                           terms.exchange(), context.signers, context.rules};
         SANQUAN_TRY_PASS(check_holding(state, as_buyer, listing, wire::PlaceOrder()));

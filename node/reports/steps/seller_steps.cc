@@ -259,7 +259,7 @@ class SellerSteps {
         const auto dues = dues_of(state, rehearsal_.now(), asset_, stakes, way_.seller);
         if (const auto payable = contracts::require_payable(dues); payable.refused()) {
             rehearsal_.halt({.state = State::kBlocked, .refusal = payable.refusal()});
-        } else if (rehearsal_.now().has(contracts::Change::kOneSplit)) {
+        } else if (rehearsal_.now().has(contracts::Change::kPromisedSharesPaid)) {
             const wire::Split split =
                 contracts::split_of(state, rehearsal_.now(), {code_, grant_, way_.seller});
             for (const wire::SplitShare& share : split.shares()) {

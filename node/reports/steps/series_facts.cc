@@ -11,7 +11,7 @@ namespace sanquan::steps {
 
 SeriesLacks series_lacks(const ReadView& state, const contracts::Context& now,
                          const std::string& code) {
-    if (!now.has(contracts::Change::kEditions)) {
+    if (!now.has(contracts::Change::kEditionsNumbered)) {
         return {};
     }
     const contracts::SeriesApproval approval = approval_of_series(state, now, code);
