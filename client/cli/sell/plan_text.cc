@@ -4,6 +4,7 @@
 
 #include "client/cli/sell/sale_text.h"
 #include "client/support/directory.h"
+#include "client/support/repeated_command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/grant_plan.h"
@@ -81,22 +82,22 @@ void add_earlier_asset_lines(const Context& context, const trade::SellingParty& 
 
 std::string extension_advice(const Context& context, const trade::SellingParty& party,
                              const trade::Sale& sale) {
-    const std::string command = "sanquan sell" + flag_with("asset", sale.file.asset) +
-                                flag_with("listing", sale.way.listing) + " --extend";
+    const std::string command = visible(repeated_command({"sell"}, {{"asset", sale.file.asset},
+                                                                    {"listing", sale.way.listing},
+                                                                    {"extend", true},
+                                                                    {"as", sale.terms.seller}}));
     if (sale.terms.seller != party.id) {
-        return sale.stated.contains("extend") && sale.listed
+        return sale.options.extend.is_stated && sale.listed
                    ? context.say("  The operator then extends its listing:\n    {0}\n",
-                                 "  随后由经营方延长其挂牌：\n    {0}\n",
-                                 visible(command + flag_with("as", sale.terms.seller)))
+                                 "  随后由经营方延长其挂牌：\n    {0}\n", command)
                    : "";
     }
-    if (!sale.way.on_sale || !trade::is_running_out(sale) || sale.stated.contains("extend")) {
+    if (!sale.way.on_sale || !trade::is_running_out(sale) || sale.options.extend.is_stated) {
         return {};
     }
     return context.say(
         "  The offer or your right ends soon, and renewals end with it. To extend both:\n    {0}\n",
-        "  挂牌或贵方的经营权即将到期，届时客户将无法续订。如需一并延长：\n    {0}\n",
-        visible(command + flag_with("as", party.id)));
+        "  挂牌或贵方的经营权即将到期，届时客户将无法续订。如需一并延长：\n    {0}\n", command);
 }
 
 std::string publishing_advice(const Context& context, const trade::SellingParty& party,
@@ -129,24 +130,26 @@ std::string publishing_advice(const Context& context, const trade::SellingParty&
 void add_series_lines(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
     const bool is_new = sale.file.asset.empty() && trade::is_series(sale);
     if (is_new || trade::will_revise_frequency(sale)) {
-        lines.emplace_back(context.say("updates", "更新频率"),
-                           sale.terms.frequency.starts_with("R/")
-                               ? context.say("{0} ({1}); buyers see whether editions come on time",
-                                             "{0}（{1}）；买方可看到各版次是否按时发布",
-                                             visible(sale.choice("updates")), sale.terms.frequency)
-                               : context.say("at no promised times", "不定期，不承诺发布时间"));
+        lines.emplace_back(
+            context.say("updates", "更新频率"),
+            sale.terms.frequency.starts_with("R/")
+                ? context.say("{0} ({1}); buyers see whether editions come on time",
+                              "{0}（{1}）；买方可看到各版次是否按时发布",
+                              visible(sale.options.updates.text), sale.terms.frequency)
+                : context.say("at no promised times", "不定期，不承诺发布时间"));
     }
     if (trade::will_revise_frequency(sale)) {
         lines.emplace_back(context.say("approval", "审批"),
                            context.say("the offices must grade and review it again, as a series",
                                        "须由主管部门按连续更新的系列重新定级和审查"));
     }
-    if ((is_new || trade::lacks_first_edition(sale)) && sale.choices.contains("first-date")) {
-        lines.emplace_back(
-            context.say("edition 1", "第 1 版"),
-            context.say("{0}, {1} bytes, dated {2} (--date)",
-                        "{0}，{1} 字节，数据日期 {2}（--date）", visible(sale.choice("first-name")),
-                        visible(sale.choice("first-size")), visible(sale.choice("first-date"))));
+    if ((is_new || trade::lacks_first_edition(sale)) && sale.options.first_date.is_set) {
+        lines.emplace_back(context.say("edition 1", "第 1 版"),
+                           context.say("{0}, {1} bytes, dated {2} (--date)",
+                                       "{0}，{1} 字节，数据日期 {2}（--date）",
+                                       visible(sale.options.first_name.text),
+                                       visible(sale.options.first_size.text),
+                                       visible(sale.options.first_date.text)));
     }
 }
 
@@ -254,7 +257,7 @@ std::string plan_advice(const Context& context, const trade::SellingParty& party
         trade::will_replace_listing(context, sale)) {
         text += context.say("  After the offices, run this to list the subscription:\n    {0}\n",
                             "  主管部门批准后，请执行以下命令挂牌订阅：\n    {0}\n",
-                            visible(sale_command(sale) + flag_with("as", party.id)));
+                            visible(sale_command(sale, {{"as", party.id}})));
     }
     return text + extension_advice(context, party, sale) + publishing_advice(context, party, sale);
 }

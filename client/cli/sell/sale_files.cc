@@ -24,8 +24,8 @@ constexpr std::size_t kSalesMax = 10'000;
 constexpr std::string_view kS3Scheme = "s3://";
 
 Result<trade::Sale> sale_of(const Context& context, const std::string& name,
-                            const trade::SaleChoices& choices) {
-    trade::Sale sale{name, {}, choices};
+                            const trade::SaleOptions& options) {
+    trade::Sale sale{name, {}, options};
     if (name.starts_with(kS3Scheme)) {
         const auto slash = name.find('/', kS3Scheme.size());
         if (slash == std::string::npos || slash == kS3Scheme.size() || name.ends_with('/')) {
@@ -76,14 +76,14 @@ Result<std::vector<std::string>> files_in(const Context& context, const fs::path
 }
 
 Result<trade::Sale> sale_of_folder(const Context& context, const trade::SellingParty& party,
-                                   const std::string& name, const trade::SaleChoices& choices) {
+                                   const std::string& name, const trade::SaleOptions& options) {
     SANQUAN_TRY_ASSIGN(const auto contents, trade::load_folder_contents(context, name));
     for (const std::string& other : contents.left_out) {
         std::cerr << context.say("{0} is left out; litter, hidden files and links are not packed\n",
                                  "未包含 {0}；系统或临时文件、隐藏文件和链接不予打包\n",
                                  visible((fs::path(name) / other).string()));
     }
-    trade::Sale sale{name, {}, choices};
+    trade::Sale sale{name, {}, options};
     sale.packed_from = contents.folder;
     SANQUAN_TRY_ASSIGN(sale.file.path, trade::pack_folder(context, party.folder, contents));
     if (!context.json) {
@@ -97,7 +97,7 @@ Result<trade::Sale> sale_of_folder(const Context& context, const trade::SellingP
 Status refuse_namesake(const Context& context, const trade::Sale& sale,
                        const std::string& identifier) {
     const std::string place = sale.table_row.empty() ? "" : sale.table_row + ": ";
-    if (sale.choices.contains("updates")) {
+    if (sale.options.updates.is_set) {
         return fail(
             Code::kBadRequest,
             place + context.say("two files belong to the series '{0}'; keep the first edition, and "
@@ -119,15 +119,16 @@ Status check_sales(const Context& context, const std::vector<trade::Sale>& sales
                     context.say("there are {0} files; give 1 to {1}",
                                 "共有 {0} 个文件；请提供 1 至 {1} 个", sales.size(), kSalesMax));
     }
-    for (const char* option : {"sample", "listing", "date"}) {
-        if (sales.size() > 1 && sales.front().choices.contains(option)) {
-            return fail(Code::kBadRequest,
-                        context.say("--{0} goes with one file", "--{0} 只能用于单个文件", option));
+    const trade::SaleOptions& first = sales.front().options;
+    for (const auto* option : {&first.sample, &first.listing, &first.date}) {
+        if (sales.size() > 1 && option->is_set) {
+            return fail(Code::kBadRequest, context.say("--{0} goes with one file",
+                                                       "--{0} 只能用于单个文件", option->name));
         }
     }
     std::set<std::string> seen;
     for (const trade::Sale& sale : sales) {
-        std::string identifier = sale.choice("asset") + sale.choice("identifier");
+        std::string identifier = sale.options.asset.text + sale.options.identifier.text;
         if (identifier.empty()) {
             identifier = trade::usual_identifier(sale);
         }
@@ -143,7 +144,7 @@ Status check_sales(const Context& context, const std::vector<trade::Sale>& sales
 Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
                                                 const trade::SellingParty& party,
                                                 const std::vector<std::string>& names,
-                                                const trade::SaleChoices& choices, bool packs) {
+                                                const trade::SaleOptions& options, bool packs) {
     std::vector<trade::Sale> sales;
     for (const std::string& name : names) {
         std::error_code absent;
@@ -154,7 +155,7 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
                                     "--zip 只能用于目录，而 '{0}' 不是目录", name));
         }
         if (is_folder && (packs || trade::was_sold_packed(party, name))) {
-            SANQUAN_TRY_ASSIGN(sales.emplace_back(), sale_of_folder(context, party, name, choices));
+            SANQUAN_TRY_ASSIGN(sales.emplace_back(), sale_of_folder(context, party, name, options));
             continue;
         }
         std::vector<std::string> files{name};
@@ -162,10 +163,10 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
             SANQUAN_TRY_ASSIGN(files, files_in(context, name));
         }
         for (const std::string& file : files) {
-            SANQUAN_TRY_ASSIGN(sales.emplace_back(), sale_of(context, file, choices));
+            SANQUAN_TRY_ASSIGN(sales.emplace_back(), sale_of(context, file, options));
         }
     }
-    if (sales.size() > 1 && choices.contains("updates")) {
+    if (sales.size() > 1 && options.updates.is_set) {
         return fail(Code::kBadRequest,
                     context.say("--updates goes with one file, the first edition; add the others "
                                 "later with `sanquan publish`",
@@ -173,7 +174,7 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
                                 "`sanquan publish` 发布"));
     }
     SANQUAN_TRY(check_sales(context, sales));
-    if (!packs && sales.size() > 1 && (choices.contains("title") || choices.contains("title-zh"))) {
+    if (!packs && sales.size() > 1 && (options.title.is_set || options.title_zh.is_set)) {
         std::cerr << context.say(
             "These {0} files are sold separately, all under the same title.\n"
             "To sell them as one dataset, name their folder and add --zip.\n",
@@ -187,7 +188,7 @@ Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
 Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path& file,
                                                 const std::string& encoding,
                                                 const std::string& sheet,
-                                                const trade::SaleChoices& choices, bool may_ask) {
+                                                const trade::SaleOptions& options, bool may_ask) {
     SANQUAN_TRY_ASSIGN(const auto bytes, read_whole_file(file, imports::kSheetFileBytesMax));
     SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, encoding, context));
     SANQUAN_TRY_ASSIGN(const auto table,
@@ -204,12 +205,15 @@ Result<std::vector<trade::Sale>> sales_of_table(Context& context, const fs::path
     SANQUAN_TRY_ASSIGN(auto offers, imports::read_offers(table, rules, context));
     std::vector<trade::Sale> sales;
     for (imports::OfferRow& row : offers.rows) {
-        row.choices.insert(choices.begin(), choices.end());
         const bool is_object = row.file.starts_with(kS3Scheme);
-        auto sale =
-            sale_of(context, is_object ? row.file : (folder / row.file).string(), row.choices);
+        auto sale = sale_of(context, is_object ? row.file : (folder / row.file).string(), options);
         if (!sale) {
             return fail(sale.error().code, row.place + ": " + sale.error().context);
+        }
+        for (auto& [name, cell] : row.choices) {
+            if (auto* option = sale->options.find(name)) {
+                option->set(std::move(cell));
+            }
         }
         sale->table_row = std::move(row.place);
         sale->headings = std::move(row.headings);

@@ -13,14 +13,14 @@ namespace sanquan::cli {
 Result<std::vector<trade::Sale>> sales_of_files(const Context& context,
                                                 const trade::SellingParty& party,
                                                 const std::vector<std::string>& names,
-                                                const trade::SaleChoices& choices, bool packs);
+                                                const trade::SaleOptions& options, bool packs);
 
-// A cell overrides `choices`, and paths count from the table's folder. Any faulty row fails the whole table.
+// A cell overrides `options`, and paths count from the table's folder. Any faulty row fails the whole table.
 // `may_ask` is that of question_doubts.
 Result<std::vector<trade::Sale>> sales_of_table(Context& context, const std::filesystem::path& file,
                                                 const std::string& encoding,
                                                 const std::string& sheet,
-                                                const trade::SaleChoices& choices,
+                                                const trade::SaleOptions& options,
                                                 bool may_ask = false);
 
 }  // namespace sanquan::cli

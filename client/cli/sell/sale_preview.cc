@@ -42,12 +42,12 @@ std::string both_languages(const wire::Text& text) {
 void add_declarations(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
     const wire::RegisterAsset& asset = sale.registration;
     Directory& directory = context.directory();
-    const auto unless_chosen = [&](const char* option, const char* others) {
-        return sale.choices.contains(option)
+    const auto unless_chosen = [&](const trade::SaleOption& option, const char* others) {
+        return option.is_set
                    ? std::string()
                    : paint(context, 'y',
                            context.say("  (assumed; otherwise --{0} {1})",
-                                       "  （默认值；否则请加 --{0} {1}）", option, others));
+                                       "  （默认值；否则请加 --{0} {1}）", option.name, others));
     };
     const char* source = context.say("the company's own data, without personal information",
                                      "企业数据，不含个人信息");
@@ -63,16 +63,16 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
     lines.emplace_back(context.say("sector", "行业"),
                        directory.sector(asset.sector()) + ", " + directory.region(asset.region()));
     lines.emplace_back(context.say("kind of data", "数据类别"),
-                       source + unless_chosen("source", "personal|public"));
-    lines.emplace_back(
-        context.say("level", "级别"),
-        word_text(context, wire::Level_Name(asset.level())) + unless_chosen("level", "important"));
+                       source + unless_chosen(sale.options.source, "personal|public"));
+    lines.emplace_back(context.say("level", "级别"),
+                       word_text(context, wire::Level_Name(asset.level())) +
+                           unless_chosen(sale.options.level, "important"));
     lines.emplace_back(context.say("visible to", "公开范围"),
                        (asset.dataset().access() == wire::PUBLIC
                             ? context.say("anybody sees the description, never the file",
                                           "任何人可见描述，不含文件")
                             : context.say("members see the description", "成员机构可见描述")) +
-                           unless_chosen("access", "members"));
+                           unless_chosen(sale.options.access, "members"));
     std::string owners;
     for (const wire::OwnershipShare& owner : asset.owners()) {
         owners += (owners.empty() ? "" : ", ") + directory.organisation(owner.organisation()) +
@@ -154,7 +154,7 @@ PreviewLines api_preview(const Context& context, const trade::Sale& sale,
 }
 
 std::string sealed_preview(const Context& context, const trade::Sale& sale) {
-    if (!sale.choices.contains("sealed")) {
+    if (!sale.options.sealed.is_set) {
         return {};
     }
     return context.say(
@@ -216,12 +216,12 @@ void add_present_listing(const Context& context, const trade::Sale& sale, Previe
 
 void add_end_and_exchange(const Context& context, const trade::Sale& sale,
                           const wire::CreateListing& listing, PreviewLines& lines) {
-    if (trade::is_chosen(sale, "until") || trade::will_replace_listing(context, sale)) {
+    if (trade::is_chosen(sale, sale.options.until) || trade::will_replace_listing(context, sale)) {
         lines.emplace_back(context.say("offered until", "挂牌截止"),
                            time_text({trade::planned_offer_end_ms(sale, listing.licence_term_ms())},
                                      context.zone));
     }
-    if (trade::is_chosen(sale, "exchange") && !sale.inherited.contains("exchange")) {
+    if (trade::is_chosen(sale, sale.options.exchange) && !sale.options.exchange.is_inherited) {
         lines.emplace_back(context.say("exchange", "交易中心"),
                            context.directory().organisation(sale.terms.exchange));
     }
@@ -289,7 +289,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                      const trade::Sale& sale, PreviewLines& lines) {
     Directory& directory = context.directory();
     const auto listing = trade::planned_listing(context, sale).value_or(wire::CreateListing());
-    if (sale.choices.contains("call-price") &&
+    if (sale.options.call_price.is_set &&
         (sale.terms.seller != party.id || trade::owners_of(sale).size() > 1)) {
         lines.emplace_back(context.say("least price", "最低价"),
                            least_call_price_text(context, party, sale));
@@ -324,14 +324,14 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                 "as the buyer calls; the rest after the term, unless it complains or never called",
                 "随买方调用逐步支付；余额期满后支付，买方投诉或从未调用的除外"));
     }
-    if (listing.sealed_only() || trade::is_chosen(sale, "sealed-only")) {
+    if (listing.sealed_only() || trade::is_chosen(sale, sale.options.sealed_only)) {
         lines.emplace_back(context.say("plain orders", "非密封订单"),
                            listing.sealed_only() ? context.say("refused", "不接受")
                                                  : context.say("taken", "接受"));
     }
     const std::string& stage = sale.way.asset.stage;
     if (stage != "PROCESSED" && stage != "TRADED" && stage != "APPLIED" &&
-        sale.choice("source") != "PERSONAL_DATA") {
+        sale.options.source.text != "PERSONAL_DATA") {
         lines.emplace_back(context.say("processing", "处理加工"),
                            context.say("none: the data is sold as it is", "无：数据按原样出售"));
     }
@@ -341,9 +341,9 @@ void add_publicity_lines(const Context& context, const trade::Sale& sale, Previe
     if (!sale.sample.empty()) {
         lines.emplace_back(context.say("sample", "样例"),
                            context.say("anybody may read {0}", "任何人均可查看 {0}",
-                                       visible(sale.choice("sample"))));
+                                       visible(sale.options.sample.text)));
     }
-    if (trade::is_chosen(sale, "public")) {
+    if (trade::is_chosen(sale, sale.options.in_shop)) {
         lines.emplace_back(
             context.say("shop", "商城"),
             context.say("visitors see all your offers of it, without splits or customers",

@@ -21,17 +21,16 @@ Status question_doubts(const Context& context, const std::vector<std::string>& d
                             "未签署任何内容；请更正后重新执行"));
 }
 
-Status question_short_term(const Context& context, const trade::SaleChoices& choices,
+Status question_short_term(const Context& context, const trade::SaleOptions& options,
                            bool may_ask) {
-    const auto term = choices.find("term");
-    const auto length_ms = term == choices.end() ? 0 : parse_duration_ms(term->second).value_or(0);
+    const auto length_ms = parse_duration_ms(options.term.text).value_or(0);
     if (length_ms == 0 || length_ms >= imports::kTermDayMs) {
         return {};
     }
     return question_doubts(
         context,
         {context.say("--term {0} is less than a day; write months and years in days, such as 180d",
-                     "--term {0} 不足一天；月和年请折算为天，如 180d", term->second)},
+                     "--term {0} 不足一天；月和年请折算为天，如 180d", options.term.text)},
         may_ask);
 }
 

@@ -14,6 +14,6 @@ Status question_doubts(const Context& context, const std::vector<std::string>& d
                        bool may_ask);
 
 // The same for a --term of less than a day.
-Status question_short_term(const Context& context, const trade::SaleChoices& choices, bool may_ask);
+Status question_short_term(const Context& context, const trade::SaleOptions& options, bool may_ask);
 
 }  // namespace sanquan::cli

@@ -20,19 +20,19 @@ std::string declaration_remedy(const Context& context, const std::string& as,
     const std::map<std::string, std::string> remedies{
         {"title", revise("title-en TEXT --title-zh TEXT")},
         {"description", revise("description-en TEXT --description-zh TEXT")},
-        {"source", revise("source-class " + sale.choice("source"))},
-        {"access", revise("access " + sale.choice("access"))},
+        {"source", revise("source-class " + sale.options.source.text)},
+        {"access", revise("access " + sale.options.access.text)},
         {"level", "sanquan asset grade --asset " + sale.file.asset +
                       " --level IMPORTANT --evidence DIGEST --as " +
                       context.say("AUTHORITY", "主管部门")},
-        {"updates", "sanquan sell" + flag_with("asset", sale.file.asset) +
-                        flag_with("updates", sale.choice("updates")) + " --as OWNER"},
-        {"date", "sanquan publish " + sale.file.asset + " FILE" +
-                     flag_with("date", sale.choice("date")) + flag_with("as", as)},
+        {"updates", repeated_command({"sell"}, {{"asset", sale.file.asset},
+                                                {"updates", sale.options.updates.text},
+                                                {"as", "OWNER"}})},
+        {"date", repeated_command({"publish", sale.file.asset, "FILE"},
+                                  {{"date", sale.options.date.text}, {"as", as}})},
         {"owner", "sanquan trade shares --help"}};
-    return remedies.contains(option)
-               ? remedies.at(option)
-               : sale_command(sale) + " --identifier NEW-NAME" + flag_with("as", as);
+    return remedies.contains(option) ? remedies.at(option)
+                                     : sale_command(sale, {{"identifier", "NEW-NAME"}, {"as", as}});
 }
 
 std::string other_content_text(const Context& context, const trade::SellingParty& party,
@@ -53,7 +53,7 @@ std::string other_content_text(const Context& context, const trade::SellingParty
         "--identifier NEW-NAME.\n",
         "  也可恢复原文件；或加 --identifier 新标识，作为新数据集出售（此前的买方不会获得）。\n");
     return text +
-           (sale.stated.contains("asset")
+           (sale.options.asset.is_stated
                 ? context.say("  For a salted file, add --salt HEX.",
                               "  文件加过盐的，请加 --salt 盐值。")
                 : context.say("  For a processed or salted file, add --asset {0} or --salt HEX.",
@@ -108,7 +108,7 @@ std::string ended_listing_text(const Context& context, const std::string& as,
         context.say("listing {0} has ended; see `sanquan asset history {1} --as {2}`",
                     "挂牌 {0} 已终止；见 `sanquan asset history {1} --as {2}`", listing,
                     sale.file.asset, shell_word(as));
-    if (sale.choices.contains("listing")) {
+    if (sale.options.listing.is_set) {
         text +=
             sale.chosen.is_side_plan
                 ? context.say(
@@ -117,7 +117,7 @@ std::string ended_listing_text(const Context& context, const std::string& as,
                 : context.say("\n  To list it anew, give --again in place of --listing.",
                               "\n  如需重新挂牌，请去掉 --listing，改用 --again。");
     }
-    if (sale.stated.contains("plan") && !sale.choices.contains("listing")) {
+    if (sale.options.plan.is_stated && !sale.options.listing.is_set) {
         text += context.say("\n  To list the plan anew, add --again, --price and --term.",
                             "\n  如需重新挂牌该套餐，请加 --again、--price 与 --term。");
     }
@@ -129,18 +129,20 @@ std::string ended_listing_text(const Context& context, const std::string& as,
 }
 
 std::string short_grant_text(const Context& context, const trade::Sale& sale) {
-    if (sale.stated.contains("extend")) {
+    if (sale.options.extend.is_stated) {
         return context.say("only the owners can extend your grant. Ask them to run:\n  {0}",
                            "只有所有权人才能延长贵方的授权。请其执行：\n  {0}",
-                           "sanquan sell" + flag_with("asset", sale.file.asset) +
-                               flag_with("operator", sale.terms.seller) + " --extend --as OWNER");
+                           repeated_command({"sell"}, {{"asset", sale.file.asset},
+                                                       {"operator", sale.terms.seller},
+                                                       {"extend", true},
+                                                       {"as", "OWNER"}}));
     }
     return context.say(
         "your grant ends too early for this --term. Choose a shorter one, or "
         "ask the owners to run:\n  {0}",
         "贵方所持授权不足以覆盖该 --term。请缩短期限，或请所有权人执行：\n  {0}",
-        "sanquan sell FILE" + flag_with("operator", sale.terms.seller) +
-            flag_with("term", sale.choice("term")));
+        repeated_command({"sell", "FILE"},
+                         {{"operator", sale.terms.seller}, {"term", sale.options.term.text}}));
 }
 
 std::string quota_remedy(const Context& context, trade::SaleConflict::Kind kind) {
@@ -232,29 +234,35 @@ std::string conflict_text(const Context& context, const trade::SellingParty& par
 
 }  // namespace
 
-std::string sale_command(const trade::Sale& sale) {
-    const char* kind = sale.is_api() ? "--api " : (sale.has_file() ? "" : "--asset ");
-    const bool names_plan = sale.chosen.is_side_plan && !sale.choices.contains("listing");
-    return std::string("sanquan sell ") + kind + shell_word(sale.name) +
-           (sale.packed_from.empty() ? "" : " --zip") +
-           flag_with("listing", sale.choice("listing")) +
-           flag_with("plan", names_plan ? sale.choice("plan") : "");
+std::string sale_command(const trade::Sale& sale, std::vector<RepeatedOption> further) {
+    const trade::SaleOptions& options = sale.options;
+    const bool names_plan = sale.chosen.is_side_plan && !options.listing.is_set;
+    further.insert(further.begin(),
+                   {{sale.is_api() ? "api" : "asset", sale.has_file() ? "" : sale.name},
+                    {"zip", !sale.packed_from.empty()},
+                    {"listing", options.listing.text},
+                    {"plan", names_plan ? options.plan.text : ""}});
+    return repeated_command({"sell", sale.has_file() ? sale.name : ""}, further);
 }
 
 std::string operators_command(const trade::Sale& sale) {
-    std::string command = sale_command(sale);
-    for (const std::string option :
-         {"price", "term", "purpose", "uses", "fee", "tax", "exchange", "until", "salt",
-          "call-price", "window", "plan", "history", "vat"}) {
-        command += flag_with(option, sale.choice(option));
+    const trade::SaleOptions& options = sale.options;
+    std::vector<RepeatedOption> terms;
+    for (const auto* option :
+         {&options.price, &options.term, &options.purpose, &options.uses, &options.fee,
+          &options.tax, &options.exchange, &options.until, &options.salt, &options.call_price,
+          &options.window, &options.plan, &options.history, &options.vat}) {
+        terms.emplace_back(option->name, option->text);
     }
     // Only the operator knows where its own server reaches the service.
-    command += sale.is_api() ? " --url URL --route 'GET /PATH'" : "";
-    return command + flag_with("asset", sale.has_file() || sale.is_api() ? sale.file.asset : "") +
-           (sale.choices.contains("trial") ? " --trial" : "") +
-           (sale.choices.contains("public") ? " --public" : "") +
-           (sale.choices.contains("sealed") ? " --sealed" : "") +
-           (sale.choice("sealed-only") == "yes" ? " --sealed-only" : "");
+    terms.insert(terms.end(), {{"url", sale.is_api() ? "URL" : ""},
+                               {"route", sale.is_api() ? "GET /PATH" : ""},
+                               {"asset", sale.has_file() || sale.is_api() ? sale.file.asset : ""},
+                               {"trial", options.trial.is_set},
+                               {"public", options.in_shop.is_set},
+                               {"sealed", options.sealed.is_set},
+                               {"sealed-only", options.sealed_only.text == "yes"}});
+    return sale_command(sale, std::move(terms));
 }
 
 std::vector<trade::Sale> with_remedies(const Context& context, const trade::SellingParty& party,

@@ -58,11 +58,11 @@ std::string sample_advice(const Context& context, const trade::SellingParty& par
         "  The sample is shown only with the consent of {0}. Send them the file:\n    {1}\n",
         "  样例须经 {0} 同意方可展示。请将样例文件发给对方，由其执行：\n    {1}\n", owners,
         fmt::format("sanquan attest {} --of {}{} --as OWNER", trade::kSampleConsentForm,
-                    visible(sale.file.asset), flag_with("file", sale.choice("sample"))));
+                    visible(sale.file.asset), flag_with("file", sale.options.sample.text)));
 }
 
 std::string sealed_offer_advice(const Context& context, const trade::Sale& sale) {
-    if (!sale.choices.contains("sealed")) {
+    if (!sale.options.sealed.is_set) {
         return {};
     }
     if (sale.file.asset.empty()) {
@@ -122,7 +122,7 @@ std::string sale_heading(const Context& context, const trade::Sale& sale) {
     if (!sale.file.asset.empty() && sale.name != sale.file.asset) {
         text += context.say(": asset {0}", "：资产 {0}", visible(sale.file.asset));
     }
-    if (const std::string plan = sale.listed ? sale.listed->plan().name() : sale.choice("plan");
+    if (const std::string plan = sale.listed ? sale.listed->plan().name() : sale.options.plan.text;
         !plan.empty()) {
         text += context.say(", plan {0}", "，套餐 {0}", visible(plan));
     }
@@ -219,8 +219,8 @@ json::object sales_json(const std::vector<trade::Sale>& sales) {
             {"steps", json::array(steps.begin(), steps.end())}};
         for (const auto& [name, id] :
              {std::pair{"asset", sale.file.asset}, std::pair{"draft", sale.draft},
-              std::pair{"sealed", sale.choices.contains("sealed") ? sale.sealed.state : ""},
-              std::pair{"plan", sale.listed ? sale.listed->plan().name() : sale.choice("plan")},
+              std::pair{"sealed", sale.options.sealed.is_set ? sale.sealed.state : ""},
+              std::pair{"plan", sale.listed ? sale.listed->plan().name() : sale.options.plan.text},
               std::pair{"replaces", sale.chosen.replaces},
               std::pair{"listing", sale.way.listing}}) {
             if (!id.empty()) {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "client/cli/shell/command.h"
+#include "client/support/repeated_command.h"
 #include "client/trade/sell/sale.h"
 
 namespace sanquan::cli {
@@ -24,7 +25,7 @@ boost::json::object sales_json(const std::vector<trade::Sale>& sales);
 std::string operators_command(const trade::Sale& sale);
 
 // How `sanquan sell` is told of the sale.
-std::string sale_command(const trade::Sale& sale);
+std::string sale_command(const trade::Sale& sale, std::vector<RepeatedOption> further = {});
 
 // Gives each conflict its sentence, with the command that mends it. `as` is the seller as the user typed it.
 std::vector<trade::Sale> with_remedies(const Context& context, const trade::SellingParty& party,

@@ -25,6 +25,8 @@ namespace {
 
 constexpr std::chrono::seconds kSellPatience{30};
 
+using trade::SaleOptions;
+
 struct SellFlags {
     std::vector<std::string> files;
     std::string table;
@@ -32,7 +34,7 @@ struct SellFlags {
     std::string sheet;
     std::string as;
     std::vector<std::string> also;
-    std::map<std::string, std::vector<std::string>> choices;
+    std::vector<std::vector<std::string>> values;  // for each of kSellOptions
     bool packs = false;
     bool wait = false;
     bool yes = false;
@@ -50,107 +52,117 @@ struct SellFlags {
 };
 
 struct SellOption {
-    const char* name;
+    trade::SaleOption SaleOptions::* member;
     const char* english;
     const char* chinese;
     bool is_list = false;
 };
 
 constexpr auto kSellOptions = std::to_array<SellOption>({
-    {"title", "Title (default: the file's name)", "名称（默认为文件名）"},
-    {"title-zh", "Chinese title, beside an English one", "中文名称（--title 为英文时）"},
-    {"description", "What buyers read about the data", "供买方阅读的数据描述"},
-    {"description-zh", "Chinese description, beside an English one",
+    {&SaleOptions::title, "Title (default: the file's name)", "名称（默认为文件名）"},
+    {&SaleOptions::title_zh, "Chinese title, beside an English one",
+     "中文名称（--title 为英文时）"},
+    {&SaleOptions::description, "What buyers read about the data", "供买方阅读的数据描述"},
+    {&SaleOptions::description_zh, "Chinese description, beside an English one",
      "中文描述（--description 为英文时）"},
-    {"sector", "Sector, by name or code", "行业（名称或代码）"},
-    {"price", "Price of one licence, such as 500.00:CNY", "每份许可的价格，如 500.00:CNY"},
-    {"vat", "VAT in the price, such as 6%; '6% extra' if the buyer owes it on top",
+    {&SaleOptions::sector, "Sector, by name or code", "行业（名称或代码）"},
+    {&SaleOptions::price, "Price of one licence, such as 500.00:CNY",
+     "每份许可的价格，如 500.00:CNY"},
+    {&SaleOptions::vat, "VAT in the price, such as 6%; '6% extra' if the buyer owes it on top",
      "价格所含增值税的税率，如 6%；由买方另付则写 6%不含税"},
-    {"term", "How long a licence runs, such as 90d", "许可期限，如 90d"},
-    {"updates", "Sell a series as a subscription: daily, weekly, monthly, irregular, R/P3D …",
+    {&SaleOptions::term, "How long a licence runs, such as 90d", "许可期限，如 90d"},
+    {&SaleOptions::updates,
+     "Sell a series as a subscription: daily, weekly, monthly, irregular, R/P3D …",
      "以订阅方式出售连续更新的系列：每日、每周、每月、不定期、R/P3D 等"},
-    {"date", "The date of a series' first edition (default: from the file's name, or today)",
+    {&SaleOptions::date,
+     "The date of a series' first edition (default: from the file's name, or today)",
      "系列第一个版次的数据日期（默认取自文件名，否则为今天）"},
-    {"history", "Earlier editions that a subscription includes: 90d, all or none (default)",
+    {&SaleOptions::history,
+     "Earlier editions that a subscription includes: 90d, all or none (default)",
      "订阅包含的历史版次：90d、all 全部、none 不含（默认）"},
-    {"plan", "Name of the plan, such as month; a new name adds a plan, and a known one changes it",
+    {&SaleOptions::plan,
+     "Name of the plan, such as month; a new name adds a plan, and a known one changes it",
      "套餐名称，如 包月；新名称即新增套餐，已有名称即变更该套餐"},
-    {"purpose", "Sell only for this purpose; may be repeated", "仅限该用途，可多次指定", true},
-    {"uses", "Uses that a licence allows (default: any number)", "许可的使用次数（默认不限）"},
-    {"until", "End of the offer (default: in a year)", "挂牌截止时间（默认一年后）"},
-    {"source", "enterprise (default), personal or public data",
+    {&SaleOptions::purpose, "Sell only for this purpose; may be repeated", "仅限该用途，可多次指定",
+     true},
+    {&SaleOptions::uses, "Uses that a licence allows (default: any number)",
+     "许可的使用次数（默认不限）"},
+    {&SaleOptions::until, "End of the offer (default: in a year)", "挂牌截止时间（默认一年后）"},
+    {&SaleOptions::source, "enterprise (default), personal or public data",
      "数据类别：enterprise 企业（默认）、personal 个人、public 公共"},
-    {"level", "general (default) or important", "级别：general 一般（默认）、important 重要"},
-    {"access", "Who sees the description: public (default) or members",
+    {&SaleOptions::level, "general (default) or important",
+     "级别：general 一般（默认）、important 重要"},
+    {&SaleOptions::access, "Who sees the description: public (default) or members",
      "描述的公开范围：public 任何人（默认）、members 成员机构"},
-    {"owner", "ORG:BASIS_POINTS of each owner (default: you alone)",
+    {&SaleOptions::owner, "ORG:BASIS_POINTS of each owner (default: you alone)",
      "各所有权人，写作 机构:万分比（默认仅本方）", true},
-    {"operator", "The platform company that sells it for you", "代为经营的平台公司"},
-    {"owners-share", "Basis points that the operator leaves to the owners (default: 6000)",
+    {&SaleOptions::operated_by, "The platform company that sells it for you", "代为经营的平台公司"},
+    {&SaleOptions::owners_share,
+     "Basis points that the operator leaves to the owners (default: 6000)",
      "经营方须分给所有权人的万分比（默认 6000）"},
-    {"exchange", "Where to list, if there are several", "挂牌的交易中心（有多家时）"},
-    {"fee", "The exchange's fee, as 3% or 300 (default: its tariff)",
+    {&SaleOptions::exchange, "Where to list, if there are several", "挂牌的交易中心（有多家时）"},
+    {&SaleOptions::fee, "The exchange's fee, as 3% or 300 (default: its tariff)",
      "交易中心服务费，写作 3% 或 300（默认按其收费标准）"},
-    {"tax", "ORG:BASIS_POINTS to withhold as tax", "代扣税款，写作 机构:万分比"},
-    {"identifier", "Its name in your catalogue (default: the file's name)",
+    {&SaleOptions::tax, "ORG:BASIS_POINTS to withhold as tax", "代扣税款，写作 机构:万分比"},
+    {&SaleOptions::identifier, "Its name in your catalogue (default: the file's name)",
      "在本方目录中的标识（默认为文件名）"},
-    {"asset", "Continue with this registered asset; a change of terms then needs no file",
+    {&SaleOptions::asset,
+     "Continue with this registered asset; a change of terms then needs no file",
      "继续办理该已登记的资产；仅变更条件时无须指定文件"},
-    {"listing", "The listing to change, if you have several (default: the one that `sell` made)",
+    {&SaleOptions::listing,
+     "The listing to change, if you have several (default: the one that `sell` made)",
      "有多个挂牌时，指定要变更的挂牌（默认为 `sell` 创建的挂牌）"},
-    {"sample", "A table of at most 64 KiB that anybody may see, once all owners consent",
+    {&SaleOptions::sample,
+     "A table of at most 64 KiB that anybody may see, once all owners consent",
      "样例表格（至多 64 KiB），全体所有权人同意后向任何人展示"},
-    {"salt", "Salt of the fingerprint, hexadecimal; personal data gets a random one",
+    {&SaleOptions::salt, "Salt of the fingerprint, hexadecimal; personal data gets a random one",
      "指纹的盐值，十六进制；个人数据自动生成"},
-    {"api", "Sell calls to your HTTP service under this name, instead of a file",
+    {&SaleOptions::api, "Sell calls to your HTTP service under this name, instead of a file",
      "以此名称出售本方 HTTP 服务的调用，而非文件"},
-    {"url", "Where `sanquan serve` reaches that service; buyers never see it",
+    {&SaleOptions::url, "Where `sanquan serve` reaches that service; buyers never see it",
      "`sanquan serve` 访问该服务的地址，买方不可见"},
-    {"openapi", "The service's OpenAPI or Swagger file, for its routes and parameters",
+    {&SaleOptions::openapi, "The service's OpenAPI or Swagger file, for its routes and parameters",
      "该服务的 OpenAPI 或 Swagger 文件，从中读取路由和参数"},
-    {"pick", "Which of its routes to sell: names with commas, or all; '?' lists them",
+    {&SaleOptions::pick, "Which of its routes to sell: names with commas, or all; '?' lists them",
      "出售其中哪些路由：以逗号分隔的名称，或 all；'?' 列出全部路由", true},
-    {"route", "'[NAME=]GET /PATH/{PARAMETER} [ABOUT]', or with POST; may be repeated",
+    {&SaleOptions::route, "'[NAME=]GET /PATH/{PARAMETER} [ABOUT]', or with POST; may be repeated",
      "'[名称=]GET /路径/{参数} [说明]'，也可用 POST；可多次指定", true},
-    {"example",
+    {&SaleOptions::example,
      "A call to try and to show to buyers, such as 'station/17?day=1'; one for each route",
      "用于检查并向买方展示的调用示例，如 'station/17?day=1'；每条路由一个", true},
-    {"call-price", "Price of one call, such as 0.002:CNY", "每次调用的价格，如 0.002:CNY"},
-    {"window", "Calls that a buyer signs for ahead, and may run at once (default: 100)",
+    {&SaleOptions::call_price, "Price of one call, such as 0.002:CNY",
+     "每次调用的价格，如 0.002:CNY"},
+    {&SaleOptions::window, "Calls that a buyer signs for ahead, and may run at once (default: 100)",
      "买方可预签并同时发起的调用次数（默认 100）"},
-    {"header-file", "Secret headers for the service, a NAME: VALUE on each line",
+    {&SaleOptions::header_file, "Secret headers for the service, a NAME: VALUE on each line",
      "发给该服务的保密请求头，每行一条 名称: 值"},
-    {"ca-file", "Authority of the service's certificate (default: the system's)",
+    {&SaleOptions::ca_file, "Authority of the service's certificate (default: the system's)",
      "该服务证书的签发机构（默认用系统信任的机构）"},
 });
 
 // The sale's note keeps the id of whoever the profile does not know, so that a later namesake cannot take its place.
-Status look_up_parties(Context& context, trade::SaleChoices& choices) {
+Status look_up_parties(Context& context, SaleOptions& options) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    for (const char* option : {"operator", "exchange", "tax", "owner"}) {
-        const auto named = choices.find(option);
-        if (named == choices.end()) {
-            continue;
-        }
-        std::istringstream entries(std::exchange(named->second, {}));
+    for (auto* option : {&options.operated_by, &options.exchange, &options.tax, &options.owner}) {
+        std::istringstream entries(std::exchange(option->text, {}));
         for (std::string entry; std::getline(entries >> std::ws, entry, ',');) {
             const std::string name = entry.substr(0, entry.find(':'));
             SANQUAN_TRY_ASSIGN(const std::string id, organisation_named(context, name));
             if (id != profile->organisation_id(name)) {
                 entry.replace(0, name.size(), id);
             }
-            named->second.append(named->second.empty() ? "" : ",").append(entry);
+            option->append(entry);
         }
     }
     return {};
 }
 
 // A mistyped name would otherwise show only after the registration.
-Status check_named_parties(Context& context, const trade::SaleChoices& choices) {
+Status check_named_parties(Context& context, const SaleOptions& options) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
-    for (const char* option : {"operator", "exchange", "tax"}) {
-        if (const auto named = choices.find(option); named != choices.end()) {
-            const std::string name = named->second.substr(0, named->second.find(':'));
+    for (const auto* option : {&options.operated_by, &options.exchange, &options.tax}) {
+        if (option->is_set) {
+            const std::string name = option->text.substr(0, option->text.find(':'));
             SANQUAN_TRY(register_entry_of(context, profile->organisation_id(name)));
         }
     }
@@ -158,40 +170,40 @@ Status check_named_parties(Context& context, const trade::SaleChoices& choices) 
 }
 
 Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::SellingParty& party,
-                                             const SellFlags& flags,
-                                             const trade::SaleChoices& choices) {
+                                             const SellFlags& flags, const SaleOptions& options) {
     const bool may_ask = !flags.yes && !flags.dry_run;
-    SANQUAN_TRY(question_short_term(context, choices, may_ask));
-    const std::array given{!flags.files.empty(), !flags.table.empty(), choices.contains("api")};
-    if (std::ranges::count(given, true) == 0 && choices.contains("asset") &&
-        !choices.at("asset").empty() && !choices.contains("identifier") && !flags.packs) {
-        return std::vector{trade::Sale{choices.at("asset"), {}, choices}};
+    SANQUAN_TRY(question_short_term(context, options, may_ask));
+    const std::array given{!flags.files.empty(), !flags.table.empty(), options.api.is_set};
+    if (std::ranges::count(given, true) == 0 && !options.asset.text.empty() &&
+        !options.identifier.is_set && !flags.packs) {
+        return std::vector{trade::Sale{options.asset.text, {}, options}};
     }
     if (std::ranges::count(given, true) != 1) {
         return fail(Code::kBadRequest,
                     context.say("give files, a folder, --table or --api; see `sanquan sell --help`",
                                 "请指定文件、目录、--table 或 --api；见 `sanquan sell --help`"));
     }
-    if (choices.contains("api")) {
-        SANQUAN_TRY_ASSIGN(auto sale, trade::sale_of_api(context, choices));
+    if (options.api.is_set) {
+        SANQUAN_TRY_ASSIGN(auto sale, trade::sale_of_api(context, options));
         const auto picker = [&](const std::vector<trade::ApiOperation>& operations) {
             return ask_for_picks(context, !flags.yes && can_ask(context), operations);
         };
         SANQUAN_TRY(trade::take_openapi(context, party, picker, sale));
         return std::vector{std::move(sale)};
     }
-    return flags.table.empty() ? sales_of_files(context, party, flags.files, choices, flags.packs)
+    return flags.table.empty() ? sales_of_files(context, party, flags.files, options, flags.packs)
                                : sales_of_table(context, flags.table, flags.encoding, flags.sheet,
-                                                choices, may_ask);
+                                                options, may_ask);
 }
 
 Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::SellingParty& party,
                                             const SellFlags& flags) {
-    trade::SaleChoices choices;
-    for (const auto& [option, values] : flags.choices) {
-        const char* separator = option == "route" || option == "example" ? "\n" : ",";
-        for (const std::string& value : values) {
-            choices[option] += (choices[option].empty() ? "" : separator) + value;
+    SaleOptions options;
+    for (std::size_t at = 0; at < kSellOptions.size(); ++at) {
+        const auto member = kSellOptions[at].member;
+        const bool has_lines = member == &SaleOptions::route || member == &SaleOptions::example;
+        for (const std::string& value : flags.values[at]) {
+            (options.*member).append(value, has_lines ? "\n" : ",");
         }
     }
     const bool is_sealed = flags.is_sealed || flags.is_sealed_only;
@@ -200,25 +212,23 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
                     context.say("sealed delivery uses SHA-256 and AES; leave out --sealed",
                                 "密封交付使用 SHA-256 和 AES；请去掉 --sealed"));
     }
-    if (is_sealed) {
-        choices["sealed"] = "yes";
-    }
     if (flags.is_sealed_only || flags.allows_unsealed) {
-        choices["sealed-only"] = flags.is_sealed_only ? "yes" : "no";
+        options.sealed_only.set(flags.is_sealed_only ? "yes" : "no");
     }
     if (flags.allows_cut_answers || flags.withholds_cut_answers) {
-        choices["allow-cut-answers"] = flags.allows_cut_answers ? "yes" : "no";
+        options.allow_cut_answers.set(flags.allows_cut_answers ? "yes" : "no");
     }
-    for (const auto& [option, is_given] : {std::pair{"public", flags.is_public},
-                                           {"trial", flags.is_trial},
-                                           {"extend", flags.extends}}) {
+    for (const auto& [option, is_given] : {std::pair{&options.in_shop, flags.is_public},
+                                           {&options.sealed, is_sealed},
+                                           {&options.trial, flags.is_trial},
+                                           {&options.extend, flags.extends}}) {
         if (is_given) {
-            choices[option] = "yes";
+            option->set("yes");
         }
     }
-    SANQUAN_TRY(look_up_parties(context, choices));
-    SANQUAN_TRY(check_named_parties(context, choices));
-    return named_sales(context, party, flags, choices);
+    SANQUAN_TRY(look_up_parties(context, options));
+    SANQUAN_TRY(check_named_parties(context, options));
+    return named_sales(context, party, flags, options);
 }
 
 class SaleScreen final : public trade::SaleListener {
@@ -401,9 +411,12 @@ void add_sell_command(Subcommand& app, Context& context) {
          "文件、目录或 s3://存储名/对象名"},
         {"--as", &flags->as, "Seller (alias or id)", "卖方（别名或编号）", mandatory()},
     });
-    for (const SellOption& option : kSellOptions) {
+    const SaleOptions names;
+    flags->values.resize(kSellOptions.size());
+    for (std::size_t at = 0; at < kSellOptions.size(); ++at) {
+        const SellOption& option = kSellOptions[at];
         command
-            ->add_option(std::string("--") + option.name, flags->choices[option.name],
+            ->add_option(std::string("--") + (names.*option.member).name, flags->values[at],
                          context.say(option.english, option.chinese))
             ->expected(1, option.is_list ? 64 : 1)
             ->allow_extra_args(false);

@@ -234,11 +234,11 @@ class FileFinder {
         sale.packed_from = packed_from;
         SANQUAN_TRY(recall_choices(session_, party_, moved_, sale));
         // A note that exists knows more than the ledger does.
-        if ((sale.choices.empty() || !sale.moved_from.empty()) &&
+        if ((sale.options.empty() || !sale.moved_from.empty()) &&
             noted_.insert(sale.note_file).second) {
             SANQUAN_TRY_ASSIGN(sale.fingerprint, from_hex(wanted.content));
             if (!file.salt.empty()) {
-                sale.choices["salt"] = to_hex(file.salt);
+                sale.options.salt.set(to_hex(file.salt));
             }
             sales_.push_back(std::move(sale));
         }

@@ -27,12 +27,13 @@ constexpr std::uint32_t kWindowMax = 100'000;
 constexpr unsigned kCallPriceDigits = 6;
 constexpr std::uint64_t kCallPriceScale = 1'000'000;
 
-constexpr std::array kApiOptions{
-    "url",     "route",   "call-price", "window",  "header-file",
-    "ca-file", "openapi", "pick",       "example", "allow-cut-answers"};
-constexpr std::array kServedApiOptions{"url",     "route",   "header-file",      "ca-file",
-                                       "openapi", "example", "allow-cut-answers"};
-constexpr std::array kFileOptions{"salt", "sealed"};
+constexpr std::array kServedApiOptions{&SaleOptions::url,
+                                       &SaleOptions::route,
+                                       &SaleOptions::header_file,
+                                       &SaleOptions::ca_file,
+                                       &SaleOptions::openapi,
+                                       &SaleOptions::example,
+                                       &SaleOptions::allow_cut_answers};
 
 // "0.002:CNY" becomes one fen for five calls.
 Status read_call_price(Session& session, const std::string& typed, wire::CallOffer& offer) {
@@ -57,17 +58,16 @@ Status read_call_price(Session& session, const std::string& typed, wire::CallOff
 }
 
 Status check_api_prices(const Session& session, const SellingParty& party, const Sale& sale) {
-    const bool has_price = sale.choices.contains("price");
-    if (!party.has_rules_4 && !has_price &&
-        (sale.choices.contains("fee") || sale.choices.contains("tax"))) {
+    const bool has_price = sale.options.price.is_set;
+    if (!party.has_rules_4 && !has_price && (sale.options.fee.is_set || sale.options.tax.is_set)) {
         return fail(Code::kBadRequest, session.say("--fee and --tax are shares of --price; before "
                                                    "rules version 4, calls pay only the owners "
                                                    "and the operator",
                                                    "--fee 与 --tax 从 --price 中分出；在第 4 "
                                                    "版规则之前，调用费只分给所有权人和经营方"));
     }
-    if (!sale.choices.contains("call-price") &&
-        ((!has_price && !sale.choices.contains("trial")) || sale.terms.uses == 0) &&
+    if (!sale.options.call_price.is_set &&
+        ((!has_price && !sale.options.trial.is_set) || sale.terms.uses == 0) &&
         sale.file.asset.empty()) {
         return fail(Code::kBadRequest,
                     session.say("give --call-price 0.002:CNY, or a package: --price 50.00:CNY "
@@ -80,11 +80,10 @@ Status check_api_prices(const Session& session, const SellingParty& party, const
 
 // Once the API has its file, only what this run states may replace what the seller has edited.
 std::optional<std::string> api_choice(const SellingParty& party, const Sale& sale,
-                                      const char* option) {
-    const bool applies = seller::has_served_api(party.folder, sale.file.asset)
-                             ? sale.stated.contains(option)
-                             : sale.choices.contains(option);
-    return applies ? std::optional(sale.choice(option)) : std::nullopt;
+                                      const SaleOption& option) {
+    const bool applies =
+        seller::has_served_api(party.folder, sale.file.asset) ? option.is_stated : option.is_set;
+    return applies ? std::optional(option.text) : std::nullopt;
 }
 
 Status take_document_facts(const std::string& noted, Sale& sale) {
@@ -121,14 +120,14 @@ Status plan_served_api(const Session& session, const SellingParty& party, Sale& 
                                  sale.file.asset));
     }
     sale.guides = stored.value_or(seller::RouteGuides());
-    const auto facts = api_choice(party, sale, kDocumentFacts);
+    const auto facts = api_choice(party, sale, sale.options.openapi_facts);
     SANQUAN_TRY(facts ? take_document_facts(*facts, sale) : Status());
     SANQUAN_TRY(seller::open_api(party.folder, sale.api));
-    if (facts || api_choice(party, sale, "example")) {
+    if (facts || api_choice(party, sale, sale.options.example)) {
         // A remembered example may no longer fit its route, which is no mistake of this run.
         const Status taken =
-            take_examples(session, sale.choice("example"), sale.api.routes, sale.guides);
-        SANQUAN_TRY(sale.stated.contains("example") ? taken : Status());
+            take_examples(session, sale.options.example.text, sale.api.routes, sale.guides);
+        SANQUAN_TRY(sale.options.example.is_stated ? taken : Status());
     }
     return boost::json::serialize(seller::route_guides_json(sale.guides)).size() <
                    seller::kRouteGuidesBytesMax
@@ -144,17 +143,16 @@ Result<seller::ApiText> chosen_api_text(const Session& session, const SellingPar
                        seller::has_served_api(party.folder, sale.file.asset)
                            ? seller::load_api_text(party.folder, sale.file.asset)
                            : seller::ApiText());
-    for (const auto& [option, member] : {std::pair{"url", &seller::ApiText::url},
-                                         {"header-file", &seller::ApiText::header_file},
-                                         {"ca-file", &seller::ApiText::ca_file}}) {
-        text.*member = api_choice(party, sale, option).value_or(text.*member);
-    }
-    if (const auto allows = api_choice(party, sale, "allow-cut-answers")) {
+    text.url = api_choice(party, sale, sale.options.url).value_or(text.url);
+    text.header_file = api_choice(party, sale, sale.options.header_file).value_or(text.header_file);
+    text.ca_file = api_choice(party, sale, sale.options.ca_file).value_or(text.ca_file);
+    if (const auto allows = api_choice(party, sale, sale.options.allow_cut_answers)) {
         text.allow_cut_answers = *allows == "yes";
     }
     // Earlier buyers keep the routes of their own listing, so none is removed.
-    SANQUAN_TRY_ASSIGN(const auto routes,
-                       typed_routes(session, api_choice(party, sale, "route").value_or("")));
+    SANQUAN_TRY_ASSIGN(
+        const auto routes,
+        typed_routes(session, api_choice(party, sale, sale.options.route).value_or("")));
     for (const TypedRoute& route : routes) {
         text.routes[route.name] = route.target();
     }
@@ -162,8 +160,8 @@ Result<seller::ApiText> chosen_api_text(const Session& session, const SellingPar
 }
 
 bool states_served_api(const Sale& sale) {
-    return std::ranges::any_of(
-        kServedApiOptions, [&sale](const char* option) { return sale.stated.contains(option); });
+    return std::ranges::any_of(kServedApiOptions,
+                               [&sale](auto option) { return (sale.options.*option).is_stated; });
 }
 
 tl::unexpected<Error> too_many_parameters(const Session& session) {
@@ -174,8 +172,8 @@ tl::unexpected<Error> too_many_parameters(const Session& session) {
             "各路由的参数说明合计超过 256 KiB；请减少每个 --api 下的路由"));
 }
 
-Result<Sale> sale_of_api(const Session& session, const SaleChoices& choices) {
-    Sale sale{choices.at("api"), {}, choices};
+Result<Sale> sale_of_api(const Session& session, const SaleOptions& options) {
+    Sale sale{options.api.text, {}, options};
     if (sale.name.find('/') != std::string::npos) {
         return fail(Code::kBadRequest,
                     session.say("--api takes a name, and --url the address: --api weather --url "
@@ -184,45 +182,52 @@ Result<Sale> sale_of_api(const Session& session, const SaleChoices& choices) {
                                 "http://127.0.0.1:8080"));
     }
     sale.file.object = sale.name;
-    for (const char* option : {"header-file", "ca-file"}) {
-        if (std::error_code ignored; choices.contains(option)) {
-            sale.choices[option] = std::filesystem::absolute(choices.at(option), ignored).string();
+    for (auto* option : {&sale.options.header_file, &sale.options.ca_file}) {
+        if (std::error_code ignored; option->is_set) {
+            option->set(std::filesystem::absolute(option->text, ignored).string());
         }
     }
     return sale;
 }
 
 Status read_api_terms(Session& session, const SellingParty& party, Sale& sale) {
-    const auto is_chosen = [&sale](const char* option) { return sale.choices.contains(option); };
+    const SaleOptions& options = sale.options;
     if (!sale.is_api()) {
-        const auto* option = std::ranges::find_if(kApiOptions, is_chosen);
-        return option == kApiOptions.end()
-                   ? Status()
-                   : fail(Code::kBadRequest,
-                          session.say("--{0} needs --api", "--{0} 须与 --api 同时使用", *option));
+        for (const auto* option :
+             {&options.url, &options.route, &options.call_price, &options.window,
+              &options.header_file, &options.ca_file, &options.openapi, &options.pick,
+              &options.example, &options.allow_cut_answers}) {
+            if (option->is_set) {
+                return fail(
+                    Code::kBadRequest,
+                    session.say("--{0} needs --api", "--{0} 须与 --api 同时使用", option->name));
+            }
+        }
+        return {};
     }
-    if (const auto* option = std::ranges::find_if(kFileOptions, is_chosen);
-        option != kFileOptions.end()) {
-        return fail(Code::kBadRequest,
-                    session.say("--{0} is for files", "--{0} 只适用于文件", *option));
+    for (const auto* option : {&options.salt, &options.sealed}) {
+        if (option->is_set) {
+            return fail(Code::kBadRequest,
+                        session.say("--{0} is for files", "--{0} 只适用于文件", option->name));
+        }
     }
     wire::CallOffer& offer = sale.terms.calls;
-    SANQUAN_TRY_ASSIGN(const auto routes, typed_routes(session, sale.choice("route")));
+    SANQUAN_TRY_ASSIGN(const auto routes, typed_routes(session, sale.options.route.text));
     for (const TypedRoute& route : routes) {
         wire::CallRoute& offered = *offer.add_routes();
         offered.set_name(route.name);
         offered.set_method(route.method);
         offered.set_about(route.about);
     }
-    offer.set_window(is_chosen("window")
-                         ? parse_whole<std::uint32_t>(sale.choice("window")).value_or(0)
+    offer.set_window(options.window.is_set
+                         ? parse_whole<std::uint32_t>(sale.options.window.text).value_or(0)
                          : kUsualWindow);
     if (offer.window() == 0 || offer.window() > kWindowMax) {
         return fail(Code::kBadRequest,
                     session.say("--window: write 1 to 100000", "--window：请填写 1 至 100000"));
     }
-    if (is_chosen("call-price")) {
-        SANQUAN_TRY(read_call_price(session, sale.choice("call-price"), offer));
+    if (options.call_price.is_set) {
+        SANQUAN_TRY(read_call_price(session, sale.options.call_price.text, offer));
     }
     SANQUAN_TRY(check_api_prices(session, party, sale));
     // An owner that leaves the selling to an operator serves nothing itself.

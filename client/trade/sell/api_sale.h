@@ -6,11 +6,8 @@
 
 namespace sanquan::trade {
 
-// The choice that holds, as JSON, what an OpenAPI document says beyond the routes' lines.
-constexpr const char* kDocumentFacts = "openapi-facts";
-
-// The choice "api" is its name.
-Result<Sale> sale_of_api(const Session& session, const SaleChoices& choices);
+// --api gives its name.
+Result<Sale> sale_of_api(const Session& session, const SaleOptions& options);
 
 // The served API's text, with this run's choices in it. It may still lack its URL or routes.
 Result<seller::ApiText> chosen_api_text(const Session& session, const SellingParty& party,

@@ -30,8 +30,9 @@ bool asks_for(const boost::json::object& draft, const wire::Operation& wanted) {
 }  // namespace
 
 Status ask_co_owners(Ledger& ledger, const SellingParty& party, Sale& sale, SaleMoves& moves) {
-    const Bytes matter = (sale.file.asset.empty() ? sale.choice("identifier") : sale.file.asset) +
-                         '\n' + moves.steps.front() + '\n' + sale.fingerprint;
+    const Bytes matter =
+        (sale.file.asset.empty() ? sale.options.identifier.text : sale.file.asset) + '\n' +
+        moves.steps.front() + '\n' + sale.fingerprint;
     const std::string stem =
         "sell/" + hash(HashAlgorithm::kSha256, {matter}).hex().substr(0, kDraftReferenceDigits);
     const std::uint64_t now_ms = ledger.time().value;

@@ -21,9 +21,9 @@ std::uint64_t latest_grant_end_ms(const Sale& sale) {
 std::uint64_t new_grant_end_ms(const Sale& sale) {
     const std::uint64_t now_ms = sale.way.time_ms;
     const std::uint64_t latest_ms = std::max(latest_grant_end_ms(sale), now_ms);
-    const std::uint64_t offer_ends_ms =
-        std::max(sale.terms.until_ms == 0 ? now_ms + kOfferMs : sale.terms.until_ms,
-                 sale.listed && !is_chosen(sale, "until") ? sale.listed->valid_until_ms() : 0);
+    const std::uint64_t offer_ends_ms = std::max(
+        sale.terms.until_ms == 0 ? now_ms + kOfferMs : sale.terms.until_ms,
+        sale.listed && !is_chosen(sale, sale.options.until) ? sale.listed->valid_until_ms() : 0);
     // The ledger counts the longest term from the start, which is a little earlier than the node assumed.
     return std::min(latest_ms - std::min(latest_ms - now_ms, kSaleDayMs) / 100,
                     offer_ends_ms + 2 * std::min(sold_term_ms(sale), latest_ms) + kSettlingMs);
@@ -41,7 +41,7 @@ void set_owners_terms(const SellingParty& party, const Sale& sale, wire::GrantRi
         grant.set_owners_basis_points(terms.seller == party.id ? co_owners_share(terms)
                                                                : terms.owners_share);
         // Calls alone and a free trial have a free licence, which a least price would forbid.
-        if (sale.choices.contains("price") || (!sale.is_api() && !is_free_trial(sale))) {
+        if (sale.options.price.is_set || (!sale.is_api() && !is_free_trial(sale))) {
             *grant.mutable_price_min() = terms.price;
         }
     }
@@ -56,7 +56,7 @@ void set_owners_terms(const SellingParty& party, const Sale& sale, wire::GrantRi
 }  // namespace
 
 bool asks_for_later_end(const Sale& sale) {
-    return sale.stated.contains("extend") || sale.stated.contains("until");
+    return sale.options.extend.is_stated || sale.options.until.is_stated;
 }
 
 bool needs_longer_grant(const Sale& sale) {
@@ -65,7 +65,7 @@ bool needs_longer_grant(const Sale& sale) {
     }
     const std::uint64_t present_ms = sale.way.grant_until_ms;
     const std::uint64_t new_ms = new_grant_end_ms(sale);
-    if (sale.stated.contains("until")) {
+    if (sale.options.until.is_stated) {
         const std::uint64_t last_ms = sale.terms.until_ms + sold_term_ms(sale);
         return last_ms > present_ms && last_ms <= new_ms;
     }
@@ -103,7 +103,7 @@ bool is_running_out(const Sale& sale) {
     const std::uint64_t term_ms = sale.listed->licence_term_ms();
     // No right could be long enough to renew a licence of many years at once.
     const std::uint64_t renewal_ms = term_ms + std::min(term_ms, kLeastExtensionMs);
-    return (!sale.choices.contains("until") &&
+    return (!sale.options.until.is_set &&
             sale.listed->valid_until_ms() < now_ms + kLeastExtensionMs) ||
            sale.way.grant_until_ms < now_ms + renewal_ms;
 }

@@ -20,21 +20,22 @@ namespace {
 
 namespace json = boost::json;
 
-bool states_other(const Sale& sale, const std::string& option, const std::string& registered) {
-    return sale.stated.contains(option) && sale.choice(option) != registered;
+bool states_other(const SaleOption& option, const std::string& registered) {
+    return option.is_stated && option.text != registered;
 }
 
 // Whether --OPTION or --OPTION-zh differs from a text in two languages.
-bool states_other_text(const Sale& sale, const std::string& option, const json::object& text) {
-    return states_other(sale, option + "-zh", member_text(text, "zh")) ||
-           (states_other(sale, option, member_text(text, "en")) &&
-            states_other(sale, option, member_text(text, "zh")));
+bool states_other_text(const SaleOption& option, const SaleOption& chinese,
+                       const json::object& text) {
+    return states_other(chinese, member_text(text, "zh")) ||
+           (states_other(option, member_text(text, "en")) &&
+            states_other(option, member_text(text, "zh")));
 }
 
 // The seller of a series overwrites its file every day, also while the offices decide. The service has its own copy.
 bool has_other_content(const SellingParty& party, const Sale& sale) {
     const bool is_next_edition =
-        sale.series.is_live && !sale.stated.contains("asset") &&
+        sale.series.is_live && !sale.options.asset.is_stated &&
         (sale.series.has_editions || sale.terms.seller != party.id ||
          seller::find_kept_edition(party.folder, sale.file.asset, sale.way.asset.content));
     return sale.is_changed && !is_next_edition;
@@ -42,7 +43,7 @@ bool has_other_content(const SellingParty& party, const Sale& sale) {
 
 bool was_sold(const SellingParty& party, const Sale& sale) {
     const OwnerShares& owners = sale.way.asset.owners;
-    const bool was_own = sale.choices.contains("identifier") && !sale.stated.contains("asset") &&
+    const bool was_own = sale.options.identifier.is_set && !sale.options.asset.is_stated &&
                          named_owners(sale).contains(party.id);
     return was_own && !owners.empty() && !owners.contains(party.id);
 }
@@ -53,23 +54,25 @@ Result<std::string> find_other_declaration(const SellingParty& party, Ledger& le
     const std::string& code = sale.file.asset;
     const SaleAsset& asset = sale.way.asset;
     json::object entry;
-    if (sale.stated.contains("description") || sale.stated.contains("description-zh") ||
-        sale.stated.contains("identifier")) {
+    if (sale.options.description.is_stated || sale.options.description_zh.is_stated ||
+        sale.options.identifier.is_stated) {
         SANQUAN_TRY_ASSIGN(entry, ledger.get("/v1/assets/" + client::percent_encode(code)));
     }
     const auto declarations = std::to_array<std::pair<const char*, bool>>({
-        {"title", states_other_text(sale, "title", member_object(sale.way.answer, "title"))},
-        {"description",
-         states_other_text(sale, "description", member_object(entry, "details.description"))},
-        {"source", states_other(sale, "source", asset.source_class)},
-        {"access", states_other(sale, "access", asset.access)},
-        {"level", asset.level == "GENERAL" && states_other(sale, "level", asset.level)},
-        {"owner", sale.stated.contains("owner") && named_owners(sale) != asset.owners},
-        {"sector", states_other(sale, "sector", std::string(sector_of(code)))},
+        {"title", states_other_text(sale.options.title, sale.options.title_zh,
+                                    member_object(sale.way.answer, "title"))},
+        {"description", states_other_text(sale.options.description, sale.options.description_zh,
+                                          member_object(entry, "details.description"))},
+        {"source", states_other(sale.options.source, asset.source_class)},
+        {"access", states_other(sale.options.access, asset.access)},
+        {"level", asset.level == "GENERAL" && states_other(sale.options.level, asset.level)},
+        {"owner", sale.options.owner.is_stated && named_owners(sale) != asset.owners},
+        {"sector", states_other(sale.options.sector, std::string(sector_of(code)))},
         {"updates", will_revise_frequency(sale) && !asset.owners.contains(party.id)},
-        {"date", sale.series.has_editions && states_other(sale, "date", sale.series.first_date)},
+        {"date",
+         sale.series.has_editions && states_other(sale.options.date, sale.series.first_date)},
         {"identifier",
-         states_other(sale, "identifier", member_text(entry, "dataset.dataset.identifier"))},
+         states_other(sale.options.identifier, member_text(entry, "dataset.dataset.identifier"))},
     });
     for (const auto& [option, differs] : declarations) {
         if (differs) {
@@ -86,7 +89,7 @@ bool outlasts_grant(const Sale& sale) {
         return step.name == "grant" && step.refusal == "TERM_WIDENED";
     });
     const bool is_too_late =
-        sale.stated.contains("until") && sale.terms.until_ms + sale.terms.term_ms > end_ms;
+        sale.options.until.is_stated && sale.terms.until_ms + sale.terms.term_ms > end_ms;
     return end_ms > sale.way.time_ms && (is_too_long || is_too_late);
 }
 
@@ -94,27 +97,24 @@ bool outlasts_grant(const Sale& sale) {
 bool changes_operators_grant(const Sale& sale) {
     const SaleTerms& terms = sale.terms;
     if (const auto& least = sale.least_call_price;
-        least && sale.stated.contains("call-price") &&
+        least && sale.options.call_price.is_stated &&
         (undercuts(terms.calls, *least) || undercuts(*least, terms.calls))) {
         return true;
     }
     return sale.granted &&
-           ((sale.stated.contains("price") &&
+           ((sale.options.price.is_stated &&
              terms.price.SerializeAsString() != sale.granted->price_min().SerializeAsString()) ||
-            (sale.stated.contains("owners-share") &&
+            (sale.options.owners_share.is_stated &&
              terms.owners_share != sale.granted->owners_basis_points()));
 }
 
 // The rest of the listing is the operator's.
 bool changes_operators_listing(const Session& session, Sale sale) {
-    sale.stated.erase("extend");
-    sale.stated.erase("updates");
-    sale.choices.erase("updates");
-    sale.stated.erase("price");
-    sale.choices.erase("price");
+    sale.options.extend.clear();
+    sale.options.updates.clear();
+    sale.options.price.clear();
     if (sale.least_call_price) {
-        sale.stated.erase("call-price");
-        sale.choices.erase("call-price");
+        sale.options.call_price.clear();
     }
     return !sale.way.grant.empty() && sale.way.unsellable.empty() &&
            (will_replace_listing(session, sale) || changes_vat(sale));
@@ -126,9 +126,9 @@ bool needs_owners_grant(const Session& session, const SellingParty& party, const
         return false;
     }
     if (sale.way.grant.empty()) {
-        return sale.stated.contains("term") || sale.stated.contains("extend");
+        return sale.options.term.is_stated || sale.options.extend.is_stated;
     }
-    return sale.stated.contains("extend") && !sale.chosen.is_waiting && is_running_out(sale) &&
+    return sale.options.extend.is_stated && !sale.chosen.is_waiting && is_running_out(sale) &&
            !will_replace_listing(session, sale);
 }
 
@@ -138,17 +138,17 @@ std::optional<SaleConflict> find_plan_conflict(const Session& session, const Sal
     using enum SaleConflict::Kind;
     const auto planned = planned_listing(session, sale);
     const bool is_subscription = planned && planned->plan().subscription();
-    if (sale.stated.contains("date") && !is_series(sale)) {
+    if (sale.options.date.is_stated && !is_series(sale)) {
         return SaleConflict{kNoSubscription, "date"};
     }
-    if (planned && !is_subscription && sale.stated.contains("history") &&
+    if (planned && !is_subscription && sale.options.history.is_stated &&
         sale.terms.history_ms != 0) {
         return SaleConflict{kNoSubscription, "history"};
     }
-    if (is_subscription && sale.stated.contains("uses") && sale.terms.uses != 0) {
+    if (is_subscription && sale.options.uses.is_stated && sale.terms.uses != 0) {
         return SaleConflict{kIsSubscription, "uses"};
     }
-    if (is_subscription && sale.stated.contains("sealed")) {
+    if (is_subscription && sale.options.sealed.is_stated) {
         return SaleConflict{kIsSubscription, "sealed"};
     }
     return std::nullopt;
@@ -189,7 +189,7 @@ Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
 
 bool states_lower_level(const Sale& sale) {
     const std::string& level = sale.way.asset.level;
-    return !level.empty() && level != "GENERAL" && states_other(sale, "level", level);
+    return !level.empty() && level != "GENERAL" && states_other(sale.options.level, level);
 }
 
 }  // namespace sanquan::trade

@@ -81,16 +81,16 @@ SaleWay way_beside(SaleListing other, boost::json::object answer) {
 
 // The grant and the split are planned from the sale's terms.
 void adopt_unchosen_split(const wire::CreateListing& listed, Sale& sale) {
-    if (!sale.choices.contains("tax")) {
+    if (!sale.options.tax.is_set) {
         sale.terms.tax.Clear();
     }
-    if (!sale.choices.contains("fee")) {
+    if (!sale.options.fee.is_set) {
         sale.terms.fee = 0;
     }
     for (const wire::SplitShare& share : listed.split()) {
-        if (share.part() == wire::TAX && !sale.choices.contains("tax")) {
+        if (share.part() == wire::TAX && !sale.options.tax.is_set) {
             sale.terms.tax = share;
-        } else if (share.part() == wire::EXCHANGE_FEE && !sale.choices.contains("fee")) {
+        } else if (share.part() == wire::EXCHANGE_FEE && !sale.options.fee.is_set) {
             sale.terms.fee = share.basis_points();
         }
     }
@@ -100,17 +100,16 @@ void adopt_unchosen_split(const wire::CreateListing& listed, Sale& sale) {
 void follow_model(const wire::CreateListing& model, Sale& sale) {
     adopt_unchosen_split(model, sale);
     sale.chosen.follows_file_plan = !model.has_calls();
-    if (sale.choices.emplace("exchange", model.exchange()).second) {
+    if (sale.options.exchange.set_default(model.exchange())) {
         sale.terms.exchange = model.exchange();
-        sale.inherited.insert("exchange");
+        sale.options.exchange.is_inherited = true;
     }
-    if (!model.purposes().empty() && !sale.choices.contains("purpose")) {
+    if (!model.purposes().empty() && !sale.options.purpose.is_set) {
         sale.terms.purposes.assign(model.purposes().begin(), model.purposes().end());
-        std::string& list = sale.choices["purpose"];
         for (const std::string& purpose : model.purposes()) {
-            list += (list.empty() ? "" : ",") + purpose;
+            sale.options.purpose.append(purpose);
         }
-        sale.inherited.insert("purpose");
+        sale.options.purpose.is_inherited = true;
     }
 }
 
@@ -120,11 +119,13 @@ Status ListingChooser::take_named(SaleListing listing) {
     SANQUAN_TRY_ASSIGN(const auto own, listings_.load_own());
     sale_.chosen.is_side_plan = !own || own->id != listing.id;
     if (sale_.chosen.is_side_plan) {
-        for (const std::string& option : std::exchange(sale_.inherited, {})) {
-            sale_.choices.erase(option);
+        for (const auto member : kSaleOptions) {
+            if (SaleOption& option = sale_.options.*member; option.is_inherited) {
+                option.clear();
+            }
         }
     }
-    if (!sale_.choices.contains("term")) {
+    if (!sale_.options.term.is_set) {
         sale_.terms.term_ms = listing.terms.licence_term_ms();
     }
     adopt_unchosen_split(listing.terms, sale_);
@@ -133,11 +134,11 @@ Status ListingChooser::take_named(SaleListing listing) {
 }
 
 Status ListingChooser::find_by_id(const Session& session) {
-    if (sale_.choice("listing").empty()) {
+    if (sale_.options.listing.text.empty()) {
         return fail(Code::kBadRequest, session.say("--listing is empty; see `sanquan market list`",
                                                    "--listing 为空；见 `sanquan market list`"));
     }
-    SANQUAN_TRY_ASSIGN(auto listing, listings_.load_latest(sale_.choice("listing")));
+    SANQUAN_TRY_ASSIGN(auto listing, listings_.load_latest(sale_.options.listing.text));
     if (listing.terms.asset() != sale_.file.asset || listing.seller != sale_.terms.seller) {
         return fail(
             Code::kBadRequest,
@@ -149,7 +150,7 @@ Status ListingChooser::find_by_id(const Session& session) {
 
 Status ListingChooser::find_by_plan(bool starts_again) {
     const auto has_name = [&](const SaleListing& one) {
-        return one.terms.plan().name() == sale_.choice("plan");
+        return one.terms.plan().name() == sale_.options.plan.text;
     };
     const auto is_live_namesake = [&](const auto& one) { return has_name(one) && is_live(one); };
     SANQUAN_TRY_ASSIGN(auto plans, listings_.load_plans({}));
@@ -177,12 +178,12 @@ Status ListingChooser::find_by_plan(bool starts_again) {
 }
 
 Status ListingChooser::find_named(const Session& session, bool starts_again) {
-    if (sale_.choices.contains("listing")) {
+    if (sale_.options.listing.is_set) {
         return find_by_id(session);
     }
     // A waiting run forgets what it has stated, but not which plan it is about.
-    const bool names_plan = sale_.stated.contains("plan") || sale_.chosen.is_side_plan;
-    return names_plan && sale_.choices.contains("plan") && sale_.terms.seller == ledger_.member().id
+    const bool names_plan = sale_.options.plan.is_stated || sale_.chosen.is_side_plan;
+    return names_plan && sale_.options.plan.is_set && sale_.terms.seller == ledger_.member().id
                ? find_by_plan(starts_again)
                : Status();
 }
@@ -217,10 +218,10 @@ Result<std::optional<SaleListing>> ListingChooser::load_usual(
     }
     SANQUAN_TRY_ASSIGN(const bool has_further_plan, listings_.has_further_plan());
     const bool has_other_name =
-        sale_.choices.contains("plan") && sale_.choice("plan") != nodes->terms.plan().name();
-    if (!own && sale_.choices.contains("term") &&
+        sale_.options.plan.is_set && sale_.options.plan.text != nodes->terms.plan().name();
+    if (!own && sale_.options.term.is_set &&
         (has_other_name ||
-         (has_further_plan && is_further(sale_, *nodes) && !sale_.stated.contains("term")))) {
+         (has_further_plan && is_further(sale_, *nodes) && !sale_.options.term.is_stated))) {
         return std::optional<SaleListing>();
     }
     is_stand_in_ = true;
@@ -232,7 +233,7 @@ Status ListingChooser::take(const SaleListing& listing, const SaleListing& nodes
     ListingChoice& chosen = sale_.chosen;
     // An expired listing gives its terms to the one that continues it.
     const bool is_continued = listing.status == "LISTING_EXPIRED" &&
-                              (asks_for_later_end(sale_) || sale_.stated.contains("plan"));
+                              (asks_for_later_end(sale_) || sale_.options.plan.is_stated);
     if (named_ && !is_live(listing) && !is_continued) {
         sale_.stop_at({SaleConflict::Kind::kListingEnded, listing.id});
     }
@@ -244,7 +245,7 @@ Status ListingChooser::take(const SaleListing& listing, const SaleListing& nodes
     }
     // The sale's own listing is made anew from the remembered choices, but a named one from its own terms.
     if (named_ || is_continued || !sale_.way.listing.empty() ||
-        (!sale_.way.unsellable.empty() && !sale_.choices.contains("term"))) {
+        (!sale_.way.unsellable.empty() && !sale_.options.term.is_set)) {
         sale_.way.listing = listing.id;
         sale_.listed = listing.terms;
         sale_.listed_vat = listing.vat;

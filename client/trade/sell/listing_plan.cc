@@ -72,13 +72,13 @@ void set_calls(const Sale& sale, wire::CreateListing& listing) {
     const wire::CallOffer& chosen = sale.terms.calls;
     const bool is_new = !listing.has_calls();
     wire::CallOffer& offer = *listing.mutable_calls();
-    if (is_new || is_chosen(sale, "route")) {
+    if (is_new || is_chosen(sale, sale.options.route)) {
         *offer.mutable_routes() = chosen.routes();
     }
-    if (is_new || is_chosen(sale, "window")) {
+    if (is_new || is_chosen(sale, sale.options.window)) {
         offer.set_window(chosen.window());
     }
-    if (is_chosen(sale, "call-price")) {
+    if (is_chosen(sale, sale.options.call_price)) {
         *offer.mutable_price() = chosen.price();
         offer.set_per_calls(chosen.per_calls());
     }
@@ -98,26 +98,26 @@ bool can_be_subscription(const Sale& sale, const wire::CreateListing& listing) {
         return one.left_operand() == "count" || one.left_operand() == "payAmount";
     };
     return is_series(sale) && !listing.has_calls() && !listing.sealed_only() &&
-           !is_chosen(sale, "sealed") && sale.sealed.state != text(Code::kOk) &&
+           !is_chosen(sale, sale.options.sealed) && sale.sealed.state != text(Code::kOk) &&
            std::ranges::none_of(listing.constraints(), is_metered);
 }
 
 void set_plan(const Sale& sale, wire::CreateListing& listing) {
     wire::Plan plan = listing.plan();
-    if (is_chosen(sale, "plan")) {
-        plan.set_name(sale.choice("plan"));
+    if (is_chosen(sale, sale.options.plan)) {
+        plan.set_name(sale.options.plan.text);
     }
-    if (is_chosen(sale, "trial")) {
+    if (is_chosen(sale, sale.options.trial)) {
         plan.set_trial(true);
     }
     // Another plan that sells single editions stays so, until the seller asks for more.
-    const bool asks_for_editions = !sale.listed || sale.stated.contains("history") ||
-                                   (sale.chosen.is_side_plan ? sale.stated.contains("updates")
-                                                             : sale.choices.contains("updates"));
+    const bool asks_for_editions =
+        !sale.listed || sale.options.history.is_stated ||
+        (sale.chosen.is_side_plan ? sale.options.updates.is_stated : sale.options.updates.is_set);
     if (asks_for_editions && can_be_subscription(sale, listing)) {
         plan.set_subscription(true);
     }
-    if (plan.subscription() && is_chosen(sale, "history")) {
+    if (plan.subscription() && is_chosen(sale, sale.options.history)) {
         plan.set_history_ms(sale.terms.history_ms);
     }
     listing.clear_plan();
@@ -134,16 +134,16 @@ void set_plan(const Sale& sale, wire::CreateListing& listing) {
 bool repeats_end(const Sale& sale) {
     const std::uint64_t until_ms = sale.terms.until_ms;
     const std::uint64_t left_ms = until_ms - std::min(until_ms, sale.way.time_ms);
-    return sale.listed && sale.choice("until").starts_with('+') &&
+    return sale.listed && sale.options.until.text.starts_with('+') &&
            until_ms >= sale.listed->valid_until_ms() &&
            until_ms - sale.listed->valid_until_ms() < std::min(kSaleDayMs, left_ms / 100);
 }
 
 void set_end(const Sale& sale, wire::CreateListing& listing) {
-    if (is_chosen(sale, "until") && !repeats_end(sale)) {
+    if (is_chosen(sale, sale.options.until) && !repeats_end(sale)) {
         listing.set_valid_until_ms(sale.terms.until_ms);
     }
-    if (!sale.listed || !sale.stated.contains("extend")) {
+    if (!sale.listed || !sale.options.extend.is_stated) {
         return;
     }
     const std::uint64_t end_ms = planned_offer_end_ms(sale, listing.licence_term_ms());
@@ -171,9 +171,8 @@ Status choose_exchange(const Session& session, const Sale& sale, wire::CreateLis
 
 }  // namespace
 
-bool is_chosen(const Sale& sale, const char* option) {
-    return sale.listed && !has_newer_grant(sale) ? sale.stated.contains(option)
-                                                 : sale.choices.contains(option);
+bool is_chosen(const Sale& sale, const SaleOption& option) {
+    return sale.listed && !has_newer_grant(sale) ? option.is_stated : option.is_set;
 }
 
 std::uint32_t co_owners_share(const SaleTerms& terms) {
@@ -182,15 +181,15 @@ std::uint32_t co_owners_share(const SaleTerms& terms) {
 
 bool is_free_trial(const Sale& sale) {
     return sale.listed ? sale.listed->plan().trial() && !sale.listed->has_price() &&
-                             !is_chosen(sale, "price")
-                       : sale.choices.contains("trial") && !sale.choices.contains("price");
+                             !is_chosen(sale, sale.options.price)
+                       : sale.options.trial.is_set && !sale.options.price.is_set;
 }
 
 bool needs_co_owners_again(const Sale& sale) {
     if (!sale.granted || !is_co_owned(sale)) {
         return false;
     }
-    if (is_chosen(sale, "call-price") && sale.least_call_price &&
+    if (is_chosen(sale, sale.options.call_price) && sale.least_call_price &&
         undercuts(sale.terms.calls, *sale.least_call_price)) {
         return true;
     }
@@ -202,9 +201,9 @@ bool needs_co_owners_again(const Sale& sale) {
     const auto amount = [](const wire::Money& money) {
         return Amount::decode(money.amount()).value_or(Amount());
     };
-    return (is_chosen(sale, "price") && sale.granted->has_price_min() &&
+    return (is_chosen(sale, sale.options.price) && sale.granted->has_price_min() &&
             (price.currency() != least.currency() || amount(price) < amount(least))) ||
-           ((is_chosen(sale, "fee") || is_chosen(sale, "tax")) &&
+           ((is_chosen(sale, sale.options.fee) || is_chosen(sale, sale.options.tax)) &&
             co_owners_share(sale.terms) != sale.granted->owners_basis_points());
 }
 
@@ -216,28 +215,28 @@ Result<wire::CreateListing> planned_listing(const Session& session, const Sale& 
         listing.set_mode(wire::TRADE_MODE);
         listing.add_actions(wire::USE);
     }
-    if (is_chosen(sale, "price")) {
+    if (is_chosen(sale, sale.options.price)) {
         *listing.mutable_price() = terms.price;
     }
-    if (is_chosen(sale, "term")) {
+    if (is_chosen(sale, sale.options.term)) {
         listing.set_licence_term_ms(terms.term_ms);
     }
     set_end(sale, listing);
-    if (is_chosen(sale, "purpose")) {
+    if (is_chosen(sale, sale.options.purpose)) {
         listing.mutable_purposes()->Assign(terms.purposes.begin(), terms.purposes.end());
     }
-    if (is_chosen(sale, "uses")) {
+    if (is_chosen(sale, sale.options.uses)) {
         set_uses(terms.uses, listing);
     }
-    if (is_chosen(sale, "sealed-only")) {
-        listing.set_sealed_only(sale.choice("sealed-only") == "yes");
+    if (is_chosen(sale, sale.options.sealed_only)) {
+        listing.set_sealed_only(sale.options.sealed_only.text == "yes");
     }
-    if (is_chosen(sale, "exchange")) {
+    if (is_chosen(sale, sale.options.exchange)) {
         listing.set_exchange(terms.exchange);
     }
     SANQUAN_TRY(choose_exchange(session, sale, listing));
-    if (!sale.listed || is_chosen(sale, "fee") || is_chosen(sale, "tax") ||
-        is_chosen(sale, "exchange") || (terms.renews_fee && listing.split().empty())) {
+    if (!sale.listed || is_chosen(sale, sale.options.fee) || is_chosen(sale, sale.options.tax) ||
+        is_chosen(sale, sale.options.exchange) || (terms.renews_fee && listing.split().empty())) {
         set_split(sale, listing);
     } else if (terms.renews_fee) {
         set_fee(terms.fee, terms.seller, listing);
@@ -245,7 +244,7 @@ Result<wire::CreateListing> planned_listing(const Session& session, const Sale& 
     if (sale.is_api()) {
         set_calls(sale, listing);
     }
-    if (sale.is_api() || is_chosen(sale, "price")) {
+    if (sale.is_api() || is_chosen(sale, sale.options.price)) {
         set_mode(sale, listing);
     }
     set_plan(sale, listing);
@@ -260,7 +259,7 @@ bool will_replace_listing(const Session& session, const Sale& sale) {
 }
 
 std::uint64_t planned_offer_end_ms(const Sale& sale, std::uint64_t term_ms) {
-    if (is_chosen(sale, "until")) {
+    if (is_chosen(sale, sale.options.until)) {
         return sale.terms.until_ms;
     }
     const std::uint64_t now_ms = sale.way.time_ms;
@@ -272,7 +271,7 @@ std::uint64_t planned_offer_end_ms(const Sale& sale, std::uint64_t term_ms) {
     if (present_ms <= now_ms || present_ms > now_ms + spare_ms) {
         return usual_ms;
     }
-    return sale.stated.contains("extend") ? std::max(present_ms, usual_ms) : present_ms;
+    return sale.options.extend.is_stated ? std::max(present_ms, usual_ms) : present_ms;
 }
 
 }  // namespace sanquan::trade

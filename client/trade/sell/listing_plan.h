@@ -9,7 +9,7 @@
 namespace sanquan::trade {
 
 // Whether the option counts now. What an earlier run chose must not undo what the seller has changed by other commands since.
-bool is_chosen(const Sale& sale, const char* option);
+bool is_chosen(const Sale& sale, const SaleOption& option);
 
 // In basis points: what the fee and the tax leave.
 std::uint32_t co_owners_share(const SaleTerms& terms);

@@ -41,19 +41,19 @@ Result<wire::SetVat> parse_vat(const Language& language, std::string_view typed)
 }
 
 Status read_vat_terms(const Session& session, const SellingParty& party, Sale& sale) {
-    if (!sale.choices.contains("vat")) {
+    if (!sale.options.vat.is_set) {
         return {};
     }
     if (!party.has_rules_4) {
         return fail(Code::kBadRequest,
                     session.say("--vat needs rules version 4", "--vat 需要第 4 版规则"));
     }
-    SANQUAN_TRY_ASSIGN(sale.terms.vat, parse_vat(session, sale.choice("vat")));
+    SANQUAN_TRY_ASSIGN(sale.terms.vat, parse_vat(session, sale.options.vat.text));
     return {};
 }
 
 std::optional<wire::SetVat> planned_vat(const Sale& sale) {
-    return sale.listed && !sale.stated.contains("vat") ? sale.listed_vat : sale.terms.vat;
+    return sale.listed && !sale.options.vat.is_stated ? sale.listed_vat : sale.terms.vat;
 }
 
 bool changes_vat(const Sale& sale) {

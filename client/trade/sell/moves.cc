@@ -24,10 +24,10 @@ Status require_price_and_term(const Session& session, const Sale& sale, const Sa
         return move.grant_right().has_price_min() &&
                move.grant_right().price_min().currency().empty();
     });
-    const bool has_price = sale.choices.contains("price") || sale.choices.contains("call-price") ||
-                           sale.choices.contains("trial");
+    const bool has_price =
+        sale.options.price.is_set || sale.options.call_price.is_set || sale.options.trial.is_set;
     // An owner that extends its operator's grant does not list.
-    const bool only_extends = sale.granted && sale.stated.contains("extend");
+    const bool only_extends = sale.granted && sale.options.extend.is_stated;
     if (!lacks_least_price &&
         (sale.listed || only_extends || (has_price && sale.terms.term_ms != 0))) {
         return {};
@@ -40,7 +40,7 @@ Status require_price_and_term(const Session& session, const Sale& sale, const Sa
 // Without a file or an earlier sale, nothing says what the listing would deliver.
 Status require_something_to_deliver(const Session& session, const Sale& sale) {
     if (sale.has_file() || sale.is_api() || sale.listed || sale.series.is_live ||
-        sale.choices.contains("content") || sale.chosen.follows_file_plan) {
+        sale.options.content.is_set || sale.chosen.follows_file_plan) {
         return {};
     }
     return fail(
@@ -83,7 +83,7 @@ bool repeats_ended_change(const Sale& sale, wire::CreateListing listing) {
     const wire::CreateListing& ended = sale.chosen.ended_change->terms;
     listing.set_reference(ended.reference());
     listing.set_grant(ended.grant());
-    if (!is_chosen(sale, "until")) {
+    if (!is_chosen(sale, sale.options.until)) {
         listing.set_valid_until_ms(ended.valid_until_ms());
     }
     return ended.valid_until_ms() > sale.way.time_ms &&
@@ -124,7 +124,7 @@ Status add_offer(const Session& session, const SellingParty& party, const Sale& 
     listing.set_reference(next_listing_reference(sale));
     *add_move(moves, "offer").mutable_create_listing() = std::move(listing);
     add_new_listings_vat(sale, next_listing_reference(sale), moves);
-    if (is_chosen(sale, "public")) {
+    if (is_chosen(sale, sale.options.in_shop)) {
         add_move(moves, "public") = public_listing(sale);
     }
     return {};
@@ -136,7 +136,7 @@ Status add_listing_moves(const Session& session, const SellingParty& party, cons
         moves.conflict = {SaleConflict::Kind::kListingEnded, sale.way.withdrawn};
     } else if (sale.listed ? will_replace_listing(session, sale) : sale.way.is_ready("offer")) {
         return add_offer(session, party, sale, moves);
-    } else if (sale.listed && sale.stated.contains("public") && !sale.is_public &&
+    } else if (sale.listed && sale.options.in_shop.is_stated && !sale.is_public &&
                !sale.has_signed("public")) {
         add_move(moves, "public") = public_listing(sale);
     }

@@ -6,6 +6,7 @@
 #include <boost/json/serialize.hpp>
 #include <cstddef>
 #include <set>
+#include <tuple>
 #include <utility>
 
 #include "client/import/catalogues/text.h"
@@ -56,7 +57,7 @@ class DocumentSale {
     DocumentSale(const Session& session, const OpenApiNode& root, const Sale& recalled)
         : session_(session), root_(root), recalled_(recalled) {}
 
-    Status read(const SellingParty& party, SaleChoices& choices) {
+    Status read(const SellingParty& party, SaleOptions& options) {
         SANQUAN_TRY_ASSIGN(api_, chosen_api_text(session_, party, recalled_));
         if (!api_.url.empty()) {
             SANQUAN_TRY_ASSIGN(const auto served, seller::open_api(party.folder, api_));
@@ -65,7 +66,7 @@ class DocumentSale {
         inner_.add_secrets(header_lines_);
         auto urls = server_urls(root_);
         const std::string base =
-            place_base(party, urls.empty() ? "" : path_of_url(urls.front()), choices);
+            place_base(party, urls.empty() ? "" : path_of_url(urls.front()), options);
         urls.push_back(api_.url);
         for (const std::string& url : urls) {
             inner_.add_host_of(url);
@@ -84,18 +85,18 @@ class DocumentSale {
         return {};
     }
 
-    Status choose_routes(const RoutePicker& picker, SaleChoices& choices) {
-        const bool has_picks = recalled_.stated.contains("pick");
-        const bool has_typed = recalled_.stated.contains("route");
+    Status choose_routes(const RoutePicker& picker, SaleOptions& options) {
+        const bool has_picks = recalled_.options.pick.is_stated;
+        const bool has_typed = recalled_.options.route.is_stated;
         if (!has_picks && !has_typed && !api_.routes.empty()) {
             return {};
         }
         SANQUAN_TRY_ASSIGN(auto routes,
-                           typed_routes(session_, has_typed ? recalled_.choice("route") : ""));
+                           typed_routes(session_, has_typed ? recalled_.options.route.text : ""));
         if (has_picks || !has_typed) {
             SANQUAN_TRY_ASSIGN(const std::string picks,
-                               has_picks&& recalled_.choice("pick") != "?"
-                                   ? Result<std::string>(recalled_.choice("pick"))
+                               has_picks&& recalled_.options.pick.text != "?"
+                                   ? Result<std::string>(recalled_.options.pick.text)
                                    : picker(operations_));
             SANQUAN_TRY_ASSIGN(const auto picked, picked_routes(session_, operations_, picks));
             for (const TypedRoute& route : picked) {
@@ -106,7 +107,7 @@ class DocumentSale {
         }
         for (const ApiOperation& operation : operations_) {
             if (!operation.obstacle.empty() &&
-                imports::forms::is_among(recalled_.choice("pick"), {"all", "全部"})) {
+                imports::forms::is_among(recalled_.options.pick.text, {"all", "全部"})) {
                 session_.warn(visible(session_.say("{0} is left out: {1}", "未包含 {0}：{1}",
                                                    operation.route.target(), operation.obstacle)));
             }
@@ -120,22 +121,24 @@ class DocumentSale {
             api_.routes[route.name] = route.target();
             lines.push_back(route.line());
         }
-        choices["route"] = fmt::format("{}", fmt::join(lines, "\n"));
+        options.route.set(fmt::format("{}", fmt::join(lines, "\n")));
         return {};
     }
 
     // A registered asset keeps its words.
-    void describe_asset(SaleChoices& choices) const {
-        for (const auto& [option, bytes_max] :
-             {std::pair<std::string, std::size_t>{"title", kApiAboutBytesMax},
-              {"description", kApiDescriptionBytesMax}}) {
+    void describe_asset(SaleOptions& options) const {
+        const SaleOptions& known = recalled_.options;
+        for (const auto& [option, is_known, bytes_max] :
+             {std::tuple{&options.title, known.title.is_set || known.title_zh.is_set,
+                         kApiAboutBytesMax},
+              {&options.description, known.description.is_set || known.description_zh.is_set,
+               kApiDescriptionBytesMax}}) {
             const std::string words =
-                inner_.public_text(root_.child("info").text(option), bytes_max);
-            if (recalled_.file.asset.empty() && !recalled_.choices.contains(option) &&
-                !recalled_.choices.contains(option + "-zh") &&
+                inner_.public_text(root_.child("info").text(option->name), bytes_max);
+            if (recalled_.file.asset.empty() && !is_known &&
                 !imports::forms::is_among(
                     words, {"", "FastAPI", "OpenAPI definition", "Api Documentation"})) {
-                choices[option] = words;
+                option->set(words);
             }
         }
     }
@@ -191,7 +194,7 @@ class DocumentSale {
   private:
     // The document's base path joins a new --url that has no path. It is returned if the seller's routes have it instead.
     std::string place_base(const SellingParty& party, std::string base,
-                           SaleChoices& choices) const {
+                           SaleOptions& options) const {
         base.erase(base.find_last_not_of('/') + 1);
         if (base.empty() || path_of_url(api_.url).size() > 1) {
             return {};
@@ -203,9 +206,9 @@ class DocumentSale {
             }
         }
         const auto served = seller::load_api_text(party.folder, recalled_.file.asset);
-        if (choices.contains("url") && !api_.url.ends_with('/') &&
+        if (options.url.is_set && !api_.url.ends_with('/') &&
             (!served || served->url != api_.url)) {
-            choices["url"] += base;
+            options.url.text += base;
             session_.warn(session_.say(
                 "The document puts {0} before each path. If your service does not, end --url with "
                 "a slash.",
@@ -296,30 +299,30 @@ Result<std::vector<TypedRoute>> picked_routes(const Language& language,
 
 Status take_openapi(const Session& session, const SellingParty& party, const RoutePicker& picker,
                     Sale& sale) {
-    if (!sale.choices.contains("openapi") && !sale.choices.contains("pick")) {
+    if (!sale.options.openapi.is_set && !sale.options.pick.is_set) {
         return {};
     }
     Sale recalled = sale;
     SANQUAN_TRY(recall_sale(session, party, {}, recalled));
-    if (!recalled.choices.contains("openapi")) {
+    if (!recalled.options.openapi.is_set) {
         return fail(Code::kBadRequest, session.say("--pick needs --openapi FILE",
                                                    "--pick 须与 --openapi 文件 同时使用"));
     }
-    SANQUAN_TRY_ASSIGN(const auto document, load_openapi(session, recalled.choice("openapi")));
+    SANQUAN_TRY_ASSIGN(const auto document, load_openapi(session, recalled.options.openapi.text));
     const OpenApiNode root(document);
     DocumentSale reader(session, root, recalled);
-    SANQUAN_TRY(reader.read(party, sale.choices));
-    SANQUAN_TRY(reader.choose_routes(picker, sale.choices));
-    reader.describe_asset(sale.choices);
-    sale.choices[kDocumentFacts] = boost::json::serialize(reader.facts());
-    if (sale.choices[kDocumentFacts].size() > kDocumentFactsBytesMax) {
+    SANQUAN_TRY(reader.read(party, sale.options));
+    SANQUAN_TRY(reader.choose_routes(picker, sale.options));
+    reader.describe_asset(sale.options);
+    sale.options.openapi_facts.set(boost::json::serialize(reader.facts()));
+    if (sale.options.openapi_facts.text.size() > kDocumentFactsBytesMax) {
         return too_many_parameters(session);
     }
     sale.findings = reader.findings();
     std::error_code ignored;
-    sale.choices["openapi"] =
-        std::filesystem::absolute(recalled.choice("openapi"), ignored).string();
-    sale.choices.erase("pick");
+    sale.options.openapi.set(
+        std::filesystem::absolute(recalled.options.openapi.text, ignored).string());
+    sale.options.pick.clear();
     return {};
 }
 

@@ -21,7 +21,7 @@ Result<std::vector<TypedRoute>> picked_routes(const Language& language,
 // It is asked for picks if neither this run nor an earlier one has named routes, or if the pick is "?".
 using RoutePicker = std::function<Result<std::string>(const std::vector<ApiOperation>&)>;
 
-// Call it before the run. It does nothing without the choice "openapi" or "pick".
+// Call it before the run. It does nothing without --openapi or --pick.
 Status take_openapi(const Session& session, const SellingParty& party, const RoutePicker& picker,
                     Sale& sale);
 

@@ -31,15 +31,16 @@ bool is_general_and_impersonal(const Sale& sale) {
 }
 
 Status read_sample(const Session& session, Sale& sale) {
-    if (!sale.choices.contains("sample")) {
+    if (!sale.options.sample.is_set) {
         return {};
     }
-    sale.sample = read_whole_file(sale.choice("sample"), seller::kSampleBytesMax).value_or(Bytes());
+    sale.sample =
+        read_whole_file(sale.options.sample.text, seller::kSampleBytesMax).value_or(Bytes());
     if (sale.sample.empty()) {
         return fail(Code::kBadRequest,
                     session.say("--sample '{0}': give a readable file of 1 byte to 64 KiB",
                                 "--sample '{0}'：请指定可读的文件，大小为 1 字节至 64 KiB",
-                                sale.choice("sample")));
+                                sale.options.sample.text));
     }
     SANQUAN_TRY_ASSIGN(const Chain chain, session.chain());
     sale.sample_digest = hash(chain.content_hash(), {sale.sample}).bytes();
@@ -51,7 +52,7 @@ Status check_publicity(const Session& session, const Sale& sale) {
     const bool is_public =
         declared_as(sale, &SaleAsset::access, wire::AccessLevel_Name(asset.dataset().access())) ==
         "PUBLIC";
-    if (sale.stated.contains("public") && !is_public) {
+    if (sale.options.in_shop.is_stated && !is_public) {
         return fail(Code::kBadRequest, session.say("--public needs --access public",
                                                    "--public 须与 --access public 同用"));
     }
@@ -85,7 +86,7 @@ std::optional<wire::Operation> missing_consent(const SellingParty& party, const 
     // A consent ends with the content that it was given for, so it waits until the asset has some.
     if (sale.sample.empty() || sale.way.asset.content.empty() ||
         !owners_of(sale).contains(party.id) || sale.consenting.contains(party.id) ||
-        sale.has_signed("sample") || !sale.stated.contains("sample")) {
+        sale.has_signed("sample") || !sale.options.sample.is_stated) {
         return std::nullopt;
     }
     wire::Operation operation = statement_about("asset/" + sale.file.asset, kSampleConsentForm);

@@ -58,14 +58,14 @@ void Sale::stop_at(SaleConflict found) {
     conflict = std::move(found);
 }
 
-tl::unexpected<Error> bad_choice(const Session& session, const Sale& sale,
-                                 const std::string& option, const std::string& example) {
-    if (const auto heading = sale.headings.find(option); heading != sale.headings.end()) {
+tl::unexpected<Error> bad_choice(const Session& session, const Sale& sale, const SaleOption& option,
+                                 const std::string& example) {
+    if (const auto heading = sale.headings.find(option.name); heading != sale.headings.end()) {
         return fail(Code::kBadRequest, session.say("{0} \"{1}\": write {2}", "{0}“{1}”：请写作 {2}",
-                                                   heading->second, sale.choice(option), example));
+                                                   heading->second, option.text, example));
     }
     return fail(Code::kBadRequest, session.say("--{0} '{1}': write {2}", "--{0} '{1}'：请写作 {2}",
-                                               option, sale.choice(option), example));
+                                               option.name, option.text, example));
 }
 
 OwnerShares named_owners(const Sale& sale) {

@@ -16,15 +16,13 @@
 #include "client/seller/served_apis.h"
 #include "client/seller/served_files.h"
 #include "client/support/session.h"
+#include "client/trade/sell/sale_options.h"
 #include "client/trade/sell/sale_way.h"
 #include "ledger/codec/invoice.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::trade {
-
-// As typed, by the name of the option. Lists are joined by commas, and routes and examples by line breaks.
-using SaleChoices = std::map<std::string, std::string>;
 
 // The organisation that runs the command.
 struct SellingParty {
@@ -150,10 +148,8 @@ struct RouteFinding {
 struct Sale {
     std::string name;  // of the file, as the user would type it; without a file, the asset's code
     seller::ServedFile file;  // its asset is empty until it is registered
-    SaleChoices choices;
-    std::set<std::string> stated = {};     // the choices of this run; the others are remembered
-    std::set<std::string> inherited = {};  // choices that a named plan has from the sale's own
-    std::string table_row = {};            // "offers.csv, row 3", if the choices come from a table
+    SaleOptions options;
+    std::string table_row = {};  // "offers.csv, row 3", if the choices come from a table
     std::map<std::string, std::string> headings = {};  // of that row's cells, by option
     bool is_further_plan = false;                 // the note has another plan as the sale's own
     std::vector<std::string> pending_plans = {};  // that earlier runs could not list yet
@@ -191,7 +187,7 @@ struct Sale {
     std::optional<SaleConflict> conflict = {};  // explains a failure that has no text
     boost::json::object refusal = {};           // the result of the refused operation
 
-    [[nodiscard]] bool is_api() const { return choices.contains("api"); }
+    [[nodiscard]] bool is_api() const { return options.api.is_set; }
     [[nodiscard]] bool has_file() const {
         return !is_api() && (!file.path.empty() || !file.object.empty());
     }
@@ -203,15 +199,11 @@ struct Sale {
         return way.listing.empty() ? way.unsellable : way.listing;
     }
     void stop_at(SaleConflict found);
-    [[nodiscard]] std::string choice(const std::string& option) const {
-        const auto found = choices.find(option);
-        return found == choices.end() ? std::string() : found->second;
-    }
 };
 
 // kBadRequest, with an example of what the option takes.
-tl::unexpected<Error> bad_choice(const Session& session, const Sale& sale,
-                                 const std::string& option, const std::string& example);
+tl::unexpected<Error> bad_choice(const Session& session, const Sale& sale, const SaleOption& option,
+                                 const std::string& example);
 
 // Those that the user named, and those that the ledger names once the file is registered.
 OwnerShares named_owners(const Sale& sale);

@@ -39,11 +39,12 @@ void follow_tariff(const Session& session, const Tariffs& tariffs, Sale& sale) {
     SaleTerms& terms = sale.terms;
     terms.renews_fee = false;
     terms.tariff = tariff_of_sale(session, tariffs, sale);
-    if (sale.choices.contains("fee")) {
+    if (sale.options.fee.is_set) {
         return;
     }
     if (sale.listed) {
-        const bool moves = is_chosen(sale, "exchange") && terms.exchange != sale.listed->exchange();
+        const bool moves =
+            is_chosen(sale, sale.options.exchange) && terms.exchange != sale.listed->exchange();
         terms.fee = moves ? 0 : fee_of(*sale.listed);
         // Co-owners have agreed to the split as it is.
         if (!moves && (is_co_owned(sale) || !will_replace_listing(session, sale))) {

@@ -26,15 +26,27 @@ namespace {
 
 constexpr std::size_t kSaleNoteBytesMax = 1U << 20U;
 constexpr std::size_t kNoteNameDigits = 32;
-constexpr const char* kWaitingTerms = "waiting-terms";
-// These belong to one listing, and the other options to the asset.
-constexpr std::array kListingOptions{
-    "price", "term",     "until",   "until_ms",   "purpose", "uses",       "fee",
-    "tax",   "exchange", "route",   "call-price", "window",  "sealed",     "sealed-only",
-    "plan",  "trial",    "history", "extend",     "vat",     kWaitingTerms};
-// A further plan has these from the sale's own, unless the user states them.
-constexpr auto kInheritedOptions = std::to_array<std::string_view>(
-    {"purpose", "fee", "tax", "exchange", "route", "window", "vat"});
+constexpr const char* kPendingPlans = "plans";
+
+SaleOptions noted_options(const boost::json::object& stored) {
+    SaleOptions options;
+    for (const auto& entry : stored) {
+        if (SaleOption* option = options.find(entry.key())) {
+            option->set(member_text(stored, entry.key()));
+        }
+    }
+    return options;
+}
+
+boost::json::object options_json(const SaleOptions& options) {
+    boost::json::object stored;
+    for (const auto member : kSaleOptions) {
+        if (const SaleOption& option = options.*member; option.is_set) {
+            stored[option.name] = option.text;
+        }
+    }
+    return stored;
+}
 
 std::filesystem::path note_path(const SellingParty& party, const seller::ServedFile& file) {
     const Bytes place = file.path.string() + '\n' + file.store + '\n' + file.object;
@@ -48,16 +60,17 @@ seller::ServedFile noted_place(const Sale& sale) {
                                     : seller::ServedFile{.asset = {}, .path = sale.packed_from};
 }
 
-Result<boost::json::object> load_sale_note(const std::filesystem::path& path) {
+Result<SaleNote> load_sale_note(const std::filesystem::path& path) {
     if (std::error_code absent; !std::filesystem::exists(path, absent)) {
-        return boost::json::object();
+        return SaleNote();
     }
     SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(path, kSaleNoteBytesMax));
     const auto parsed = parse_strict_json(text);
     if (!parsed || !parsed->is_object()) {
         return fail(Code::kCorrupt, path.string() + " is damaged; remove it, and give all options");
     }
-    return parsed->get_object();
+    const boost::json::object& stored = parsed->get_object();
+    return SaleNote{noted_options(stored), member_object(stored, kPendingPlans), stored};
 }
 
 std::string size_text(const std::filesystem::path& file) {
@@ -66,21 +79,21 @@ std::string size_text(const std::filesystem::path& file) {
 }
 
 // A file that was renamed or moved is still the same asset.
-Result<boost::json::object> note_of_moved_file(const Session& session, const SellingParty& party,
-                                               const LostFiles& lost, Sale& sale) {
+Result<SaleNote> note_of_moved_file(const Session& session, const SellingParty& party,
+                                    const LostFiles& lost, Sale& sale) {
     const auto of_size = lost.find(size_text(sale.file.path));
     if (of_size == lost.end()) {
-        return boost::json::object();
+        return SaleNote();
     }
     for (const auto& [salt, notes] : of_size->second) {
         SANQUAN_TRY_ASSIGN(const auto content, seller::load_file_fingerprint(session, party.folder,
                                                                              sale.file.path, salt));
         if (const auto note = notes.find(content); note != notes.end()) {
-            sale.moved_from = member_text(note->second, "path");
+            sale.moved_from = note->second.options.path.text;
             return note->second;
         }
     }
-    return boost::json::object();
+    return SaleNote();
 }
 
 // Without a file, the note that has the asset's terms serves.
@@ -89,8 +102,9 @@ std::filesystem::path note_of_asset(const SellingParty& party, const std::string
     std::error_code failed;
     for (std::filesystem::directory_iterator entry(party.folder / "sales", failed);
          !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
-        const auto note = load_sale_note(entry->path()).value_or(boost::json::object());
-        if (member_text(note, "asset") == asset && note.contains("term") && !note.contains("api")) {
+        const auto note = load_sale_note(entry->path()).value_or(SaleNote());
+        if (note.options.asset.text == asset && note.options.term.is_set &&
+            !note.options.api.is_set) {
             found = std::max(found, entry->path());
         }
     }
@@ -98,75 +112,76 @@ std::filesystem::path note_of_asset(const SellingParty& party, const std::string
 }
 
 // A note describes the sale's own listing, so the terms of another plan must not get into it.
-void keep_own_terms(const boost::json::object& earlier, const Sale& sale,
-                    boost::json::object& note) {
-    for (const char* option : kListingOptions) {
-        if (sale.chosen.is_side_plan) {
-            note.erase(option);
-        }
-        if (const auto* value = earlier.if_contains(option)) {
-            note.emplace(option, *value);
+void keep_own_terms(const SaleOptions& earlier, const Sale& sale, SaleOptions& note) {
+    for (const auto member : kSaleOptions) {
+        SaleOption& option = note.*member;
+        if (option.is_of_listing() && (sale.chosen.is_side_plan || !option.is_set)) {
+            option = earlier.*member;
         }
     }
 }
 
 // The terms of a further plan are kept only until the ledger has them.
-void keep_pending_plans(const boost::json::object& earlier, const Sale& sale,
-                        boost::json::object& note) {
-    boost::json::object plans = member_object(earlier, "plans");
+void keep_pending_plans(boost::json::object plans, const Sale& sale, boost::json::object& note) {
     if (sale.chosen.is_side_plan) {
-        plans.erase(sale.choice("plan"));
+        plans.erase(sale.options.plan.text);
     }
     if (is_pending_plan(sale)) {
-        boost::json::object& terms = plans[sale.choice("plan")].emplace_object();
-        for (const char* option : kListingOptions) {
-            if (sale.choices.contains(option) && !sale.inherited.contains(option)) {
-                terms[option] = sale.choice(option);
+        SaleOptions terms = sale.options;
+        for (const auto member : kSaleOptions) {
+            if (SaleOption& option = terms.*member;
+                !option.is_of_listing() || option.is_inherited) {
+                option.clear();
             }
         }
-        terms.erase("extend");
+        terms.extend.clear();
+        plans[sale.options.plan.text] = options_json(terms);
     }
     if (!plans.empty()) {
-        note["plans"] = std::move(plans);
+        note[kPendingPlans] = std::move(plans);
     }
 }
 
 Status save_sale_note(const SellingParty& party, const Sale& sale) {
-    boost::json::object note;
-    for (const auto& [option, text] : sale.choices) {
-        note[option] = text;
-    }
+    SaleOptions note = sale.options;
     // A later run must not renew a consent that was withdrawn, or extend what should end.
-    for (const char* option : {"asset", "listing", "sample", "extend", "date"}) {
-        note.erase(option);
+    for (auto* option : {&note.asset, &note.listing, &note.sample, &note.extend, &note.date}) {
+        option->clear();
     }
     if (!sale.file.asset.empty()) {
-        note["asset"] = sale.file.asset;
+        note.asset.set(sale.file.asset);
     }
     if (sale.has_file() || sale.is_api()) {
-        note["path"] = noted_place(sale).path.string();
-        note["size"] = size_text(sale.file.path);
-        note["content"] = to_hex(sale.fingerprint);
+        note.path.set(noted_place(sale).path.string());
+        note.size.set(size_text(sale.file.path));
+        note.content.set(to_hex(sale.fingerprint));
     }
     const auto moved_note = note_path(party, {.asset = {}, .path = sale.moved_from});
     SANQUAN_TRY_ASSIGN(auto earlier, load_sale_note(sale.note_file));
-    if (sale.file.asset.empty() && earlier.contains("salt") && !sale.stated.contains("salt") &&
-        member_text(earlier, "salt") != sale.choice("salt")) {
+    if (sale.file.asset.empty() && earlier.options.salt.is_set && !sale.options.salt.is_stated &&
+        earlier.options.salt.text != sale.options.salt.text) {
         return fail(Code::kIo, sale.name + ": another run has just salted it; run this again");
     }
-    const boost::json::object present = earlier;
-    if (earlier.empty() && !sale.moved_from.empty()) {
+    const boost::json::object present = earlier.stored;
+    if (present.empty() && !sale.moved_from.empty()) {
         SANQUAN_TRY_ASSIGN(earlier, load_sale_note(moved_note));
     }
-    if (sale.choices.contains("listing") || sale.chosen.is_side_plan) {
-        keep_own_terms(earlier, sale, note);
+    if (sale.options.listing.is_set || sale.chosen.is_side_plan) {
+        keep_own_terms(earlier.options, sale, note);
+    }
+    boost::json::object stored = options_json(note);
+    // What a later release has noted stays.
+    for (const auto& entry : earlier.stored) {
+        if (entry.key() != kPendingPlans && note.find(entry.key()) == nullptr) {
+            stored.insert(entry);
+        }
     }
     if (sale.earlier_asset.empty()) {
-        keep_pending_plans(earlier, sale, note);
+        keep_pending_plans(earlier.plans, sale, stored);
     }
     // Each write is synced, and a large folder is sold in many runs that change few notes.
-    if (note != present) {
-        SANQUAN_TRY(replace_file(sale.note_file, boost::json::serialize(note) + '\n'));
+    if (stored != present) {
+        SANQUAN_TRY(replace_file(sale.note_file, boost::json::serialize(stored) + '\n'));
     }
     if (std::error_code ignored; !sale.moved_from.empty()) {
         std::filesystem::remove(moved_note, ignored);
@@ -175,28 +190,27 @@ Status save_sale_note(const SellingParty& party, const Sale& sale) {
 }
 
 // Leaves in `note` the terms of the plan that the run names, if that is not the sale's own.
-void recall_plan(const boost::json::object& plans, boost::json::object& note, Sale& sale) {
-    const std::string name = sale.choice("plan");
-    if (!sale.stated.contains("plan") || name == member_text(note, "plan") ||
-        note.contains("operator") || sale.stated.contains("operator")) {
+void recall_plan(const boost::json::object& plans, SaleOptions& note, Sale& sale) {
+    const std::string name = sale.options.plan.text;
+    if (!sale.options.plan.is_stated || name == note.plan.text || note.operated_by.is_set ||
+        sale.options.operated_by.is_stated) {
         return;
     }
     const auto* pending = plans.if_contains(name);
     // A name alone is for the sale's own listing, unless the ledger knows a plan of that name.
-    sale.is_further_plan = pending != nullptr || (note.contains("term") &&
-                                                  (note.contains("plan") || states_an_offer(sale)));
+    sale.is_further_plan =
+        pending != nullptr || (note.term.is_set && (note.plan.is_set || states_an_offer(sale)));
     sale.chosen.is_side_plan = sale.is_further_plan;
-    for (const char* option : kListingOptions) {
-        if (sale.is_further_plan && std::ranges::count(kInheritedOptions, option) == 0) {
-            note.erase(option);
-        } else if (note.contains(option) && !sale.stated.contains(option)) {
-            sale.inherited.insert(option);
-        }
-    }
-    if (pending != nullptr && pending->is_object()) {
-        for (const auto& entry : pending->get_object()) {
-            note[entry.key()] = entry.value();
-            sale.inherited.erase(std::string(entry.key()));
+    const SaleOptions terms = pending != nullptr && pending->is_object()
+                                  ? noted_options(pending->get_object())
+                                  : SaleOptions();
+    for (const auto member : kSaleOptions) {
+        SaleOption& option = note.*member;
+        if ((terms.*member).is_set ||
+            (sale.is_further_plan && option.scope == OptionScope::kListing)) {
+            option = terms.*member;
+        } else {
+            option.is_inherited = option.is_set && option.is_of_listing();
         }
     }
 }
@@ -208,12 +222,12 @@ LostFiles load_lost_files(const SellingParty& party) {
     std::error_code failed;
     for (std::filesystem::directory_iterator entry(party.folder / "sales", failed);
          !failed && entry != std::filesystem::directory_iterator(); entry.increment(failed)) {
-        const auto note = load_sale_note(entry->path()).value_or(boost::json::object());
-        const std::string path = member_text(note, "path");
+        const auto note = load_sale_note(entry->path()).value_or(SaleNote());
+        const std::string path = note.options.path.text;
         if (std::error_code unknown;
             !path.empty() && !std::filesystem::exists(path, unknown) && !unknown) {
-            const Bytes salt = from_hex(member_text(note, "salt")).value_or(Bytes());
-            lost[member_text(note, "size")][salt].emplace(member_text(note, "content"), note);
+            const Bytes salt = from_hex(note.options.salt.text).value_or(Bytes());
+            lost[note.options.size.text][salt].emplace(note.options.content.text, note);
         }
     }
     return lost;
@@ -221,53 +235,50 @@ LostFiles load_lost_files(const SellingParty& party) {
 
 Status recall_choices(const Session& session, const SellingParty& party, const LostFiles& lost,
                       Sale& sale) {
-    sale.note_file = sale.has_file() || sale.is_api() ? note_path(party, noted_place(sale))
-                                                      : note_of_asset(party, sale.choice("asset"));
-    SANQUAN_TRY_ASSIGN(auto note, load_sale_note(sale.note_file));
-    if (note.empty() && !sale.stated.contains("identifier") && !sale.stated.contains("asset")) {
-        SANQUAN_TRY_ASSIGN(note, note_of_moved_file(session, party, lost, sale));
+    sale.note_file = sale.has_file() || sale.is_api()
+                         ? note_path(party, noted_place(sale))
+                         : note_of_asset(party, sale.options.asset.text);
+    SANQUAN_TRY_ASSIGN(auto found, load_sale_note(sale.note_file));
+    if (found.stored.empty() && !sale.options.identifier.is_stated &&
+        !sale.options.asset.is_stated) {
+        SANQUAN_TRY_ASSIGN(found, note_of_moved_file(session, party, lost, sale));
     }
-    const auto is_new = [&](const char* option) {
-        return sale.stated.contains(option) && sale.choice(option) != member_text(note, option);
-    };
+    SaleOptions& note = found.options;
     // Another identifier makes the file another dataset.
-    if (is_new("identifier")) {
-        sale.earlier_asset = sale.stated.contains("asset") ? "" : member_text(note, "asset");
-        note.erase("asset");
-        note.erase("plans");
-        note.erase(kWaitingTerms);
+    if (sale.options.identifier.is_stated && sale.options.identifier.text != note.identifier.text) {
+        sale.earlier_asset = sale.options.asset.is_stated ? "" : note.asset.text;
+        note.asset.clear();
+        found.plans.clear();
+        note.waiting_terms.clear();
     }
-    const boost::json::object plans = member_object(note, "plans");
-    note.erase("plans");
-    if (!sale.stated.contains("listing")) {
-        recall_plan(plans, note, sale);
+    if (!sale.options.listing.is_stated) {
+        recall_plan(found.plans, note, sale);
     }
-    if (!sale.stated.contains("plan") && !sale.stated.contains("listing")) {
-        for (const auto& entry : plans) {
+    if (!sale.options.plan.is_stated && !sale.options.listing.is_stated) {
+        for (const auto& entry : found.plans) {
             sale.pending_plans.emplace_back(entry.key());
         }
     }
-    if (is_new("until") || sale.stated.contains("extend")) {
-        note.erase("until");
-        note.erase("until_ms");
+    if ((sale.options.until.is_stated && sale.options.until.text != note.until.text) ||
+        sale.options.extend.is_stated) {
+        note.until.clear();
+        note.until_ms.clear();
     }
     // The identifier marks a file that the party registered, and --asset may name anybody's.
-    if (sale.stated.contains("asset") && (sale.has_file() || sale.is_api())) {
-        note.erase("identifier");
+    if (sale.options.asset.is_stated && (sale.has_file() || sale.is_api())) {
+        note.identifier.clear();
     }
     // A listing that is named keeps every term that this run does not state.
-    if (sale.stated.contains("listing")) {
-        for (const char* option : kListingOptions) {
-            note.erase(option);
+    for (const auto member : kSaleOptions) {
+        SaleOption& option = sale.options.*member;
+        if (!option.is_set && !(option.is_of_listing() && sale.options.listing.is_stated)) {
+            option = note.*member;
         }
     }
-    for (const auto& entry : note) {
-        sale.choices.emplace(entry.key(), member_text(note, entry.key()));
-    }
-    std::istringstream waiting(sale.choice(kWaitingTerms));
-    for (std::string option; waiting >> option;) {
-        if (sale.choices.contains(option)) {
-            sale.stated.insert(option);
+    std::istringstream waiting(sale.options.waiting_terms.text);
+    for (std::string name; waiting >> name;) {
+        if (SaleOption* option = sale.options.find(name)) {
+            option->is_stated = option->is_set;
         }
     }
     return {};
@@ -275,40 +286,43 @@ Status recall_choices(const Session& session, const SellingParty& party, const L
 
 Status recall_sale(const Session& session, const SellingParty& party, const LostFiles& lost,
                    Sale& sale) {
-    for (const auto& [option, text] : sale.choices) {
-        sale.stated.insert(option);
+    for (const auto option : kSaleOptions) {
+        (sale.options.*option).is_stated = (sale.options.*option).is_set;
     }
     SANQUAN_TRY(recall_choices(session, party, lost, sale));
-    sale.file.asset = sale.choice("asset");
+    sale.file.asset = sale.options.asset.text;
     return {};
 }
 
 void note_waiting_terms(bool are_waiting, Sale& sale) {
-    sale.choices.erase(kWaitingTerms);
-    for (const char* option : kListingOptions) {
-        if (are_waiting && sale.stated.contains(option)) {
-            sale.choices[kWaitingTerms] += std::string(option) + ' ';
+    sale.options.waiting_terms.clear();
+    for (const auto member : kSaleOptions) {
+        const SaleOption& option = sale.options.*member;
+        if (are_waiting && option.is_of_listing() && option.is_stated) {
+            sale.options.waiting_terms.append(std::string(option.name) + ' ', "");
         }
     }
 }
 
-bool has_waiting_terms(const Sale& sale) { return sale.choices.contains(kWaitingTerms); }
+bool has_waiting_terms(const Sale& sale) { return sale.options.waiting_terms.is_set; }
 
 bool is_pending_plan(const Sale& sale) {
-    const bool has_terms = sale.choices.contains("term") || sale.listed;
-    return sale.chosen.is_side_plan && sale.choices.contains("plan") && has_terms &&
-           !sale.choices.contains("listing") && (!sale.failure || waits_for_quota(sale)) &&
+    const bool has_terms = sale.options.term.is_set || sale.listed;
+    return sale.chosen.is_side_plan && sale.options.plan.is_set && has_terms &&
+           !sale.options.listing.is_set && (!sale.failure || waits_for_quota(sale)) &&
            (!sale.listed || has_waiting_terms(sale) || !sale.draft.empty());
 }
 
 bool states_an_offer(const Sale& sale) {
-    return sale.stated.contains("price") || sale.stated.contains("term") ||
-           sale.stated.contains("trial") || sale.stated.contains("call-price");
+    return sale.options.price.is_stated || sale.options.term.is_stated ||
+           sale.options.trial.is_stated || sale.options.call_price.is_stated;
 }
 
 bool states_listing_terms(const Sale& sale) {
-    return std::ranges::any_of(kListingOptions,
-                               [&](const char* option) { return sale.stated.contains(option); });
+    return std::ranges::any_of(kSaleOptions, [&](auto member) {
+        const SaleOption& option = sale.options.*member;
+        return option.is_of_listing() && option.is_stated;
+    });
 }
 
 bool was_sold_packed(const SellingParty& party, const std::filesystem::path& folder) {

@@ -14,7 +14,13 @@
 
 namespace sanquan::trade {
 
-using NotesByFingerprint = std::map<std::string, boost::json::object>;
+struct SaleNote {
+    SaleOptions options;
+    boost::json::object plans = {};   // the options of each further plan that is not listed yet
+    boost::json::object stored = {};  // the whole file; empty if there is none
+};
+
+using NotesByFingerprint = std::map<std::string, SaleNote>;
 // The notes about files that are no longer where they were, by their size in bytes and then by their salt.
 using LostFiles = std::map<std::string, std::map<Bytes, NotesByFingerprint>>;
 LostFiles load_lost_files(const SellingParty& party);

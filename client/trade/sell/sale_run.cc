@@ -37,17 +37,18 @@ bool needs_no_waiting(const Sale& sale) {
     if (waits_for_quota(sale)) {
         return false;
     }
-    const bool awaits_offices = sale.choices.contains("updates") && awaits_series_approval(sale);
+    const bool awaits_offices = sale.options.updates.is_set && awaits_series_approval(sale);
     return sale.is_stuck() || (sale.way.on_sale && sale.draft.empty() && !awaits_offices);
 }
 
 // A plan that an earlier run could not list yet goes on beside the sale's own.
 Sale pending_plan_of(const Sale& sale, const std::string& name) {
-    Sale plan{sale.name, sale.file, {{"plan", name}}};
+    Sale plan{sale.name, sale.file, {}};
+    plan.options.plan.set(name);
     plan.packed_from = sale.packed_from;
-    for (const char* option : {"asset", "api"}) {
-        if (sale.stated.contains(option)) {
-            plan.choices[option] = sale.choice(option);
+    for (const auto option : {&SaleOptions::asset, &SaleOptions::api}) {
+        if ((sale.options.*option).is_stated) {
+            plan.options.*option = sale.options.*option;
         }
     }
     return plan;
@@ -234,7 +235,9 @@ class SaleRun {
         for (Sale& sale : sales_) {
             const bool holds_change = sale.listed && waits_for_quota(sale);
             if (sale.draft.empty() && !has_waiting_terms(sale) && !holds_change) {
-                sale.stated.clear();
+                for (const auto option : kSaleOptions) {
+                    (sale.options.*option).is_stated = false;
+                }
             }
         }
         const Poll poll(time_, Poll::kForever, kSalePauseMin, kSalePauseMax);

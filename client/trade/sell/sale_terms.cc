@@ -52,31 +52,31 @@ std::optional<wire::OwnershipShare> share_in(const client::Profile& profile,
 
 Status read_split(Session& session, const client::Profile& profile, Sale& sale) {
     SaleTerms& terms = sale.terms;
-    if (sale.stated.contains("owners-share") && !sale.choices.contains("operator")) {
+    if (sale.options.owners_share.is_stated && !sale.options.operated_by.is_set) {
         return fail(Code::kBadRequest, session.say("--owners-share needs --operator",
                                                    "--owners-share 须与 --operator 同时使用"));
     }
     terms.owners_share = kUsualOwnersShare;
-    for (const auto& [option, points] :
-         {std::pair{"fee", &terms.fee}, std::pair{"owners-share", &terms.owners_share}}) {
-        if (sale.choices.contains(option)) {
-            const auto read = parse_share(sale.choice(option));
+    for (const auto& [option, points] : {std::pair{&sale.options.fee, &terms.fee},
+                                         {&sale.options.owners_share, &terms.owners_share}}) {
+        if (option->is_set) {
+            const auto read = parse_share(option->text);
             if (!read) {
-                return bad_choice(session, sale, option, "300 (= 3%)");
+                return bad_choice(session, sale, *option, "300 (= 3%)");
             }
             *points = *read;
         }
     }
-    if (sale.choices.contains("tax")) {
-        const auto tax = share_in(profile, sale.choice("tax"));
+    if (sale.options.tax.is_set) {
+        const auto tax = share_in(profile, sale.options.tax.text);
         if (!tax) {
-            return bad_choice(session, sale, "tax", "ORGANISATION:600 (= 6%)");
+            return bad_choice(session, sale, sale.options.tax, "ORGANISATION:600 (= 6%)");
         }
         terms.tax.set_part(wire::TAX);
         terms.tax.set_organisation(tax->organisation());
         terms.tax.set_basis_points(tax->basis_points());
     }
-    const std::uint32_t to_owners = sale.choices.contains("operator") ? terms.owners_share : 1;
+    const std::uint32_t to_owners = sale.options.operated_by.is_set ? terms.owners_share : 1;
     if (terms.fee + terms.tax.basis_points() + to_owners > kBasisPointsWhole) {
         return fail(Code::kBadShares,
                     session.say("--fee, --tax and the owners' share exceed the price",
@@ -88,27 +88,28 @@ Status read_split(Session& session, const client::Profile& profile, Sale& sale) 
 // A repeated "+30d" means the same moment until that has passed, or every run would list anew.
 Status read_offer_end(const Session& session, Ledger& ledger, Sale& sale) {
     std::uint64_t& until_ms = sale.terms.until_ms;
-    until_ms = parse_whole<std::uint64_t>(sale.choice("until_ms")).value_or(0);
-    if (!sale.choices.contains("until") || until_ms > ledger.time().value) {
+    until_ms = parse_whole<std::uint64_t>(sale.options.until_ms.text).value_or(0);
+    if (!sale.options.until.is_set || until_ms > ledger.time().value) {
         return {};
     }
-    const auto end = parse_time(sale.choice("until"), session.zone, DayEdge::kEnd,
+    const auto end = parse_time(sale.options.until.text, session.zone, DayEdge::kEnd,
                                 [&] { return ledger.time(); });
     if (!end) {
-        return session.chinese ? bad_choice(session, sale, "until",
+        return session.chinese ? bad_choice(session, sale, sale.options.until,
                                             "2027-01-31、'2027-01-31 18:00'、+12h 或 +30d")
                                : tl::unexpected(end.error());
     }
     until_ms = end->value;
-    sale.choices["until_ms"] = std::to_string(until_ms);
+    sale.options.until_ms.set(std::to_string(until_ms));
     return {};
 }
 
 Status read_terms(Session& session, const SellingParty& party, Sale& sale) {
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     SaleTerms& terms = sale.terms;
-    if (sale.choices.contains("price")) {
-        SANQUAN_TRY_ASSIGN(const auto price, session.directory().parse_money(sale.choice("price")));
+    if (sale.options.price.is_set) {
+        SANQUAN_TRY_ASSIGN(const auto price,
+                           session.directory().parse_money(sale.options.price.text));
         SANQUAN_TRY(session.directory().exponent(price.currency));
         if (price.amount.is_zero()) {
             return fail(
@@ -121,21 +122,21 @@ Status read_terms(Session& session, const SellingParty& party, Sale& sale) {
             boost::json::object{{"currency", price.currency}, {"amount", price.amount.to_string()}},
             terms.price));
     }
-    terms.term_ms = parse_duration_ms(sale.choice("term")).value_or(0);
-    if (sale.choices.contains("term") && terms.term_ms == 0) {
-        return bad_choice(session, sale, "term", "90d");
+    terms.term_ms = parse_duration_ms(sale.options.term.text).value_or(0);
+    if (sale.options.term.is_set && terms.term_ms == 0) {
+        return bad_choice(session, sale, sale.options.term, "90d");
     }
-    terms.uses = parse_whole<std::uint64_t>(sale.choice("uses")).value_or(0);
-    if (sale.choices.contains("uses") && terms.uses == 0 && sale.choice("uses") != "0") {
-        return bad_choice(session, sale, "uses", "100");
+    terms.uses = parse_whole<std::uint64_t>(sale.options.uses.text).value_or(0);
+    if (sale.options.uses.is_set && terms.uses == 0 && sale.options.uses.text != "0") {
+        return bad_choice(session, sale, sale.options.uses, "100");
     }
-    terms.purposes = comma_list(sale.choice("purpose"));
-    terms.seller = sale.choices.contains("operator")
-                       ? profile->organisation_id(sale.choice("operator"))
+    terms.purposes = comma_list(sale.options.purpose.text);
+    terms.seller = sale.options.operated_by.is_set
+                       ? profile->organisation_id(sale.options.operated_by.text)
                        : party.id;
-    terms.exchange = profile->organisation_id(sale.choice("exchange"));
+    terms.exchange = profile->organisation_id(sale.options.exchange.text);
     terms.rounds_up = party.has_rules_4;
-    if (sale.choice("sealed-only") == "yes" && !party.has_rules_4) {
+    if (sale.options.sealed_only.text == "yes" && !party.has_rules_4) {
         return fail(
             Code::kBadRequest,
             session.say(
@@ -146,14 +147,14 @@ Status read_terms(Session& session, const SellingParty& party, Sale& sale) {
 }
 
 // Replaces a word of the user's by the ledger's own, which `names` lists first in each group.
-Status settle_word(const Session& session, Sale& sale, const std::string& option,
+Status settle_word(const Session& session, const Sale& sale, SaleOption& option,
                    const std::vector<std::vector<std::string>>& names, const std::string& example) {
-    if (!sale.choices.contains(option)) {
+    if (!option.is_set) {
         return {};
     }
     for (const auto& spellings : names) {
-        if (std::ranges::count(spellings, imports::upper_cell(sale.choice(option))) > 0) {
-            sale.choices[option] = spellings.front();
+        if (std::ranges::count(spellings, imports::upper_cell(option.text)) > 0) {
+            option.text = spellings.front();
             return {};
         }
     }
@@ -161,31 +162,31 @@ Status settle_word(const Session& session, Sale& sale, const std::string& option
 }
 
 Status settle_words(Session& session, Sale& sale) {
-    SANQUAN_TRY(settle_word(session, sale, "source",
+    SANQUAN_TRY(settle_word(session, sale, sale.options.source,
                             {{"ENTERPRISE_DATA", "ENTERPRISE", "企业数据"},
                              {"PUBLIC_DATA", "PUBLIC", "公共数据"},
                              {"PERSONAL_DATA", "PERSONAL", "个人数据"}},
                             "enterprise | public | personal"));
-    SANQUAN_TRY(settle_word(session, sale, "level", {{"GENERAL", "一般"}, {"IMPORTANT", "重要"}},
-                            "general | important"));
-    SANQUAN_TRY(settle_word(session, sale, "access",
+    SANQUAN_TRY(settle_word(session, sale, sale.options.level,
+                            {{"GENERAL", "一般"}, {"IMPORTANT", "重要"}}, "general | important"));
+    SANQUAN_TRY(settle_word(session, sale, sale.options.access,
                             {{"PUBLIC", "公开"}, {"RESTRICTED_PUBLIC", "MEMBERS"}, {"NON_PUBLIC"}},
                             "public | members"));
-    if (sale.choices.contains("sector")) {
-        SANQUAN_TRY_ASSIGN(sale.choices["sector"],
-                           session.directory().sector_code(sale.choice("sector")));
+    if (sale.options.sector.is_set) {
+        SANQUAN_TRY_ASSIGN(sale.options.sector.text,
+                           session.directory().sector_code(sale.options.sector.text));
     }
     return {};
 }
 
 Status take_fingerprint(const Session& session, const SellingParty& party, Sale& sale) {
     // SECURITY: without a salt, anybody could test guesses about people against the public fingerprint.
-    const bool needs_salt = sale.choice("source") == "PERSONAL_DATA" && sale.file.asset.empty();
-    if (needs_salt && !sale.choices.contains("salt")) {
-        sale.choices["salt"] = to_hex(random_bytes(kDigestBytes));
+    const bool needs_salt = sale.options.source.text == "PERSONAL_DATA" && sale.file.asset.empty();
+    if (needs_salt && !sale.options.salt.is_set) {
+        sale.options.salt.set(to_hex(random_bytes(kDigestBytes)));
     }
-    if (sale.choices.contains("salt")) {
-        SANQUAN_TRY_ASSIGN(sale.file.salt, parse_salt(sale.choice("salt")));
+    if (sale.options.salt.is_set) {
+        SANQUAN_TRY_ASSIGN(sale.file.salt, parse_salt(sale.options.salt.text));
     }
     std::string hex;
     if (sale.file.store.empty()) {
@@ -225,16 +226,16 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
         (sale.file.object.empty() ? sale.file.path : std::filesystem::path(sale.file.object))
             .filename();
     const std::string usual = usual_identifier(sale);
-    sale.choices.emplace("identifier", usual);
+    sale.options.identifier.set_default(usual);
     wire::Dataset& dataset = *sale.registration.mutable_dataset();
     dataset.set_catalogue(party.id);
-    dataset.set_identifier(sale.choice("identifier"));
-    const bool has_title = sale.choices.contains("title") || sale.choices.contains("title-zh");
+    dataset.set_identifier(sale.options.identifier.text);
+    const bool has_title = sale.options.title.is_set || sale.options.title_zh.is_set;
     const std::string usual_title = usual == name.string() ? name.stem().string() : usual;
-    place_text(has_title ? sale.choice("title") : usual_title, sale.choice("title-zh"),
+    place_text(has_title ? sale.options.title.text : usual_title, sale.options.title_zh.text,
                *dataset.mutable_title());
-    if (sale.choices.contains("description") || sale.choices.contains("description-zh")) {
-        place_text(sale.choice("description"), sale.choice("description-zh"),
+    if (sale.options.description.is_set || sale.options.description_zh.is_set) {
+        place_text(sale.options.description.text, sale.options.description_zh.text,
                    *sale.registration.mutable_details()->mutable_description());
     }
     const auto& names = member_object(party.record, "name");
@@ -245,7 +246,7 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
     const char* usual_type = sale.is_api() ? "application/json" : "application/octet-stream";
     dataset.set_media_type(type.empty() ? usual_type : type);
     wire::AccessLevel access = wire::PUBLIC;
-    wire::AccessLevel_Parse(sale.choice("access"), &access);
+    wire::AccessLevel_Parse(sale.options.access.text, &access);
     dataset.set_access(access);
     dataset.set_real_time(!sale.terms.frequency.empty());
     dataset.set_accrual_periodicity(sale.terms.frequency);
@@ -255,11 +256,11 @@ Status name_owners(Session& session, const SellingParty& party, Sale& sale) {
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     auto& owners = *sale.registration.mutable_owners();
     const std::string typed =
-        sale.choices.contains("owner") ? sale.choice("owner") : party.id + ":10000";
+        sale.options.owner.is_set ? sale.options.owner.text : party.id + ":10000";
     for (const std::string& text : comma_list(typed)) {
         const auto share = share_in(*profile, text);
         if (!share) {
-            return bad_choice(session, sale, "owner", "ORGANISATION:7000");
+            return bad_choice(session, sale, sale.options.owner, "ORGANISATION:7000");
         }
         *owners.Add() = *share;
     }
@@ -274,13 +275,17 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     std::string missing;
     const bool is_government = member_text(party.record, "kind") == "GOVERNMENT_BODY";
     // A government body's data is mostly public data, which the law treats differently, so it must say which it is.
-    for (const std::string option : {"sector", "price", "term", "source"}) {
-        if (!sale.choices.contains(option) && (option != "source" || is_government) &&
-            (option != "price" || (!sale.is_api() && !sale.choices.contains("trial")))) {
-            missing += " --" + option;
+    const SaleOptions& options = sale.options;
+    for (const auto& [option, is_needed] :
+         {std::pair{&options.sector, true},
+          {&options.price, !sale.is_api() && !options.trial.is_set},
+          {&options.term, true},
+          {&options.source, is_government}}) {
+        if (is_needed && !option->is_set) {
+            missing.append(" --").append(option->name);
         }
     }
-    if (!missing.empty() && sale.stated.contains("plan") && !sale.stated.contains("sector")) {
+    if (!missing.empty() && sale.options.plan.is_stated && !sale.options.sector.is_stated) {
         return fail(Code::kBadRequest,
                     session.say("`sell` does not know this file. For a plan of a registered asset, "
                                 "give --asset CODE in its place. A first sale needs{0}.",
@@ -302,12 +307,12 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     registration.Clear();
     describe_dataset(party, sale);
     wire::SourceClass source = wire::ENTERPRISE_DATA;
-    wire::SourceClass_Parse(sale.choice("source"), &source);
+    wire::SourceClass_Parse(sale.options.source.text, &source);
     wire::Level level = wire::GENERAL;
-    wire::Level_Parse(sale.choice("level"), &level);
+    wire::Level_Parse(sale.options.level.text, &level);
     registration.set_source_class(source);
     registration.set_level(level);
-    registration.set_sector(sale.choice("sector"));
+    registration.set_sector(sale.options.sector.text);
     registration.set_region(member_text(party.record, "region"));
     registration.set_content(sale.fingerprint);
     registration.set_responsible_officer(party.id);
@@ -317,11 +322,11 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
 Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
                     const LostFiles& lost, Sale& sale) {
     // Otherwise --trial would make a trial of the listing that sells.
-    if (sale.choices.contains("trial") && !sale.choices.contains("listing")) {
-        sale.choices.emplace("plan", "trial");
+    if (sale.options.trial.is_set && !sale.options.listing.is_set) {
+        sale.options.plan.set_default("trial");
     }
     SANQUAN_TRY(recall_sale(session, party, lost, sale));
-    if (sale.choices.contains("listing") && sale.file.asset.empty()) {
+    if (sale.options.listing.is_set && sale.file.asset.empty()) {
         return fail(Code::kBadRequest,
                     session.say("--listing needs a registered file; add --asset CODE",
                                 "--listing 只适用于已登记的文件；请加 --asset 资产编码"));

@@ -18,13 +18,13 @@ constexpr const char* kSealedOfferForm = "sealed-offer";
 // What an earlier run chose must not renew an offer that the seller has withdrawn since.
 bool lacks_sealed_offer(const Sale& sale) {
     return sale.sealed.state == text(Code::kSealedNotOffered) &&
-           (sale.stated.contains("sealed") || !sale.sealed.was_offered);
+           (sale.options.sealed.is_stated || !sale.sealed.was_offered);
 }
 
 Status check_sealable(const Session& session, const Sale& sale) {
     const wire::Money& price =
-        sale.listed && !sale.stated.contains("price") ? sale.listed->price() : sale.terms.price;
-    const bool is_free = (sale.listed || sale.choices.contains("price")) &&
+        sale.listed && !sale.options.price.is_stated ? sale.listed->price() : sale.terms.price;
+    const bool is_free = (sale.listed || sale.options.price.is_set) &&
                          Amount::decode(price.amount()).value_or(Amount()).is_zero();
     if (is_free || !is_general_and_impersonal(sale)) {
         return fail(Code::kSealedNotAllowed, session.say("leave out --sealed", "请去掉 --sealed"));
@@ -35,7 +35,7 @@ Status check_sealable(const Session& session, const Sale& sale) {
 }  // namespace
 
 Status prepare_sealed_offer(const Session& session, const SellingParty& party, const Sale& sale) {
-    if (!sale.stated.contains("sealed") || !sale.has_file() || sale.terms.seller != party.id ||
+    if (!sale.options.sealed.is_stated || !sale.has_file() || sale.terms.seller != party.id ||
         !party.server.empty()) {
         return {};
     }
@@ -53,7 +53,7 @@ Status prepare_sealed_offer(const Session& session, const SellingParty& party, c
 }
 
 Status read_sealed_offer(Ledger& ledger, Sale& sale) {
-    if (!sale.choices.contains("sealed")) {
+    if (!sale.options.sealed.is_set) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const auto consents, load_statements(ledger, "asset/" + sale.file.asset,
@@ -72,7 +72,7 @@ Status read_sealed_offer(Ledger& ledger, Sale& sale) {
 
 Status add_sealed_moves(const Session& session, const SellingParty& party, const Sale& sale,
                         SaleMoves& moves) {
-    const bool is_stated = sale.stated.contains("sealed");
+    const bool is_stated = sale.options.sealed.is_stated;
     SANQUAN_TRY(is_stated ? check_sealable(session, sale) : Status());
     const auto add = [&](const char* form, const std::string& subject) {
         if (!sale.has_signed(form)) {
@@ -85,8 +85,8 @@ Status add_sealed_moves(const Session& session, const SellingParty& party, const
         !sale.sealed.consenting.contains(party.id)) {
         add(kSealedConsentForm, "asset/" + sale.file.asset);
     }
-    if (sale.choices.contains("sealed") && sale.terms.seller == party.id &&
-        lacks_sealed_offer(sale) && !will_replace_listing(session, sale)) {
+    if (sale.options.sealed.is_set && sale.terms.seller == party.id && lacks_sealed_offer(sale) &&
+        !will_replace_listing(session, sale)) {
         moves.changed_listing = sale.way.listing;
         add(kSealedOfferForm, "listing/" + sale.way.listing);
     }

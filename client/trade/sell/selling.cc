@@ -66,7 +66,7 @@ std::string steps_target(const Sale& sale, const SaleTerms& terms) {
     const auto add = [&](const char* name, const std::string& value) {
         target += value.empty() ? "" : name + client::percent_encode(value);
     };
-    if (sale.choices.contains("price")) {
+    if (sale.options.price.is_set) {
         add("&price=", member_text(to_json(terms.price), "amount") + ':' + terms.price.currency());
     }
     add("&term_ms=", terms.term_ms == 0 ? "" : std::to_string(terms.term_ms));
@@ -242,7 +242,7 @@ Status Selling::read_way(Sale& sale) {
     const bool replaces = will_replace_listing(session_, sale);
     // The offer to seal ends with its listing, so a replacement must repeat it.
     if (sale.sealed.state == text(Code::kOk) && replaces) {
-        sale.choices.emplace("sealed", "yes");
+        sale.options.sealed.set_default("yes");
     }
     // A racing run may have listed the very terms that the user saw.
     if (has_own_listing(sale) && !replaces) {

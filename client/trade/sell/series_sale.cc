@@ -48,21 +48,22 @@ std::filesystem::path sold_path(const Sale& sale) {
 }
 
 Status check_series_options(const Session& session, const SellingParty& party, const Sale& sale) {
-    for (const char* option : {"updates", "history", "plan", "trial", "date"}) {
-        if (sale.stated.contains(option) && !party.has_rules_4) {
+    const SaleOptions& options = sale.options;
+    for (const auto* option :
+         {&options.updates, &options.history, &options.plan, &options.trial, &options.date}) {
+        if (option->is_stated && !party.has_rules_4) {
             return fail(Code::kBadRequest, session.say("--{0} needs rules version 4",
-                                                       "--{0} 需要第 4 版规则", option));
+                                                       "--{0} 需要第 4 版规则", option->name));
         }
     }
-    const bool counts_uses = sale.stated.contains("uses") && sale.terms.uses != 0;
-    for (const char* option : {"updates", "history"}) {
-        if (sale.stated.contains(option) &&
-            (counts_uses || sale.is_api() || sale.stated.contains("sealed"))) {
+    const bool counts_uses = sale.options.uses.is_stated && sale.terms.uses != 0;
+    for (const auto* option : {&options.updates, &options.history}) {
+        if (option->is_stated && (counts_uses || sale.is_api() || sale.options.sealed.is_stated)) {
             return fail(Code::kBadRequest,
                         session.say("--{0} sells a subscription to files, which cannot go with "
                                     "--uses, --sealed or --api",
                                     "--{0} 出售的是文件订阅，不能与 --uses、--sealed 或 --api 同用",
-                                    option));
+                                    option->name));
         }
     }
     return {};
@@ -129,30 +130,30 @@ bool is_left_to_seller(const SaleWay& way) {
 
 Status read_series_terms(const Session& session, const SellingParty& party, Sale& sale) {
     SANQUAN_TRY(check_series_options(session, party, sale));
-    if (sale.choices.contains("updates")) {
-        sale.terms.frequency = frequency_in(sale.choice("updates"));
+    if (sale.options.updates.is_set) {
+        sale.terms.frequency = frequency_in(sale.options.updates.text);
         if (sale.terms.frequency.empty()) {
-            return bad_choice(session, sale, "updates",
+            return bad_choice(session, sale, sale.options.updates,
                               "hourly | daily | weekly | monthly | irregular | R/P3D");
         }
     }
-    if (sale.choices.contains("date") && !is_dataset_date(sale.choice("date"))) {
-        return bad_choice(session, sale, "date", "2027-01-31");
+    if (sale.options.date.is_set && !is_dataset_date(sale.options.date.text)) {
+        return bad_choice(session, sale, sale.options.date, "2027-01-31");
     }
-    const std::string history = sale.choice("history");
+    const std::string history = sale.options.history.text;
     if (history == "all" || history == "全部") {
         sale.terms.history_ms = kAllHistory;
-    } else if (sale.choices.contains("history") && history != "none" && history != "0") {
+    } else if (sale.options.history.is_set && history != "none" && history != "0") {
         sale.terms.history_ms = parse_duration_ms(history).value_or(0);
         if (sale.terms.history_ms == 0) {
-            return bad_choice(session, sale, "history", "90d | all | none");
+            return bad_choice(session, sale, sale.options.history, "90d | all | none");
         }
     }
-    const std::string plan = sale.choice("plan");
-    if (sale.choices.contains("plan") &&
+    const std::string plan = sale.options.plan.text;
+    if (sale.options.plan.is_set &&
         (plan.empty() || plan.size() > kSoldPlanNameBytesMax || visible(plan) != plan ||
          plan.front() == ' ' || plan.back() == ' ')) {
-        return bad_choice(session, sale, "plan",
+        return bad_choice(session, sale, sale.options.plan,
                           session.say("a name of at most 64 bytes, such as month",
                                       "不超过 64 字节的名称，如 包月"));
     }
@@ -162,7 +163,7 @@ Status read_series_terms(const Session& session, const SellingParty& party, Sale
 std::string usual_identifier(const Sale& sale) {
     const std::filesystem::path path = sold_path(sale);
     std::string name = path.filename().string();
-    if (!sale.choices.contains("updates") || date_in_name(name).empty()) {
+    if (!sale.options.updates.is_set || date_in_name(name).empty()) {
         return name;
     }
     std::string common = name_without_date(name);
@@ -176,7 +177,7 @@ Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
     SeriesState& series = sale.series;
     // Only a revision makes a one-off file a series, so many files cost one question each, and new ones none.
     const bool is_known_one_off = (series.is_read || sale.has_signed("register")) &&
-                                  !series.is_live && !sale.choices.contains("updates");
+                                  !series.is_live && !sale.options.updates.is_set;
     if (party.has_rules_4 && !sale.is_api() && !is_known_one_off) {
         SANQUAN_TRY(read_series_state(ledger, sale));
     }
@@ -212,29 +213,29 @@ void note_first_edition(const Session& session, TimeMs now, Sale& sale) {
     if (!is_series(sale) || !sale.has_file() || (!registered.empty() && registered != content)) {
         return;
     }
-    if (sale.choice("first-content") != content) {
+    if (sale.options.first_content.text != content) {
         const std::string name = sold_path(sale).filename().string();
         const std::string date = date_in_name(name);
         const bool fits = name.size() <= kSoldFileNameBytesMax && visible(name) == name &&
                           name.find('\\') == std::string::npos;
-        sale.choices["first-content"] = content;
-        sale.choices["first-size"] = std::to_string(sale.size);
-        sale.choices["first-name"] = fits ? name : "";
-        sale.choices["first-date"] = date.empty() ? date_text(now, session.zone) : date;
+        sale.options.first_content.set(content);
+        sale.options.first_size.set(std::to_string(sale.size));
+        sale.options.first_name.set(fits ? name : "");
+        sale.options.first_date.set(date.empty() ? date_text(now, session.zone) : date);
     }
-    if (sale.stated.contains("date")) {
-        sale.choices["first-date"] = sale.choice("date");
+    if (sale.options.date.is_stated) {
+        sale.options.first_date.set(sale.options.date.text);
     }
 }
 
 bool is_series(const Sale& sale) {
-    return sale.series.is_live || (sale.file.asset.empty() ? sale.choices.contains("updates")
-                                                           : sale.stated.contains("updates"));
+    return sale.series.is_live ||
+           (sale.file.asset.empty() ? sale.options.updates.is_set : sale.options.updates.is_stated);
 }
 
 bool will_revise_frequency(const Sale& sale) {
     const std::string promised = imports::forms::usual_period(sale.series.frequency).value_or("");
-    return !sale.file.asset.empty() && sale.stated.contains("updates") &&
+    return !sale.file.asset.empty() && sale.options.updates.is_stated &&
            (!sale.series.is_live ||
             sale.terms.frequency != (promised.empty() ? kIrregular : promised));
 }
@@ -265,13 +266,13 @@ wire::Operation first_edition(const Sale& sale) {
     // With the registered content, the ledger describes what it has, and adds nothing.
     batch.set_content(from_hex(sale.way.asset.content).value_or(Bytes()));
     wire::EditionNote& note = *batch.mutable_edition();
-    if (sale.choice("first-content") == sale.way.asset.content) {
-        note.set_size(parse_whole<std::uint64_t>(sale.choice("first-size")).value_or(0));
-        note.set_name(sale.choice("first-name"));
-        note.set_date(sale.choice("first-date"));
+    if (sale.options.first_content.text == sale.way.asset.content) {
+        note.set_size(parse_whole<std::uint64_t>(sale.options.first_size.text).value_or(0));
+        note.set_name(sale.options.first_name.text);
+        note.set_date(sale.options.first_date.text);
     }
-    if (sale.stated.contains("date")) {
-        note.set_date(sale.choice("date"));
+    if (sale.options.date.is_stated) {
+        note.set_date(sale.options.date.text);
     }
     return operation;
 }

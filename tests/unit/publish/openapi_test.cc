@@ -12,6 +12,7 @@
 #include "ledger/base/text.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
+#include "tests/unit/trade/typed_options.h"
 
 namespace sanquan::trade {
 namespace {
@@ -26,7 +27,7 @@ struct DocumentWorld {
                         {"url", "http://rain:8000"},
                         {"openapi", folder.path / "api.yaml"},
                         {"price", "1.00:CNY"}});
-        Sale sale = sale_of_api(session, choices).value();
+        Sale sale = sale_of_api(session, typed_options(choices)).value();
         sale.terms.uses = 1;
         SellingParty party;
         party.folder = folder.path;
@@ -69,11 +70,11 @@ TEST_CASE_METHOD(DocumentWorld, "a changed document renames nothing and sells no
     REQUIRE(sell(document_with({"/old/days/{day}"})));
     const std::string grown = document_with({"/day", "/old/days/export", "/old/days/{day}"});
     const Sale same = sell(grown, {}).value();
-    CHECK(same.choice("route") == "day=GET /old/days/{day}");
-    CHECK_FALSE(same.stated.contains("route"));
+    CHECK(same.options.route.text == "day=GET /old/days/{day}");
+    CHECK_FALSE(same.options.route.is_stated);
     CHECK(same.api.unsold_paths == ApiWords{"/day", "/old/days/export"});
     for (const char* picks : {"2-3", "day，export", "GET /old/days/{day} /old/days/export"}) {
-        CHECK(sell(grown, {{"pick", picks}}).value().choice("route") ==
+        CHECK(sell(grown, {{"pick", picks}}).value().options.route.text ==
               "export=GET /old/days/export\nday=GET /old/days/{day}");
     }
     CHECK_FALSE(sell(grown, {{"pick", "4"}}));
@@ -154,7 +155,7 @@ TEST_CASE_METHOD(DocumentWorld, "Swagger 2 describes typed routes, also in UTF-1
     for (const std::string& bytes : {"\xEF\xBB\xBF" + document, wide}) {
         const Sale sale = sell(bytes, {{"route", "mine=POST /v1/ask"}}).value();
         CHECK(sale.api.url == "http://rain:8000");
-        CHECK(sale.choice("route") == "mine=POST /v1/ask As at …");
+        CHECK(sale.options.route.text == "mine=POST /v1/ask As at …");
         CHECK(sale.guides.at("mine").body_example == "city=Da%20li");
     }
 }

@@ -461,7 +461,7 @@ TEST_CASE("a rebuild packs a sold folder again, and tells twins apart by their n
     CHECK((fs::exists(files[2].found_at) && was_sold_packed(party, home / "maps")));
     Sale sale{"b.csv", {.asset = {}, .path = twin}, {}};
     REQUIRE(recall_choices(publisher.session, party, {}, sale));
-    CHECK(sale.choice("asset") == "A-2");
+    CHECK(sale.options.asset.text == "A-2");
     for (const std::string place : {"absent", "s3://unknown/object"}) {
         CHECK_FALSE(restore_files(publisher.session, publisher.seller, {{place}}, files));
     }

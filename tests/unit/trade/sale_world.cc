@@ -198,13 +198,13 @@ Result<SaleOutcome> SaleWorld::try_sell(const SaleChoices& choices) {
     party.record = record_as_json(world, keys::organisation(party.id));
     party.folder = folder.path / party.id;
     request.sales.clear();
+    const SaleOptions options = typed_options(choices);
     if (files.empty()) {
-        request.sales.push_back({choices.at("asset"), {}, choices});
+        request.sales.push_back({options.asset.text, {}, options});
     }
     for (const std::string& name : files) {
-        request.sales.push_back(choices.contains("api")
-                                    ? sale_of_api(context_, choices).value()
-                                    : Sale{name, {"", folder.path / name}, choices});
+        request.sales.push_back(options.api.is_set ? sale_of_api(context_, options).value()
+                                                   : Sale{name, {"", folder.path / name}, options});
     }
     return run_sales(context_, *this, *this, request, *this);
 }

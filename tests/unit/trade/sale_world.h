@@ -14,6 +14,7 @@
 #include "ledger/codec/state_market.pb.h"
 #include "tests/unit/client/temporary_folder.h"
 #include "tests/unit/contracts/world.h"
+#include "tests/unit/trade/typed_options.h"
 
 namespace sanquan::trade {
 
