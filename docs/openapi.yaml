@@ -1526,7 +1526,7 @@ paths:
                 properties:
                   listing: {$ref: "#/components/schemas/Listing"}
                   about: {$ref: "#/components/schemas/ListingAbout"}
-                  acceptance_ms_min: {type: string, description: "The buyer's least time to complain after a paid delivery; from rules version 3"}
+                  acceptance_ms_min: {$ref: "#/components/schemas/Number64", description: "The buyer's least time to complain after a paid delivery; from rules version 3"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -1628,7 +1628,7 @@ paths:
                       required: [order]
                       properties:
                         order: {type: string}
-                        decision_deadline_ms: {type: string, description: "The last moment for a first decision. Under rules version 1, the one that version 2 would set. Absent once the side that would lose by it has referred the complaint"}
+                        decision_deadline_ms: {$ref: "#/components/schemas/Number64", description: "The last moment for a first decision. Under rules version 1, the one that version 2 would set. Absent once the side that would lose by it has referred the complaint"}
                   next_cursor: {type: string}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1661,7 +1661,7 @@ paths:
                     required: [refund_basis_points]
                     properties:
                       refund_basis_points: {type: integer}
-                      appeal_ends_ms: {type: string, description: "The ruling is final from then on. Absent during an appeal that does not lapse"}
+                      appeal_ends_ms: {$ref: "#/components/schemas/Number64", description: "The ruling is final from then on. Absent during an appeal that does not lapse"}
                   hearing:
                     title: Hearing
                     description: Present while a complaint is open
@@ -1675,8 +1675,8 @@ paths:
                       may_withdraw: {type: boolean, description: "The caller can take the complaint back"}
                       referred: {type: boolean}
                       on_silence: {type: string, enum: [BUYER_REFUNDED, SELLER_PAID, RULING_STANDS, DECISION_AWAITED], description: "What follows if nobody acts"}
-                      decision_deadline_ms: {type: string, description: "Without a ruling by then, the buyer can take the price back, or the seller of a sealed order is paid"}
-                  complaint_deadline_ms: {type: string, description: "Until when the buyer can complain of the delivery or the deposit; from rules version 3"}
+                      decision_deadline_ms: {$ref: "#/components/schemas/Number64", description: "Without a ruling by then, the buyer can take the price back, or the seller of a sealed order is paid"}
+                  complaint_deadline_ms: {$ref: "#/components/schemas/Number64", description: "Until when the buyer can complain of the delivery or the deposit; from rules version 3"}
                   hearing_record: {$ref: "#/components/schemas/HearingRecord"}
                   deposit: {$ref: "#/components/schemas/Deposit"}
                   sale: {$ref: "#/components/schemas/OwnershipOrderRecord", description: "Present if the order buys the whole asset"}
@@ -1712,7 +1712,7 @@ paths:
                     required: [asset, then]
                     properties:
                       asset: {type: string, description: "The order's asset, or a source of it"}
-                      until_ms: {type: string, description: "Absent while a decision is awaited, and once the buyer can cancel the order"}
+                      until_ms: {$ref: "#/components/schemas/Number64", description: "Absent while a decision is awaited, and once the buyer can cancel the order"}
                       then: {type: string, enum: [SELLER_PAID, BUYER_REFUNDED, DECISION_AWAITED], description: "What follows if nobody decides by then"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1802,7 +1802,7 @@ paths:
                   meter: {$ref: "#/components/schemas/Meter"}
                   sealed: {$ref: "#/components/schemas/SealedOrder"}
                   uses_left: {$ref: "#/components/schemas/Number64"}
-                  until_ms: {type: string, description: "The end of the licence; 0 in the open channel"}
+                  until_ms: {$ref: "#/components/schemas/Number64", description: "The end of the licence; 0 in the open channel"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -2447,6 +2447,7 @@ paths:
                   id: {type: string}
                   statement: {$ref: "#/components/schemas/StatementRecord"}
                   status: {$ref: "#/components/schemas/StatementStatus"}
+                  stop_ends_ms: {$ref: "#/components/schemas/Number64", description: "When the stop that this statement imposes ends"}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -2518,8 +2519,8 @@ paths:
                       type: object
                       required: [height, time_ms, state_root, header_digest, changes]
                       properties:
-                        height: {type: string}
-                        time_ms: {type: string}
+                        height: {$ref: "#/components/schemas/Number64"}
+                        time_ms: {$ref: "#/components/schemas/Number64"}
                         state_root: {type: string}
                         header_digest: {type: string}
                         changes: {type: array, items: {$ref: "#/components/schemas/RecordChange"}}
@@ -2767,16 +2768,16 @@ paths:
                   history:
                     type: object
                     properties:
-                      first_height: {type: string, description: of the blocks that the node keeps}
+                      first_height: {$ref: "#/components/schemas/Number64", description: of the blocks that the node keeps}
                       keep_hours: {type: integer, description: "0: it does not prune"}
                       archive: {type: boolean, description: it keeps every block for the others}
                       confirmed_by: {type: string, description: the archive node that it relies on now}
                       confirmations: {type: integer, description: how many archive nodes must confirm a block before it is pruned}
                       confirming: {type: array, items: {type: string}, description: "the archive nodes that confirm now, if it prunes"}
-                      whole_from: {type: string, description: "as first_height, but without a snapshot's blocks, which have no receipts"}
-                      lost_before: {type: string, description: the ledger records the blocks below this height as lost}
-                      last_backup_ms: {type: string, description: "only of an archive node; 0 if no backup is recorded"}
-                      unconfirmed_blocks: {type: string, description: old blocks that stay because too few archive nodes have confirmed them}
+                      whole_from: {$ref: "#/components/schemas/Number64", description: "as first_height, but without a snapshot's blocks, which have no receipts"}
+                      lost_before: {$ref: "#/components/schemas/Number64", description: the ledger records the blocks below this height as lost}
+                      last_backup_ms: {$ref: "#/components/schemas/Number64", description: "only of an archive node; 0 if no backup is recorded"}
+                      unconfirmed_blocks: {$ref: "#/components/schemas/Number64", description: old blocks that stay because too few archive nodes have confirmed them}
                       problem: {type: string, description: why it cannot prune or be an archive; normally empty}
                   storage_faults:
                     type: object
@@ -2787,7 +2788,7 @@ paths:
                     description: the background check of stored files
                     properties:
                       enabled: {type: boolean}
-                      last_pass_ms: {type: string, description: when the last complete pass ended; 0 before the first}
+                      last_pass_ms: {$ref: "#/components/schemas/Number64", description: when the last complete pass ended; 0 before the first}
                       repaired: {type: integer, description: files that the node has repaired since it started}
                       damaged:
                         type: array
@@ -3227,7 +3228,7 @@ components:
         id: {type: string}
         grant: {$ref: "#/components/schemas/GrantRecord"}
         state: {type: string, description: "OK, or the code that says why it cannot be used"}
-        effective_until_ms: {type: string, description: "The end of a paid licence that gained time while its use was stopped. Absent otherwise, and while a stop has no end."}
+        effective_until_ms: {$ref: "#/components/schemas/Number64", description: "The end of a paid licence that gained time while its use was stopped. Absent otherwise, and while a stop has no end."}
         added_ms: {$ref: "#/components/schemas/Number64", description: "The time that it has gained"}
         paid: {type: boolean, description: "From rules version 4: it was paid for in advance, so the owners cannot revoke it"}
         waits: {type: boolean, description: "Its term stands still until an office decides"}
@@ -3571,7 +3572,7 @@ components:
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
     ServedAsset:
       type: object
-      required: [asset, listing, listed, sold, content, edition]
+      required: [asset, listed, sold, content, edition]
       properties:
         asset: {type: string}
         listing: {type: string}

@@ -1,7 +1,7 @@
 sanquan_library(
   support
   FOLDERS .
-  DEPENDS sanquan_client sanquan_display fmt::fmt
+  DEPENDS sanquan_api sanquan_client sanquan_display fmt::fmt
   PRIVATE_DEPENDS OpenSSL::Crypto Threads::Threads
   HEADERS commands)
 # Every delivered byte and paid call passes through here, so it is always optimised.

@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
@@ -34,14 +33,14 @@ std::string own_id_from(std::string word) {
 Result<std::set<std::string>> load_alias_bearers(Session& session, const std::string& alias) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(session, ""));
     std::set<std::string> ids;
-    PageWalk walk{"/v1/organisations?", "organisations", kRegisterEntriesMax};
-    const auto take = [&](const boost::json::object& entry) {
-        if (const std::string id = member_text(entry, "id");
+    PageWalk walk{"/v1/organisations?", kRegisterEntriesMax};
+    const auto take = [&](const api::OrganisationEntry& entry) {
+        if (const std::string id = entry.id();
             answers_to_alias(entry, alias) && check_organisation_id(id)) {
             ids.insert(id);
         }
     };
-    SANQUAN_TRY(walk_pages(session, ledger, walk, take));
+    SANQUAN_TRY(walk_pages(session, ledger, walk, &api::OrganisationPage::organisations, take));
     if (!walk.cursor.empty()) {
         return fail(Code::kBadAnswer, "the register does not end");
     }
@@ -56,7 +55,8 @@ bool validators_confirm_alias(const client::Profile& profile, const std::string&
     std::size_t confirmed = 0;
     for (const client::NodeAddress& node : validators) {
         client::LedgerClient ledger(profile.chain, std::vector<client::NodeAddress>{node});
-        const auto entry = get_page(ledger, "/v1/organisations/" + id);
+        const auto entry =
+            api::OrganisationEntry::read(get_page(ledger, "/v1/organisations/" + id));
         confirmed += entry && answers_to_alias(*entry, alias) ? 1U : 0U;
         if (3 * confirmed >= validators.size()) {
             return true;
@@ -92,10 +92,10 @@ std::string id_for_alias(const std::string& alias) {
                        hash(HashAlgorithm::kSha256, {alias}).hex().substr(0, kAliasDigestDigits));
 }
 
-bool answers_to_alias(const boost::json::object& entry, const std::string& alias) {
-    return member_text(entry, "id") == id_for_alias(alias) ||
-           alias_for_name(member_text(entry, "organisation.name.en")) == alias ||
-           alias_for_name(member_text(entry, "organisation.name.zh")) == alias;
+bool answers_to_alias(const api::OrganisationEntry& entry, const std::string& alias) {
+    return entry.id() == id_for_alias(alias) ||
+           alias_for_name(entry.organisation().name().en()) == alias ||
+           alias_for_name(entry.organisation().name().zh()) == alias;
 }
 
 Result<std::string> organisation_named(Session& session, const std::string& text) {

@@ -3,9 +3,9 @@
 // The ledger stores no aliases. One that the profile lacks is compared with the ids and names in the public register.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <string>
 
+#include "client/api/answers.h"
 #include "client/support/session.h"
 
 namespace sanquan::inline support {
@@ -17,7 +17,7 @@ std::string alias_for_name(const std::string& name);
 std::string id_for_alias(const std::string& alias);
 
 // Whether the id or a name in this entry of the register belongs to `alias`.
-bool answers_to_alias(const boost::json::object& entry, const std::string& alias);
+bool answers_to_alias(const api::OrganisationEntry& entry, const std::string& alias);
 
 // The id for an alias; any other text stays, for the ledger to judge. Ids and the profile's aliases need no node.
 // kBadRequest if several organisations fit, kBadAnswer if too few validators confirm the one that does.

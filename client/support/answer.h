@@ -1,4 +1,5 @@
-// Reads the JSON answers of nodes and sellers. A missing or mistyped member counts as empty. Any thread.
+// Reads JSON that has no schema, or that is only shown. A missing or mistyped member counts as empty. Any thread.
+// Whatever decides from an answer reads it through the views of client/api.
 //
 // A name may be a path through objects, such as "order.price.amount".
 #pragma once

@@ -1,14 +1,13 @@
 #include "client/support/directory.h"
 
 #include <algorithm>
-#include <boost/json/array.hpp>
 #include <cctype>
 #include <map>
 #include <optional>
 #include <string_view>
 #include <utility>
 
-#include "client/support/answer.h"
+#include "client/api/answers.h"
 #include "client/support/money_text.h"
 #include "client/support/read_file.h"
 #include "client/support/reader.h"
@@ -27,10 +26,10 @@ constexpr std::uint64_t kExponentMax = 38;
 
 using NamesById = std::map<std::string, wire::Text>;
 
-wire::Text name_in(const boost::json::object& name) {
+wire::Text name_in(const api::Text& name) {
     wire::Text text;
-    text.set_zh(member_text(name, "zh"));
-    text.set_en(member_text(name, "en"));
+    text.set_zh(name.zh());
+    text.set_en(name.en());
     return text;
 }
 
@@ -141,11 +140,11 @@ class Directory::Sources {
         if (std::exchange(has_tried_sectors_, true)) {
             return;
         }
-        const auto answer = ask("/v1/records?key=sector/&limit=200");
-        for (const auto& entry : member_objects(answer, "records")) {
-            const std::string key = member_text(entry, "key");
+        const api::RecordPage answer(ask("/v1/records?key=sector/&limit=200"));
+        for (const auto& entry : answer.records()) {
+            const std::string key = entry.key();
             sectors.emplace(key.substr(key.find('/') + 1),
-                            name_in(member_object(member_object(entry, "record"), "name")));
+                            name_in(api::SectorRecord(entry.record()).name()));
         }
     }
 
@@ -154,16 +153,15 @@ class Directory::Sources {
         if (std::exchange(has_tried_regions_, true)) {
             return;
         }
-        const auto answer = ask("/v1/rules/region");
-        for (const auto& entry : member_objects(answer, "rows")) {
-            regions.emplace(member_text(entry, "row.key"),
-                            name_in(member_object(entry, "row.title")));
+        const api::RuleRows answer(ask("/v1/rules/region"));
+        for (const auto& entry : answer.rows()) {
+            regions.emplace(entry.row().key(), name_in(entry.row().title()));
             has_region_rows = true;
         }
     }
 
-    // Empty when there is no answer.
-    boost::json::object ask(const std::string& target) {
+    // Empty when there is no answer. Unchecked, because a missing name only leaves the bare id.
+    api::Part ask(const std::string& target) {
         if (!connect()) {
             return {};
         }
@@ -174,7 +172,7 @@ class Directory::Sources {
                         answer.error().code == Code::kRateLimited)) {
             look_ups_left = 0;
         }
-        return answer ? std::move(*answer) : boost::json::object();
+        return answer ? api::Part::unchecked(std::move(*answer)) : api::Part();
     }
 
     std::map<std::string, unsigned> exponents;
@@ -220,17 +218,15 @@ void Directory::stay_offline(const ChainId& chain, const wire::Genesis& standard
     }
 }
 
-void Directory::learn(const boost::json::object& answer) {
-    const auto& names = member_object(answer, "names");
-    for (const auto& entry : names) {
-        sources_->organisations.emplace(std::string(entry.key()),
-                                        name_in(member_object(names, entry.key())));
+void Directory::learn(const api::Tables& answer) {
+    const api::MapOfText names = answer.names();
+    for (const std::string& id : names.keys()) {
+        sources_->organisations.emplace(id, name_in(names.of(id)));
     }
-    const auto& currencies = member_object(answer, "currencies");
-    for (const auto& entry : currencies) {
-        if (const auto decimals = member_number(currencies, entry.key());
-            decimals <= kExponentMax) {
-            sources_->exponents.emplace(std::string(entry.key()), static_cast<unsigned>(decimals));
+    const api::MapOfNumber currencies = answer.currencies();
+    for (const std::string& code : currencies.keys()) {
+        if (const auto decimals = currencies.of(code); decimals <= kExponentMax) {
+            sources_->exponents.emplace(code, static_cast<unsigned>(decimals));
         }
     }
 }
@@ -257,8 +253,8 @@ std::string Directory::organisation(const std::string& id) {
     sources_->load_genesis();
     const auto [entry, is_new] = sources_->organisations.try_emplace(id);
     if (is_new && session_.shows_names() && check_organisation_id(id)) {
-        const auto answer = sources_->ask("/v1/organisations/" + id);
-        entry->second = name_in(member_object(member_object(answer, "organisation"), "name"));
+        const api::Organisation answer(sources_->ask("/v1/organisations/" + id));
+        entry->second = name_in(answer.organisation().name());
     }
     return name_and_id(session_, entry->second, id);
 }
@@ -266,9 +262,8 @@ std::string Directory::organisation(const std::string& id) {
 std::string Directory::asset(const std::string& code) {
     const auto [entry, is_new] = sources_->assets.try_emplace(code);
     if (is_new && session_.shows_names() && parse_asset_code(code)) {
-        const auto answer = sources_->ask("/v1/assets/" + code);
-        entry->second = name_in(
-            member_object(member_object(member_object(answer, "dataset"), "dataset"), "title"));
+        const api::Asset answer(sources_->ask("/v1/assets/" + code));
+        entry->second = name_in(answer.dataset().dataset().title());
     }
     return name_and_id(session_, entry->second, code);
 }

@@ -4,12 +4,15 @@
 // Without an answer it shows the bare id. Every text that it returns for display is safe for a terminal.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <memory>
 #include <string>
 
 #include "client/support/session.h"
 #include "ledger/base/amount.h"
+
+namespace sanquan::api {
+struct Tables;
+}
 
 namespace sanquan::wire {
 class Genesis;
@@ -36,7 +39,7 @@ class Directory {
     void stay_offline(const ChainId& chain, const wire::Genesis& standard_lists);
 
     // Takes `names` and `currencies` from a table answer, which saves asking for each.
-    void learn(const boost::json::object& answer);
+    void learn(const api::Tables& answer);
 
     // The currency's number of decimals; kBadAmount when it is unknown.
     Result<unsigned> exponent(const std::string& currency);

@@ -6,6 +6,7 @@
 #include <cstdint>
 #include <thread>
 
+#include "client/api/answers.h"
 #include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/visible.h"
@@ -28,7 +29,22 @@ std::string more_pages_line(const Session& session, const std::string& cursor) {
 }
 
 Status walk_pages(const Session& session, client::LedgerClient& ledger, PageWalk& walk,
+                  const std::string& list,
                   const std::function<void(const boost::json::object&)>& take) {
+    return walk_whole_pages(session, ledger, walk,
+                            [&](const boost::json::object& answer) -> Result<std::size_t> {
+                                if (!answer.contains(list)) {
+                                    return fail(Code::kBadAnswer, "the answer has no " + list);
+                                }
+                                const auto records = member_objects(answer, list);
+                                std::ranges::for_each(records, take);
+                                return records.size();
+                            });
+}
+
+Status walk_whole_pages(
+    const Session& session, client::LedgerClient& ledger, PageWalk& walk,
+    const std::function<Result<std::size_t>(const boost::json::object&)>& take) {
     Progress progress(session, session.say("searching", "正在查找"));
     std::uint64_t first_height = UINT64_MAX;
     do {
@@ -37,25 +53,23 @@ Status walk_pages(const Session& session, client::LedgerClient& ledger, PageWalk
         if (!walk.cursor.empty()) {
             target += "&cursor=" + client::percent_encode(walk.cursor);
         }
-        SANQUAN_TRY_ASSIGN(const auto answer, get_page(ledger, target));
-        if (!answer.contains(walk.list)) {
-            return fail(Code::kBadAnswer, "the answer has no " + walk.list);
+        SANQUAN_TRY_ASSIGN(auto answer, get_page(ledger, target));
+        SANQUAN_TRY_ASSIGN(const std::size_t count, take(answer));
+        // A page of history has every member that any list has about its paging.
+        const api::HistoryPage page(api::Part::unchecked(std::move(answer)));
+        walk.found += count;
+        walk.cursor = page.next_cursor();
+        if (page.has_indexed_from()) {
+            walk.indexed_from = std::to_string(page.indexed_from());
         }
-        const auto records = member_objects(answer, walk.list);
-        std::ranges::for_each(records, take);
-        walk.found += records.size();
-        walk.cursor = member_text(answer, "next_cursor");
-        if (answer.contains("indexed_from")) {
-            walk.indexed_from = member_text(answer, "indexed_from");
-        }
-        first_height = std::min(first_height, stamp_height(answer));
-        if (records.empty() && !walk.cursor.empty()) {
+        first_height = std::min(first_height, page.stamp().height());
+        if (count == 0 && !walk.cursor.empty()) {
             progress.update(session.say("{0} found", "{0} 条", walk.found));
             // The index of a busy node is always a little behind, so only blocks before the question count.
-            if (answer.contains("indexed_to") &&
-                member_number(answer, "indexed_to") >= first_height) {
+            const bool is_indexed = page.json().contains("indexed_to");
+            if (is_indexed && page.indexed_to() >= first_height) {
                 walk.cursor.clear();
-            } else if (answer.contains("indexed_to")) {
+            } else if (is_indexed) {
                 std::this_thread::sleep_for(kPagePause);
             }
         }

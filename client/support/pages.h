@@ -13,7 +13,6 @@ namespace sanquan::inline support {
 
 struct PageWalk {
     std::string target;  // ends with ? or &
-    std::string list;    // the answer's member that holds the records
     std::size_t wanted = 0;
     std::string cursor = {};        // where to start; afterwards, where more records follow
     std::string indexed_from = {};  // afterwards: the node lacks the blocks below this height
@@ -26,8 +25,28 @@ Result<boost::json::object> get_page(client::LedgerClient& ledger, const std::st
 // Tells the user how to read on from `cursor`.
 std::string more_pages_line(const Session& session, const std::string& cursor);
 
-// Hands over records until there are `wanted` or the list ends.
+// Hands over pages until there are `wanted` records or the list ends. `take` returns how many records its page had.
+Status walk_whole_pages(const Session& session, client::LedgerClient& ledger, PageWalk& walk,
+                        const std::function<Result<std::size_t>(const boost::json::object&)>& take);
+
+// Hands over the records of `list`, such as &api::MeterPage::meters.
+template <typename Page, typename Records, typename Take>
 Status walk_pages(const Session& session, client::LedgerClient& ledger, PageWalk& walk,
+                  Records (Page::*list)() const, const Take& take) {
+    return walk_whole_pages(session, ledger, walk,
+                            [&](const boost::json::object& answer) -> Result<std::size_t> {
+                                SANQUAN_TRY_ASSIGN(const Page page, Page::read(answer));
+                                const Records records = (page.*list)();
+                                for (const auto& record : records) {
+                                    take(record);
+                                }
+                                return records.size();
+                            });
+}
+
+// For commands that show any list: `list` names the answer's member that holds the records.
+Status walk_pages(const Session& session, client::LedgerClient& ledger, PageWalk& walk,
+                  const std::string& list,
                   const std::function<void(const boost::json::object&)>& take);
 
 }  // namespace sanquan::inline support

@@ -4,7 +4,6 @@
 #include <boost/json/serialize.hpp>
 #include <utility>
 
-#include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/json_format.h"
@@ -28,19 +27,19 @@ boost::json::object Trial::request(const std::string& sender) const {
     return {{"sender", sender}, {"operations", operations_}};
 }
 
-std::vector<boost::json::object> Trial::run(client::LedgerClient& ledger,
-                                            const std::string& sender) const {
+api::ListOfOperationResult Trial::run(client::LedgerClient& ledger,
+                                      const std::string& sender) const {
     if (operations_.empty()) {
         return {};
     }
     const boost::json::object body = request(sender);
     const auto answer = ask_patiently([&] { return ledger.post(kDryRunTarget, body); });
-    auto results = member_objects(answer.value_or(boost::json::object()), "receipt.results");
-    return results.size() == size() ? results : std::vector<boost::json::object>();
+    auto results = api::DryRun::read(answer).value_or({}).receipt().results();
+    return results.size() == size() ? results : api::ListOfOperationResult();
 }
 
-std::optional<Code> refusing_quota(const boost::json::object& result) {
-    const std::string name = member_text(result, "code");
+std::optional<Code> refusing_quota(const api::OperationResult& result) {
+    const std::string name = result.code();
     for (const Code code : {Code::kDailyQuota, Code::kTooManyOpen}) {
         if (name == text(code)) {
             return code;
@@ -56,15 +55,15 @@ std::string quota_need(const wire::Operation& operation) {
                        operation.negotiate().negotiation().empty());
 }
 
-std::string quota_advice(const Language& language, const boost::json::object& result) {
+std::string quota_advice(const Language& language, const api::OperationResult& result) {
     if (refusing_quota(result) == Code::kDailyQuota) {
         return language.say(
             "Today's quota of new records is used up; send the rest after 00:00 UTC.",
             "今日新增记录的额度已用完，其余请在北京时间 8:00 之后提交。");
     }
-    const auto facts = member_objects(result, "facts");
-    const bool is_about_assets = std::ranges::any_of(facts, [](const boost::json::object& fact) {
-        return member_text(fact, "name") == "kind" && member_text(fact, "value") == "asset";
+    const auto facts = result.facts();
+    const bool is_about_assets = std::ranges::any_of(facts, [](const api::Fact& fact) {
+        return fact.name() == "kind" && fact.value() == "asset";
     });
     return is_about_assets
                ? language.say(

@@ -9,8 +9,8 @@
 #include <cstddef>
 #include <optional>
 #include <string>
-#include <vector>
 
+#include "client/api/answers.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/language.h"
 #include "ledger/codec/transaction.pb.h"
@@ -29,8 +29,7 @@ class Trial {
     // The body to post to kDryRunTarget.
     [[nodiscard]] boost::json::object request(const std::string& sender) const;
     // One result for each operation. It is empty if the node declines, which must not keep the caller from sending.
-    std::vector<boost::json::object> run(client::LedgerClient& ledger,
-                                         const std::string& sender) const;
+    api::ListOfOperationResult run(client::LedgerClient& ledger, const std::string& sender) const;
 
   private:
     boost::json::array operations_;
@@ -39,12 +38,12 @@ class Trial {
 };
 
 // kDailyQuota or kTooManyOpen, if a quota refused the operation with this result.
-std::optional<Code> refusing_quota(const boost::json::object& result);
+std::optional<Code> refusing_quota(const api::OperationResult& result);
 
 // Operations of one sender that have the same name here draw on the same quota.
 std::string quota_need(const wire::Operation& operation);
 
 // What is used up, and what frees it.
-std::string quota_advice(const Language& language, const boost::json::object& result);
+std::string quota_advice(const Language& language, const api::OperationResult& result);
 
 }  // namespace sanquan::inline support

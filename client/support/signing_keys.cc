@@ -1,36 +1,33 @@
 #include "client/support/signing_keys.h"
 
 #include <algorithm>
-#include <boost/json/array.hpp>
 #include <iterator>
 #include <map>
 #include <memory>
 
 #include "client/lib/ledger_client.h"
 #include "client/lib/transaction_builder.h"
-#include "client/support/answer.h"
 
 namespace sanquan::inline support {
 namespace {
 
-namespace json = boost::json;
-
-bool is_live(const json::object& entry, TimeMs now) {
-    const std::uint64_t until = member_number(entry, "valid_until_ms");
-    return member_number(entry, "revoked_ms") == 0 &&
-           member_number(entry, "valid_from_ms") <= now.value && (until == 0 || now.value < until);
+bool is_live(const auto& entry, TimeMs now) {
+    const std::uint64_t until = entry.valid_until_ms();
+    return entry.revoked_ms() == 0 && entry.valid_from_ms() <= now.value &&
+           (until == 0 || now.value < until);
 }
 
-SigningKeys live_keys(const SigningKeys& held, const json::object& register_entry, TimeMs now) {
+SigningKeys live_keys(const SigningKeys& held, const api::Organisation& register_entry,
+                      TimeMs now) {
     const auto live = live_key_ids(register_entry, now);
     SigningKeys signing;
     std::copy_if(held.begin(), held.end(), std::back_inserter(signing),
                  [&](const auto* key) { return live.contains(key->id().hex()); });
     // An employee's key must sign alone. So it yields to any other, and among several the one with the most powers signs.
     std::map<std::string, std::size_t> limited;
-    for (const auto& entry : member_objects(register_entry, "team_keys")) {
-        if (member_is_true(entry, "signs_alone")) {
-            limited[member_text(entry, "key_id")] = member_list(entry, "powers").size();
+    for (const auto& entry : register_entry.team_keys()) {
+        if (entry.signs_alone()) {
+            limited[entry.key_id()] = entry.powers().size();
         }
     }
     const auto is_limited = [&](const auto* key) { return limited.contains(key->id().hex()); };
@@ -70,19 +67,21 @@ Result<SigningKeys> ask(Session& session, const std::string& organisation) {
 
 }  // namespace
 
-std::set<std::string> live_key_ids(const json::object& register_entry, TimeMs now) {
+std::set<std::string> live_key_ids(const api::Organisation& register_entry, TimeMs now) {
     std::set<std::string> live;
-    for (const char* list : {"keys", "team_keys"}) {
-        for (const auto& entry : member_objects(register_entry, list)) {
+    const auto add_live = [&](const auto& keys) {
+        for (const auto& entry : keys) {
             if (is_live(entry, now)) {
-                live.insert(member_text(entry, "key_id"));
+                live.insert(entry.key_id());
             }
         }
-    }
+    };
+    add_live(register_entry.keys());
+    add_live(register_entry.team_keys());
     return live;
 }
 
-Result<json::object> register_entry_of(Session& session, const std::string& organisation) {
+Result<api::Organisation> register_entry_of(Session& session, const std::string& organisation) {
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     SANQUAN_TRY_ASSIGN(const auto all, session.all_nodes());
     // Audit nodes last: while a ledger is halted and its validators are stopped, they alone answer.
@@ -92,18 +91,16 @@ Result<json::object> register_entry_of(Session& session, const std::string& orga
                      [&](const auto& node) { return node.audit == audit; });
     }
     client::LedgerClient ledger(profile->chain, std::move(nodes));
-    return ledger.get("/v1/organisations/" + client::percent_encode(organisation));
+    return api::Organisation::read(
+        ledger.get("/v1/organisations/" + client::percent_encode(organisation)));
 }
 
 Result<std::string> region_of(Session& session, const std::string& organisation) {
     SANQUAN_TRY_ASSIGN(const auto entry, register_entry_of(session, organisation));
-    if (member_object(entry, "organisation").empty()) {
-        return fail(Code::kBadAnswer, "the register's entry has no member organisation");
-    }
-    return member_text(entry, "organisation.region");
+    return entry.organisation().region();
 }
 
-SigningKeys registered_keys(const SigningKeys& held, const json::object& register_entry,
+SigningKeys registered_keys(const SigningKeys& held, const api::Organisation& register_entry,
                             TimeMs now) {
     const SigningKeys live = live_keys(held, register_entry, now);
     return live.empty() ? held : live;

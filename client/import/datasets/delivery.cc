@@ -10,8 +10,8 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/import/datasets/normalise.h"
-#include "client/support/answer.h"
 #include "client/support/batcher.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -28,7 +28,7 @@ namespace json = boost::json;
 constexpr std::size_t kSentBatch = 500;
 constexpr std::size_t kWrittenBatch = 100;
 
-using OnResult = std::function<void(Delivery, const json::object& result)>;
+using OnResult = std::function<void(Delivery, const api::OperationResult& result)>;
 using Batch = OperationBatch<OnResult>;
 
 wire::Operation owner_operation(const CatalogueImport& job, const Publisher& publisher) {
@@ -86,13 +86,18 @@ wire::Operation revision_operation(const CatalogueImport& job, const CatalogueRe
     return operation;
 }
 
+// A refusal that the import words itself may have a code and nothing else.
+api::OperationResult own_refusal(json::object refusal) {
+    return api::OperationResult(api::Part::unchecked(std::move(refusal)));
+}
+
 OnResult note_in(CatalogueRecord& record) {
-    return [&record](Delivery delivery, const json::object& result) {
+    return [&record](Delivery delivery, const api::OperationResult& result) {
         record.delivery = delivery;
         if (delivery == Delivery::kDone) {
-            record.asset = member_text(result, "subject");
+            record.asset = result.subject();
         } else {
-            record.refusal = result;
+            record.refusal = result.json();
         }
     };
 }
@@ -100,11 +105,11 @@ OnResult note_in(CatalogueRecord& record) {
 Status deliver_owners(const CatalogueImport& job, Batcher<OnResult>& batcher) {
     for (auto& entry : job.catalogue.publishers) {
         Publisher& publisher = entry.second;
-        const auto note = [&publisher](Delivery delivery, const json::object& result) {
+        const auto note = [&publisher](Delivery delivery, const api::OperationResult& result) {
             publisher.is_registered = delivery == Delivery::kDone;
             if (delivery == Delivery::kRefused &&
-                member_text(result, "code") != text(Code::kOrganisationExists)) {
-                publisher.refusal = result;
+                result.code() != text(Code::kOrganisationExists)) {
+                publisher.refusal = result.json();
             }
         };
         if (publisher.is_needed) {
@@ -129,7 +134,7 @@ Status deliver_revisions(const CatalogueImport& job, Batcher<OnResult>& batcher)
         if (const auto access = record.unpack().dataset().access(); access > record.held->access) {
             wire::Operation operation = empty_revision(job, record);
             operation.mutable_revise_dataset()->mutable_dataset()->set_access(access);
-            const auto note = [&job, &record](Delivery delivery, const json::object&) {
+            const auto note = [&job, &record](Delivery delivery, const api::OperationResult&) {
                 record.is_narrowed = delivery == Delivery::kDone;
                 if (record.is_narrowed) {
                     job.warn("the revision was refused, but its narrower access took effect",
@@ -154,38 +159,38 @@ Status deliver_all(const CatalogueImport& job, std::size_t usual_batch,
         if (record.difference == Difference::kNew && record.publisher->refusal.empty()) {
             SANQUAN_TRY(batcher.add(asset_operation(job, record), note_in(record)));
         } else if (record.difference == Difference::kNew) {
-            note_in(record)(Delivery::kRefused, record.publisher->refusal);
+            note_in(record)(Delivery::kRefused, own_refusal(record.publisher->refusal));
         }
     }
     return batcher.flush();
 }
 
 // The results of the transaction's operations.
-Result<std::vector<json::object>> submit_batch(client::LedgerClient& ledger,
-                                               const client::SignedTransaction& transaction,
-                                               std::size_t count) {
+Result<std::vector<api::OperationResult>> submit_batch(client::LedgerClient& ledger,
+                                                       const client::SignedTransaction& transaction,
+                                                       std::size_t count) {
     const auto send = [&] { return ledger.submit(transaction, client::Stage::kFinal); };
     SANQUAN_TRY_ASSIGN(const auto answer, ask_patiently(send));
-    const auto& receipt = member_object(answer.body, "receipt");
-    return member_text(receipt, "code") == "OK"
-               ? member_objects(receipt, "results")
-               : std::vector<json::object>(count,
-                                           json::object{{"code", member_text(receipt, "code")}});
+    SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(answer.body));
+    const api::Receipt receipt = outcome.receipt();
+    const auto results = receipt.results();
+    return receipt.code() == "OK" ? std::vector(results.begin(), results.end())
+                                  : std::vector(count, own_refusal({{"code", receipt.code()}}));
 }
 
-Status note_results(const Batch& batch, const Result<std::vector<json::object>>& results) {
+Status note_results(const Batch& batch, const Result<std::vector<api::OperationResult>>& results) {
     if (results && results->size() == batch.items.size()) {
         for (std::size_t i = 0; i < batch.items.size(); ++i) {
-            const json::object& result = (*results)[i];
-            batch.items[i](
-                member_text(result, "code") == "OK" ? Delivery::kDone : Delivery::kRefused, result);
+            const api::OperationResult& result = (*results)[i];
+            batch.items[i](result.code() == "OK" ? Delivery::kDone : Delivery::kRefused, result);
         }
         return {};
     }
     const Code code = results ? Code::kBadAnswer : results.error().code;
     const bool is_open = info(code).group == CodeGroup::kOperating;
     for (const OnResult& on_result : batch.items) {
-        on_result(is_open ? Delivery::kUnanswered : Delivery::kRefused, {{"code", text(code)}});
+        on_result(is_open ? Delivery::kUnanswered : Delivery::kRefused,
+                  own_refusal({{"code", text(code)}}));
     }
     return fail(code, results ? "the receipt lacks results" : results.error().context);
 }
@@ -219,7 +224,7 @@ class QuotaSieve {
     }
 
     // Whether a quota gave this result.
-    bool note(const std::string& need, const json::object& result) {
+    bool note(const std::string& need, const api::OperationResult& result) {
         if (refusing_quota(result)) {
             spent_.emplace(need, result);
         }
@@ -242,7 +247,7 @@ class QuotaSieve {
     }
 
     const CatalogueImport& job_;
-    std::map<std::string, json::object> spent_;  // the refusal, by need
+    std::map<std::string, api::OperationResult> spent_;  // the refusal, by need
 };
 
 }  // namespace
@@ -260,14 +265,15 @@ void warn_of_quota(const CatalogueImport& job) {
         return fits ? Status() : fail(Code::kTooLong);
     });
     const auto results = trial.run(*job.ledger.client, job.ledger.sender);
-    const auto first = std::ranges::find_if(
-        results, [](const json::object& result) { return refusing_quota(result).has_value(); });
+    const auto first = std::ranges::find_if(results, [](const api::OperationResult& result) {
+        return refusing_quota(result).has_value();
+    });
     if (first != results.end()) {
-        job.session.warn(
-            job.session.say("warning: a quota has room for only {0} of these changes, and the "
-                            "others stay unsent. {1}",
-                            "警告：额度仅够提交其中 {0} 项，其余不予提交。{1}",
-                            first - results.begin(), quota_advice(job.session, *first)));
+        job.session.warn(job.session.say(
+            "warning: a quota has room for only {0} of these changes, and the "
+            "others stay unsent. {1}",
+            "警告：额度仅够提交其中 {0} 项，其余不予提交。{1}",
+            std::distance(results.begin(), first), quota_advice(job.session, *first)));
     }
 }
 

@@ -3,9 +3,9 @@
 #include <cstdint>
 #include <set>
 
+#include "client/api/sales.h"
 #include "client/lib/lost_history.h"
-#include "client/support/answer.h"
-#include "client/support/patience.h"
+#include "client/support/pages.h"
 #include "client/support/progress.h"
 
 namespace sanquan::imports {
@@ -21,17 +21,16 @@ struct BookedSalesReader {
     Progress& progress;
     BookedSales booked;
 
-    void add(const boost::json::object& sale) {
-        const auto field = [&](const char* name) { return member_text(sale, name); };
-        if (field("sender") == sender && assets.contains(field("asset"))) {
-            booked.by_reference[field("reference")] = {
-                field("asset"),
-                field("seller"),
-                field("buyer"),
-                {Amount::parse(field("amount")).value_or(Amount()), field("currency")},
-                field("id"),
-                field("transaction"),
-                TimeMs{member_number(sale, "time")}};
+    void add(const api::SaleRow& sale) {
+        if (sale.sender() == sender && assets.contains(sale.asset())) {
+            booked.by_reference[sale.reference()] = {
+                sale.asset(),
+                sale.seller(),
+                sale.buyer(),
+                {Amount::parse(sale.amount()).value_or(Amount()), sale.currency()},
+                sale.id(),
+                sale.transaction(),
+                TimeMs{sale.time()}};
         }
     }
 
@@ -41,14 +40,14 @@ struct BookedSalesReader {
         for (std::size_t pages = 0; pages < pages_max; ++pages) {
             std::string target = "/v1/journal?kind=sale&" + filter;
             target.append(cursor.empty() ? "" : "&cursor=").append(client::percent_encode(cursor));
-            SANQUAN_TRY_ASSIGN(const auto page, ask_patiently([&] { return ledger.get(target); }));
-            if (const auto tables = member_objects(page, "tables"); !tables.empty()) {
-                for (const auto& sale : member_objects(tables.front(), "rows")) {
-                    add(sale);
-                }
+            SANQUAN_TRY_ASSIGN(const auto page, api::Tables::read(get_page(ledger, target)));
+            SANQUAN_TRY_ASSIGN(const auto sales,
+                               api::SaleRow::read_rows(page.tables().front().rows()));
+            for (const api::SaleRow& sale : sales) {
+                add(sale);
             }
             progress.update(std::to_string(booked.by_reference.size()));
-            cursor = member_text(page, "next_cursor");
+            cursor = page.next_cursor();
             if (cursor.empty()) {
                 return true;
             }

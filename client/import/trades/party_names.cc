@@ -1,9 +1,9 @@
 #include "client/import/trades/party_names.h"
 
+#include "client/api/answers.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
-#include "client/support/patience.h"
+#include "client/support/pages.h"
 #include "client/support/progress.h"
 #include "ledger/model/organisation_id.h"
 
@@ -15,19 +15,20 @@ Status PartyNames::load_register() {
     do {
         std::string target = "/v1/organisations?limit=500";
         target.append(cursor.empty() ? "" : "&cursor=").append(client::percent_encode(cursor));
-        const auto page = ask_patiently([&] { return ledger_.get(target); });
+        const auto page = api::OrganisationPage::read(get_page(ledger_, target));
         if (!page) {  // half a register could hide that a name is ambiguous
             return fail(Code::kUnreachable, to_string(page.error()));
         }
-        for (const auto& entry : member_objects(*page, "organisations")) {
-            for (const char* name : {"organisation.name.zh", "organisation.name.en"}) {
-                ids_by_name_[upper_cell(member_text(entry, name))].insert(member_text(entry, "id"));
-                spellings_.insert(alias_for_name(member_text(entry, name)));
+        for (const auto& entry : page->organisations()) {
+            const api::Text names = entry.organisation().name();
+            for (const std::string& name : {names.zh(), names.en()}) {
+                ids_by_name_[upper_cell(name)].insert(entry.id());
+                spellings_.insert(alias_for_name(name));
             }
-            spellings_.insert(member_text(entry, "id"));
+            spellings_.insert(entry.id());
         }
         progress.update(std::to_string(ids_by_name_.size()));
-        cursor = member_text(*page, "next_cursor");
+        cursor = page->next_cursor();
     } while (!cursor.empty());
     return {};
 }

@@ -6,7 +6,6 @@
 #include <set>
 
 #include "client/import/trades/booking_order.h"
-#include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
 #include "ledger/base/limits.h"
@@ -46,21 +45,20 @@ Status deliver_rows(std::vector<TradeRow>& trades, Progress& progress, const Cho
 }
 
 // The ledger's sentence. Of its facts, only those that name an organisation or an asset add to what the row says.
-std::string refusal_sentence(const Session& session, const boost::json::object& result) {
-    std::string sentence = member_text(result, session.say("en", "zh"));
-    for (const char* list : {"facts", "would_pass"}) {
-        for (const auto& fact : member_objects(result, list)) {
-            const std::string name =
-                std::string(list).append("/").append(member_text(fact, "name"));
-            const std::string value = member_text(fact, "value");
-            if (name == "would_pass/seller") {
+std::string refusal_sentence(const Session& session, const api::OperationResult& result) {
+    std::string sentence = session.chinese ? result.zh() : result.en();
+    for (const bool would_pass : {false, true}) {
+        for (const auto& fact : would_pass ? result.would_pass() : result.facts()) {
+            const std::string name = fact.name();
+            const std::string value = fact.value();
+            if (would_pass && name == "seller") {
                 return session.say("{0} Owner: {1}", "{0}所有权人：{1}", sentence, value);
             }
             if (name.ends_with("signature_of")) {
                 return session.say("{0} If its key is on this machine, add --also {1}",
                                    "{0}如本机持有其密钥，可加 --also {1}", sentence, value);
             }
-            if (name == "facts/used_by") {
+            if (!would_pass && name == "used_by") {
                 return session.say("{0} It sold the asset {1}", "{0}该编号已用于资产 {1}", sentence,
                                    value);
             }
@@ -69,10 +67,10 @@ std::string refusal_sentence(const Session& session, const boost::json::object& 
     return sentence;
 }
 
-bool was_booked_before(const boost::json::object& result, const TradeRow& trade) {
-    for (const auto& fact : member_objects(result, "facts")) {
-        if (member_text(fact, "name") == "used_by") {
-            return member_text(fact, "value") == trade.asset;
+bool was_booked_before(const api::OperationResult& result, const TradeRow& trade) {
+    for (const auto& fact : result.facts()) {
+        if (fact.name() == "used_by") {
+            return fact.value() == trade.asset;
         }
     }
     return false;
@@ -104,14 +102,14 @@ Result<SigningKeys> TradeBatches::keys(bool with_sender) {
     return all;
 }
 
-Status TradeBatches::read_receipt(const boost::json::object& answer,
-                                  const std::vector<TradeRow*>& rows, TradeStatus accepted) {
-    const auto results = member_objects(answer, "receipt.results");
+Status TradeBatches::read_receipt(const api::Receipt& receipt, const std::vector<TradeRow*>& rows,
+                                  TradeStatus accepted) {
+    const auto results = receipt.results();
     if (results.size() != rows.size()) {
         return fail(Code::kBadAnswer, "the receipt does not have one result per row");
     }
     for (std::size_t i = 0; i < rows.size(); ++i) {
-        const std::string code = member_text(results[i], "code");
+        const std::string code = results[i].code();
         if (code == "OK") {
             rows[i]->mark(accepted);
         } else if (code == text(Code::kReferenceUsed) && was_booked_before(results[i], *rows[i])) {
@@ -140,8 +138,8 @@ Status TradeBatches::dry_run(const Batch& batch) {
     const boost::json::object request{{"body", to_hex(transaction.body)},
                                       {"signatures", std::move(signatures)}};
     const auto ask = [&] { return ledger_.post("/v1/transactions:dry-run", request); };
-    SANQUAN_TRY_ASSIGN(const auto answer, ask_patiently(ask));
-    return read_receipt(answer, batch.items, TradeStatus::kReady);
+    SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ask_patiently(ask)));
+    return read_receipt(answer.receipt(), batch.items, TradeStatus::kReady);
 }
 
 Status TradeBatches::check(std::vector<TradeRow>& trades) {
@@ -240,12 +238,12 @@ Status TradeBatches::submit(const Batch& batch) {
         return tl::unexpected(answer.error());
     }
     const std::vector<TradeRow*>& rows = batch.items;
-    SANQUAN_TRY(read_receipt(answer->body, rows, TradeStatus::kDone));
-    const auto* index = answer->body.if_contains("index");
-    for (std::size_t i = 0; i < rows.size() && index != nullptr && index->is_int64(); ++i) {
+    SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(answer->body));
+    SANQUAN_TRY(read_receipt(outcome.receipt(), rows, TradeStatus::kDone));
+    for (std::size_t i = 0; i < rows.size() && outcome.has_index(); ++i) {
         if (rows[i]->status == TradeStatus::kDone) {
-            rows[i]->id = std::to_string(answer->height) + "." +
-                          std::to_string(index->get_int64()) + "." + std::to_string(i) + ".0";
+            rows[i]->id = std::to_string(answer->height) + "." + std::to_string(outcome.index()) +
+                          "." + std::to_string(i) + ".0";
         }
     }
     return {};

@@ -1,11 +1,11 @@
 // Checks and sends the sales of a file, a thousand to a transaction and one transaction after the other.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <string>
 #include <utility>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/import/trades/trade_rows.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/batcher.h"
@@ -39,7 +39,7 @@ class TradeBatches {
     Result<SigningKeys> keys(bool with_sender);
     Status dry_run(const Batch& batch);
     Status submit(const Batch& batch);
-    Status read_receipt(const boost::json::object& answer, const std::vector<TradeRow*>& rows,
+    Status read_receipt(const api::Receipt& receipt, const std::vector<TradeRow*>& rows,
                         TradeStatus accepted);
 
     Session& session_;

@@ -7,15 +7,16 @@
 
 #include "client/cli/operations/document_aliases.h"
 #include "tests/support/catch.h"
+#include "tests/support/fake_answer.h"
 
 namespace sanquan::cli {
 namespace {
 
 TEST_CASE("an alias fits an id or a whole name", "[cli]") {
-    const auto entry =
+    const auto entry = api::fake<api::OrganisationEntry>(
         boost::json::parse(
             R"({"id": "X-BOATS", "organisation": {"name": {"zh": "湖区轮渡", "en": "Lake Ferry"}}})")
-            .as_object();
+            .as_object());
     for (const char* alias : {"boats", "lake-ferry", "湖区轮渡"}) {
         CHECK(answers_to_alias(entry, alias));
     }

@@ -1,0 +1,20 @@
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
+
+set(folder ${PROJECT_BINARY_DIR}/generated/client/api)
+file(GLOB documents CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} *.yaml)
+list(TRANSFORM documents REPLACE "(.+)\\.yaml" "${folder}/\\1.h" OUTPUT_VARIABLE headers)
+add_custom_command(
+  OUTPUT ${folder}/shapes.cc ${folder}/answers.h ${headers}
+  COMMAND Python3::Interpreter -B ${CMAKE_CURRENT_SOURCE_DIR}/make_views.py ${PROJECT_BINARY_DIR}/generated
+  DEPENDS make_views.py view_model.py ${documents} ${PROJECT_SOURCE_DIR}/docs/openapi.yaml ${PROJECT_SOURCE_DIR}/tests/e2e/openapi.py
+  COMMENT "Generating the views of answers"
+  VERBATIM)
+add_custom_target(sanquan_api_sources DEPENDS ${folder}/shapes.cc)
+# The precompiled headers and the checks that compile nothing wait for that one target.
+add_dependencies(sanquan_wire_sources sanquan_api_sources)
+
+sanquan_library(
+  api
+  SOURCES shape.cc view.cc ${folder}/shapes.cc
+  DEPENDS sanquan_wire Boost::json
+  HEADERS commands)
