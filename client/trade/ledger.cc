@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "client/api/answers.h"
+#include "client/api/stamped.h"
 #include "client/lib/ledger_client.h"
 #include "client/lib/submit_doubt.h"
 #include "client/support/answer.h"
@@ -19,18 +21,17 @@ namespace {
 // Short, so that a longer wait is shown.
 constexpr std::chrono::milliseconds kSubmitWait{2'000};
 
-Sent read_sent(const client::SubmitAnswer& answer) {
-    const boost::json::object& receipt = member_object(answer.body, "receipt");
-    const auto results = member_objects(receipt, "results");
-    Sent sent;
-    sent.subject = results.empty() ? "" : member_text(results.front(), "subject");
+Result<Sent> read_sent(const client::SubmitAnswer& answer) {
+    SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(answer.body));
+    const auto results = outcome.receipt().results();
+    Sent sent{answer.body, Code::kOk, results.front().subject()};
     if (!answer.accepted) {
-        const auto refused = std::ranges::find_if(
-            results, [](const auto& result) { return member_text(result, "code") != "OK"; });
-        sent.refusal = find_code(member_text(refused == results.end() ? receipt : *refused, "code"))
-                           .value_or(Code::kBadAnswer);
+        const auto refused =
+            std::ranges::find_if(results, [](const auto& result) { return result.code() != "OK"; });
+        sent.refusal =
+            find_code(refused == results.end() ? outcome.receipt().code() : refused->code())
+                .value_or(Code::kBadAnswer);
     }
-    sent.answer = answer.body;
     return sent;
 }
 
@@ -50,7 +51,8 @@ class NodeLedger final : public Ledger {
     Result<boost::json::object> get(const std::string& target) override {
         return ask_until_answered([&]() -> Result<boost::json::object> {
             SANQUAN_TRY_ASSIGN(auto answer, nodes_.get(target));
-            if (answer.contains("stamp") && stamp_height(answer) < height_) {
+            SANQUAN_TRY_ASSIGN(const auto any, api::AnyAnswer::read(answer));
+            if (any.has_stamp() && any.stamp().height() < height_) {
                 return fail(Code::kTimeout, "the node has not reached your last transaction");
             }
             return answer;

@@ -9,7 +9,6 @@
 
 #include "client/lib/call_protocol.h"
 #include "client/lib/host_port.h"
-#include "client/support/answer.h"
 #include "ledger/base/ids.h"
 
 namespace sanquan::trade {
@@ -160,9 +159,8 @@ class PinnedLink final : public SellerLink {
 
 }  // namespace
 
-Service read_service(const std::string& seller, const boost::json::object& published) {
-    return {seller, member_text(published, "address"),
-            from_hex(member_text(published, "tls_key")).value_or(Bytes())};
+Service read_service(const std::string& seller, const api::ServiceRecord& published) {
+    return {seller, published.address(), from_hex(published.tls_key()).value_or(Bytes())};
 }
 
 std::unique_ptr<SellerLink> make_seller_link() { return std::make_unique<PinnedLink>(); }

@@ -1,13 +1,13 @@
 // How a buyer reaches sellers' services. Everything that comes back is untrusted. Blocks; any thread.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <functional>
 #include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
 
+#include "client/api/answers.h"
 #include "client/lib/call_headers.h"
 #include "client/lib/http_client.h"
 #include "client/support/http/curl.h"
@@ -23,8 +23,7 @@ struct Service {
     Bytes tls_key;        // SHA-256 of the SubjectPublicKeyInfo
 };
 
-// `published` is the member `service` of /v1/services/SELLER.
-Service read_service(const std::string& seller, const boost::json::object& published);
+Service read_service(const std::string& seller, const api::ServiceRecord& published);
 
 // A GET with the request's target and headers, which only the holder of the service's TLS key receives. kBadAnswer.
 Result<CurlRequest> aim_at(const Service& service, const client::HttpRequest& request);

@@ -43,10 +43,10 @@ std::string result_text(Context& context, const PurchaseFlags& flags,
 boost::json::object result_json(const PurchaseFlags& flags, const trade::PurchaseReport& report) {
     const wire::OrderRecord& order = report.order.record;
     boost::json::object result{
-        {"listing", order.listing()},        {"asset", order.asset()},
-        {"seller", order.seller()},          {"order", order.id()},
-        {"reference", report.own.reference}, {"status", wire::OrderStatus_Name(order.status())},
-        {"ordered", report.has_ordered},     {"content", to_hex(report.order.content)}};
+        {"listing", order.listing()},    {"asset", order.asset()},
+        {"seller", order.seller()},      {"order", order.id()},
+        {"reference", report.reference}, {"status", wire::OrderStatus_Name(order.status())},
+        {"ordered", report.has_ordered}, {"content", to_hex(report.order.content)}};
     if (report.order.is_sealed()) {
         result["sealed"] = true;
     }
@@ -63,8 +63,8 @@ boost::json::object result_json(const PurchaseFlags& flags, const trade::Purchas
     if (report.fills_folder) {
         result["folder"] = flags.out.string();
     }
-    if (report.order.edition != 0) {
-        result["edition"] = report.order.edition;
+    if (report.order.edition() != 0) {
+        result["edition"] = report.order.edition();
     }
     if (order.status() == wire::DELIVERED) {
         result["complaint_deadline_ms"] = std::to_string(report.order.complaint_deadline.value);

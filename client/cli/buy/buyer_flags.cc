@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "client/support/money_text.h"
-#include "client/support/shell_word.h"
+#include "client/support/repeated_command.h"
 #include "ledger/base/number.h"
 #include "ledger/display/time_text.h"
 
@@ -107,8 +107,7 @@ std::string money_flag_text(const Context& context, const wire::Money& money) {
 }
 
 std::string program_words(const Context& context) {
-    return "sanquan" +
-           flag_with("profile", context.profile_dir == "." ? "" : context.profile_dir.string());
+    return repeated_command({}, {}, context.profile_dir);
 }
 
 Result<std::optional<TypedMoney>> parse_money_flag(const Context& context,

@@ -8,12 +8,11 @@
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
+#include "client/support/repeated_command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/offer.h"
-#include "ledger/codec/json_format.h"
 #include "ledger/display/time_text.h"
 
 namespace sanquan::cli::buy {
@@ -57,16 +56,17 @@ std::string CommandAdviser::advise(trade::BuyObstacle obstacle,
         case trade::BuyObstacle::kListingClosed:
             return context_.say("the listing is {0}; see `sanquan market show {1}`",
                                 "挂牌状态为 {0}；参见 `sanquan market show {1}`",
-                                status_text(context_, facts.offer->listing), facts.offer->id);
+                                status_text(context_, facts.offer->listing.json()),
+                                facts.offer->id);
         case trade::BuyObstacle::kPurposeNeeded:
-            return context_.say(
-                "give --purpose one of these: {0}", "请用 --purpose 指定其中之一：{0}",
-                value_text(context_, "purposes", to_json(facts.offer->terms).at("purposes")));
+            return context_.say("give --purpose one of these: {0}",
+                                "请用 --purpose 指定其中之一：{0}",
+                                term_text(context_, *facts.offer, "purposes"));
         case trade::BuyObstacle::kSellsCalls:
             return context_.say(
                 "this listing sells calls ({0}), so nothing was ordered. To call:\n    {1}",
                 "该挂牌出售接口调用（{0}），未下单。调用命令：\n    {1}",
-                calls_price_words(context_, facts.offer->listing),
+                calls_price_words(context_, *facts.offer),
                 call_command(context_, facts.offer->listing, as_));
         case trade::BuyObstacle::kNoDownload:
             return context_.say(
@@ -133,7 +133,7 @@ std::string CommandAdviser::advise(trade::CallObstacle obstacle,
                 "the price is {0}. Add the most that you will spend in all, such as --limit "
                 "10.00:{1}",
                 "价格为：{0}。请指定累计支出上限，如 --limit 10.00:{1}",
-                calls_price_words(context_, facts.offer->listing), facts.subject);
+                calls_price_words(context_, *facts.offer), facts.subject);
         case trade::CallObstacle::kLimitReached:
             return context_.say(
                 "your limit for this listing is {0} in all. To go on, give a higher --limit to "
@@ -193,12 +193,12 @@ std::string CommandAdviser::explain(const trade::Sent& refused) const {
     }
     return context_.say("the ledger refused; see `sanquan explain {0} --as {1}`",
                         "账本已拒绝；参见 `sanquan explain {0} --as {1}`",
-                        member_text(refused.answer, "id"), id_);
+                        api::Outcome(api::Part::unchecked(refused.answer)).id(), id_);
 }
 
 std::string close_command(const Context& context, const std::string& what, const std::string& as) {
-    return "\n    " + visible(program_words(context) + " meters close " + shell_word(what) +
-                              flag_with("as", as));
+    return "\n    " +
+           visible(repeated_command({"meters", "close", what}, {{"as", as}}, context.profile_dir));
 }
 
 }  // namespace sanquan::cli::buy

@@ -99,7 +99,7 @@ Status FolderDialogue::renew(const trade::PurchaseOptions& renewal) {
     announce({{"event", "renewed"},
               {"asset", order.asset()},
               {"order", order.id()},
-              {"until_ms", std::to_string(holding.until.value)},
+              {"until_ms", std::to_string(holding.until_ms())},
               {"voucher", report.voucher.string()}},
              context_.say("Renewed by order {0} ({1}). {2}", "已续订，订单编号 {0}（{1}）。{2}",
                           visible(order.id()), trade::price_words(context_, order.price()),
@@ -147,7 +147,7 @@ std::string FolderDialogue::conclude(const std::filesystem::path& folder,
     result["events"] = events_;
     const bool is_licensed = last_.holding.has_time_left();
     if (is_licensed) {
-        result["until_ms"] = std::to_string(last_.holding.until.value);
+        result["until_ms"] = std::to_string(last_.holding.until_ms());
     }
     return context_.say("Editions in {0}: {1}, of which {2} new.\n",
                         "{0} 中共有 {1} 个版次，本次新增 {2} 个。\n", visible(folder.string()),

@@ -8,7 +8,7 @@
 #include "client/cli/buy/offer_text.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
+#include "client/support/repeated_command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/quote.h"
@@ -19,10 +19,10 @@ namespace sanquan::cli::buy {
 namespace {
 
 std::string price_and_term(const Context& context, const trade::Offer& offer) {
-    return context.say("{0} for {1}", "{0}，期限 {1}",
-                       offer.calls ? calls_price_words(context, offer.listing)
-                                   : trade::price_words(context, offer.price),
-                       duration_text(offer.terms.licence_term_ms(), context.chinese));
+    return context.say(
+        "{0} for {1}", "{0}，期限 {1}",
+        offer.calls ? calls_price_words(context, offer) : trade::price_words(context, offer.price),
+        duration_text(offer.terms.licence_term_ms(), context.chinese));
 }
 
 std::string plan_lines(const Context& context, const std::vector<trade::Offer>& plans,
@@ -67,19 +67,14 @@ std::string changed_terms_text(const Context& context, const trade::Offer& offer
         }
     };
     compare("price", [&](const trade::Offer& one) {
-        return one.calls ? calls_price_words(context, one.listing)
-                         : trade::price_words(context, one.price);
+        return one.calls ? calls_price_words(context, one) : trade::price_words(context, one.price);
     });
-    for (const char* field :
-         {"licence_term_ms", "actions", "exclusive", "purposes", "constraints"}) {
-        compare(field, [&](const trade::Offer& one) {
-            const auto* value = member_object(one.listing, "terms").if_contains(field);
-            return value == nullptr ? std::string() : value_text(context, field, *value);
-        });
+    for (const char* field : kLicenceFields) {
+        compare(field, [&](const trade::Offer& one) { return term_text(context, one, field); });
     }
     compare("plan", [&](const trade::Offer& one) { return plan_text(context, one.plan); });
     const std::string replaced =
-        earlier.successor == offer.id
+        earlier.about.successor() == offer.id
             ? context.say("Listing {0} has been replaced by {1}.\n", "挂牌 {0} 已由 {1} 接替。\n",
                           visible(earlier.id), visible(offer.id))
             : "";
@@ -111,11 +106,10 @@ std::string running_licence_text(const Context& context, const trade::Offer& off
 }
 
 std::string holding_sentence(const Context& context, const trade::Holding& holding) {
-    const std::string until = time_text(holding.until, context.zone);
-    return holding.shown.contains("uses_left")
+    const std::string until = time_text(holding.until(), context.zone);
+    return holding.has_uses_left()
                ? context.say("Your licence runs until {0}. Uses left: {1}.\n",
-                             "本方的许可有效期至 {0}，剩余 {1} 次。\n", until,
-                             member_number(holding.shown, "uses_left"))
+                             "本方的许可有效期至 {0}，剩余 {1} 次。\n", until, holding.uses_left())
                : context.say("Your licence runs until {0}.\n", "本方的许可有效期至 {0}。\n", until);
 }
 
@@ -123,35 +117,36 @@ std::string renew_command(const Context& context, const std::string& as, const t
                           bool names_plan, bool names_price) {
     const std::string& plan = offer.plan.name().empty() ? offer.id : offer.plan.name();
     return visible(
-        program_words(context) + " renew " + shell_word(offer.terms.asset()) +
-        flag_with("plan", names_plan ? plan : "") +
-        flag_with("max-price", names_price ? money_flag_text(context, offer.price) : "") +
-        flag_with("as", as));
+        repeated_command({"renew", offer.terms.asset()},
+                         {{"plan", names_plan ? plan : ""},
+                          {"max-price", names_price ? money_flag_text(context, offer.price) : ""},
+                          {"as", as}},
+                         context.profile_dir));
 }
 
 std::string renewal_advice(const Context& context, trade::Buyer& buyer, const BuyerFlags& flags,
                            const std::string& asset) {
     const auto holding = trade::load_holding(buyer, asset);
-    if (!holding || holding->renews.empty()) {
+    if (!holding || holding->renews().empty()) {
         return {};
     }
     // Rules before version 4 know neither refunds nor the renewal of a licence that still runs.
-    const auto latest = trade::load_order(buyer, holding->renews);
-    if (!latest || (holding->has_time_left() && !latest->shown.contains("refundable"))) {
+    const auto latest = trade::load_order(buyer, holding->renews());
+    if (!latest || (holding->has_time_left() && !latest->shown.has_refundable())) {
         return {};
     }
     const auto renewal = trade::plan_renewal(buyer, *holding, {});
     if (!renewal) {
         return renewal.error().code == Code::kNoPlanOnSale ? renewal.error().context : "";
     }
-    if (renewal->order == holding->renews) {
+    if (renewal->order == holding->renews()) {
         return {};
     }
     const trade::Offer& offer = renewal->offer;
     const auto& earlier = renewal->purchase.earlier;
     return context.say("To renew at {0}:\n    {1}", "按此条件续订（{0}）：\n    {1}",
                        price_and_term(context, offer),
-                       renew_command(context, flags.as, offer, offer.id != holding->listing,
+                       renew_command(context, flags.as, offer, offer.id != holding->listing(),
                                      earlier && trade::is_dearer(offer, *earlier)));
 }
 

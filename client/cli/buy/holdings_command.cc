@@ -9,7 +9,6 @@
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/follow.h"
@@ -28,20 +27,19 @@ std::string holding_state(const Context& context, const trade::Holding& holding)
 }
 
 std::vector<std::string> holding_row(const Context& context, const trade::Holding& holding) {
-    const trade::HeldLicence* latest = holding.licence_of(holding.renews);
-    return {visible(holding.asset),
-            value_text(context, "title", member_object(holding.shown, "title")),
-            latest == nullptr ? "" : visible(latest->plan.name()),
+    return {visible(holding.asset()),
+            value_text(context, "title", holding.title().json()),
+            visible(holding.licence_of(holding.renews()).plan().name()),
             holding_state(context, holding),
-            time_text(holding.until, context.zone),
-            visible(member_text(holding.shown, "uses_left"))};
+            time_text(holding.until(), context.zone),
+            holding.has_uses_left() ? std::to_string(holding.uses_left()) : ""};
 }
 
 Status list_holdings(const Context& context, const BuyerFlags& flags, trade::Buyer& buyer) {
     SANQUAN_TRY_ASSIGN(const auto holdings, trade::load_holdings(buyer));
     if (context.json) {
         for (const trade::Holding& holding : holdings) {
-            show(context, holding.shown, "");
+            show(context, holding.json(), "");
         }
         return {};
     }
@@ -59,13 +57,12 @@ Status list_holdings(const Context& context, const BuyerFlags& flags, trade::Buy
     }
     std::cout << table(context, rows) << std::flush;
     const std::string as = flag_with("as", flags.as);
-    if (std::ranges::any_of(holdings,
-                            [](const auto& one) { return one.shown.contains("uses_left"); })) {
+    if (std::ranges::any_of(holdings, [](const auto& one) { return one.has_uses_left(); })) {
         tell(context,
              context.say("Calls that an open meter has reserved are in `sanquan meters{0}`.",
                          "未关闭的计量账户所预留的调用次数，见 `sanquan meters{0}`。", as));
     }
-    if (std::ranges::any_of(holdings, [](const auto& one) { return !one.renews.empty(); })) {
+    if (std::ranges::any_of(holdings, [](const auto& one) { return !one.renews().empty(); })) {
         tell(context,
              context.say("To renew: sanquan renew {0}{1}", "续订：sanquan renew {0}{1}",
                          holdings.size() == 1 ? rows[1][0] : context.say("ASSET", "资产编码"), as));

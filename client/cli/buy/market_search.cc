@@ -47,53 +47,53 @@ std::string beginning_of(const std::string& text) {
     return text.substr(0, end) + "…";
 }
 
-bool is_served(const boost::json::object& listing) {
-    return member_is_true(listing, "about.has_service") &&
-           (sells_calls(listing) || (member_text(listing, "about.download") == "OK" &&
-                                     member_object(listing, "about.undeliverable").empty()));
+bool is_served(const api::Listing& listing) {
+    return listing.about().has_service() &&
+           (listing.has_calls() ||
+            (listing.about().download() == "OK" && !listing.about().has_undeliverable()));
 }
 
-std::vector<std::string> listing_row(const Context& context, const boost::json::object& listing) {
-    boost::json::object about = member_object(listing, "about");
-    boost::json::object terms = member_object(listing, "terms");
+std::vector<std::string> listing_row(const Context& context, const api::Listing& listing) {
+    const auto about = listing.about();
+    const auto terms = listing.terms();
     const char* separator = context.say("; ", "；");
-    std::string seller = value_text(context, "name", about["seller_name"]);
+    std::string seller = value_text(context, "name", about.seller_name().json());
     if (!is_served(listing)) {
-        seller += sells_calls(listing) ? context.say(" (no service)", "（未提供服务）")
-                                       : context.say(" (no download)", "（不可下载）");
+        seller += listing.has_calls() ? context.say(" (no service)", "（未提供服务）")
+                                      : context.say(" (no download)", "（不可下载）");
     }
     std::string price = context.say("free", "免费");
-    if (sells_calls(listing)) {
+    if (listing.has_calls()) {
         price = calls_price_words(context, listing);
-    } else if (terms.contains("price")) {
-        price = value_text(context, "price", terms["price"]);
-    } else if (about.contains("first_fee")) {
+    } else if (terms.has_price()) {
+        price = value_text(context, "price", terms.price().json());
+    } else if (about.has_first_fee()) {
         price = context.say("by the use", "按次付费");
-    } else if (member_text(terms, "mode") != "AUTHORISE_MODE") {
+    } else if (terms.mode() != api::AgreementMode::kAuthoriseMode) {
         price = context.say("by agreement", "协议约定");
     }
-    std::string licence = value_text(context, "licence_term_ms", terms["licence_term_ms"]);
-    for (const auto& constraint : member_objects(terms, "constraints")) {
-        licence += separator + value_text(context, "constraints", constraint);
+    std::string licence = value_text(context, "licence_term_ms",
+                                     boost::json::string(std::to_string(terms.licence_term_ms())));
+    for (const auto& constraint : terms.constraints()) {
+        licence += separator + value_text(context, "constraints", constraint.json());
     }
-    if (wire::Plan plan;
-        about.contains("plan") && read_record(member_object(about, "plan"), plan)) {
+    if (wire::Plan plan; about.has_plan() && read_record(about.plan().json(), plan)) {
         const std::string words = plan_text(context, plan);
         licence.append(words.empty() ? "" : separator).append(words);
     }
-    if (const std::string period = member_text(about, "series.frequency");
-        !period.empty() && member_is_true(about, "series.live")) {
+    if (const std::string period = about.series().frequency();
+        !period.empty() && about.series().live()) {
         licence.append(separator).append(frequency_text(context, period));
     }
-    if (member_is_true(about, "sealed_required")) {
+    if (about.sealed_required()) {
         licence.append(separator).append(context.say("sealed only", "仅限密封交付"));
     }
-    return {visible(member_text(listing, "id")),
-            value_text(context, "title", about["title"]),
+    return {visible(listing.id()),
+            value_text(context, "title", about.title().json()),
             seller,
             price + vat_suffix(context, about),
             licence,
-            beginning_of(value_text(context, "description", about["description"]))};
+            beginning_of(value_text(context, "description", about.description().json()))};
 }
 
 Result<std::string> listings_target(Context& context, const MarketSearchFlags& flags) {
@@ -110,7 +110,7 @@ Result<std::string> listings_target(Context& context, const MarketSearchFlags& f
 Status search_market(Context& context, const MarketSearchFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const std::string target, listings_target(context, flags));
-    PageWalk walk{target, "listings", flags.all ? SIZE_MAX : flags.limit, flags.cursor};
+    PageWalk walk{target, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
     std::vector<std::vector<std::string>> rows{
         {context.say("listing", "挂牌编号"), context.say("title", "名称"),
          context.say("seller", "卖方"), context.say("price", "价格"),
@@ -118,14 +118,14 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
     bool can_buy = false;
     bool are_series = true;
     std::string to_call;
-    const auto take = [&](const boost::json::object& listing) {
-        can_buy = can_buy || (is_served(listing) && !sells_calls(listing));
-        are_series = are_series && member_is_true(listing, "about.plan.subscription");
-        if (to_call.empty() && is_served(listing) && sells_calls(listing)) {
+    const auto take = [&](const api::Listing& listing) {
+        can_buy = can_buy || (is_served(listing) && !listing.has_calls());
+        are_series = are_series && listing.about().plan().subscription();
+        if (to_call.empty() && is_served(listing) && listing.has_calls()) {
             to_call = call_command(context, listing, flags.as.empty() ? "ORG" : flags.as);
         }
         if (context.json) {
-            show(context, listing, "");
+            show(context, listing.json(), "");
         } else {
             rows.push_back(listing_row(context, listing));
         }
@@ -133,8 +133,9 @@ Status search_market(Context& context, const MarketSearchFlags& flags) {
     {
         Progress progress(context, context.say("waiting for the node's search index",
                                                "正在等待节点建立搜索索引"));
-        SANQUAN_TRY(ask_patiently([&] { return walk_pages(context, ledger, walk, take); },
-                                  Patience(progress, kSearchIndexWait)));
+        SANQUAN_TRY(ask_patiently(
+            [&] { return walk_pages(context, ledger, walk, &api::ListingPage::listings, take); },
+            Patience(progress, kSearchIndexWait)));
     }
     if (!context.json && walk.found == 0) {
         std::cout << context.say("Nothing on sale matches.\n", "没有符合条件的在售挂牌。\n");

@@ -1,6 +1,5 @@
 #include "client/cli/buy/offer_text.h"
 
-#include <optional>
 #include <string_view>
 
 #include "client/cli/buy/holding_text.h"
@@ -13,9 +12,13 @@
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/codec/calls.pb.h"
-#include "ledger/codec/json_format.h"
 
 namespace sanquan::cli::buy {
+
+std::string term_text(const Context& context, const trade::Offer& offer, const char* field) {
+    const auto* value = offer.listing.terms().json().if_contains(field);
+    return value == nullptr ? std::string() : value_text(context, field, *value);
+}
 
 std::string offer_text(const Context& context, const trade::Offer& offer) {
     std::string text;
@@ -24,29 +27,26 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
             text += fmt::format("  {0}: {1}\n", field_label(context, field), value);
         }
     };
-    const auto add_member = [&](const boost::json::object& object, std::string_view field) {
-        const auto* value = object.if_contains(field);
-        add(field, value == nullptr ? "" : value_text(context, field, *value));
+    const auto add_text = [&](std::string_view field, std::string_view value) {
+        add(field, value_text(context, field, boost::json::string(value)));
     };
-    const boost::json::object& terms = member_object(offer.listing, "terms");
-    add_member(terms, "asset");
-    for (const char* field : {"description", "media_type", "content"}) {
-        add_member(offer.about, field);
-    }
-    add_member(offer.listing, "seller");
-    for (const char* field :
-         {"licence_term_ms", "actions", "exclusive", "purposes", "constraints"}) {
-        add_member(terms, field);
+    add_text("asset", offer.terms.asset());
+    add("description", value_text(context, "description", offer.about.description().json()));
+    add_text("media_type", offer.about.media_type());
+    add_text("content", to_hex(offer.content));
+    add_text("seller", offer.seller);
+    for (const char* field : kLicenceFields) {
+        add(field, term_text(context, offer, field));
     }
     if (const std::string plan = plan_text(context, offer.plan); !plan.empty()) {
         text += context.say("  plan: {0}\n", "  套餐: {0}\n", plan);
     }
     if (offer.is_series) {
-        add("series", series_text(context, member_object(offer.about, "series")));
+        add("series", series_text(context, offer.about.series()));
     }
     add("price", paint(context, 'b',
-                       sells_calls(offer.listing) ? calls_price_words(context, offer.listing)
-                                                  : trade::price_words(context, offer.price)) +
+                       offer.calls ? calls_price_words(context, offer)
+                                   : trade::price_words(context, offer.price)) +
                      vat_suffix(context, offer.about));
     if (offer.listed_price) {
         text += context.say("You agreed this price with the seller. The listed price is {0}.\n",
@@ -67,35 +67,34 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
     return text + changed_terms_text(context, offer) + running_licence_text(context, offer);
 }
 
-std::string calls_price_words(const Context& context, const boost::json::object& listing) {
-    wire::CallOffer offer;
-    const bool is_priced =
-        from_json(member_object(listing, "calls"), offer) && offer.per_calls() > 0;
+std::string calls_price_words(const Context& context, const trade::Offer& offer) {
+    const bool is_priced = offer.calls && offer.calls->per_calls() > 0;
     std::string each =
-        is_priced ? per_call_words(context, offer) : context.say("free calls", "免费调用");
-    const boost::json::object& entry = member_object(member_object(listing, "terms"), "price");
-    if (entry.empty()) {
+        is_priced ? per_call_words(context, *offer.calls) : context.say("free calls", "免费调用");
+    if (!offer.terms.has_price()) {
         return each;
     }
+    const wire::Money& entry = offer.terms.price();
     const std::string price =
-        context.directory().money(member_text(entry, "amount"), member_text(entry, "currency"));
-    wire::CreateListing terms;
-    const auto count = read_record(member_object(listing, "terms"), terms)
-                           ? trade::counted_uses(terms)
-                           : std::nullopt;
+        context.directory().money(trade::amount_of(entry).to_string(), entry.currency());
+    const auto count = trade::counted_uses(offer.terms);
     return count && !is_priced
                ? context.say("{0} for {1} calls", "{0}，含 {1} 次调用", price, *count)
                : context.say("{0}, then {1}", "先付 {0}，此后{1}", price, each);
 }
 
-std::string call_command(const Context& context, const boost::json::object& listing,
+std::string calls_price_words(const Context& context, const api::Listing& listing) {
+    trade::Offer offer;
+    const bool is_read = read_record(listing.terms().json(), offer.terms) &&
+                         read_record(listing.calls().json(), offer.calls.emplace());
+    return is_read ? calls_price_words(context, offer) : "-";
+}
+
+std::string call_command(const Context& context, const api::Listing& listing,
                          const std::string& as) {
-    const boost::json::object& calls = member_object(listing, "calls");
-    const auto routes = member_objects(calls, "routes");
-    const bool is_free =
-        !calls.contains("price") && !member_object(listing, "terms").contains("price");
-    return visible("sanquan call " + shell_word(member_text(listing, "id")) + ' ' +
-                   shell_word(routes.empty() ? "" : member_text(routes.front(), "name")) +
+    const bool is_free = !listing.calls().has_price() && !listing.terms().has_price();
+    return visible("sanquan call " + shell_word(listing.id()) + ' ' +
+                   shell_word(listing.calls().routes().front().name()) +
                    (is_free ? "" : context.say(" --limit MONEY", " --limit 金额")) +
                    flag_with("as", as));
 }

@@ -23,14 +23,14 @@ class PurchaseDialogue final : public trade::PurchaseListener {
 
     void on_terms(const trade::Offer& offer, bool is_sealed) override {
         if (!offer.calls) {
-            const bool is_deposit = offer.becomes_deposit && !flags_.inspect;
+            const bool is_deposit = offer.about.deposit() && !flags_.inspect;
             tell(context_, paint(context_, 'y',
                                  is_deposit ? subscription_notice(context_)
                                             : acceptance_notice(context_, flags_)) +
                                '\n');
         }
         tell(context_, offer_text(context_, offer));
-        if (offer.requires_sealing) {
+        if (offer.about.sealed_required()) {
             tell(context_,
                  context_.say("The seller requires sealed delivery.", "卖方要求密封交付。"));
         }
@@ -121,7 +121,7 @@ Status explain_failure(Context& context, trade::Buyer& buyer, const PurchaseFlag
                        const trade::PurchaseReport& report) {
     const Error& error = report.outcome.error();
     const std::string& asset = report.offer.terms.asset();
-    if (report.own.is_already_bought) {
+    if (report.own.already_bought()) {
         return with_renewal_advice(
             context, buyer, flags, asset,
             trade::with_advice(error, already_bought_advice(context, flags, report.own)).value());

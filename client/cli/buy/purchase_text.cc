@@ -6,6 +6,7 @@
 #include "client/cli/buy/holding_text.h"
 #include "client/cli/queries/order_text.h"
 #include "client/cli/shell/command.h"
+#include "client/support/repeated_command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/display/time_text.h"
@@ -15,11 +16,14 @@ namespace {
 
 std::string buy_command(const Context& context, const PurchaseFlags& flags,
                         const std::string& listing, const std::string& reference) {
-    return visible(program_words(context) + " buy " + shell_word(listing) +
-                   flag_with("out", flags.out.string()) + flag_with("as", flags.as) +
-                   flag_with("purpose", flags.purpose) + flag_with("reference", reference) +
-                   flag_with("voucher", flags.voucher.string()) +
-                   (flags.sealed ? " --sealed" : ""));
+    return visible(repeated_command({"buy", listing},
+                                    {{"out", flags.out.string()},
+                                     {"as", flags.as},
+                                     {"purpose", flags.purpose},
+                                     {"reference", reference},
+                                     {"voucher", flags.voucher.string()},
+                                     {"sealed", flags.sealed}},
+                                    context.profile_dir));
 }
 
 std::string continuing_command(const Context& context, const PurchaseFlags& flags,
@@ -51,7 +55,7 @@ std::string dispute_advice(const Context& context, const PurchaseFlags& flags,
         "show {0}{1}\n    sanquan waiting{1}",
         id, as);
     // Before rules version 4 a complaint had no remedies, and it stopped the download.
-    if (order.shown.contains("remedies")) {
+    if (order.shown.has_remedies()) {
         text += '\n' + order_outlook(context, order.shown, flags.as) +
                 context.say("To download meanwhile:\n    sanquan fetch {0}{1}{2}",
                             "其间仍可下载：\n    sanquan fetch {0}{1}{2}", id,
@@ -135,19 +139,19 @@ std::string acceptance_notice(const Context& context, const PurchaseFlags& flags
 }
 
 std::string already_bought_advice(const Context& context, const PurchaseFlags& flags,
-                                  const trade::OwnPurchase& own) {
-    if (own.order.empty()) {
+                                  const api::OwnPurchase& own) {
+    if (own.order().empty()) {
         return context.say(
             "You hold licence {0}. To download under it:\n    sanquan fetch {0}{1}{2}\n  {3}",
-            "本方持有许可 {0}。下载命令：\n    sanquan fetch {0}{1}{2}\n  {3}", visible(own.grant),
-            visible(flag_with("out", flags.out.string())), flag_with("as", flags.as),
-            again_advice(context, flags, own.grant));
+            "本方持有许可 {0}。下载命令：\n    sanquan fetch {0}{1}{2}\n  {3}",
+            visible(own.grant()), visible(flag_with("out", flags.out.string())),
+            flag_with("as", flags.as), again_advice(context, flags, own.grant()));
     }
     return context.say(
         "To get the file and the voucher of your order {0}, without paying again:\n    {1}\n  {2}",
-        "取得本方订单 {0} 的文件和凭证（无需再次付款）：\n    {1}\n  {2}", visible(own.order),
-        buy_command(context, flags, own.listing, own.reference),
-        again_advice(context, flags, own.order));
+        "取得本方订单 {0} 的文件和凭证（无需再次付款）：\n    {1}\n  {2}", visible(own.order()),
+        buy_command(context, flags, own.listing(), own.reference()),
+        again_advice(context, flags, own.order()));
 }
 
 bool can_complain(Context& context, const trade::Order& order) {

@@ -48,7 +48,7 @@ std::string unpaid_fee_advice(const Context& context, const BuyerFlags& flags,
 
 // What the buyer has, and how to buy again on purpose.
 std::string already_bought_advice(const Context& context, const PurchaseFlags& flags,
-                                  const trade::OwnPurchase& own);
+                                  const api::OwnPurchase& own);
 
 bool can_complain(Context& context, const trade::Order& order);
 // For a delivered order whose time to complain has ended.

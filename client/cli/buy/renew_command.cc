@@ -32,7 +32,7 @@ Result<trade::Holding> load_renewable(const Context& context, trade::Buyer& buye
                                       const RenewFlags& flags) {
     SANQUAN_TRY_ASSIGN(const std::string asset, trade::find_asset_of(buyer, flags.asset));
     SANQUAN_TRY_ASSIGN(trade::Holding holding, trade::load_holding(buyer, asset));
-    if (!holding.renews.empty()) {
+    if (!holding.renews().empty()) {
         return holding;
     }
     return fail(Code::kNothingToRenew,
@@ -74,12 +74,12 @@ boost::json::object renewal_json(const trade::PurchaseReport& report,
     boost::json::object result{{"asset", order.asset()},
                                {"listing", order.listing()},
                                {"order", order.id()},
-                               {"reference", report.own.reference},
+                               {"reference", report.reference},
                                {"status", wire::OrderStatus_Name(order.status())},
                                {"ordered", report.has_ordered},
                                {"grant", order.usage_grant()},
-                               {"until_ms", std::to_string(holding.until.value)},
-                               {"holding", holding.shown}};
+                               {"until_ms", std::to_string(holding.until_ms())},
+                               {"holding", holding.json()}};
     if (order.has_price()) {
         result["price"] = to_json(order.price());
     }
@@ -136,10 +136,10 @@ Status run_renew(Context& context, RenewFlags& flags, trade::Buyer& buyer) {
                    ? report.outcome
                    : explain_failure(context, buyer, purchase, report);
     }
-    SANQUAN_TRY_ASSIGN(const trade::Holding holding, trade::load_holding(buyer, before.asset));
+    SANQUAN_TRY_ASSIGN(const trade::Holding holding, trade::load_holding(buyer, before.asset()));
     boost::json::object result = renewal_json(report, holding);
     if (report.fills_folder && report.proven) {
-        SANQUAN_TRY(fill_folder(context, buyer, purchase, before.asset, result));
+        SANQUAN_TRY(fill_folder(context, buyer, purchase, before.asset(), result));
     }
     show(context, result, renewal_text(context, flags, report, holding));
     return {};

@@ -222,7 +222,7 @@ Status run_call(Context& context, OneCallFlags& flags, trade::Buyer& buyer,
     SANQUAN_TRY_ASSIGN(const trade::Offer offer,
                        trade::choose_call_offer(buyer, flags.listing, flags.reference));
     Status called = call_offer(context, flags, buyer, offer, request);
-    if (called || offer.successor.empty() || !trade::lacks_licence(called.error().code)) {
+    if (called || offer.about.successor().empty() || !trade::lacks_licence(called.error().code)) {
         return called;
     }
     const auto next = trade::choose_call_offer(buyer, offer.id, flags.reference);
@@ -234,7 +234,7 @@ Status run_complaint(const Context& context, const OneCallFlags& flags, trade::B
     SANQUAN_TRY_ASSIGN(
         const trade::Order order,
         trade::complain_about_calls(buyer, {flags.listing, flags.reference, flags.complaint}));
-    show(context, order.shown,
+    show(context, order.shown.json(),
          context.say("You have complained about order {0}. Calls pause until the complaint ends.\n",
                      "本方已就订单 {0} 提出投诉，投诉了结前暂停调用。\n", visible(order.id())) +
              order_outlook(context, order.shown, flags.as));

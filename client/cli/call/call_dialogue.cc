@@ -4,7 +4,6 @@
 #include "client/cli/buy/terminal_buyer.h"
 #include "client/cli/queries/order_text.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -84,7 +83,7 @@ Status CallDialogue::confirm_calls(const trade::Offer& offer, const TypedMoney& 
                          "支出上限 {0} 的剩余部分将作为预存款托管，未用部分予以退还。",
                          context_.directory().money(limit.amount.to_string(), limit.currency)));
     }
-    if (offer.becomes_deposit) {
+    if (offer.about.deposit()) {
         buy::tell(
             context_,
             context_.say("The price stays in escrow, and the seller is paid as you call. Until the "
@@ -105,7 +104,7 @@ Status CallDialogue::confirm_calls(const trade::Offer& offer, const TypedMoney& 
     }
     return buy::confirm(context_, flags_,
                         context_.say("Buy these calls ({0})?", "是否购买（{0}）？",
-                                     buy::calls_price_words(context_, offer.listing)));
+                                     buy::calls_price_words(context_, offer)));
 }
 
 void CallDialogue::on_meter_opened(const std::string& meter, std::uint64_t calls) {
@@ -132,8 +131,8 @@ std::string deposit_advice(const Context& context, const trade::Order& order,
     if (order.is_disputed()) {
         return order_outlook(context, order.shown, as);
     }
-    std::string text = deposit_text(context, member_object(order.shown, "deposit"));
-    if (order.deposit == wire::DEPOSIT_OPEN && !member_is_true(order.shown, "deposit.ripe")) {
+    std::string text = deposit_text(context, order.shown.deposit());
+    if (order.deposit() == api::DepositStatus::kOpen && !order.shown.deposit().ripe()) {
         text += context.say(
             "If the service lets you down:\n    sanquan call {0} --complain REASON{1}\n",
             "服务不合要求的，可以投诉：\n    sanquan call {0} --complain 理由{1}\n",

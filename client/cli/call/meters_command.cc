@@ -1,4 +1,5 @@
 // `sanquan meters`: shows an organisation's meters, and takes back what they have not spent.
+#include <algorithm>
 #include <cstdint>
 #include <iostream>
 #include <memory>
@@ -11,7 +12,6 @@
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
@@ -30,19 +30,19 @@ struct MetersFlags : buy::BuyerFlags {
 Result<std::vector<trade::Meter>> load_meters(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     std::vector<trade::Meter> meters;
-    PageWalk walk{"/v1/meters?", "meters", SIZE_MAX};
-    SANQUAN_TRY(walk_pages(context, ledger, walk,
-                           [&](const auto& shown) { meters.push_back(trade::read_meter(shown)); }));
+    PageWalk walk{"/v1/meters?", SIZE_MAX};
+    SANQUAN_TRY(walk_pages(context, ledger, walk, &api::MeterPage::meters,
+                           [&](const auto& shown) { meters.push_back({shown}); }));
     return meters;
 }
 
 // An older node knows no deposits.
-Result<std::vector<boost::json::object>> load_deposits(Context& context, const std::string& as) {
+Result<std::vector<api::Deposit>> load_deposits(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
-    std::vector<boost::json::object> deposits;
-    PageWalk walk{"/v1/deposits?", "deposits", SIZE_MAX};
-    const Status walked =
-        walk_pages(context, ledger, walk, [&](const auto& shown) { deposits.push_back(shown); });
+    std::vector<api::Deposit> deposits;
+    PageWalk walk{"/v1/deposits?", SIZE_MAX};
+    const Status walked = walk_pages(context, ledger, walk, &api::DepositPage::deposits,
+                                     [&](const auto& shown) { deposits.push_back(shown); });
     SANQUAN_TRY(walked || walked.error().code == Code::kNoSuchResource ? Status() : walked);
     return deposits;
 }
@@ -50,9 +50,11 @@ Result<std::vector<boost::json::object>> load_deposits(Context& context, const s
 Status list_deposits(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(const auto deposits, load_deposits(context, as));
     if (!deposits.empty()) {
+        std::vector<boost::json::object> shown(deposits.size());
+        std::ranges::transform(deposits, shown.begin(), &api::Deposit::json);
         std::cout << context.say("\nPackages and entry fees in escrow:\n",
                                  "\n托管中的套餐和开通费预付款：\n")
-                  << list_text(context, "deposits", deposits) << std::flush;
+                  << list_text(context, "deposits", shown) << std::flush;
     }
     return {};
 }
@@ -69,18 +71,18 @@ bool is_same_offer(trade::Buyer& buyer, const std::string& listing, const std::s
 Status take_back_deposits(Context& context, const MetersFlags& flags, trade::Buyer& buyer,
                           const std::string& listing) {
     SANQUAN_TRY_ASSIGN(const auto deposits, load_deposits(context, flags.as));
-    for (const boost::json::object& before : deposits) {
-        if (member_text(before, "buyer") != buyer.id() ||
-            (!listing.empty() && !is_same_offer(buyer, member_text(before, "listing"), listing))) {
+    for (const api::Deposit& before : deposits) {
+        if (before.buyer() != buyer.id() ||
+            (!listing.empty() && !is_same_offer(buyer, before.listing(), listing))) {
             continue;
         }
         SANQUAN_TRY_ASSIGN(const trade::Order order,
-                           trade::take_back_deposit(buyer, member_text(before, "order")));
-        const boost::json::object& refunded = member_object(order.shown, "deposit.refunded");
-        if (refunded != member_object(before, "refunded")) {
+                           trade::take_back_deposit(buyer, before.order()));
+        const api::Money refunded = order.shown.deposit().refunded();
+        if (refunded.json() != before.refunded().json()) {
             buy::tell(context, context.say("Of the price of order {0}, {1} has come back in all.",
                                            "订单 {0} 的预付款累计已退回 {1}。", visible(order.id()),
-                                           value_text(context, "refunded", refunded)));
+                                           value_text(context, "refunded", refunded.json())));
         }
         if (const std::string advice = deposit_advice(context, order, flags.as); !advice.empty()) {
             buy::tell(context, advice);
@@ -90,8 +92,9 @@ Status take_back_deposits(Context& context, const MetersFlags& flags, trade::Buy
 }
 
 std::string meter_money(const Context& context, const trade::Meter& meter, Amount amount) {
-    return meter.currency.empty() ? ""
-                                  : context.directory().money(amount.to_string(), meter.currency);
+    return meter.deposit().currency().empty()
+               ? ""
+               : context.directory().money(amount.to_string(), meter.deposit().currency());
 }
 
 Status list_meters(Context& context, const MetersFlags& flags) {
@@ -107,18 +110,18 @@ Status list_meters(Context& context, const MetersFlags& flags) {
          context.say("deposit left", "预存款余额")}};
     bool can_close = false;
     for (const trade::Meter& meter : meters) {
-        const bool is_buyer = meter.buyer == profile->organisation_id(flags.as);
+        const bool is_buyer = meter.buyer() == profile->organisation_id(flags.as);
         can_close = can_close || is_buyer;
         if (context.json) {
-            show(context, meter.shown, "");
+            show(context, meter.json(), "");
             continue;
         }
         rows.push_back(
-            {visible(meter.id), visible(meter.listing),
-             context.directory().organisation(is_buyer ? meter.seller : meter.buyer),
-             meter.is_open ? context.say("open", "使用中") : context.say("ended", "已终止"),
-             fmt::format("{0} / {1}", meter.claimed, meter.calls),
-             meter_money(context, meter, meter.paid), meter_money(context, meter, meter.rest)});
+            {visible(meter.id()), visible(meter.listing()),
+             context.directory().organisation(is_buyer ? meter.seller() : meter.buyer()),
+             meter.is_open() ? context.say("open", "使用中") : context.say("ended", "已终止"),
+             fmt::format("{0} / {1}", meter.claimed(), meter.calls()),
+             meter_money(context, meter, meter.cost()), meter_money(context, meter, meter.rest())});
     }
     if (!context.json) {
         std::cout << (meters.empty()
@@ -128,11 +131,12 @@ Status list_meters(Context& context, const MetersFlags& flags) {
         SANQUAN_TRY(list_deposits(context, flags.as));
     }
     if (can_close) {
-        buy::tell(context,
-                  context.say("The seller claims every few seconds. To take back a deposit:{0}",
-                              "卖方每隔数秒结算一次。取回预存款：{0}",
-                              buy::close_command(
-                                  context, meters.size() == 1 ? meters[0].id : "METER", flags.as)));
+        buy::tell(
+            context,
+            context.say("The seller claims every few seconds. To take back a deposit:{0}",
+                        "卖方每隔数秒结算一次。取回预存款：{0}",
+                        buy::close_command(context, meters.size() == 1 ? meters[0].id() : "METER",
+                                           flags.as)));
     }
     return {};
 }
@@ -143,8 +147,8 @@ Result<std::vector<trade::Meter>> find_meters_to_close(Context& context, trade::
     if (what.empty() || what.starts_with("L-")) {
         SANQUAN_TRY_ASSIGN(meters, load_meters(context, buyer.id()));
         std::erase_if(meters, [&](const trade::Meter& meter) {
-            return meter.buyer != buyer.id() ||
-                   (!what.empty() && !is_same_offer(buyer, meter.listing, what));
+            return meter.buyer() != buyer.id() ||
+                   (!what.empty() && !is_same_offer(buyer, meter.listing(), what));
         });
     } else {
         SANQUAN_TRY_ASSIGN(meters.emplace_back(), trade::load_meter(buyer, what));
@@ -153,15 +157,16 @@ Result<std::vector<trade::Meter>> find_meters_to_close(Context& context, trade::
 }
 
 void show_closed(const Context& context, const trade::Meter& meter) {
-    boost::json::object shown = meter.shown;
+    boost::json::object shown = meter.json();
     std::string text =
         context.say("Meter {0} is closed after {1} calls.", "计量账户 {0} 已关闭，共调用 {1} 次。",
-                    visible(meter.id), meter.claimed);
-    if (!meter.currency.empty()) {
-        shown["refund"] = {{"currency", meter.currency}, {"amount", meter.rest.to_string()}};
+                    visible(meter.id()), meter.claimed());
+    if (!meter.deposit().currency().empty()) {
+        shown["refund"] = {{"currency", meter.deposit().currency()},
+                           {"amount", meter.rest().to_string()}};
         text += context.say(" You paid {0}, and {1} came back.", "已付 {0}，退回 {1}。",
-                            meter_money(context, meter, meter.paid),
-                            meter_money(context, meter, meter.rest));
+                            meter_money(context, meter, meter.cost()),
+                            meter_money(context, meter, meter.rest()));
     }
     show(context, shown, text);
 }
@@ -183,7 +188,7 @@ Status close_meters(Context& context, const MetersFlags& flags, trade::Buyer& bu
         }
     }
     const bool names_meter = !flags.what.empty() && !meters.empty();
-    const std::string named = names_meter ? meters[0].listing : flags.what;
+    const std::string named = names_meter ? meters[0].listing() : flags.what;
     // Closing is how the user accepts the loss of calls that were paid and never answered.
     SANQUAN_TRY_ASSIGN(const auto losses, trade::write_off_calls(buyer, named));
     for (const auto& [listing, calls] : losses) {

@@ -145,7 +145,7 @@ Status run_proxy(Context& context, ProxyFlags& flags, trade::Buyer& buyer) {
     flags.spatial = context.directory().place_code(flags.spatial);
     CallDialogue dialogue(context, flags);
     SANQUAN_TRY_ASSIGN(const auto caller, open_caller(context, buyer, flags, offer, dialogue));
-    if (offer.becomes_deposit) {
+    if (offer.about.deposit()) {
         SANQUAN_TRY_ASSIGN(const auto order, trade::load_order(buyer, caller->meter()->order));
         buy::tell(context, deposit_advice(context, order, flags.as));
     }

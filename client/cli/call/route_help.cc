@@ -6,6 +6,7 @@
 #include <map>
 #include <vector>
 
+#include "client/api/services.h"
 #include "client/cli/call/call_dialogue.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
@@ -141,9 +142,12 @@ void show_call_offer(const Context& context, trade::Buyer& buyer, const trade::O
         commands += "\n    " + visible(fmt::format("sanquan call {} {}{}", shell_word(offer.id),
                                                    example_words(route.name(), guide), options));
     }
-    boost::json::object shown = offer.listing;
+    boost::json::object shown = offer.listing.json();
     if (published) {
-        shown["routes"] = seller::route_guides_json(guides).at("routes");
+        shown["routes"] =
+            api::PublishedRoutes(api::Part::unchecked(seller::route_guides_json(guides)))
+                .routes()
+                .json();
     } else if (published.error().code != Code::kNoSuchResource) {
         lines +=
             context.say("The seller's service did not tell the routes' parameters ({0}).\n",

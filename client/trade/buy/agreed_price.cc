@@ -1,11 +1,10 @@
 #include "client/trade/buy/agreed_price.h"
 
-#include <boost/json/object.hpp>
 #include <string>
 #include <utility>
 
 #include "client/support/answer.h"
-#include "client/trade/buy/holding.h"
+#include "client/trade/buy/all_pages.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::trade {
@@ -13,20 +12,20 @@ namespace {
 
 // Each negotiation leaves a reference of its buyer, so most buyers need not look through all negotiations.
 bool has_never_negotiated(Buyer& buyer) {
-    const auto page =
-        buyer.ledger.get("/v1/records?limit=1&key=reference/" + buyer.id() + "/negotiation/");
-    return page && member_list(*page, "records").empty() &&
-           member_text(*page, "next_cursor").empty();
+    const auto page = api::RecordPage::read(
+        buyer.ledger.get("/v1/records?limit=1&key=reference/" + buyer.id() + "/negotiation/"));
+    return page && page->records().empty() && page->next_cursor().empty();
 }
 
 // The record is empty if there is none. Nodes of every release answer these requests.
 Result<wire::NegotiationRecord> load_best_negotiation(Buyer& buyer, const std::string& listing) {
     wire::NegotiationRecord best;
-    SANQUAN_TRY_ASSIGN(const auto entries,
-                       load_all_pages(buyer, "/v1/records?limit=200&key=negotiation/", "records"));
+    SANQUAN_TRY_ASSIGN(
+        const auto entries,
+        load_all_pages(buyer, "/v1/records?limit=200&key=negotiation/", &api::RecordPage::records));
     for (const auto& entry : entries) {
         wire::NegotiationRecord one;
-        SANQUAN_TRY(read_record(member_object(entry, "record"), one));
+        SANQUAN_TRY(read_record(entry.record().json(), one));
         const bool is_usable = one.state() == wire::FINALIZED && !one.used() &&
                                one.consumer() == buyer.id() && one.listing() == listing;
         if (is_usable && (best.id().empty() || amount_of(one.price()) < amount_of(best.price()))) {
@@ -43,11 +42,11 @@ Result<wire::NegotiationRecord> load_agreement(Buyer& buyer, const std::string& 
     if (!own && info(own.error().code).group == CodeGroup::kOperating) {
         return tl::unexpected(own.error());
     }
-    if (!own || !own->agreed) {
+    if (!own || !own->mentions_agreed()) {
         return has_never_negotiated(buyer) ? agreed : load_best_negotiation(buyer, listing);
     }
-    agreed.set_id(member_text(*own->agreed, "negotiation"));
-    SANQUAN_TRY(from_json(member_object(*own->agreed, "price"), *agreed.mutable_price()));
+    agreed.set_id(own->agreed().negotiation());
+    SANQUAN_TRY(from_json(own->agreed().price().json(), *agreed.mutable_price()));
     return agreed;
 }
 
@@ -55,9 +54,6 @@ void replace_listed_price(Offer& offer, const wire::Money& agreed) {
     offer.listed_price = offer.terms.price();
     offer.price = agreed;
     *offer.terms.mutable_price() = agreed;
-    boost::json::object terms = member_object(offer.listing, "terms");
-    terms["price"] = to_json(agreed);
-    offer.listing["terms"] = std::move(terms);
 }
 
 }  // namespace

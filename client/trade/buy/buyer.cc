@@ -3,7 +3,6 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 
 namespace sanquan::trade {
@@ -23,23 +22,27 @@ Error Buyer::refusal_of(const Sent& sent) const { return {sent.refusal, adviser.
 Result<std::string> find_by_reference(Buyer& buyer, const std::string& kind,
                                       const std::string& reference) {
     const std::string key = "reference/" + buyer.id() + '/' + kind + '/' + reference;
-    const auto answer = buyer.ledger.get("/v1/records?key=" + client::percent_encode(key));
+    const auto answer =
+        api::RecordPage::read(buyer.ledger.get("/v1/records?key=" + client::percent_encode(key)));
     if (!answer) {
         return answer.error().code == Code::kNotFound ? Result<std::string>(std::string())
                                                       : tl::unexpected(answer.error());
     }
-    const auto records = member_objects(*answer, "records");
-    return records.empty() ? std::string() : member_text(records.front(), "record.subject");
+    if (answer->records().empty()) {
+        return std::string();
+    }
+    SANQUAN_TRY_ASSIGN(const auto found,
+                       api::ReferenceRecord::read(answer->records().front().record().json()));
+    return found.subject();
 }
 
 Result<Service> load_service(Buyer& buyer, const std::string& seller) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       buyer.ledger.get("/v1/services/" + client::percent_encode(seller)));
-    const boost::json::object& service = member_object(answer, "service");
-    if (service.empty()) {
+    SANQUAN_TRY_ASSIGN(const auto answer, api::ServiceAnswer::read(buyer.ledger.get(
+                                              "/v1/services/" + client::percent_encode(seller))));
+    if (answer.service().empty()) {
         return buyer.stop(Code::kNoService, BuyObstacle::kNoService, {seller});
     }
-    return read_service(seller, service);
+    return read_service(seller, answer.service());
 }
 
 Result<DownloadPlan> plan_download(Buyer& buyer, const client::Download& what) {

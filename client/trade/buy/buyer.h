@@ -4,6 +4,7 @@
 #include <chrono>
 #include <string>
 
+#include "client/api/answers.h"
 #include "client/support/session.h"
 #include "client/support/time_source.h"
 #include "client/trade/buy/adviser.h"

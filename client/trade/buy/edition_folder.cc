@@ -11,8 +11,8 @@
 #include <string_view>
 #include <system_error>
 
+#include "client/api/buyer_files.h"
 #include "client/lib/download_request.h"
-#include "client/support/answer.h"
 #include "client/support/read_file.h"
 #include "client/support/write_file.h"
 #include "ledger/codec/strict_json.h"
@@ -164,22 +164,21 @@ Status EditionFolder::load(const Buyer& buyer) {
     }
     SANQUAN_TRY_ASSIGN(const Bytes text, read_whole_file(file, kFolderStateBytesMax));
     const auto parsed = parse_strict_json(text, kFolderStateBytesMax);
-    boost::json::object object =
-        parsed && parsed->is_object() ? parsed->get_object() : boost::json::object();
-    const auto after = as_edition_number(object["after"]);
-    const auto revisions = as_edition_number(object["revisions"]);
-    if (as_edition_number(object["format"]) != 1U || !after || !revisions ||
-        !read_ranges(member_list(object, "have"), state_.have) ||
-        !read_ranges(member_list(object, "retry"), state_.retry)) {
+    const auto saved = api::SavedFolder::read(
+        parsed && parsed->is_object() ? parsed->get_object() : boost::json::object());
+    if (!saved || saved->format() != 1 ||
+        std::max(saved->after(), saved->revisions()) >= UINT32_MAX ||
+        !read_ranges(saved->have().json(), state_.have) ||
+        !read_ranges(saved->retry().json(), state_.retry)) {
         return buyer.stop(Code::kBadRequest, BuyObstacle::kFolderDamaged, {file.string()});
     }
-    if (member_text(object, "asset") != asset_) {
+    if (saved->asset() != asset_) {
         return buyer.stop(Code::kOutputExists, BuyObstacle::kFolderTaken, {path_.string()});
     }
-    state_.after = *after;
-    state_.revisions = *revisions;
-    state_.grants = member_texts(object, "grants");
-    state_.withdrawn_ms = member_number(object, "withdrawn_ms");
+    state_.after = static_cast<std::uint32_t>(saved->after());
+    state_.revisions = static_cast<std::uint32_t>(saved->revisions());
+    state_.grants = saved->grants();
+    state_.withdrawn_ms = saved->withdrawn_ms();
     saved_ = state_text();
     return {};
 }

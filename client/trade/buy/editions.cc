@@ -1,6 +1,5 @@
 #include "client/trade/buy/editions.h"
 
-#include <boost/json/object.hpp>
 #include <utility>
 
 #include "client/lib/ledger_client.h"
@@ -14,16 +13,12 @@ std::string editions_target(const std::string& asset) {
     return "/v1/assets/" + client::percent_encode(asset) + "/editions";
 }
 
-std::uint32_t edition_number_in(const boost::json::object& object, std::string_view name) {
-    return static_cast<std::uint32_t>(member_number(object, name));
-}
-
-Result<Edition> read_edition(const boost::json::object& shown) {
+Result<Edition> read_edition(const api::Edition& shown) {
     Edition edition;
-    SANQUAN_TRY(read_record(shown, edition.record));
-    edition.state = find_code(member_text(shown, "state")).value_or(Code::kBadAnswer);
-    if (shown.contains("included")) {
-        edition.included = find_code(member_text(shown, "included")).value_or(Code::kBadAnswer);
+    SANQUAN_TRY(read_record(shown.json(), edition.record));
+    edition.state = find_code(shown.state()).value_or(Code::kBadAnswer);
+    if (shown.has_included()) {
+        edition.included = find_code(shown.included()).value_or(Code::kBadAnswer);
     }
     return edition;
 }
@@ -32,33 +27,33 @@ Result<Edition> read_edition(const boost::json::object& shown) {
 
 Result<EditionPage> load_editions(Buyer& buyer, const std::string& asset, const std::string& query,
                                   const std::string& grant) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        buyer.ledger.get(editions_target(asset) + '?' + query +
-                         (grant.empty() ? "" : "&grant=" + client::percent_encode(grant))));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::EditionPage::read(buyer.ledger.get(
+                           editions_target(asset) + '?' + query +
+                           (grant.empty() ? "" : "&grant=" + client::percent_encode(grant)))));
     EditionPage page;
-    for (const auto& shown : member_objects(answer, "editions")) {
+    for (const auto& shown : answer.editions()) {
         SANQUAN_TRY_ASSIGN(page.editions.emplace_back(), read_edition(shown));
     }
-    page.series.is_live = member_is_true(answer, "series.live");
-    page.series.count = edition_number_in(answer, "count");
-    page.series.revisions = edition_number_in(answer, "series.revisions");
-    if (member_is_true(answer, "series.overdue")) {
-        page.series.overdue_since = TimeMs{member_number(answer, "series.due_ms")};
+    page.series.is_live = answer.series().live();
+    page.series.count = static_cast<std::uint32_t>(answer.count());
+    page.series.revisions = static_cast<std::uint32_t>(answer.series().revisions());
+    if (answer.series().overdue()) {
+        page.series.overdue_since = TimeMs{answer.series().due_ms()};
     }
-    page.series.time = time_of_answer(buyer, answer);
-    page.next =
-        edition_number_in(answer, answer.contains("next_before") ? "next_before" : "next_after");
+    page.series.time = time_of_answer(buyer, answer.stamp());
+    page.next = static_cast<std::uint32_t>(answer.has_next_before() ? answer.next_before()
+                                                                    : answer.next_after());
     return page;
 }
 
 Result<Edition> load_edition(Buyer& buyer, const std::string& asset, std::uint32_t number,
                              const std::string& grant) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        buyer.ledger.get(editions_target(asset) + '/' + std::to_string(number) +
-                         (grant.empty() ? "" : "?grant=" + client::percent_encode(grant))));
-    return read_edition(member_object(answer, "edition"));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::EditionAnswer::read(buyer.ledger.get(
+                           editions_target(asset) + '/' + std::to_string(number) +
+                           (grant.empty() ? "" : "?grant=" + client::percent_encode(grant)))));
+    return read_edition(answer.edition());
 }
 
 Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset) {

@@ -1,7 +1,6 @@
 #include "client/trade/buy/fetch.h"
 
 #include <algorithm>
-#include <boost/json/object.hpp>
 #include <cstddef>
 #include <utility>
 
@@ -40,18 +39,19 @@ Result<Access> load_access(Buyer& buyer, const Asking& asking, const std::string
                            const std::string& use = {}) {
     SANQUAN_TRY_ASSIGN(
         const auto answer,
-        buyer.ledger.get("/v1/access?" + question +
-                         (asking.edition == 0 ? "" : "&edition=" + std::to_string(asking.edition)) +
-                         (use.empty() ? "" : "&use=" + client::percent_encode(use))));
+        api::AccessAnswer::read(buyer.ledger.get(
+            "/v1/access?" + question +
+            (asking.edition == 0 ? "" : "&edition=" + std::to_string(asking.edition)) +
+            (use.empty() ? "" : "&use=" + client::percent_encode(use)))));
     Access access;
-    access.code = find_code(member_text(answer, "code")).value_or(Code::kBadAnswer);
-    access.what.seller = member_text(answer, "seller");
-    access.what.asset = member_text(answer, "asset");
-    access.what.grant = member_text(answer, "grant");
-    access.what.order = access.what.grant.empty() ? member_text(answer, "order") : "";
-    access.content = from_hex(member_text(answer, "fingerprint")).value_or(Bytes());
+    access.code = find_code(answer.code()).value_or(Code::kBadAnswer);
+    access.what.seller = answer.seller();
+    access.what.asset = answer.asset();
+    access.what.grant = answer.grant();
+    access.what.order = access.what.grant.empty() ? answer.order() : "";
+    access.content = from_hex(answer.fingerprint()).value_or(Bytes());
     access.what.edition = asking.edition;
-    access.edition = static_cast<std::uint32_t>(member_number(answer, "edition"));
+    access.edition = static_cast<std::uint32_t>(answer.edition());
     const std::string noted =
         asking.file == nullptr ? std::string() : asking.file->use_under(access.what.grant);
     if (access.code != Code::kOk && use.empty() && !noted.empty()) {
@@ -64,13 +64,13 @@ Result<Access> load_access(Buyer& buyer, const Asking& asking, const std::string
 // A licence is not the answer for an asset that is stopped, or for its owner.
 Result<Code> find_deeper_refusal(Buyer& buyer, const std::string& asset, Code code) {
     SANQUAN_TRY_ASSIGN(const auto rights,
-                       buyer.ledger.get("/v1/rights?asset=" + client::percent_encode(asset)));
-    if (const std::string state = member_text(rights, "state"); state != "OK") {
+                       api::RightsPage::read(
+                           buyer.ledger.get("/v1/rights?asset=" + client::percent_encode(asset))));
+    if (const std::string state = rights.state(); state != "OK") {
         return find_code(state).value_or(code);
     }
     const bool is_owner = std::ranges::any_of(
-        member_objects(rights, "owners"),
-        [&](const auto& owner) { return member_text(owner, "organisation") == buyer.id(); });
+        rights.owners(), [&](const auto& owner) { return owner.organisation() == buyer.id(); });
     return is_owner ? Code::kOwnerHasNoDownload : code;
 }
 
@@ -85,18 +85,17 @@ Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const st
     if (best.code == Code::kOk) {
         return best;
     }
-    SANQUAN_TRY_ASSIGN(
-        const auto rights,
-        buyer.ledger.get("/v1/rights?" + asset + "&holder=" + client::percent_encode(buyer.id())));
-    auto grants = member_objects(rights, "grants");
-    std::erase_if(grants,
-                  [](const auto& grant) { return member_text(grant, "grant.right") != "USAGE"; });
-    grants.resize(std::min(grants.size(), kLicencesTriedMax));
-    for (const auto& grant : grants) {
+    SANQUAN_TRY_ASSIGN(const auto rights,
+                       api::RightsPage::read(buyer.ledger.get("/v1/rights?" + asset + "&holder=" +
+                                                              client::percent_encode(buyer.id()))));
+    std::size_t tried = 0;
+    for (const auto& grant : rights.grants()) {
+        if (grant.grant().right() != api::Right::kUsage || ++tried > kLicencesTriedMax) {
+            continue;
+        }
         SANQUAN_TRY_ASSIGN(
             Access access,
-            load_access(buyer, asking,
-                        "grant=" + client::percent_encode(member_text(grant, "id"))));
+            load_access(buyer, asking, "grant=" + client::percent_encode(grant.id())));
         if (access.code == Code::kOk) {
             return access;
         }
@@ -113,10 +112,10 @@ Result<Access> find_access_to_asset(Buyer& buyer, const Asking& asking, const st
 Result<Access> find_access(Buyer& buyer, const Asking& asking, std::string what) {
     if (what.starts_with("L-")) {
         SANQUAN_TRY_ASSIGN(const Offer offer, load_offer(buyer, what));
-        SANQUAN_TRY_ASSIGN(const OwnPurchase own, load_own_purchase(buyer, what));
+        SANQUAN_TRY_ASSIGN(const auto own, load_own_purchase(buyer, what));
         // Whoever has renewed downloads under the newest licence, which includes the most.
-        const bool is_by_order = !own.order.empty() && (own.grant.empty() || !offer.is_series);
-        what = is_by_order ? own.order : offer.terms.asset();
+        const bool is_by_order = !own.order().empty() && (own.grant().empty() || !offer.is_series);
+        what = is_by_order ? own.order() : offer.terms.asset();
     }
     if (what.starts_with("O-") || what.starts_with("G-")) {
         return load_access(
@@ -141,12 +140,12 @@ Result<wire::Money> price_of_use(const wire::Constraint& constraint) {
 // What the options leave out comes from the licence and its order.
 Result<wire::RecordUse> make_use(Buyer& buyer, const FetchOptions& options,
                                  const std::string& grant) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        buyer.ledger.get("/v1/records?key=" + client::percent_encode("grant/" + grant)));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::RecordPage::read(buyer.ledger.get(
+                           "/v1/records?key=" + client::percent_encode("grant/" + grant))));
     wire::GrantRecord licence;
-    for (const auto& found : member_objects(answer, "records")) {
-        SANQUAN_TRY(from_json(member_object(found, "record"), licence));
+    for (const auto& found : answer.records()) {
+        SANQUAN_TRY(from_json(found.record().json(), licence));
     }
     wire::RecordUse use;
     use.set_grant(grant);

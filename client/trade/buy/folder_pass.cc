@@ -59,9 +59,9 @@ class FolderPass {
 
     Status find_licences() {
         SANQUAN_TRY_ASSIGN(report_.holding, load_holding(buyer_, asset_));
-        for (const HeldLicence& licence : report_.holding.licences) {
+        for (const auto& licence : report_.holding.licences()) {
             if (report_.holding.runs(licence)) {
-                grants_.insert(grants_.begin(), licence.grant);
+                grants_.insert(grants_.begin(), licence.grant());
             }
         }
         return grants_.empty() ? check_right_to_download(buyer_, asset_) : Status();

@@ -57,11 +57,12 @@ class Follower {
   private:
     // The buyer has complained, or somebody has ended the licence, so only the buyer may decide to pay again.
     Status check_undisturbed(const Holding& holding) {
-        SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer_, holding.renews));
-        SANQUAN_TRY_ASSIGN(const auto access,
-                           buyer_.ledger.get("/v1/access?grant=" +
-                                             client::percent_encode(order.record.usage_grant())));
-        const bool is_revoked = find_code(member_text(access, "code")) == Code::kGrantRevoked;
+        SANQUAN_TRY_ASSIGN(const Order order, load_order(buyer_, holding.renews()));
+        SANQUAN_TRY_ASSIGN(
+            const auto access,
+            api::AccessAnswer::read(buyer_.ledger.get(
+                "/v1/access?grant=" + client::percent_encode(order.record.usage_grant()))));
+        const bool is_revoked = find_code(access.code()) == Code::kGrantRevoked;
         return is_revoked || order.is_disputed()
                    ? buyer_.stop(is_revoked ? Code::kGrantRevoked : Code::kOrderDisputed,
                                  BuyObstacle::kNotRenewedUnasked, {asset_})
@@ -83,7 +84,7 @@ class Follower {
             return {};
         }
         SANQUAN_TRY_ASSIGN(const Holding holding, load_holding(buyer_, asset_));
-        if (holding.renews.empty() || holding.time < renewal_time(holding)) {
+        if (holding.renews().empty() || holding.time < renewal_time(holding)) {
             return {};
         }
         SANQUAN_TRY(check_undisturbed(holding));
@@ -124,7 +125,7 @@ class Follower {
         retry_ms_ = troubles_.empty() ? 0 : std::clamp(2 * retry_ms_, kFirstRetryMs, kPassPeriodMs);
         const TimeMs now = std::max(buyer_.ledger.time(), last_.series.time);
         TimeMs next{now.value + (troubles_.empty() ? kPassPeriodMs : retry_ms_)};
-        for (const TimeMs moment : {last_.holding.until, renewal_time(last_.holding)}) {
+        for (const TimeMs moment : {last_.holding.until(), renewal_time(last_.holding)}) {
             next = moment > now ? std::min(next, moment) : next;
         }
         return next;
@@ -160,9 +161,9 @@ class Follower {
 }  // namespace
 
 TimeMs renewal_time(const Holding& holding) {
-    const TimeMs from = holding.licences.empty() ? TimeMs() : holding.licences.back().from;
-    const std::uint64_t length_ms = holding.until.value - std::min(holding.until, from).value;
-    return {holding.until.value - std::min(length_ms / 4, kRenewBeforeMsMax)};
+    const TimeMs from{holding.licences().back().from_ms()};
+    const std::uint64_t length_ms = holding.until_ms() - std::min(holding.until(), from).value;
+    return {holding.until_ms() - std::min(length_ms / 4, kRenewBeforeMsMax)};
 }
 
 Status follow_series(Buyer& buyer, const FollowOptions& options, FollowListener& listener) {

@@ -2,92 +2,46 @@
 
 #include <algorithm>
 #include <cstddef>
-#include <utility>
 
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
-#include "client/support/progress.h"
+#include "client/trade/buy/all_pages.h"
 #include "client/trade/buy/order.h"
 
 namespace sanquan::trade {
 namespace {
 
-// BOUND: a node could hand out cursors, or refunded orders, for ever.
-constexpr std::size_t kListPagesMax = 10'000;
+// BOUND: a node could hand out refunded orders for ever.
 constexpr std::size_t kRenewalAttemptsMax = 1'000;
-
-Result<Holding> read_holding(const boost::json::object& shown, TimeMs time) {
-    Holding holding;
-    holding.asset = member_text(shown, "asset");
-    holding.time = time;
-    holding.until = {member_number(shown, "until_ms")};
-    holding.renews = member_text(shown, "renews");
-    holding.listing = member_text(shown, "listing");
-    holding.shown = shown;
-    for (const auto& one : member_objects(shown, "licences")) {
-        HeldLicence& licence = holding.licences.emplace_back();
-        licence.grant = member_text(one, "grant");
-        licence.order = member_text(one, "order");
-        licence.listing = member_text(one, "listing");
-        SANQUAN_TRY(read_record(member_object(one, "plan"), licence.plan));
-        licence.from = {member_number(one, "from_ms")};
-        licence.until = {member_number(one, "until_ms")};
-        if (one.contains("uses_left")) {
-            licence.uses_left = member_number(one, "uses_left");
-        }
-    }
-    return holding;
-}
 
 }  // namespace
 
-const HeldLicence* Holding::licence_of(const std::string& order) const {
-    const auto found = std::ranges::find(licences, order, &HeldLicence::order);
-    return order.empty() || found == licences.end() ? nullptr : &*found;
+api::HeldLicence Holding::licence_of(const std::string& order) const {
+    const auto all = licences();
+    const auto found = std::ranges::find(all, order, &api::HeldLicence::order);
+    return order.empty() || found == all.end() ? api::HeldLicence() : *found;
 }
 
-TimeMs time_of_answer(Buyer& buyer, const boost::json::object& answer) {
-    return std::max(buyer.ledger.time(), TimeMs{member_number(answer, "stamp.time_ms")});
-}
-
-Result<std::vector<boost::json::object>> load_all_pages(Buyer& buyer, const std::string& target,
-                                                        std::string_view list) {
-    Progress progress(buyer.session, buyer.session.say("reading the ledger", "正在读取账本"));
-    std::vector<boost::json::object> found;
-    std::string cursor;
-    for (std::size_t pages = 0; pages < kListPagesMax; ++pages) {
-        std::string page_target = target;
-        page_target.append(cursor.empty() ? "" : "&cursor=").append(client::percent_encode(cursor));
-        SANQUAN_TRY_ASSIGN(const auto page, buyer.ledger.get(page_target));
-        for (auto& one : member_objects(page, list)) {
-            found.push_back(std::move(one));
-        }
-        cursor = member_text(page, "next_cursor");
-        if (cursor.empty()) {
-            return found;
-        }
-        progress.update(std::to_string(found.size()));
-    }
-    return fail(Code::kBadAnswer, "the node's list does not end: " + target);
+TimeMs time_of_answer(Buyer& buyer, const api::Stamp& stamp) {
+    return std::max(buyer.ledger.time(), TimeMs{stamp.time_ms()});
 }
 
 Result<Holding> load_holding(Buyer& buyer, const std::string& asset) {
-    const auto answer = buyer.ledger.get("/v1/holdings?asset=" + client::percent_encode(asset));
+    const auto answer = api::HoldingPage::read(
+        buyer.ledger.get("/v1/holdings?asset=" + client::percent_encode(asset)));
     if (!answer) {
         return answer.error().code == Code::kNotFound ? Result<Holding>(Holding())
                                                       : tl::unexpected(answer.error());
     }
-    const auto found = member_objects(*answer, "holdings");
-    return read_holding(found.empty() ? boost::json::object() : found.front(),
-                        time_of_answer(buyer, *answer));
+    return Holding{answer->holdings().front(), time_of_answer(buyer, answer->stamp())};
 }
 
 Result<std::vector<Holding>> load_holdings(Buyer& buyer) {
-    SANQUAN_TRY_ASSIGN(const auto found,
-                       load_all_pages(buyer, "/v1/holdings?limit=200", "holdings"));
+    SANQUAN_TRY_ASSIGN(const auto found, load_all_pages(buyer, "/v1/holdings?limit=200",
+                                                        &api::HoldingPage::holdings));
     std::vector<Holding> holdings;
+    holdings.reserve(found.size());
     for (const auto& shown : found) {
-        SANQUAN_TRY_ASSIGN(holdings.emplace_back(), read_holding(shown, buyer.ledger.time()));
+        holdings.push_back({shown, buyer.ledger.time()});
     }
     return holdings;
 }

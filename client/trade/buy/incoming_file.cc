@@ -11,7 +11,7 @@
 #include <system_error>
 #include <utility>
 
-#include "client/support/answer.h"
+#include "client/api/buyer_files.h"
 #include "client/support/file_digest.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -127,13 +127,12 @@ void IncomingFile::load_note() {
     if (!parsed || !parsed->is_object()) {
         return;
     }
-    const boost::json::object& note = parsed->get_object();
-    content_ = from_hex(member_text(note, "content")).value_or(Bytes());
-    grant_ = member_text(note, "grant");
-    use_ = member_text(note, "use");
-    if (note.contains("size")) {
-        shape_ = FileShape{member_number(note, "size"),
-                           from_hex(member_text(note, "salt")).value_or(Bytes())};
+    const auto note = api::SavedDownload::read(parsed->get_object()).value_or(api::SavedDownload());
+    content_ = from_hex(note.content()).value_or(Bytes());
+    grant_ = note.grant();
+    use_ = note.use();
+    if (note.has_size()) {
+        shape_ = FileShape{note.size(), from_hex(note.salt()).value_or(Bytes())};
     }
 }
 

@@ -17,7 +17,7 @@ Status check_orderable(const Buyer& buyer, const Offer& offer) {
     if (offer.ordering != Code::kOk) {
         return buyer.stop(offer.ordering, BuyObstacle::kListingClosed, {.offer = &offer});
     }
-    if (offer.is_trial_used) {
+    if (offer.about.trial_used()) {
         return fail(Code::kTrialUsed, buyer.session.say("nothing was ordered", "未下单"));
     }
     if (offer.terms.mode() == wire::EXCHANGE_MODE || offer.terms.mode() == wire::COOPERATION_MODE) {
@@ -39,11 +39,11 @@ Status check_sealed_offer(const Buyer& buyer, const Offer& offer) {
 
 Status read_order_price(Offer& offer) {
     offer.price = offer.terms.price();
-    if (!offer.about.contains("first_fee")) {
+    if (!offer.about.has_first_fee()) {
         return {};
     }
     wire::Money fee;
-    SANQUAN_TRY(from_json(member_object(offer.about, "first_fee"), fee));
+    SANQUAN_TRY(from_json(offer.about.first_fee().json(), fee));
     // An escrow holds one currency, so such an order would bring no file.
     if (offer.terms.has_price() && offer.price.currency() != fee.currency()) {
         offer.download = Code::kAccessUseNeeded;
@@ -88,31 +88,26 @@ bool has_dearer_calls(const wire::CallOffer& calls, const wire::CallOffer& known
 
 Result<Offer> load_offer(Buyer& buyer, const std::string& listing) {
     SANQUAN_TRY_ASSIGN(const auto answer,
-                       buyer.ledger.get("/v1/market/listings/" + client::percent_encode(listing)));
+                       api::ListingAnswer::read(buyer.ledger.get("/v1/market/listings/" +
+                                                                 client::percent_encode(listing))));
     Offer offer;
     offer.id = listing;
-    offer.listing = member_object(answer, "listing");
-    offer.about = member_object(answer, "about");
-    offer.seller = member_text(offer.listing, "seller");
-    SANQUAN_TRY(from_json(member_object(offer.listing, "terms"), offer.terms));
-    SANQUAN_TRY_ASSIGN(offer.content, from_hex(member_text(offer.about, "content")));
-    if (offer.listing.contains("calls")) {
-        SANQUAN_TRY(from_json(member_object(offer.listing, "calls"), offer.calls.emplace()));
+    offer.listing = answer.listing();
+    offer.about = answer.about();
+    offer.seller = offer.listing.seller();
+    SANQUAN_TRY(from_json(offer.listing.terms().json(), offer.terms));
+    SANQUAN_TRY_ASSIGN(offer.content, from_hex(offer.about.content()));
+    if (offer.listing.has_calls()) {
+        SANQUAN_TRY(from_json(offer.listing.calls().json(), offer.calls.emplace()));
     }
-    offer.acceptance_ms_max = member_number(offer.listing, "acceptance_ms_max");
-    if (member_text(offer.listing, "effective_status") != "LISTED") {
-        offer.ordering =
-            find_code(member_text(offer.listing, "blocked_by")).value_or(Code::kListingStatus);
+    if (offer.listing.effective_status() != word_of(api::ListingStatus::kListed)) {
+        offer.ordering = find_code(offer.listing.blocked_by()).value_or(Code::kListingStatus);
     }
-    offer.download = find_code(member_text(offer.about, "download")).value_or(Code::kBadAnswer);
-    offer.sealed = find_code(member_text(offer.about, "sealed")).value_or(Code::kSealedNotOffered);
-    offer.requires_sealing = member_is_true(offer.about, "sealed_required");
-    offer.becomes_deposit = member_is_true(offer.about, "deposit");
-    SANQUAN_TRY(read_record(member_object(offer.about, "plan"), offer.plan));
-    offer.successor = member_text(offer.about, "successor");
-    offer.is_series = member_is_true(offer.about, "series.live") && !offer.calls;
-    offer.is_undeliverable = offer.about.contains("undeliverable") && !offer.calls;
-    offer.is_trial_used = member_is_true(offer.about, "trial_used");
+    offer.download = find_code(offer.about.download()).value_or(Code::kBadAnswer);
+    offer.sealed = find_code(offer.about.sealed()).value_or(Code::kSealedNotOffered);
+    SANQUAN_TRY(read_record(offer.about.plan().json(), offer.plan));
+    offer.is_series = offer.about.series().live() && !offer.calls;
+    offer.is_undeliverable = offer.about.has_undeliverable() && !offer.calls;
     SANQUAN_TRY(read_order_price(offer));
     return offer;
 }
@@ -137,20 +132,9 @@ bool is_dearer(const Offer& offer, const Offer& earlier) {
            (offer.calls && earlier.calls && has_dearer_calls(*offer.calls, *earlier.calls));
 }
 
-Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing) {
-    SANQUAN_TRY_ASSIGN(
-        auto answer,
+Result<api::OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing) {
+    return api::OwnPurchase::read(
         buyer.ledger.get("/v1/market/listings/" + client::percent_encode(listing) + "/purchase"));
-    OwnPurchase own;
-    own.is_already_bought = answer["already_bought"] != boost::json::value(false);
-    own.reference = member_text(answer, "reference");
-    own.order = member_text(answer, "order");
-    own.listing = member_text(answer, "listing");
-    own.grant = member_text(answer, "grant");
-    if (answer.contains("agreed")) {
-        own.agreed = member_object(answer, "agreed");
-    }
-    return own;
 }
 
 Status check_max_price(const Session& session, const std::optional<TypedMoney>& limit,
@@ -180,14 +164,14 @@ Result<wire::PlaceOrder> make_order(Buyer& buyer, const OrderOptions& options, c
     order.set_listing(offer.id);
     order.set_negotiation(offer.negotiation);
     SANQUAN_TRY_ASSIGN(*order.mutable_purpose(), choose_purpose(buyer, options, offer));
-    if (options.sealed || offer.requires_sealing) {
+    if (options.sealed || offer.about.sealed_required()) {
         SANQUAN_TRY(check_sealed_offer(buyer, offer));
         order.set_sealed_content(offer.content);
     }
     if (offer.terms.has_price() || offer.first_fee) {
         *order.mutable_price() = offer.price;
     }
-    const std::uint64_t longest = offer.acceptance_ms_max;
+    const std::uint64_t longest = offer.listing.acceptance_ms_max();
     const std::uint64_t usual = longest == 0 ? kWeekMs : std::min(kWeekMs, longest);
     const auto asked = static_cast<std::uint64_t>(options.accept_within.count());
     order.set_delivery_deadline_ms(buyer.ledger.time().value +

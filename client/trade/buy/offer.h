@@ -1,7 +1,6 @@
 // A listing as its buyer reads it, and the order that takes it.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <chrono>
 #include <cstdint>
 #include <memory>
@@ -20,35 +19,30 @@ struct Offer {
     wire::CreateListing terms;
     std::optional<wire::CallOffer> calls;  // if it sells calls instead of a file
     Bytes content;
-    std::uint64_t acceptance_ms_max = 0;  // 0: no limit
     // What the ledger would say to an order, to its download, and to sealed delivery.
     Code ordering = Code::kOk;
     Code download = Code::kOk;
     Code sealed = Code::kOk;
-    bool requires_sealing = false;
-    bool becomes_deposit = false;          // the price stays in escrow, and calls draw it down
     std::optional<wire::Money> first_fee;  // the fee per use that the order pays for its download
     wire::Money price;                     // of an order: the listed one and that fee
-    // With an agreed price (agreed_price.h), `terms`, `price` and `listing` hold that one instead.
+    // With an agreed price (agreed_price.h), `terms` and `price` hold that one instead.
     std::optional<wire::Money> listed_price;
     std::string negotiation;  // that a new order uses
     wire::Plan plan;
-    std::string successor;  // the latest listing that has taken its place
     bool is_series = false;
     bool is_undeliverable = false;  // its seller's service has said so
-    bool is_trial_used = false;
     // The rest is for a new order (quote.h).
     std::shared_ptr<const Offer> earlier;  // the terms that the buyer knows, and expects
     std::optional<TimeMs> held_until;      // when the buyer's running licence ends
     std::string renews;                    // the order whose licence the new one continues
     Code renewing = Code::kOk;             // why it cannot
-    // As the API has them, for display.
-    boost::json::object listing;
-    boost::json::object about;
+    // As the node has them: with the listed price and the registered content.
+    api::Listing listing;
+    api::ListingAbout about;
 
     // Listings that have replaced each other share this id.
-    [[nodiscard]] const std::string& latest_id() const {
-        return successor.empty() ? id : successor;
+    [[nodiscard]] std::string latest_id() const {
+        return about.successor().empty() ? id : about.successor();
     }
 };
 
@@ -61,17 +55,7 @@ std::optional<std::uint64_t> counted_uses(const wire::CreateListing& terms);
 bool is_dearer(const Offer& offer, const Offer& earlier);
 
 // What a purchase without a reference does. The node chooses, from the buyer's orders and licences for the listing's asset.
-struct OwnPurchase {
-    bool is_already_bought = false;  // it must not go on
-    std::string reference;
-    std::string order;  // empty for a new one, and for a licence that came without an order
-    std::string listing;
-    std::string grant;
-    // The buyer's best agreed price, or an empty object. Older nodes do not say.
-    std::optional<boost::json::object> agreed;
-};
-
-Result<OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing);
+Result<api::OwnPurchase> load_own_purchase(Buyer& buyer, const std::string& listing);
 
 // What a buyer chooses when it orders.
 struct OrderOptions {

@@ -17,17 +17,15 @@ tl::unexpected<Error> no_such_order(const Session& session, const std::string& r
 }
 
 Result<Order> load_order(Buyer& buyer, const std::string& id) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       buyer.ledger.get("/v1/market/orders/" + client::percent_encode(id)));
+    SANQUAN_TRY_ASSIGN(const auto answer, api::OrderAnswer::read(buyer.ledger.get(
+                                              "/v1/market/orders/" + client::percent_encode(id))));
     Order order;
-    SANQUAN_TRY(read_record(member_object(answer, "order"), order.record));
-    SANQUAN_TRY(read_record(member_object(answer, "sealed"), order.seal));
-    SANQUAN_TRY_ASSIGN(order.content, from_hex(member_text(answer, "ordered_content")));
-    order.complaint_deadline = {std::max(member_number(answer, "complaint_deadline_ms"),
-                                         order.record.acceptance_deadline_ms())};
-    order.time = {member_number(answer, "stamp.time_ms")};
-    wire::DepositStatus_Parse(member_text(answer, "deposit.status"), &order.deposit);
-    order.edition = static_cast<std::uint32_t>(member_number(answer, "holding.edition"));
+    SANQUAN_TRY(read_record(answer.order().json(), order.record));
+    SANQUAN_TRY(read_record(answer.sealed().json(), order.seal));
+    SANQUAN_TRY_ASSIGN(order.content, from_hex(answer.ordered_content()));
+    order.complaint_deadline = {
+        std::max(answer.complaint_deadline_ms(), order.record.acceptance_deadline_ms())};
+    order.time = {answer.stamp().time_ms()};
     order.shown = answer;
     return order;
 }

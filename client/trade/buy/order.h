@@ -1,7 +1,6 @@
 // An order on the ledger, and the steps that it takes whatever it buys. Each step can be repeated after a kill.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -19,19 +18,22 @@ struct Order {
     TimeMs complaint_deadline;
     wire::SealedOrderRecord seal;  // empty unless the order is sealed
     TimeMs time;                   // of the block that all this was read from
-    wire::DepositStatus deposit = wire::DEPOSIT_STATUS_UNSPECIFIED;
-    std::uint32_t edition = 0;  // of a series: the one that it delivers
-    boost::json::object shown;  // the whole answer of the API
+    api::OrderAnswer shown;
 
     [[nodiscard]] const std::string& id() const { return record.id(); }
     [[nodiscard]] wire::OrderStatus status() const { return record.status(); }
+    [[nodiscard]] api::DepositStatus deposit() const { return shown.deposit().status(); }
+    // Of a series: the one that it delivers.
+    [[nodiscard]] std::uint32_t edition() const {
+        return static_cast<std::uint32_t>(shown.holding().edition());
+    }
     // A network that is not strict lets the seller record any digest as delivered.
     [[nodiscard]] bool is_misdelivered() const {
         return status() == wire::DELIVERED && record.delivered() != content;
     }
     [[nodiscard]] bool buys_ownership() const { return record.listing().empty(); }
     [[nodiscard]] bool is_disputed() const {
-        return status() == wire::COMPLAINED || deposit == wire::DEPOSIT_DISPUTED;
+        return status() == wire::COMPLAINED || deposit() == api::DepositStatus::kDisputed;
     }
     [[nodiscard]] bool is_sealed() const { return !seal.content().empty(); }
     [[nodiscard]] bool is_confirmed() const { return !seal.root().empty(); }

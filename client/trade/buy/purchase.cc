@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 #include "client/support/file_digest.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -47,7 +46,7 @@ class Purchase {
 
   private:
     [[nodiscard]] wire::OrderStatus status() const { return order_.status(); }
-    [[nodiscard]] const std::string& reference() const { return report_.own.reference; }
+    [[nodiscard]] const std::string& reference() const { return report_.reference; }
 
     // Only an order that is about to be placed or finished needs a writable file; a refund does not.
     Result<IncomingFile*> file() {
@@ -60,39 +59,46 @@ class Purchase {
     }
 
     Status choose_reference() {
-        report_.own.reference = options_.reference;
-        if (reference().empty()) {
-            SANQUAN_TRY_ASSIGN(report_.own, load_own_purchase(buyer_, offer_.id));
-            // An earlier run may have followed the listing to its successor.
-            if (!offer_.successor.empty() && report_.own.listing != offer_.id) {
-                SANQUAN_TRY_ASSIGN(report_.own, load_own_purchase(buyer_, offer_.successor));
-            }
+        report_.reference = options_.reference;
+        if (!reference().empty()) {
+            return {};
         }
-        SANQUAN_TRY(report_.own.is_already_bought ? look_past_holding() : Status());
-        return report_.own.is_already_bought ? fail(Code::kAlreadyBought) : Status();
+        SANQUAN_TRY_ASSIGN(auto own, load_own_purchase(buyer_, offer_.id));
+        // An earlier run may have followed the listing to its successor.
+        if (!offer_.about.successor().empty() && own.listing() != offer_.id) {
+            SANQUAN_TRY_ASSIGN(own, load_own_purchase(buyer_, offer_.about.successor()));
+        }
+        report_.reference = own.reference();
+        const auto goes_on = own.already_bought() ? look_past_holding(own) : Result<bool>(true);
+        if (goes_on && *goes_on) {
+            return {};
+        }
+        report_.own = own;
+        SANQUAN_TRY(goes_on);
+        return fail(Code::kAlreadyBought);
     }
 
+    // Whether the purchase goes on all the same.
     // A renewal on this plan is the same purchase, and a trial does not stand in the way of a paid plan.
-    Status look_past_holding() {
-        OwnPurchase& own = report_.own;
-        if (own.grant.empty() || own.order.empty()) {
-            own.is_already_bought = !own.reference.starts_with(kRenewalPrefix);
-            return {};
+    Result<bool> look_past_holding(const api::OwnPurchase& own) {
+        if (own.grant().empty() || own.order().empty()) {
+            return own.reference().starts_with(kRenewalPrefix);
         }
         SANQUAN_TRY_ASSIGN(const Holding holding, load_holding(buyer_, offer_.terms.asset()));
-        const HeldLicence* latest = holding.licence_of(holding.renews);
-        if (latest == nullptr) {
-            return {};
+        const auto latest = holding.licence_of(holding.renews());
+        if (latest.empty()) {
+            return false;
         }
-        if (latest->plan.trial() && !offer_.plan.trial()) {
-            SANQUAN_TRY_ASSIGN(const RenewalOrder renewal, find_renewal(buyer_, holding.renews));
-            own = OwnPurchase();
-            own.reference = renewal.reference;
-        } else if (own.reference.starts_with(kRenewalPrefix)) {
-            SANQUAN_TRY_ASSIGN(const Offer bought, load_offer(buyer_, own.listing));
-            own.is_already_bought = bought.latest_id() != offer_.latest_id();
+        if (latest.plan().trial() && !offer_.plan.trial()) {
+            SANQUAN_TRY_ASSIGN(const RenewalOrder renewal, find_renewal(buyer_, holding.renews()));
+            report_.reference = renewal.reference;
+            return true;
         }
-        return {};
+        if (own.reference().starts_with(kRenewalPrefix)) {
+            SANQUAN_TRY_ASSIGN(const Offer bought, load_offer(buyer_, own.listing()));
+            return bought.latest_id() == offer_.latest_id();
+        }
+        return false;
     }
 
     // Takes the lock that keeps a second command waiting. Which file a folder gets depends on the order.
@@ -109,7 +115,7 @@ class Purchase {
 
     Status aim_into_folder() {
         SANQUAN_TRY_ASSIGN(const Edition edition, load_edition(buyer_, order_.record.asset(),
-                                                               std::max(order_.edition, 1U)));
+                                                               std::max(order_.edition(), 1U)));
         report_.file = target_.out = folder_->file_of(edition);
         file_ = IncomingFile::open(buyer_, target_.out, options_.size_max);
         if (options_.voucher.empty()) {
@@ -188,7 +194,7 @@ class Purchase {
         SANQUAN_TRY_ASSIGN(offer_, load_successor(buyer_, offer_));
         offer_.earlier = options_.earlier ? options_.earlier : offer_.earlier;
         const Status quoted = complete_quote(buyer_, options_, reference(), offer_);
-        show_terms(options_.sealed || offer_.requires_sealing);
+        show_terms(options_.sealed || offer_.about.sealed_required());
         SANQUAN_TRY(quoted);
         if (const Status checked = options_.order_anyway ? Status() : check_deliverable();
             !checked) {
@@ -249,10 +255,9 @@ class Purchase {
         if (is_present) {
             return {};
         }
-        const auto access =
-            buyer_.ledger.get("/v1/access?order=" + client::percent_encode(order_.id()));
-        const Bytes content =
-            from_hex(access ? member_text(*access, "fingerprint") : "").value_or(Bytes());
+        const auto access = api::AccessAnswer::read(
+            buyer_.ledger.get("/v1/access?order=" + client::percent_encode(order_.id())));
+        const Bytes content = from_hex(access ? access->fingerprint() : "").value_or(Bytes());
         if (!content.empty() && content != order_.record.delivered()) {
             order_.content = content;
         }

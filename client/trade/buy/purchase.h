@@ -49,7 +49,8 @@ class PurchaseListener : public SealedListener {
 // How far a purchase has come. After a failure too, it says where the money is.
 struct PurchaseReport {
     Status outcome;
-    OwnPurchase own;
+    std::string reference;
+    api::OwnPurchase own;  // the earlier purchase that stands in the way; otherwise empty
     Offer offer;
     Order order;               // without an id, unless the purchase has one
     bool has_ordered = false;  // in this run

@@ -9,6 +9,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 #include "client/trade/buy/agreed_price.h"
+#include "client/trade/buy/all_pages.h"
 #include "client/trade/buy/editions.h"
 #include "client/trade/buy/holding.h"
 #include "ledger/codec/json_format.h"
@@ -18,14 +19,13 @@ namespace {
 
 // A sealed order names the registered content. So does a seller whose programs know neither plans nor editions.
 Status take_edition_on_sale(Buyer& buyer, const OrderOptions& options, Offer& offer) {
-    const auto number = static_cast<std::uint32_t>(member_number(offer.about, "series.on_sale"));
-    if (!offer.is_series || number == 0 || options.sealed || offer.requires_sealing) {
+    const auto number = static_cast<std::uint32_t>(offer.about.series().on_sale());
+    if (!offer.is_series || number == 0 || options.sealed || offer.about.sealed_required()) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const Edition edition, load_edition(buyer, offer.terms.asset(), number));
-    if (offer.about.contains("plan") || edition.record.size() != 0) {
+    if (offer.about.has_plan() || edition.record.size() != 0) {
         offer.content = edition.record.content();
-        offer.about["content"] = to_hex(offer.content);
     }
     return {};
 }
@@ -37,36 +37,35 @@ Result<Code> try_order(Buyer& buyer, const wire::PlaceOrder& order) {
     boost::json::object trial;
     trial["sender"] = buyer.id();
     trial["operations"].emplace_array().emplace_back(std::move(operation));
-    const auto answer = buyer.ledger.post("/v1/transactions:dry-run", trial);
+    const auto answer = api::DryRun::read(buyer.ledger.post("/v1/transactions:dry-run", trial));
     if (!answer) {
         return info(answer.error().code).group == CodeGroup::kOperating
                    ? tl::unexpected(answer.error())
                    : Result<Code>(answer.error().code);
     }
-    const auto results = member_objects(*answer, "receipt.results");
-    return find_code(results.empty() ? member_text(*answer, "receipt.code")
-                                     : member_text(results.front(), "code"))
+    const auto results = answer->receipt().results();
+    return find_code(results.empty() ? answer->receipt().code() : results.front().code())
         .value_or(Code::kBadAnswer);
 }
 
 Status continue_holding(Buyer& buyer, const OrderOptions& options, wire::PlaceOrder order,
                         Offer& offer) {
     SANQUAN_TRY_ASSIGN(const Holding holding, load_holding(buyer, offer.terms.asset()));
-    const HeldLicence* running = holding.licence_of(holding.renews);
+    const auto running = holding.licence_of(holding.renews());
     if (!holding.has_time_left()) {
         return {};
     }
-    offer.held_until = holding.until;
-    if (running == nullptr || running->until <= holding.time) {
+    offer.held_until = holding.until();
+    if (running.empty() || running.until_ms() <= holding.time.value) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const Code alone, try_order(buyer, order));
-    order.set_renews(holding.renews);
+    order.set_renews(holding.renews());
     SANQUAN_TRY_ASSIGN(offer.renewing, try_order(buyer, order));
     // What stops both orders, such as a lack of money, is for the real order to report.
     if (offer.renewing == Code::kOk || offer.renewing == alone) {
-        offer.renews = holding.renews;
-        offer.held_until = running->until;
+        offer.renews = holding.renews();
+        offer.held_until = TimeMs{running.until_ms()};
         return {};
     }
     // Uses add up even if the terms run side by side.
@@ -78,10 +77,10 @@ Status continue_holding(Buyer& buyer, const OrderOptions& options, wire::PlaceOr
 }  // namespace
 
 Result<Offer> load_successor(Buyer& buyer, Offer offer) {
-    if (offer.successor.empty()) {
+    if (offer.about.successor().empty()) {
         return offer;
     }
-    SANQUAN_TRY_ASSIGN(Offer successor, load_offer(buyer, offer.successor));
+    SANQUAN_TRY_ASSIGN(Offer successor, load_offer(buyer, offer.about.successor()));
     // Calls and a file are bought by different commands.
     if (successor.calls.has_value() != offer.calls.has_value()) {
         return offer;
@@ -102,10 +101,10 @@ Result<std::vector<Offer>> load_plans(Buyer& buyer, const std::string& asset) {
     SANQUAN_TRY_ASSIGN(const auto listings, load_all_pages(buyer,
                                                            "/v1/market/listings?open=true&asset=" +
                                                                client::percent_encode(asset),
-                                                           "listings"));
+                                                           &api::ListingPage::listings));
     std::vector<Offer> plans;
     for (const auto& listing : listings) {
-        SANQUAN_TRY_ASSIGN(plans.emplace_back(), load_offer(buyer, member_text(listing, "id")));
+        SANQUAN_TRY_ASSIGN(plans.emplace_back(), load_offer(buyer, listing.id()));
     }
     return plans;
 }

@@ -6,7 +6,6 @@
 #include <utility>
 #include <vector>
 
-#include "client/support/answer.h"
 #include "client/trade/buy/agreed_price.h"
 #include "client/trade/buy/quote.h"
 
@@ -19,19 +18,20 @@ constexpr std::uint64_t kRepeatedRenewalMs = 3'600'000;
 // The holding's latest order, if it is a renewal that the buyer has had no use of yet.
 Result<RenewalOrder> find_unused_renewal(Buyer& buyer, const Holding& holding, const Order& latest,
                                          const Offer& bought) {
-    const HeldLicence* licence = holding.licence_of(latest.id());
-    std::string before = member_text(latest.shown, "holding.renews");
-    for (auto one = holding.licences.rbegin(); one != holding.licences.rend(); ++one) {
-        before = before.empty() && one->order != latest.id() ? one->order : before;
+    const auto licence = holding.licence_of(latest.id());
+    std::string before = latest.shown.holding().renews();
+    for (auto left = holding.licences().size(); left > 0 && before.empty(); --left) {
+        const std::string order = holding.licences()[left - 1].order();
+        before = order == latest.id() ? "" : order;
     }
-    if (licence == nullptr || licence->until <= holding.time || before.empty()) {
+    if (licence.empty() || licence.until_ms() <= holding.time.value || before.empty()) {
         return RenewalOrder();
     }
     const bool is_unused =
-        licence->uses_left
-            ? licence->uses_left == counted_uses(bought.terms)
+        licence.has_uses_left()
+            ? licence.uses_left() == counted_uses(bought.terms)
             : holding.time.value < std::max(latest.record.settled_ms() + kRepeatedRenewalMs,
-                                            member_number(latest.shown, "holding.begins_ms"));
+                                            latest.shown.holding().begins_ms());
     SANQUAN_TRY_ASSIGN(const RenewalOrder renewal, find_renewal(buyer, before));
     return is_unused && renewal.order == latest.id() ? renewal : RenewalOrder();
 }
@@ -55,7 +55,7 @@ Result<RenewalOrder> find_renewal_order(Buyer& buyer, const Holding& holding,
 }
 
 Result<Offer> choose_plan(Buyer& buyer, const Holding& holding, const std::string& name) {
-    SANQUAN_TRY_ASSIGN(Offer same, load_offer(buyer, holding.listing));
+    SANQUAN_TRY_ASSIGN(Offer same, load_offer(buyer, holding.listing()));
     const auto fits = [&same](const Offer& offer) {
         return offer.ordering == Code::kOk && !offer.plan.trial() && offer.seller == same.seller &&
                offer.calls.has_value() == same.calls.has_value();
@@ -63,7 +63,7 @@ Result<Offer> choose_plan(Buyer& buyer, const Holding& holding, const std::strin
     if (fits(same) && (name.empty() || name == same.plan.name())) {
         return same;
     }
-    SANQUAN_TRY_ASSIGN(std::vector<Offer> plans, load_plans(buyer, holding.asset));
+    SANQUAN_TRY_ASSIGN(std::vector<Offer> plans, load_plans(buyer, holding.asset()));
     std::erase_if(plans, [&](const Offer& offer) { return !fits(offer); });
     std::vector<Offer> named = plans;
     std::erase_if(named, [&](const Offer& offer) {
@@ -74,13 +74,13 @@ Result<Offer> choose_plan(Buyer& buyer, const Holding& holding, const std::strin
         return found.front();
     }
     return buyer.stop(Code::kNoPlanOnSale, BuyObstacle::kChoosePlan,
-                      {.subject = holding.asset, .plans = &plans});
+                      {.subject = holding.asset(), .plans = &plans});
 }
 
 }  // namespace
 
 Result<Renewal> plan_renewal(Buyer& buyer, const Holding& holding, const RenewalOptions& options) {
-    SANQUAN_TRY_ASSIGN(const Order latest, load_order(buyer, holding.renews));
+    SANQUAN_TRY_ASSIGN(const Order latest, load_order(buyer, holding.renews()));
     SANQUAN_TRY_ASSIGN(const Offer bought, load_offer(buyer, latest.record.listing()));
     SANQUAN_TRY_ASSIGN(const RenewalOrder found,
                        find_renewal_order(buyer, holding, options, latest, bought));
@@ -92,14 +92,14 @@ Result<Renewal> plan_renewal(Buyer& buyer, const Holding& holding, const Renewal
         SANQUAN_TRY_ASSIGN(renewal.offer, choose_plan(buyer, holding, options.plan));
     } else {
         SANQUAN_TRY_ASSIGN(const Order placed, load_order(buyer, found.order));
-        if (placed.record.asset() != holding.asset || placed.buys_ownership()) {
+        if (placed.record.asset() != holding.asset() || placed.buys_ownership()) {
             return buyer.stop(Code::kReferenceUsed, BuyObstacle::kReferenceTaken, {placed.id()});
         }
         SANQUAN_TRY_ASSIGN(renewal.offer, load_offer(buyer, placed.record.listing()));
     }
     purchase.listing = renewal.offer.id;
     // Whoever names another plan has chosen its price.
-    if (options.plan.empty() || renewal.offer.id == holding.listing) {
+    if (options.plan.empty() || renewal.offer.id == holding.listing()) {
         purchase.earlier = std::make_shared<const Offer>(offer_as_ordered(bought, latest));
     }
     const auto& offered = renewal.offer.terms.purposes();

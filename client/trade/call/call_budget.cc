@@ -4,8 +4,8 @@
 #include <cstddef>
 #include <system_error>
 
+#include "client/api/buyer_files.h"
 #include "client/lib/download_request.h"
-#include "client/support/answer.h"
 #include "client/support/open_file.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
@@ -31,23 +31,23 @@ Bytes derive(HashAlgorithm algorithm, const CallBudget& budget, ByteView what,
 
 Result<CallBudget> parse_budget(const Bytes& text) {
     SANQUAN_TRY_ASSIGN(const auto value, parse_strict_json(text, kBudgetBytesMax));
-    const boost::json::object object =
-        value.is_object() ? value.get_object() : boost::json::object();
+    SANQUAN_TRY_ASSIGN(
+        const auto saved,
+        api::SavedBudget::read(value.is_object() ? value.get_object() : boost::json::object()));
     CallBudget budget;
-    SANQUAN_TRY_ASSIGN(budget.secret, from_hex(member_text(object, "secret")));
-    SANQUAN_TRY_ASSIGN(budget.limit, Amount::parse(member_text(object, "limit")));
-    SANQUAN_TRY_ASSIGN(budget.spent, Amount::parse(member_text(object, "spent")));
-    const boost::json::object& licences = member_object(object, "licences");
-    for (const auto& licence : licences) {
-        SANQUAN_TRY_ASSIGN(budget.licences[licence.key()],
-                           Amount::parse(member_text(licences, licence.key())));
+    SANQUAN_TRY_ASSIGN(budget.secret, from_hex(saved.secret()));
+    SANQUAN_TRY_ASSIGN(budget.limit, Amount::parse(saved.limit()));
+    SANQUAN_TRY_ASSIGN(budget.spent, Amount::parse(saved.spent()));
+    for (const std::string& reference : saved.licences().keys()) {
+        SANQUAN_TRY_ASSIGN(budget.licences[reference],
+                           Amount::parse(saved.licences().of(reference)));
     }
-    budget.currency = member_text(object, "currency");
-    budget.reference = member_text(object, "reference");
-    budget.number = member_number(object, "number");
-    budget.meter = member_text(object, "meter");
-    budget.meter_order_reference = member_text(object, "meter_order_reference");
-    budget.previous_claimed = member_number(object, "previous_claimed");
+    budget.currency = saved.currency();
+    budget.reference = saved.reference();
+    budget.number = saved.number();
+    budget.meter = saved.meter();
+    budget.meter_order_reference = saved.meter_order_reference();
+    budget.previous_claimed = saved.previous_claimed();
     if (budget.secret.size() != kSecretBytes) {
         return fail(Code::kIo);
     }

@@ -1,6 +1,5 @@
 #include "client/trade/call/deposits.h"
 
-#include "client/support/answer.h"
 #include "client/trade/call/call_budget.h"
 #include "client/trade/call/licence.h"
 #include "client/trade/call/meters.h"
@@ -39,7 +38,7 @@ Result<Order> load_call_order(Buyer& buyer, const std::string& named, std::strin
 Result<Order> complain_about_calls(Buyer& buyer, const CallComplaint& complaint) {
     SANQUAN_TRY_ASSIGN(Order order, load_call_order(buyer, complaint.listing, complaint.reference));
     SANQUAN_TRY_ASSIGN(const CallBudget budget, load_listing_budget(buyer, order.record.listing()));
-    if (order.status() == wire::SETTLED && order.deposit != wire::DEPOSIT_OPEN &&
+    if (order.status() == wire::SETTLED && order.deposit() != api::DepositStatus::kOpen &&
         !order.is_disputed()) {
         return fail(Code::kNoDeposit, order.id());
     }
@@ -47,7 +46,7 @@ Result<Order> complain_about_calls(Buyer& buyer, const CallComplaint& complaint)
     SANQUAN_TRY(file_complaint(buyer, order, complaint.reason, evidence));
     if (!budget.meter.empty()) {
         SANQUAN_TRY_ASSIGN(const Meter meter, load_meter(buyer, budget.meter));
-        if (meter.order == order.id()) {
+        if (meter.order() == order.id()) {
             SANQUAN_TRY(end_meter(buyer, meter));
         }
     }
@@ -57,9 +56,8 @@ Result<Order> complain_about_calls(Buyer& buyer, const CallComplaint& complaint)
 Result<Order> take_back_deposit(Buyer& buyer, const std::string& id) {
     SANQUAN_TRY_ASSIGN(Order order, load_order(buyer, id));
     const auto is_owed = [&order] {
-        return member_is_true(order.shown, "deposit.ripe") &&
-               (order.is_disputed() ||
-                member_number(order.shown, "deposit.refund_basis_points") > 0);
+        return order.shown.deposit().ripe() &&
+               (order.is_disputed() || order.shown.deposit().refund_basis_points() > 0);
     };
     if (!is_owed()) {
         return order;

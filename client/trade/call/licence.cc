@@ -55,10 +55,10 @@ Result<Offer> load_call_offer(Buyer& buyer, const std::string& listing) {
 }
 
 Result<std::string> choose_reference(Buyer& buyer, const std::string& listing) {
-    SANQUAN_TRY_ASSIGN(const OwnPurchase own, load_own_purchase(buyer, listing));
-    const bool is_first = own.order.empty() && !own.is_already_bought;
+    SANQUAN_TRY_ASSIGN(const auto own, load_own_purchase(buyer, listing));
+    const bool is_first = own.order().empty() && !own.already_bought();
     // A licence from another listing of the asset has other routes and prices, or is for its file.
-    return is_first || own.listing == listing ? own.reference : "call-" + listing;
+    return is_first || own.listing() == listing ? own.reference() : "call-" + listing;
 }
 
 Status check_call_service(Buyer& buyer, const Offer& offer) {

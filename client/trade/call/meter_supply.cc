@@ -185,10 +185,11 @@ Result<std::uint64_t> MeterSupply::load_uses_left(const Order& order) {
     }
     const std::string& id = order.id();
     SANQUAN_TRY_ASSIGN(const auto access,
-                       buyer_.ledger.get("/v1/access?calls=1&order=" + client::percent_encode(id)));
-    const bool is_counted = access.contains("uses_left");
-    const std::uint64_t left = is_counted ? member_number(access, "uses_left") : kCallsOfMeterMax;
-    const Code code = find_code(member_text(access, "code")).value_or(Code::kBadAnswer);
+                       api::AccessAnswer::read(buyer_.ledger.get("/v1/access?calls=1&order=" +
+                                                                 client::percent_encode(id))));
+    const bool is_counted = access.has_uses_left();
+    const std::uint64_t left = is_counted ? access.uses_left() : kCallsOfMeterMax;
+    const Code code = find_code(access.code()).value_or(Code::kBadAnswer);
     const bool has_ended = code == Code::kGrantExpired || code == Code::kGrantRevoked;
     if (left > 0 && !has_ended) {
         return left;
@@ -237,7 +238,7 @@ Status MeterSupply::open_next(std::string reference) {
         std::string id,
         find_by_reference(buyer_, "meter", budget_.reference_of_meter(budget_.number + 1)));
     if (id.empty()) {
-        if (window_.unanswered(latest.claimed) >= calls_.window()) {
+        if (window_.unanswered(latest.claimed()) >= calls_.window()) {
             return buyer_.stop(Code::kCallWindowFull, CallObstacle::kWindowFull,
                                {.offer = &offer_});
         }
@@ -246,16 +247,16 @@ Status MeterSupply::open_next(std::string reference) {
             SANQUAN_TRY(adopt_renewal(reference));
         }
         SANQUAN_TRY(load_licence_offer(reference));
-        SANQUAN_TRY(check_limit_covers(reference, latest.paid));
+        SANQUAN_TRY(check_limit_covers(reference, latest.cost()));
         SANQUAN_TRY_ASSIGN(const Order order, obtain_order(reference));
         // ORDER: a run that finds the meter after a kill must know which licence it rests on.
         if (std::exchange(budget_.reference, reference) != reference) {
             SANQUAN_TRY(save_budget(folder_, budget_));
         }
-        SANQUAN_TRY_ASSIGN(id, open_meter(order, budget_.left_after(latest.paid)));
+        SANQUAN_TRY_ASSIGN(id, open_meter(order, budget_.left_after(latest.cost())));
     }
-    SANQUAN_TRY_ASSIGN(budget_.spent, budget_.spent.plus(latest.paid));
-    budget_.previous_claimed = latest.claimed;
+    SANQUAN_TRY_ASSIGN(budget_.spent, budget_.spent.plus(latest.cost()));
+    budget_.previous_claimed = latest.claimed();
     budget_.meter = id;
     budget_.meter_order_reference = budget_.reference;
     ++budget_.number;
@@ -264,17 +265,17 @@ Status MeterSupply::open_next(std::string reference) {
 
 MeterSupply::Current MeterSupply::describe() {
     SANQUAN_TRY_ASSIGN(const Meter meter, load_meter(buyer_, budget_.meter));
-    const TimeMs renew_at{meter.until.value - std::min(meter.until.value, kRenewEarlyMs)};
-    const bool is_running = meter.is_open && buyer_.time.wall() < renew_at;
+    const TimeMs renew_at{meter.until_ms() - std::min(meter.until_ms(), kRenewEarlyMs)};
+    const bool is_running = meter.is_open() && buyer_.time.wall() < renew_at;
     // A limit that was lowered holds for a running meter too.
-    const std::uint64_t calls = std::min(meter.calls, calls_for(budget_.left_after({})));
+    const std::uint64_t calls = std::min(meter.calls(), calls_for(budget_.left_after({})));
     window_.use_meter(
         {budget_.number, is_running ? calls : 0, calls_.window(), budget_.previous_claimed});
     SANQUAN_TRY_ASSIGN(const Service service, load_service(buyer_, offer_.seller));
     SANQUAN_TRY_ASSIGN(SigningKey key, budget_.key_of_meter(buyer_.chain(), budget_.number));
-    Bytes pass = key.sign(pass_message(buyer_.chain().id, meter.id, service.tls_key));
+    Bytes pass = key.sign(pass_message(buyer_.chain().id, meter.id(), service.tls_key));
     return std::make_shared<const MeterAccess>(
-        MeterAccess{budget_.number, meter.id, meter.order, is_running ? renew_at : TimeMs(),
+        MeterAccess{budget_.number, meter.id(), meter.order(), is_running ? renew_at : TimeMs(),
                     service, buyer_.chain().id, std::move(key), std::move(pass)});
 }
 

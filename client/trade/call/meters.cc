@@ -4,7 +4,6 @@
 #include <system_error>
 
 #include "client/lib/download_request.h"
-#include "client/support/answer.h"
 #include "client/support/open_file.h"
 #include "client/support/patience.h"
 #include "client/support/progress.h"
@@ -19,13 +18,10 @@ namespace {
 // Block time may be a little behind this machine's clock.
 constexpr std::uint64_t kClosingMarginMs = 1'000;
 
-Amount amount_in(const boost::json::object& meter, std::string_view name) {
-    return Amount::parse(member_text(member_object(meter, name), "amount")).value_or(Amount());
-}
-
 bool can_close_alone(Buyer& buyer, const Meter& meter) {
     const TimeMs now = buyer.ledger.time();
-    return meter.claimed == meter.calls || now.value > meter.claim_until.value + kClosingMarginMs;
+    return meter.claimed() == meter.calls() ||
+           now.value > meter.claim_until_ms() + kClosingMarginMs;
 }
 
 Status write_off(Buyer& buyer, const std::filesystem::path& folder, CallLosses& losses) {
@@ -38,13 +34,13 @@ Status write_off(Buyer& buyer, const std::filesystem::path& folder, CallLosses& 
         return {};
     }
     SANQUAN_TRY_ASSIGN(const Meter meter, load_meter(buyer, budget.meter));
-    if (!meter.is_closed) {
+    if (!meter.is_closed()) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const auto window, CallWindow::open(folder / kWindowName));
     window->use_meter({budget.number, 0, 0, budget.previous_claimed});
-    if (const std::uint64_t lost = window->unanswered(meter.claimed); lost > 0) {
-        losses[meter.listing] = lost;
+    if (const std::uint64_t lost = window->unanswered(meter.claimed()); lost > 0) {
+        losses[meter.listing()] = lost;
     }
     window->write_off();
     return {};
@@ -52,45 +48,32 @@ Status write_off(Buyer& buyer, const std::filesystem::path& folder, CallLosses& 
 
 }  // namespace
 
-Meter read_meter(const boost::json::object& shown) {
-    Meter meter;
-    meter.shown = shown;
-    meter.id = member_text(shown, "id");
-    meter.listing = member_text(shown, "listing");
-    meter.order = member_text(shown, "order");
-    meter.buyer = member_text(shown, "buyer");
-    meter.seller = member_text(shown, "seller");
-    meter.calls = member_number(shown, "calls");
-    meter.claimed = member_number(shown, "claimed");
-    meter.paid = amount_in(shown, "paid");
-    meter.rest = amount_in(shown, "deposit").minus(meter.paid).value_or(Amount());
-    meter.currency = member_text(shown, "deposit.currency");
-    meter.until = {member_number(shown, "until_ms")};
-    meter.claim_until = {member_number(shown, "claim_until_ms")};
-    meter.is_open = member_text(shown, "effective_status") == "OPEN";
-    meter.is_closed = member_text(shown, "effective_status") == "CLOSED";
-    return meter;
+Amount Meter::cost() const { return Amount::parse(paid().amount()).value_or(Amount()); }
+
+Amount Meter::rest() const {
+    return Amount::parse(deposit().amount()).value_or(Amount()).minus(cost()).value_or(Amount());
 }
 
 Result<Meter> load_meter(Buyer& buyer, const std::string& id) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       buyer.ledger.get("/v1/meters/" + client::encode_segment(id)));
-    return read_meter(member_object(answer, "meter"));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        api::MeterAnswer::read(buyer.ledger.get("/v1/meters/" + client::encode_segment(id))));
+    return Meter{answer.meter()};
 }
 
 Result<Meter> end_meter(Buyer& buyer, const Meter& meter) {
-    if (meter.is_closed || (!meter.is_open && !can_close_alone(buyer, meter))) {
+    if (meter.is_closed() || (!meter.is_open() && !can_close_alone(buyer, meter))) {
         return meter;
     }
     wire::Operation operation;
-    operation.mutable_close_meter()->set_meter(meter.id);
+    operation.mutable_close_meter()->set_meter(meter.id());
     SANQUAN_TRY_ASSIGN(const Sent sent, buyer.ledger.send({{operation}}));
     // The seller, or another command, may have been quicker.
     if (sent.refusal != Code::kOk && sent.refusal != Code::kMeterClosed &&
         sent.refusal != Code::kMeterTooEarly) {
         return tl::unexpected(buyer.refusal_of(sent));
     }
-    return load_meter(buyer, meter.id);
+    return load_meter(buyer, meter.id());
 }
 
 Result<Meter> await_closing(Buyer& buyer, Meter meter) {
@@ -99,18 +82,18 @@ Result<Meter> await_closing(Buyer& buyer, Meter meter) {
                                            "正在等待卖方完成最后一次结算"));
     const Poll poll(buyer.time, buyer.patience);
     bool has_tried = false;
-    while (!meter.is_closed) {
+    while (!meter.is_closed()) {
         if (!has_tried && can_close_alone(buyer, meter)) {
             has_tried = true;
             SANQUAN_TRY_ASSIGN(meter, end_meter(buyer, meter));
             continue;
         }
-        progress.update(visible(meter.id));
+        progress.update(visible(meter.id()));
         if (!poll.again()) {
             return buyer.stop(Code::kMeterTooEarly, CallObstacle::kMeterNotClosed,
-                              {.meter = meter.id, .time = meter.claim_until});
+                              {.meter = meter.id(), .time = {meter.claim_until_ms()}});
         }
-        SANQUAN_TRY_ASSIGN(meter, load_meter(buyer, meter.id));
+        SANQUAN_TRY_ASSIGN(meter, load_meter(buyer, meter.id()));
     }
     return meter;
 }

@@ -1,7 +1,6 @@
 // A buyer's meters on the ledger: reading them, and getting the rest of a deposit back.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -11,25 +10,19 @@
 
 namespace sanquan::trade {
 
-struct Meter {
-    boost::json::object shown;  // as the API has it
-    std::string id;
-    std::string listing;
-    std::string order;
-    std::string buyer;
-    std::string seller;
-    std::uint64_t calls = 0;
-    std::uint64_t claimed = 0;
-    Amount paid;
-    Amount rest;  // of the deposit
-    std::string currency;
-    TimeMs until;
-    TimeMs claim_until;
-    bool is_open = false;
-    bool is_closed = false;  // neither: it has ended, and waits for the seller's last claim
+// One that is neither open nor closed has ended, and waits for the seller's last claim.
+struct Meter : api::Meter {
+    [[nodiscard]] bool is_open() const {
+        return effective_status() == api::MeterEffectiveStatus::kOpen;
+    }
+    [[nodiscard]] bool is_closed() const {
+        return effective_status() == api::MeterEffectiveStatus::kClosed;
+    }
+    // What the seller has been paid, and what that leaves of the deposit.
+    [[nodiscard]] Amount cost() const;
+    [[nodiscard]] Amount rest() const;
 };
 
-Meter read_meter(const boost::json::object& shown);
 Result<Meter> load_meter(Buyer& buyer, const std::string& id);
 
 // Ends a running meter, or closes one whose time for claims is over. Returns it as it is then.

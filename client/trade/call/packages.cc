@@ -12,31 +12,31 @@
 namespace sanquan::trade {
 namespace {
 
-bool has_calls_left(const Holding& holding, const HeldLicence& licence) {
-    return holding.runs(licence) && licence.uses_left != 0U;
+bool has_calls_left(const Holding& holding, const api::HeldLicence& licence) {
+    return holding.runs(licence) && (!licence.has_uses_left() || licence.uses_left() > 0);
 }
 
-Result<bool> has_open_meter(Buyer& buyer, const HeldLicence& licence) {
+Result<bool> has_open_meter(Buyer& buyer, const api::HeldLicence& licence) {
     SANQUAN_TRY_ASSIGN(const auto folder,
-                       budget_folder(buyer.session, buyer.id(), licence.listing));
+                       budget_folder(buyer.session, buyer.id(), licence.listing()));
     SANQUAN_TRY_ASSIGN(const CallBudget budget, load_budget(buyer, folder));
     if (budget.meter.empty()) {
         return false;
     }
     SANQUAN_TRY_ASSIGN(const Meter meter, load_meter(buyer, budget.meter));
-    return meter.is_open && meter.order == licence.order;
+    return meter.is_open() && meter.order() == licence.order();
 }
 
 // The latest listing stands in if all have run out, so that nothing is bought unasked.
 Result<std::optional<Offer>> find_held_offer(Buyer& buyer, const Offer& named) {
     SANQUAN_TRY_ASSIGN(const Holding holding, load_holding(buyer, named.terms.asset()));
     std::optional<Offer> latest;
-    for (const HeldLicence& licence : holding.licences) {
-        if (licence.listing.empty()) {
+    for (const api::HeldLicence& licence : holding.licences()) {
+        if (licence.listing().empty()) {
             continue;
         }
-        if (!latest || latest->id != licence.listing) {
-            SANQUAN_TRY_ASSIGN(Offer offer, load_offer(buyer, licence.listing));
+        if (!latest || latest->id != licence.listing()) {
+            SANQUAN_TRY_ASSIGN(Offer offer, load_offer(buyer, licence.listing()));
             if (!offer.calls || offer.latest_id() != named.latest_id()) {
                 continue;
             }
@@ -61,9 +61,9 @@ Result<std::map<std::string, std::string>> references_by_order(Buyer& buyer,
         SANQUAN_TRY_ASSIGN(const std::string order, find_order(buyer, known.first));
         references[order] = known.first;
     }
-    for (const HeldLicence& licence : holding.licences) {
-        if (!licence.order.empty()) {
-            SANQUAN_TRY_ASSIGN(const RenewalOrder renewal, find_renewal(buyer, licence.order));
+    for (const api::HeldLicence& licence : holding.licences()) {
+        if (!licence.order().empty()) {
+            SANQUAN_TRY_ASSIGN(const RenewalOrder renewal, find_renewal(buyer, licence.order()));
             references[renewal.order] = renewal.reference;
         }
     }
@@ -103,7 +103,7 @@ Status settle_renewed_calls(Buyer& buyer, const Renewal& renewal, PurchaseListen
 Result<Offer> choose_call_offer(Buyer& buyer, const std::string& listing,
                                 const std::string& reference) {
     SANQUAN_TRY_ASSIGN(Offer named, load_call_offer(buyer, listing));
-    if (named.successor.empty()) {
+    if (named.about.successor().empty()) {
         return named;
     }
     if (reference.empty()) {
@@ -122,19 +122,19 @@ Result<Offer> choose_call_offer(Buyer& buyer, const std::string& listing,
 Result<std::string> choose_package(Buyer& buyer, const Offer& offer, const CallBudget& budget,
                                    const std::string& current) {
     SANQUAN_TRY_ASSIGN(const Holding holding, load_holding(buyer, offer.terms.asset()));
-    if (holding.licences.size() < 2) {
+    if (holding.licences().size() < 2) {
         return current;
     }
     SANQUAN_TRY_ASSIGN(const std::string order, find_order(buyer, current));
-    const HeldLicence* licence = holding.licence_of(order);
-    if (licence == nullptr || has_calls_left(holding, *licence)) {
+    const auto licence = holding.licence_of(order);
+    if (licence.empty() || has_calls_left(holding, licence)) {
         return current;
     }
     SANQUAN_TRY_ASSIGN(const auto references, references_by_order(buyer, budget, holding));
-    for (const HeldLicence& next : holding.licences) {
-        if (next.listing == offer.id && has_calls_left(holding, next) &&
-            references.contains(next.order)) {
-            return references.at(next.order);
+    for (const api::HeldLicence& next : holding.licences()) {
+        if (next.listing() == offer.id && has_calls_left(holding, next) &&
+            references.contains(next.order())) {
+            return references.at(next.order());
         }
     }
     return current;
@@ -142,7 +142,7 @@ Result<std::string> choose_package(Buyer& buyer, const Offer& offer, const CallB
 
 PurchaseReport renew_calls(Buyer& buyer, const Renewal& renewal, PurchaseListener& listener) {
     PurchaseReport report;
-    report.own.reference = renewal.purchase.reference;
+    report.reference = renewal.purchase.reference;
     report.offer = renewal.offer;
     report.outcome = settle_renewed_calls(buyer, renewal, listener, report);
     return report;

@@ -1,6 +1,5 @@
 // Goal: a purchase pays once, and only for the right file. Method: each branch against a scripted ledger and seller.
 #include <chrono>
-#include <vector>
 
 #include "client/support/write_file.h"
 #include "tests/support/catch.h"
@@ -101,7 +100,7 @@ TEST_CASE_METHOD(Buying, "purchase: nothing is ordered that cannot be finished")
         CHECK(stored("rain") == "mine");
     }
     SECTION("no service") {
-        ledger.answers["/v1/services/X-SELLER"] = {};
+        ledger.answers["/v1/services/X-SELLER"]["service"] = nullptr;
         CHECK(buy() == "NO_SERVICE");
     }
     SECTION("the seller is down") {
@@ -297,6 +296,14 @@ TEST_CASE_METHOD(Buying, "purchase: it finishes a named order, but only for its 
     CHECK(user.heard == (is_sale ? "continued accept?" : "terms continued accept?"));
     CHECK(ledger.done == "accept_delivery settle_order");
     CHECK(has_file());
+}
+
+TEST_CASE_METHOD(Buying, "purchase: nothing is ordered on an answer that lacks a member") {
+    const std::string lost = GENERATE("already_bought", "reference", "listing");
+    ledger.spoil = [&](boost::json::object& answer) { answer.erase(lost); };
+    REQUIRE(buy() == "BAD_ANSWER");
+    CHECK(report.outcome.error().context.find(lost) != std::string::npos);
+    CHECK(ledger.orders.empty());
 }
 
 TEST_CASE_METHOD(Buying, "purchase: a settled order gets the content that the ledger names now") {

@@ -17,6 +17,7 @@
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/json_format.h"
 #include "tests/support/catch.h"
+#include "tests/support/fake_answer.h"
 
 namespace sanquan::trade {
 
@@ -55,6 +56,8 @@ class ScriptedLedger final : public Ledger {
     std::map<std::string, boost::json::object> answers;  // to other targets
     // It comes before everything else, for answers that a test calculates.
     std::function<std::optional<boost::json::object>(const std::string& target)> view;
+    // Required members that a test leaves out are filled in. This comes afterwards.
+    std::function<void(boost::json::object&)> spoil = [](auto&) {};
     std::size_t reads = 0;
     std::map<std::string, Order> orders;
     std::map<std::string, boost::json::object> places;  // of orders, in their holding
@@ -84,7 +87,9 @@ class ScriptedLedger final : public Ledger {
     // The answer goes through its text, so that its numbers have the types that a client sees.
     Result<boost::json::object> get(const std::string& target) override {
         ++reads;
-        SANQUAN_TRY_ASSIGN(const auto answer, look_up(target));
+        SANQUAN_TRY_ASSIGN(auto answer, look_up(target));
+        answer = api::completed(shape_of(target), answer);
+        spoil(answer);
         return boost::json::parse(boost::json::serialize(answer)).as_object();
     }
 
@@ -94,7 +99,7 @@ class ScriptedLedger final : public Ledger {
             boost::json::serialize(body).find(R"("renews":"O-)") != std::string::npos;
         boost::json::object answer;
         answer["receipt"].emplace_object()["code"] = text(renews ? renewing : Code::kOk);
-        return answer;
+        return api::completed(api::DryRun::kShape, answer);
     }
 
     Result<Sent> send(const Submission& submission) override {
@@ -118,6 +123,20 @@ class ScriptedLedger final : public Ledger {
     }
 
   private:
+    static const api::Shape& shape_of(const std::string& target) {
+        static const std::vector<std::pair<const char*, const api::Shape*>> shapes{
+            {"/records", &api::RecordPage::kShape},      {"/purchase", &api::OwnPurchase::kShape},
+            {"/listings/", &api::ListingAnswer::kShape}, {"/listings?", &api::ListingPage::kShape},
+            {"/editions/", &api::EditionAnswer::kShape}, {"/editions?", &api::EditionPage::kShape},
+            {"/orders/", &api::OrderAnswer::kShape},     {"/meters/", &api::MeterAnswer::kShape},
+            {"/services/", &api::ServiceAnswer::kShape}, {"/holdings", &api::HoldingPage::kShape},
+            {"/rights", &api::RightsPage::kShape},       {"/access", &api::AccessAnswer::kShape}};
+        const auto found = std::ranges::find_if(
+            shapes, [&](const auto& one) { return target.find(one.first) != std::string::npos; });
+        REQUIRE(found != shapes.end());
+        return *found->second;
+    }
+
     Result<boost::json::object> look_up(const std::string& target) {
         using Object = boost::json::object;
         const std::string last = target.substr(target.rfind('/') + 1);

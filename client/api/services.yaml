@@ -1,0 +1,41 @@
+# What the C++ client reads of the answers of sellers' and hosts' services. docs/DELIVERY.md has the requests.
+components:
+  schemas:
+    HostAccount:
+      description: GET /v1/uploads/SELLER. Both numbers are bytes.
+      type: object
+      required: [quota, used]
+      properties:
+        quota: {type: integer}
+        used: {type: integer}
+    UploadAnswer:
+      description: POST /v1/uploads/SELLER/files/…. The next piece begins at `received`.
+      type: object
+      required: [received, stored]
+      properties:
+        received: {type: integer}
+        stored: {type: boolean}
+    PublishedRoutes:
+      description: GET /v1/routes/ASSET, and the seller's apis/ASSET.json. Sellers may edit that file, so nothing is required.
+      type: object
+      properties:
+        routes: {type: array, items: {$ref: "#/components/schemas/PublishedRoute"}}
+    PublishedRoute:
+      type: object
+      properties:
+        name: {type: string}
+        description: {type: string}
+        body_type: {type: string}
+        body_example: {type: string}
+        parameters: {type: array, items: {$ref: "#/components/schemas/PublishedParameter"}}
+    PublishedParameter:
+      type: object
+      properties:
+        name: {type: string}
+        in: {type: string}
+        type: {type: string}
+        description: {type: string}
+        example: {type: string}
+        default: {type: string}
+        required: {type: boolean}
+        values: {type: array, items: {type: string}}
