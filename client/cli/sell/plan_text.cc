@@ -115,7 +115,7 @@ std::string publishing_advice(const Context& context, const trade::SellingParty&
         return {};
     }
     const std::string command = "sanquan publish " + visible(sale.file.asset) + " FILE";
-    if (sale.way.asset.owners.contains(party.id)) {
+    if (sale.way.owners.contains(party.id)) {
         return sale.series.is_approved
                    ? context.say("  Publish each further edition with:\n    {0}\n",
                                  "  此后每个版次用以下命令发布：\n    {0}\n", command + as)

@@ -38,8 +38,8 @@ bool agrees_to_correct(const Context& context, trade::Ledger& ledger, const Publ
         return true;
     }
     const std::string& asset = flags.request.asset;
-    const auto customers =
-        trade::load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500", "customers");
+    const auto customers = trade::load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500",
+                                            &api::CustomerPage::customers);
     std::cerr << context.say(
         "{0} is not a series, so this file replaces its present one. Nobody can order it until the "
         "secrecy authority has reviewed the change.\n",
@@ -67,16 +67,16 @@ std::string co_owner_advice(const Context& context, const PublishFlags& flags,
     for (const std::string& owner : flags.also) {
         also += flag_with("also", owner);
     }
-    for (const auto& result : member_objects(done.answer, "receipt.results")) {
-        for (const auto& fact : member_objects(result, "facts")) {
-            if (member_text(fact, "name") == "missing_signature_of") {
-                also += flag_with("also", visible(member_text(fact, "value")));
+    for (const auto& result : done.receipt.results()) {
+        for (const auto& fact : result.facts()) {
+            if (fact.name() == "missing_signature_of") {
+                also += flag_with("also", visible(fact.value()));
             }
         }
     }
     std::string said = context.say("If the co-owners' keys are here, add{0}.\n",
                                    "共有人的密钥在本机的，请加上{0}。\n", also);
-    if (member_is_true(done.series, "live")) {
+    if (done.series.live()) {
         said += context.say(
             "Otherwise they can sign once that you may publish alone:\n  sanquan edition allow {0} "
             "{1}{2} --out allow.json{3}\n",
@@ -118,9 +118,9 @@ std::string refusal_advice(const Context& context, const PublishFlags& flags,
 
 std::string edition_state_text(const Context& context, const PublishFlags& flags,
                                const Publication& done) {
-    const std::string state = member_text(done.edition, "state");
+    const std::string state = done.edition.state();
     const std::string& asset = flags.request.asset;
-    const std::uint64_t number = member_number(done.edition, "number");
+    const std::uint64_t number = done.edition.number();
     if (trade::is_barred_edition(state)) {
         const CodeInfo& code = info(find_code(state).value_or(Code::kEditionStopped));
         return context.say(
@@ -130,7 +130,7 @@ std::string edition_state_text(const Context& context, const PublishFlags& flags
             state, context.chinese ? code.chinese : code.english, asset, number,
             flag_with("as", flags.as));
     }
-    if (member_number(done.edition, "withdrawn_ms") != 0) {
+    if (done.edition.withdrawn_ms() != 0) {
         return context.say(
             "It stays withdrawn. To put the file on sale again, add --replaces {0}.\n",
             "该版次仍处于撤回状态。如需重新发布此文件，请加上 --replaces {0}。\n", number);
@@ -138,7 +138,7 @@ std::string edition_state_text(const Context& context, const PublishFlags& flags
     if (state != text(Code::kEditionWaiting)) {
         return "";
     }
-    return member_list(done.edition, "awaits").empty()
+    return done.edition.awaits().empty()
                ? context.say(
                      "Buyers get it once the secrecy authority has reviewed the change:\n  sanquan "
                      "approve {0} --as secrecy-authority\n",
@@ -156,17 +156,17 @@ std::string repeat_text(const Context& context, const PublishFlags& flags,
     std::string said =
         context.say("{0} is already edition {1} of {2}, so nothing was added.\n",
                     "{0} 已是 {2} 的第 {1} 版，未重复发布。\n", visible(flags.request.file),
-                    member_number(done.edition, "number"), flags.request.asset);
+                    done.edition.number(), flags.request.asset);
     if (done.is_copy_new) {
         said +=
             context.say("The delivery service now has its copy.\n", "交付服务现已存有其副本。\n");
-    } else if (done.is_undated && flags.request.replaces == 0 &&
-               member_is_true(done.series, "live") && member_text(done.edition, "state") == "OK") {
+    } else if (done.is_undated && flags.request.replaces == 0 && done.series.live() &&
+               done.edition.state() == "OK") {
         said += context.say("If the same bytes are the data of another day, give its --date.\n",
                             "如相同内容确为另一天的数据，请用 --date 指定日期。\n");
     }
-    if (const std::uint64_t last = member_number(done.series, "editions");
-        !member_is_true(done.series, "live") && last > member_number(done.edition, "number")) {
+    if (const std::uint64_t last = done.series.editions();
+        !done.series.live() && last > done.edition.number()) {
         said +=
             context.say("Edition {0} came later. To go back to this file, add --replaces {0}.\n",
                         "此后已有第 {0} 版。如需改回此文件，请加上 --replaces {0}。\n", last);
@@ -176,10 +176,10 @@ std::string repeat_text(const Context& context, const PublishFlags& flags,
 
 std::string recorded_text(const Context& context, const PublishFlags& flags,
                           const Publication& done) {
-    const std::uint64_t number = member_number(done.edition, "number");
+    const std::uint64_t number = done.edition.number();
     const std::string file = visible(flags.request.file);
-    const std::string date = visible(member_text(done.edition, "date"));
-    if (const std::uint64_t replaces = member_number(done.edition, "replaces"); replaces != 0) {
+    const std::string date = visible(done.edition.date());
+    if (const std::uint64_t replaces = done.edition.replaces(); replaces != 0) {
         return context.say("{0} is edition {1} of {2}, and corrects edition {3}.\n",
                            "{0} 已登记为 {2} 的第 {1} 版，用于更正第 {3} 版。\n", file, number,
                            flags.request.asset, replaces);
@@ -187,7 +187,7 @@ std::string recorded_text(const Context& context, const PublishFlags& flags,
     std::string said = context.say("{0} is edition {1} of {2}, dated {3}.\n",
                                    "{0} 已登记为 {2} 的第 {1} 版，数据日期 {3}。\n", file, number,
                                    flags.request.asset, date);
-    if (member_is_true(done.edition, "late")) {
+    if (done.edition.late()) {
         said += context.say("It came later than the series promises, and buyers can see that.\n",
                             "该版次晚于承诺的更新时间，买方可见此记录。\n");
     }
@@ -211,7 +211,7 @@ std::string publication_text(const Context& context, const PublishFlags& flags,
     if (!flags.request.is_dry_run) {
         return context.say("Nothing was signed.\n", "未签署任何内容。\n");
     }
-    const bool corrects = flags.request.replaces != 0 || !member_is_true(done.series, "live");
+    const bool corrects = flags.request.replaces != 0 || !done.series.live();
     return corrects ? context.say("{0} would correct {1}. Nothing was signed.\n",
                                   "{0} 将用于更正 {1}。未签署任何内容。\n",
                                   visible(flags.request.file), flags.request.asset)
@@ -263,17 +263,18 @@ Status publish_file(Context& context, const PublishFlags& flags) {
     }
     request.agrees_to_correct = [&] { return agrees_to_correct(context, *seller.ledger, flags); };
     SANQUAN_TRY_ASSIGN(const auto done, trade::publish_edition(context, seller, request));
-    const std::string state = member_text(done.edition, "state");
+    const std::string state = done.edition.state();
     const bool is_barred = trade::is_barred_edition(state);
     boost::json::object shown{{"asset", request.asset},
                               {"outcome", publish_outcome_word(done.outcome)},
                               {"code", is_barred ? state : std::string(text(done.refusal))},
-                              {"edition", done.edition},
+                              {"edition", done.edition.json()},
                               {"copy_stored", done.is_copy_new}};
-    for (const char* member : {"id", "receipt"}) {
-        if (done.outcome != PublishOutcome::kRepeated && done.answer.contains(member)) {
-            shown[member] = done.answer.at(member);
-        }
+    if (done.outcome != PublishOutcome::kRepeated && !done.transaction.empty()) {
+        shown["id"] = done.transaction;
+    }
+    if (done.outcome != PublishOutcome::kRepeated && !done.receipt.empty()) {
+        shown["receipt"] = done.receipt.json();
     }
     show(context, shown, publication_text(context, flags, done));
     if (done.outcome == PublishOutcome::kRefused || is_barred) {

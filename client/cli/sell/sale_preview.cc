@@ -9,7 +9,6 @@
 #include "client/cli/sell/plan_text.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
@@ -17,7 +16,7 @@
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/tariff.h"
-#include "ledger/codec/json_format.h"
+#include "ledger/base/amount.h"
 
 namespace sanquan::cli {
 namespace {
@@ -32,7 +31,8 @@ std::string price_text(const Context& context, const wire::Money& price) {
     if (price.currency().empty()) {
         return context.say("no charge", "免费");
     }
-    return context.directory().money(member_text(to_json(price), "amount"), price.currency());
+    return context.directory().money(Amount::decode(price.amount()).value_or(Amount()).to_string(),
+                                     price.currency());
 }
 
 std::string both_languages(const wire::Text& text) {
@@ -329,9 +329,9 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                            listing.sealed_only() ? context.say("refused", "不接受")
                                                  : context.say("taken", "接受"));
     }
-    const std::string& stage = sale.way.asset.stage;
-    if (stage != "PROCESSED" && stage != "TRADED" && stage != "APPLIED" &&
-        sale.options.source.text != "PERSONAL_DATA") {
+    const api::Stage stage = sale.way.asset.stage();
+    if (stage != api::Stage::kProcessed && stage != api::Stage::kTraded &&
+        stage != api::Stage::kApplied && sale.options.source.text != "PERSONAL_DATA") {
         lines.emplace_back(context.say("processing", "处理加工"),
                            context.say("none: the data is sold as it is", "无：数据按原样出售"));
     }

@@ -7,7 +7,6 @@
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/sell/plan_text.h"
 #include "client/cli/shell/command.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -90,19 +89,17 @@ std::string sealed_offer_advice(const Context& context, const trade::Sale& sale)
 }
 
 // The node's commands for the seller know neither the file nor the terms.
-json::object with_own_commands(const trade::SellingParty& party, const trade::Sale& sale) {
-    json::object way = sale.way.answer;
+api::AssetSteps with_own_commands(const trade::SellingParty& party, const trade::Sale& sale) {
     json::array steps;
-    for (json::object step : open_steps(way)) {
-        if (member_text(step, "command").starts_with("sanquan sell ")) {
-            const bool is_own =
-                sale.terms.seller == party.id || member_text(step, "role") == "owner";
-            step["command"] = is_own ? sale_command(sale) : operators_command(sale);
+    for (const auto& step : open_steps(sale.way.answer)) {
+        json::object shown = step.json();
+        if (step.command().starts_with("sanquan sell ")) {
+            const bool is_own = sale.terms.seller == party.id || step.role() == "owner";
+            shown["command"] = is_own ? sale_command(sale) : operators_command(sale);
         }
-        steps.push_back(std::move(step));
+        steps.push_back(std::move(shown));
     }
-    way["steps"] = std::move(steps);
-    return way;
+    return trade::with_steps(sale.way.answer, std::move(steps));
 }
 
 std::string failure_text(const Context& context, const trade::Sale& sale, const Error& failure) {
@@ -211,12 +208,15 @@ std::string sales_report(Context& context, const trade::SellingParty& party,
 json::object sales_json(const std::vector<trade::Sale>& sales) {
     json::array all;
     for (const trade::Sale& sale : sales) {
-        const auto steps = open_steps(sale.way.answer);
+        json::array steps;
+        for (const auto& step : open_steps(sale.way.answer)) {
+            steps.push_back(step.json());
+        }
         json::object shown{
             {"file", sale.name},
             {"on_sale", !sale.failure && sale.way.on_sale},
             {"signed", json::array(sale.signed_steps.begin(), sale.signed_steps.end())},
-            {"steps", json::array(steps.begin(), steps.end())}};
+            {"steps", std::move(steps)}};
         for (const auto& [name, id] :
              {std::pair{"asset", sale.file.asset}, std::pair{"draft", sale.draft},
               std::pair{"sealed", sale.options.sealed.is_set ? sale.sealed.state : ""},

@@ -5,7 +5,9 @@
 #include <chrono>
 #include <iostream>
 #include <iterator>
+#include <list>
 #include <memory>
+#include <span>
 #include <sstream>
 #include <utility>
 
@@ -34,7 +36,8 @@ struct SellFlags {
     std::string sheet;
     std::string as;
     std::vector<std::string> also;
-    std::vector<std::vector<std::string>> values;  // for each of kSellOptions
+    // The parser keeps references to the values, so they must not move.
+    std::list<std::pair<trade::SaleOption SaleOptions::*, std::vector<std::string>>> values;
     bool packs = false;
     bool wait = false;
     bool yes = false;
@@ -117,6 +120,9 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "样例表格（至多 64 KiB），全体所有权人同意后向任何人展示"},
     {&SaleOptions::salt, "Salt of the fingerprint, hexadecimal; personal data gets a random one",
      "指纹的盐值，十六进制；个人数据自动生成"},
+});
+
+constexpr auto kSellApiOptions = std::to_array<SellOption>({
     {&SaleOptions::api, "Sell calls to your HTTP service under this name, instead of a file",
      "以此名称出售本方 HTTP 服务的调用，而非文件"},
     {&SaleOptions::url, "Where `sanquan serve` reaches that service; buyers never see it",
@@ -199,10 +205,9 @@ Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::Sell
 Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::SellingParty& party,
                                             const SellFlags& flags) {
     SaleOptions options;
-    for (std::size_t at = 0; at < kSellOptions.size(); ++at) {
-        const auto member = kSellOptions[at].member;
+    for (const auto& [member, values] : flags.values) {
         const bool has_lines = member == &SaleOptions::route || member == &SaleOptions::example;
-        for (const std::string& value : flags.values[at]) {
+        for (const std::string& value : values) {
             (options.*member).append(value, has_lines ? "\n" : ",");
         }
     }
@@ -244,7 +249,7 @@ class SaleScreen final : public trade::SaleListener {
     void on_level_kept(const trade::Sale& sale) override {
         context_.warn(context_.say("{0}: its level stays {1}; only an authority can lower it",
                                    "{0}：级别仍为 {1}，只有主管部门可以调低", visible(sale.name),
-                                   visible(sale.way.asset.level)));
+                                   visible(sale.way.asset.level_text())));
     }
 
     void on_planned(const std::vector<trade::Sale>& sales) override {
@@ -331,6 +336,19 @@ Status sell_files(Context& context, const SellFlags& flags) {
     return screen.conclude(std::move(outcome));
 }
 
+void add_sell_options(const Context& context, std::span<const SellOption> options,
+                      Subcommand& command, SellFlags& flags) {
+    const SaleOptions names;
+    for (const SellOption& option : options) {
+        auto& values = flags.values.emplace_back(option.member, std::vector<std::string>()).second;
+        command
+            .add_option(std::string("--") + (names.*option.member).name, values,
+                        context.say(option.english, option.chinese))
+            ->expected(1, option.is_list ? 64 : 1)
+            ->allow_extra_args(false);
+    }
+}
+
 void add_sell_switches(Subcommand& command, SellFlags& flags) {
     command.add_options({
         {"--zip", &flags.packs, "Sell a folder and its subfolders as one dataset, in a ZIP file",
@@ -411,16 +429,8 @@ void add_sell_command(Subcommand& app, Context& context) {
          "文件、目录或 s3://存储名/对象名"},
         {"--as", &flags->as, "Seller (alias or id)", "卖方（别名或编号）", mandatory()},
     });
-    const SaleOptions names;
-    flags->values.resize(kSellOptions.size());
-    for (std::size_t at = 0; at < kSellOptions.size(); ++at) {
-        const SellOption& option = kSellOptions[at];
-        command
-            ->add_option(std::string("--") + (names.*option.member).name, flags->values[at],
-                         context.say(option.english, option.chinese))
-            ->expected(1, option.is_list ? 64 : 1)
-            ->allow_extra_args(false);
-    }
+    add_sell_options(context, kSellOptions, *command, *flags);
+    add_sell_options(context, kSellApiOptions, *command, *flags);
     add_sell_switches(*command, *flags);
     on_call(command, context, [&context, flags] { return sell_files(context, *flags); });
 }

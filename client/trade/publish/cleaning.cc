@@ -1,7 +1,6 @@
 #include "client/trade/publish/cleaning.h"
 
 #include <algorithm>
-#include <boost/json/object.hpp>
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
@@ -14,8 +13,8 @@
 
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 #include "client/support/progress.h"
+#include "client/trade/sell/sale_records.h"
 
 namespace sanquan::trade {
 namespace {
@@ -23,7 +22,7 @@ namespace {
 // `publish` writes its copy before the ledger names it.
 constexpr std::chrono::hours kUnnamedCopyGrace{1};
 
-using ShownEditions = std::vector<boost::json::object>;
+using ShownEditions = std::vector<api::Edition>;
 using SpareByContent = std::map<std::string, SpareCopy>;
 
 bool is_recent_copy(const seller::KeptCopy& copy) {
@@ -42,24 +41,22 @@ SpareByContent find_off_sale(const std::string& asset, const std::vector<seller:
     std::set<std::string> on_sale;
     std::set<std::string> appealed;
     for (const auto& edition : editions) {
-        const auto found = spare.find(member_text(edition, "content"));
+        const auto found = spare.find(edition.content());
         if (found == spare.end()) {
             continue;
         }
         auto& [content, one] = *found;
-        one.edition = member_number(edition, "number");
-        const std::string state = member_text(edition, "state");
+        one.edition = edition.number();
+        const std::string state = edition.state();
         if (state == text(Code::kContentWithdrawn)) {
             one.reason = SpareReason::kConsentWithdrawn;
         } else if (state == text(Code::kEditionStopped) && one.reason == SpareReason::kUnclaimed) {
             one.reason = SpareReason::kStopped;
         }
-        if (member_number(edition, "stop.appealed_ms") != 0 &&
-            member_text(edition, "stop.upheld_by").empty()) {
+        if (edition.stop().appealed_ms() != 0 && edition.stop().upheld_by().empty()) {
             appealed.insert(content);
         }
-        const bool is_off_sale = member_number(edition, "withdrawn_ms") != 0 ||
-                                 member_number(edition, "replaced_by") != 0;
+        const bool is_off_sale = edition.withdrawn_ms() != 0 || edition.replaced_by() != 0;
         // A correction that waits takes a one-off file's listings off sale, but only for the while.
         if (!is_off_sale && (!is_unlisted || state == text(Code::kEditionWaiting))) {
             on_sale.insert(content);
@@ -92,50 +89,49 @@ void keep_all_claimed(SpareByContent& spare) {
                   [](const auto& entry) { return entry.second.reason == SpareReason::kUnclaimed; });
 }
 
-Status keep_for_order(Ledger& ledger, const boost::json::object& order, SpareByContent& spare) {
-    const std::string id = client::encode_segment(member_text(order, "id"));
-    const std::string status = member_text(order, "status");
-    if (status == "REFUNDED") {
+Status keep_for_order(Ledger& ledger, const api::ListedOrder& order, SpareByContent& spare) {
+    const std::string id = client::encode_segment(order.id());
+    if (order.status() == api::OrderStatus::kRefunded) {
         return {};
     }
-    if (status == "SETTLED" && member_text(order, "usage_grant").empty()) {
+    if (order.status() == api::OrderStatus::kSettled && order.usage_grant().empty()) {
         keep_all_claimed(spare);  // it sold the asset itself
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto access, ledger.get("/v1/access?order=" + id));
+    SANQUAN_TRY_ASSIGN(const auto access,
+                       api::AccessAnswer::read(ledger.get("/v1/access?order=" + id)));
     // Any other refusal, such as a freeze, may end.
-    const std::string code = member_text(access, "code");
+    const std::string code = access.code();
     if (code == text(Code::kGrantExpired) || code == text(Code::kGrantRevoked)) {
         return {};
     }
-    keep_claimed(member_text(access, "fingerprint"), spare);
-    keep_claimed(member_text(order, "delivered"), spare);
+    keep_claimed(access.fingerprint(), spare);
+    keep_claimed(order.delivered(), spare);
     SANQUAN_TRY_ASSIGN(const auto editions,
-                       load_every_edition(ledger, member_text(order, "asset"), "&order=" + id));
+                       load_every_edition(ledger, order.asset(), "&order=" + id));
     for (const auto& edition : editions) {
-        if (member_text(edition, "included") != text(Code::kEditionNotIncluded)) {
-            keep_claimed(member_text(edition, "content"), spare);
+        if (edition.included() != text(Code::kEditionNotIncluded)) {
+            keep_claimed(edition.content(), spare);
         }
     }
     return {};
 }
 
 Status keep_for_customers(Ledger& ledger, const std::string& asset, SpareByContent& spare) {
-    SANQUAN_TRY_ASSIGN(
-        const auto customers,
-        load_whole_list(ledger, "/v1/assets/" + asset + "/customers?limit=500", "customers"));
+    SANQUAN_TRY_ASSIGN(const auto customers,
+                       load_list(ledger, "/v1/assets/" + asset + "/customers?limit=500",
+                                 &api::CustomerPage::customers, kEveryPage));
     // The answer does not say what a licence includes that no order gave.
-    if (std::ranges::any_of(customers,
-                            [](const auto& one) { return member_text(one, "order").empty(); })) {
+    if (std::ranges::any_of(customers, [](const auto& one) { return one.order().empty(); })) {
         keep_all_claimed(spare);
         return {};
     }
     // A holder may have several licences, and an open order has none yet.
-    SANQUAN_TRY_ASSIGN(
-        const auto orders,
-        load_whole_list(ledger, "/v1/market/orders?limit=500&asset=" + asset, "orders"));
+    SANQUAN_TRY_ASSIGN(const auto orders,
+                       load_list(ledger, "/v1/market/orders?limit=500&asset=" + asset,
+                                 &api::OrderPage::orders, kEveryPage));
     for (const auto& order : orders) {
-        if (member_text(order, "seller") == ledger.member().id && has_unclaimed(spare)) {
+        if (order.seller() == ledger.member().id && has_unclaimed(spare)) {
             SANQUAN_TRY(keep_for_order(ledger, order, spare));
         }
     }
@@ -154,16 +150,15 @@ Result<SpareByContent> find_spare_copies(Ledger& ledger, const std::string& asse
     SANQUAN_TRY(editions);
     SANQUAN_TRY_ASSIGN(
         const auto listings,
-        load_whole_list(ledger, "/v1/services/" + ledger.member().id + "/assets?asset=" + asset,
-                        "assets"));
-    const bool is_unlisted = scope.has_unlisted && !listings.empty() &&
-                             std::ranges::none_of(listings, [](const auto& one) {
-                                 return member_is_true(one, "listed");
-                             });
+        load_list(ledger, "/v1/services/" + ledger.member().id + "/assets?asset=" + asset,
+                  &api::ServedAssetPage::assets, kEveryPage));
+    const bool is_unlisted =
+        scope.has_unlisted && !listings.empty() &&
+        std::ranges::none_of(listings, [](const auto& one) { return one.listed(); });
     SpareByContent spare = find_off_sale(asset, copies, *editions, is_unlisted);
     // No edition names the content on sale if it was processed without a note.
     if (!is_unlisted && !listings.empty()) {
-        keep_claimed(member_text(listings.front(), "content"), spare);
+        keep_claimed(listings.front().content(), spare);
     }
     SANQUAN_TRY(has_unclaimed(spare) ? keep_for_customers(ledger, asset, spare) : Status());
     return spare;

@@ -61,10 +61,10 @@ class PublishRun {
     }
 
   private:
-    [[nodiscard]] bool is_series() const { return member_is_true(result_.series, "live"); }
+    [[nodiscard]] bool is_series() const { return result_.series.live(); }
 
     Status load_editions() {
-        const auto page = ledger_.get(path_ + kRecentEditions);
+        const auto page = api::EditionPage::read(ledger_.get(path_ + kRecentEditions));
         if (!page && page.error().code == Code::kNoSuchResource) {
             return fail(
                 Code::kBadRequest,
@@ -72,19 +72,19 @@ class PublishRun {
                              "版次需要第 4 版规则，而该节点尚不支持"));
         }
         SANQUAN_TRY(page);
-        result_.series = member_object(*page, "series");
-        recent_ = member_objects(*page, "editions");
-        missing_ = member_number(*page, "undeliverable.edition");
+        result_.series = page->series();
+        recent_ = page->editions();
+        missing_ = page->undeliverable().edition();
         return {};
     }
 
     // A delivery key cannot read the asset, so it takes an office's review of each edition as the sign.
     Result<bool> is_personal_data() {
         if (is_server_) {
-            return !member_list(result_.series, "reviewers").empty();
+            return !result_.series.reviewers().empty();
         }
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get(path_));
-        return member_text(answer, "asset.source_class") == "PERSONAL_DATA";
+        SANQUAN_TRY_ASSIGN(const auto answer, api::Asset::read(ledger_.get(path_)));
+        return answer.asset().source_class() == api::SourceClass::kPersonalData;
     }
 
     // All editions share a salt, because a repeat is known by its fingerprint.
@@ -92,7 +92,7 @@ class PublishRun {
         std::vector<std::string> known;
         known.reserve(recent_.size());
         for (const auto& edition : recent_) {
-            known.push_back(member_text(edition, "content"));
+            known.push_back(edition.content());
         }
         SANQUAN_TRY_ASSIGN(const auto salt, file_.load_salt(known));
         SANQUAN_TRY(file_.load_fingerprint(salt.value_or(Bytes())));
@@ -113,32 +113,39 @@ class PublishRun {
         note_.set_note(request_.note);
         note_.set_replaces(request_.replaces);
         result_.is_undated = note_.date().empty();
-        result_.edition = to_json(note_);
-        result_.edition["content"] = file_.fingerprint();
+        result_.edition = planned_edition();
+    }
+
+    [[nodiscard]] api::Edition planned_edition(std::optional<std::uint64_t> number = {}) const {
+        boost::json::object edition = to_json(note_);
+        edition["content"] = file_.fingerprint();
+        if (number) {
+            edition["number"] = *number;
+        }
+        return api::Edition(api::Part::unchecked(std::move(edition)));
     }
 
     // This is wider than the ledger's rule, because an edition cannot be taken back. A job that runs again after midnight,
     // or after a withdrawal or a further correction, must not publish its old file anew.
-    [[nodiscard]] std::optional<boost::json::object> find_repeat() const {
-        const auto same = std::ranges::find_if(recent_, [&](const boost::json::object& edition) {
-            if (member_text(edition, "content") != file_.fingerprint()) {
+    [[nodiscard]] std::optional<api::Edition> find_repeat() const {
+        const auto same = std::ranges::find_if(recent_, [&](const api::Edition& edition) {
+            if (edition.content() != file_.fingerprint()) {
                 return false;
             }
             if (request_.replaces != 0) {
-                return member_number(edition, "replaces") == request_.replaces;
+                return edition.replaces() == request_.replaces;
             }
-            const bool is_missed =
-                request_.date.empty() && member_number(edition, "number") == missing_;
+            const bool is_missed = request_.date.empty() && edition.number() == missing_;
             return !is_series() || result_.is_undated || is_missed ||
-                   member_text(edition, "date") == note_.date();
+                   edition.date() == note_.date();
         });
         return same == recent_.end() ? std::nullopt : std::optional(*same);
     }
 
-    Status repeat(const boost::json::object& edition) {
+    Status repeat(const api::Edition& edition) {
         result_.outcome = PublishOutcome::kRepeated;
         result_.edition = edition;
-        if (is_barred_edition(member_text(edition, "state"))) {
+        if (is_barred_edition(edition.state())) {
             file_.discard_copy();
             result_.is_copy_new = false;
             return {};
@@ -166,9 +173,9 @@ class PublishRun {
 
     Status check_server_may_publish() {
         const std::string& id = ledger_.member().id;
-        const auto publishers = member_objects(result_.series, "publishers");
+        const auto publishers = result_.series.publishers();
         const bool is_allowed = std::ranges::any_of(publishers, [&](const auto& one) {
-            return member_text(one, "organisation") == id && member_is_true(one, "by_server");
+            return one.organisation() == id && one.by_server();
         });
         if (!is_server_ || (is_series() && is_allowed)) {
             return {};
@@ -199,8 +206,8 @@ class PublishRun {
             *batch.mutable_edition() = note_;
             return operation;
         }
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get(path_));
-        const Bytes present = from_hex(member_text(answer, "asset.content")).value_or(Bytes());
+        SANQUAN_TRY_ASSIGN(const auto answer, api::Asset::read(ledger_.get(path_)));
+        const Bytes present = from_hex(answer.asset().content()).value_or(Bytes());
         if (present.empty()) {
             return fail(
                 Code::kContentMissing,
@@ -228,11 +235,14 @@ class PublishRun {
         }
         const boost::json::object trial{{"sender", ledger_.member().id},
                                         {"operations", boost::json::array({to_json(operation)})}};
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.post("/v1/transactions:dry-run", trial));
-        const auto results = member_objects(answer, "receipt.results");
-        const auto code = find_code(results.empty() ? member_text(answer, "receipt.code")
-                                                    : member_text(results.front(), "code"));
-        return code == Code::kOk ? Status() : take_answer(answer, code.value_or(Code::kBadAnswer));
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           api::DryRun::read(ledger_.post("/v1/transactions:dry-run", trial)));
+        const auto results = answer.receipt().results();
+        const auto code =
+            find_code(results.empty() ? answer.receipt().code() : results.front().code());
+        return code == Code::kOk
+                   ? Status()
+                   : take_answer(answer, answer.receipt(), code.value_or(Code::kBadAnswer));
     }
 
     Status record(const wire::Operation& operation) {
@@ -243,30 +253,31 @@ class PublishRun {
             file_.discard_copy();
         }
         SANQUAN_TRY(sent);
-        return take_answer(sent->answer, sent->refusal);
+        SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(sent->answer));
+        result_.transaction = outcome.id();
+        return take_answer(outcome, outcome.receipt(), sent->refusal);
     }
 
     // The edition that the receipt names. A file that was processed without a note has no edition's record.
-    Result<boost::json::object> load_named_edition() {
+    Result<api::Edition> load_named_edition() {
         std::string number;
-        for (const auto& result : member_objects(result_.answer, "receipt.results")) {
-            for (const auto& fact : member_objects(result, "facts")) {
-                number =
-                    member_text(fact, "name") == "edition" ? member_text(fact, "value") : number;
+        for (const auto& result : result_.receipt.results()) {
+            for (const auto& fact : result.facts()) {
+                number = fact.name() == "edition" ? fact.value() : number;
             }
         }
-        const auto answer = ledger_.get(path_ + "/editions/" + client::encode_segment(number));
+        const auto answer = api::EditionAnswer::read(
+            ledger_.get(path_ + "/editions/" + client::encode_segment(number)));
         if (!answer && answer.error().code == Code::kNotFound) {
-            boost::json::object edition = result_.edition;
-            edition["number"] = parse_whole<std::uint64_t>(number).value_or(0);
-            return edition;
+            return planned_edition(parse_whole<std::uint64_t>(number).value_or(0));
         }
         SANQUAN_TRY(answer);
-        return member_object(*answer, "edition");
+        return answer->edition();
     }
 
-    Status take_answer(const boost::json::object& answer, Code code) {
-        result_.answer = answer;
+    Status take_answer(const api::View& answer, const api::Receipt& receipt, Code code) {
+        result_.answer = answer.json();
+        result_.receipt = receipt;
         if (code != Code::kOk && code != Code::kEditionExists) {
             file_.discard_copy();
             result_.is_copy_new = false;
@@ -291,8 +302,8 @@ class PublishRun {
     const PublishRequest& request_;
     EditionFile& file_;
     std::string path_;
-    std::vector<boost::json::object> recent_;  // newest first
-    std::uint64_t missing_ = 0;                // the edition that the service has reported
+    api::ListOfEdition recent_;  // newest first
+    std::uint64_t missing_ = 0;  // the edition that the service has reported
     wire::EditionNote note_;
     Publication result_;
 };

@@ -38,13 +38,14 @@ enum class PublishOutcome : std::uint8_t {
 
 struct Publication {
     PublishOutcome outcome = PublishOutcome::kNotSigned;
-    boost::json::object series = {};  // before this run
-    boost::json::object edition =
-        {};                   // as the API shows it; if it is not recorded, as it would be signed
-    bool is_undated = false;  // neither the request nor the file's name has a date
+    api::Series series = {};    // before this run
+    api::Edition edition = {};  // as the API shows it; if it is not recorded, as it would be signed
+    bool is_undated = false;    // neither the request nor the file's name has a date
     bool is_copy_new = false;
     Code refusal = Code::kOk;
-    boost::json::object answer = {};  // of the transaction or its trial, with `receipt`
+    boost::json::object answer = {};  // of the transaction or its trial, for printing
+    api::Receipt receipt = {};
+    std::string transaction = {};  // its id; empty after a trial
 };
 
 // Whether this `state` of an edition forbids the seller to hand it out, and so to keep a copy.

@@ -4,14 +4,12 @@
 #include <chrono>
 #include <cstdint>
 #include <filesystem>
-#include <iterator>
 #include <string>
 #include <utility>
 
 #include "client/lib/ledger_client.h"
 #include "client/seller/served_files.h"
 #include "client/seller/service_keys.h"
-#include "client/support/answer.h"
 #include "ledger/crypto/key_address.h"
 
 namespace sanquan::trade {
@@ -50,31 +48,17 @@ Result<SellerLedger> connect_seller_ledger(Session& session, const std::string& 
     return SellerLedger{std::move(ledger), folder, /*is_server=*/true};
 }
 
-Result<std::vector<boost::json::object>> load_whole_list(Ledger& ledger, const std::string& target,
-                                                         const char* list) {
-    std::vector<boost::json::object> entries;
-    for (std::string cursor;;) {
-        SANQUAN_TRY_ASSIGN(const auto page, ledger.get(target + cursor));
-        std::ranges::move(member_objects(page, list), std::back_inserter(entries));
-        const std::string next = member_text(page, "next_cursor");
-        if (next.empty()) {
-            return entries;
-        }
-        cursor = "&cursor=" + client::percent_encode(next);
-    }
-}
-
-Result<std::vector<boost::json::object>> load_every_edition(Ledger& ledger,
-                                                            const std::string& asset,
-                                                            const std::string& licence) {
+Result<std::vector<api::Edition>> load_every_edition(Ledger& ledger, const std::string& asset,
+                                                     const std::string& licence) {
     const std::string target = "/v1/assets/" + asset + "/editions?limit=500" + licence + "&after=";
-    std::vector<boost::json::object> editions;
+    std::vector<api::Edition> editions;
     for (std::uint64_t after = 0;;) {
-        SANQUAN_TRY_ASSIGN(const auto page, ledger.get(target + std::to_string(after)));
-        for (auto& edition : member_objects(page, "editions")) {
-            editions.push_back(std::move(edition));
+        SANQUAN_TRY_ASSIGN(const auto page,
+                           api::EditionPage::read(ledger.get(target + std::to_string(after))));
+        for (const auto& edition : page.editions()) {
+            editions.push_back(edition);
         }
-        const std::uint64_t next = member_number(page, "next_after");
+        const std::uint64_t next = page.next_after();
         if (next <= after) {
             return editions;
         }

@@ -1,12 +1,12 @@
 // The ledger for a command that may run on the seller's server, where there is only a delivery key. Main thread.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <filesystem>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/support/session.h"
 #include "client/trade/ledger.h"
 
@@ -21,13 +21,8 @@ struct SellerLedger {
 // `as` is an alias or an id. kNoSigningKey if the profile has neither kind of key.
 Result<SellerLedger> connect_seller_ledger(Session& session, const std::string& as);
 
-// It has no bound, because an entry that was left unread could cost a buyer its file. `target` has a query already.
-Result<std::vector<boost::json::object>> load_whole_list(Ledger& ledger, const std::string& target,
-                                                         const char* list);
-
 // `licence` is empty, or a further parameter such as "&order=O-1".
-Result<std::vector<boost::json::object>> load_every_edition(Ledger& ledger,
-                                                            const std::string& asset,
-                                                            const std::string& licence);
+Result<std::vector<api::Edition>> load_every_edition(Ledger& ledger, const std::string& asset,
+                                                     const std::string& licence);
 
 }  // namespace sanquan::trade

@@ -11,14 +11,14 @@
 #include "client/seller/samples.h"
 #include "client/seller/sealed/order_key.h"
 #include "client/seller/served_apis.h"
-#include "client/support/answer.h"
 #include "client/support/progress.h"
+#include "client/trade/sell/sale_records.h"
 #include "ledger/model/meter_messages.h"
 
 namespace sanquan::trade {
 namespace {
 
-using StockRows = std::vector<boost::json::object>;
+using StockRows = std::vector<api::ServedAsset>;
 
 // A delivery key may not read everything, and an older node lacks some lists. An outage must not pass for either.
 template <typename Value>
@@ -35,24 +35,23 @@ Result<bool> add_stock_api(const SellerLedger& seller, const StockFile& asset,
     StockApi api{asset.asset, asset.name, {}};
     std::map<std::string, std::string> methods;
     for (const auto& row : listings) {
-        if (member_is_true(row, "listed")) {
+        if (row.listed()) {
             continue;  // it offers a file
         }
-        SANQUAN_TRY_ASSIGN(
-            const auto answer,
-            empty_if_refused(seller.ledger->get(
-                "/v1/market/listings/" + client::encode_segment(member_text(row, "listing")))));
-        auto routes = member_objects(answer, "listing.calls.routes");
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           empty_if_refused(api::ListingAnswer::read(seller.ledger->get(
+                               "/v1/market/listings/" + client::encode_segment(row.listing())))));
+        auto routes = answer.listing().calls().routes();
         for (const auto& route : routes) {
-            methods[member_text(route, "name")] = member_text(route, "method");
+            methods[route.name()] = route.method();
         }
-        if (api.routes.empty() ||
-            (!routes.empty() && member_text(answer, "listing.effective_status") == "LISTED")) {
+        if (api.routes.empty() || (!routes.empty() && answer.listing().effective_status() ==
+                                                          word_of(api::ListingStatus::kListed))) {
             api.routes = std::move(routes);
         }
     }
     for (const auto& route : api.routes) {
-        methods.erase(member_text(route, "name"));
+        methods.erase(route.name());
     }
     const auto served = seller::load_api_text(seller.folder, asset.asset);
     for (const auto& [name, method] : methods) {
@@ -76,14 +75,13 @@ Status add_stock_editions(Ledger& ledger, const StockFile& asset, Stock& stock) 
     bool names_content = asset.content.empty();
     for (const auto& edition : editions) {
         StockFile file = asset;
-        file.content = member_text(edition, "content");
-        file.edition = member_number(edition, "number");
-        file.name =
-            member_text(edition, "name").empty() ? asset.name : member_text(edition, "name");
-        file.is_due = asset.is_due && member_number(edition, "withdrawn_ms") == 0;
-        file.is_copied = editions.size() > 1 || !member_text(edition, "date").empty();
+        file.content = edition.content();
+        file.edition = edition.number();
+        file.name = edition.name().empty() ? asset.name : edition.name();
+        file.is_due = asset.is_due && edition.withdrawn_ms() == 0;
+        file.is_copied = editions.size() > 1 || !edition.date().empty();
         names_content = names_content || file.content == asset.content;
-        const std::string state = member_text(edition, "state");
+        const std::string state = edition.state();
         if (!file.content.empty() && state != text(Code::kEditionStopped) &&
             state != text(Code::kContentWithdrawn)) {
             stock.files.push_back(std::move(file));
@@ -102,25 +100,22 @@ Status add_stock_asset(const SellerLedger& seller, const std::string& code,
         return fail(Code::kBadAnswer, "an asset's code is malformed");
     }
     Ledger& ledger = *seller.ledger;
-    const auto any_is = [&](const char* name) {
-        return std::ranges::any_of(listings,
-                                   [&](const auto& row) { return member_is_true(row, name); });
-    };
-    SANQUAN_TRY_ASSIGN(const auto entry, empty_if_refused(ledger.get("/v1/assets/" + code)));
+    const bool is_listed = std::ranges::any_of(listings, &api::ServedAsset::listed);
+    SANQUAN_TRY_ASSIGN(const auto entry,
+                       empty_if_refused(api::Asset::read(ledger.get("/v1/assets/" + code))));
     const StockFile asset{
         .asset = code,
-        .content = listings.empty() ? member_text(entry, "asset.content")
-                                    : member_text(listings.front(), "content"),
-        .name = member_text(entry, "dataset.dataset.identifier"),
-        .is_due = any_is("listed") || any_is("sold"),
-        .is_personal = member_text(entry, "asset.source_class") == "PERSONAL_DATA"};
+        .content = listings.empty() ? entry.asset().content() : listings.front().content(),
+        .name = entry.dataset().dataset().identifier(),
+        .is_due = is_listed || std::ranges::any_of(listings, &api::ServedAsset::sold),
+        .is_personal = entry.asset().source_class() == api::SourceClass::kPersonalData};
     SANQUAN_TRY_ASSIGN(const bool is_api, add_stock_api(seller, asset, listings, stock));
-    SANQUAN_TRY(is_api && !any_is("listed") ? Status() : add_stock_editions(ledger, asset, stock));
-    SANQUAN_TRY_ASSIGN(const auto sample,
-                       empty_if_refused(ledger.get("/v1/access?sample=true&asset=" + code)));
-    if (member_is_true(sample, "allowed")) {
+    SANQUAN_TRY(is_api && !is_listed ? Status() : add_stock_editions(ledger, asset, stock));
+    SANQUAN_TRY_ASSIGN(const auto sample, empty_if_refused(api::AccessAnswer::read(
+                                              ledger.get("/v1/access?sample=true&asset=" + code))));
+    if (sample.allowed()) {
         stock.files.push_back({.asset = code,
-                               .content = member_text(sample, "fingerprint"),
+                               .content = sample.fingerprint(),
                                .is_due = !listings.empty(),
                                .is_sample = true});
     }
@@ -130,20 +125,19 @@ Status add_stock_asset(const SellerLedger& seller, const std::string& code,
 // The rows of the seller's listings, by asset. An asset that still waits for the offices has none.
 Result<std::map<std::string, StockRows>> load_stock_assets(Ledger& ledger) {
     const std::string seller = client::encode_segment(ledger.member().id);
-    SANQUAN_TRY_ASSIGN(const auto listings,
-                       empty_if_refused(load_whole_list(
-                           ledger, "/v1/services/" + seller + "/assets?limit=100", "assets")));
-    SANQUAN_TRY_ASSIGN(const auto owned,
-                       load_whole_list(ledger, "/v1/assets?limit=100&owner=" + seller, "assets"));
+    SANQUAN_TRY_ASSIGN(
+        const auto listings,
+        empty_if_refused(load_list(ledger, "/v1/services/" + seller + "/assets?limit=100",
+                                   &api::ServedAssetPage::assets, kEveryPage)));
+    SANQUAN_TRY_ASSIGN(const auto owned, load_list(ledger, "/v1/assets?limit=100&owner=" + seller,
+                                                   &api::AssetPage::assets, kEveryPage));
     std::map<std::string, StockRows> assets;
     for (const auto& row : listings) {
-        assets[member_text(row, "asset")].push_back(row);
+        assets[row.asset()].push_back(row);
     }
     for (const auto& row : owned) {
-        const std::string status = member_text(row, "asset.status");
-        if (!member_text(row, "asset.content").empty() && status != "ASSET_REFUSED" &&
-            status != "ASSET_CANCELLED") {
-            assets.try_emplace(member_text(row, "code"));
+        if (!row.asset().content().empty() && !is_ended_asset(row.asset())) {
+            assets.try_emplace(row.code());
         }
     }
     return assets;
@@ -151,17 +145,17 @@ Result<std::map<std::string, StockRows>> load_stock_assets(Ledger& ledger) {
 
 Status add_open_business(const SellerLedger& seller, Stock& stock) {
     Ledger& ledger = *seller.ledger;
-    SANQUAN_TRY_ASSIGN(const auto orders,
-                       load_whole_list(ledger, "/v1/market/orders?status=FUNDED", "orders"));
+    SANQUAN_TRY_ASSIGN(const auto orders, load_list(ledger, "/v1/market/orders?status=FUNDED",
+                                                    &api::OrderPage::orders, kEveryPage));
     for (const auto& order : orders) {
-        const std::string id = member_text(order, "id");
-        if (member_text(order, "seller") != ledger.member().id ||
-            seller::load_order_key(seller.folder, id)) {
+        const std::string id = order.id();
+        if (order.seller() != ledger.member().id || seller::load_order_key(seller.folder, id)) {
             continue;
         }
-        SANQUAN_TRY_ASSIGN(const auto answer,
-                           ledger.get("/v1/market/orders/" + client::encode_segment(id)));
-        if (!member_object(answer, "sealed").empty()) {
+        SANQUAN_TRY_ASSIGN(
+            const auto answer,
+            api::OrderAnswer::read(ledger.get("/v1/market/orders/" + client::encode_segment(id))));
+        if (answer.has_sealed()) {
             stock.keyless_orders.push_back(id);
         }
     }
@@ -169,12 +163,12 @@ Status add_open_business(const SellerLedger& seller, Stock& stock) {
         std::filesystem::exists(seller.folder / seller::kCallsFolder, absent)) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto meters,
-                       load_whole_list(ledger, "/v1/meters?limit=100", "meters"));
+    SANQUAN_TRY_ASSIGN(const auto meters, load_list(ledger, "/v1/meters?limit=100",
+                                                    &api::MeterPage::meters, kEveryPage));
     for (const auto& meter : meters) {
-        if (member_text(meter, "seller") == ledger.member().id &&
-            member_text(meter, "effective_status") != "CLOSED") {
-            stock.uncounted_meters.push_back(member_text(meter, "id"));
+        if (meter.seller() == ledger.member().id &&
+            meter.effective_status() != api::MeterEffectiveStatus::kClosed) {
+            stock.uncounted_meters.push_back(meter.id());
         }
     }
     return {};

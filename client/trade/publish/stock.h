@@ -1,7 +1,6 @@
 // What the ledger says that a seller's service should hold. `sanquan serve rebuild` looks for it. Main thread.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <set>
 #include <string>
@@ -28,7 +27,7 @@ struct StockFile {
 struct StockApi {
     std::string asset;
     std::string name;
-    std::vector<boost::json::object> routes;  // as they are listed; a server cannot read them
+    api::ListOfCallRoute routes;  // as they are listed; a server cannot read them
 };
 
 // A route that only an earlier listing has. Its licences may still run, and `sell` would not bring it back.

@@ -7,11 +7,11 @@
 #include <thread>
 #include <utility>
 
+#include "client/api/services.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
 #include "client/seller/fingerprints.h"
 #include "client/seller/uploads.h"
-#include "client/support/answer.h"
 #include "client/support/progress.h"
 #include "ledger/codec/strict_json.h"
 
@@ -39,12 +39,13 @@ HostLink::HostLink(const Session& session, const SellerLedger& seller, Service h
 
 Result<std::optional<HostLink>> HostLink::find(const Session& session, const SellerLedger& seller,
                                                const std::string& asset) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       seller.ledger->get("/v1/services/" + seller.ledger->member().id));
-    if (std::ranges::count(member_texts(answer, "hosted_assets"), asset) == 0) {
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        api::ServiceAnswer::read(seller.ledger->get("/v1/services/" + seller.ledger->member().id)));
+    if (std::ranges::count(answer.hosted_assets(), asset) == 0) {
         return std::optional<HostLink>();
     }
-    Service host = read_service(member_text(answer, "host"), member_object(answer, "service"));
+    Service host = read_service(answer.host(), answer.service());
     if (host.address.empty()) {
         return fail(Code::kNotAHost, host.seller);
     }
@@ -95,11 +96,11 @@ Status HostLink::send_file(const seller::ServedFile& file) {
     request.headers.emplace_back(client::kSaltHeader, to_hex(file.salt));
     for (std::uint64_t offset = 0;;) {
         request.target = fmt::format("/files/{}/{}/{}/{}", file.asset, content, size, offset);
-        SANQUAN_TRY_ASSIGN(const auto answer, ask(request));
-        if (member_is_true(answer, "stored")) {
+        SANQUAN_TRY_ASSIGN(const auto answer, api::UploadAnswer::read(ask(request)));
+        if (answer.stored()) {
             return {};
         }
-        offset = std::min(member_number(answer, "received"), size);
+        offset = std::min(answer.received(), size);
         progress.update(fmt::format("{} / {} MiB", offset >> 20U, size >> 20U));
         SANQUAN_TRY_ASSIGN(request.body, read_upload_piece(*source, offset));
         if (offset == size) {

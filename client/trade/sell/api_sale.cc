@@ -260,7 +260,7 @@ Status read_least_call_price(Ledger& ledger, const SellingParty& party, Sale& sa
     if (!party.has_rules_4 || !sells_calls || grant.empty()) {
         return {};
     }
-    SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger, "revenue-promise/" + grant));
+    SANQUAN_TRY_ASSIGN(const auto record, load_record_json(ledger, "revenue-promise/" + grant));
     wire::PromiseRecord promise;
     SANQUAN_TRY(read_record(record, promise));
     if (promise.has_call_price_min()) {

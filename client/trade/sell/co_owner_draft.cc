@@ -4,7 +4,6 @@
 #include <string>
 #include <utility>
 
-#include "client/support/answer.h"
 #include "client/trade/sell/sale_records.h"
 #include "ledger/crypto/digest.h"
 
@@ -14,7 +13,7 @@ namespace {
 constexpr std::uint64_t kSaleDraftMs = 30ULL * 86'400'000;
 constexpr std::size_t kDraftReferenceDigits = 32;
 
-bool asks_for(const boost::json::object& draft, const wire::Operation& wanted) {
+bool asks_for(const api::DraftRecord& draft, const wire::Operation& wanted) {
     const auto without_times = [](wire::Operation operation) {
         if (operation.has_grant_right()) {
             operation.mutable_grant_right()->clear_valid_from_ms();
@@ -23,7 +22,7 @@ bool asks_for(const boost::json::object& draft, const wire::Operation& wanted) {
         return operation.SerializeAsString();
     };
     wire::SubmitDraft open;
-    return open.ParseFromString(from_hex(member_text(draft, "draft")).value_or(Bytes())) &&
+    return open.ParseFromString(from_hex(draft.draft()).value_or(Bytes())) &&
            open.operations_size() > 0 && without_times(open.operations(0)) == without_times(wanted);
 }
 
@@ -41,16 +40,16 @@ Status ask_co_owners(Ledger& ledger, const SellingParty& party, Sale& sale, Sale
     std::string lapsed;
     for (int number = 1;; ++number) {
         draft.set_reference(stem + '/' + std::to_string(number));
-        SANQUAN_TRY_ASSIGN(const auto used, load_record(ledger, "reference/" + party.id +
-                                                                    "/draft/" + draft.reference()));
-        const std::string id = member_text(used, "subject");
+        SANQUAN_TRY_ASSIGN(const auto used,
+                           load_record<api::ReferenceRecord>(
+                               ledger, "reference/" + party.id + "/draft/" + draft.reference()));
+        const std::string id = used.subject();
         if (id.empty()) {
             break;
         }
-        SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger, "draft/" + id));
-        const std::string status = member_text(record, "status");
-        if (status == "DRAFT_OPEN" &&
-            now_ms < member_number(record, "submitted_ms") + kSaleDraftMs) {
+        SANQUAN_TRY_ASSIGN(const auto record, load_record<api::DraftRecord>(ledger, "draft/" + id));
+        if (record.status() == api::DraftStatus::kOpen &&
+            now_ms < record.submitted_ms() + kSaleDraftMs) {
             if (asks_for(record, moves.operations.front())) {
                 sale.draft = id;
             } else {
@@ -59,7 +58,7 @@ Status ask_co_owners(Ledger& ledger, const SellingParty& party, Sale& sale, Sale
             moves = {};
             return {};
         }
-        lapsed = status == "DRAFT_DONE" ? "" : id;
+        lapsed = record.status() == api::DraftStatus::kDone ? "" : id;
     }
     if (!lapsed.empty() && !party.again) {
         sale.stop_at({SaleConflict::Kind::kDraftLapsed, lapsed});

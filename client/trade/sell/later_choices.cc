@@ -7,7 +7,6 @@
 
 #include "client/lib/ledger_client.h"
 #include "client/seller/kept_editions.h"
-#include "client/support/answer.h"
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/listing_plan.h"
@@ -18,18 +17,14 @@
 namespace sanquan::trade {
 namespace {
 
-namespace json = boost::json;
-
 bool states_other(const SaleOption& option, const std::string& registered) {
     return option.is_stated && option.text != registered;
 }
 
 // Whether --OPTION or --OPTION-zh differs from a text in two languages.
-bool states_other_text(const SaleOption& option, const SaleOption& chinese,
-                       const json::object& text) {
-    return states_other(chinese, member_text(text, "zh")) ||
-           (states_other(option, member_text(text, "en")) &&
-            states_other(option, member_text(text, "zh")));
+bool states_other_text(const SaleOption& option, const SaleOption& chinese, const api::Text& text) {
+    return states_other(chinese, text.zh()) ||
+           (states_other(option, text.en()) && states_other(option, text.zh()));
 }
 
 // The seller of a series overwrites its file every day, also while the offices decide. The service has its own copy.
@@ -37,12 +32,12 @@ bool has_other_content(const SellingParty& party, const Sale& sale) {
     const bool is_next_edition =
         sale.series.is_live && !sale.options.asset.is_stated &&
         (sale.series.has_editions || sale.terms.seller != party.id ||
-         seller::find_kept_edition(party.folder, sale.file.asset, sale.way.asset.content));
+         seller::find_kept_edition(party.folder, sale.file.asset, sale.way.asset.content()));
     return sale.is_changed && !is_next_edition;
 }
 
 bool was_sold(const SellingParty& party, const Sale& sale) {
-    const OwnerShares& owners = sale.way.asset.owners;
+    const OwnerShares& owners = sale.way.owners;
     const bool was_own = sale.options.identifier.is_set && !sale.options.asset.is_stated &&
                          named_owners(sale).contains(party.id);
     return was_own && !owners.empty() && !owners.contains(party.id);
@@ -52,27 +47,29 @@ bool was_sold(const SellingParty& party, const Sale& sale) {
 Result<std::string> find_other_declaration(const SellingParty& party, Ledger& ledger,
                                            const Sale& sale) {
     const std::string& code = sale.file.asset;
-    const SaleAsset& asset = sale.way.asset;
-    json::object entry;
+    const api::AssetRecord& asset = sale.way.asset;
+    api::Asset entry;
     if (sale.options.description.is_stated || sale.options.description_zh.is_stated ||
         sale.options.identifier.is_stated) {
-        SANQUAN_TRY_ASSIGN(entry, ledger.get("/v1/assets/" + client::percent_encode(code)));
+        SANQUAN_TRY_ASSIGN(
+            entry, api::Asset::read(ledger.get("/v1/assets/" + client::percent_encode(code))));
     }
     const auto declarations = std::to_array<std::pair<const char*, bool>>({
-        {"title", states_other_text(sale.options.title, sale.options.title_zh,
-                                    member_object(sale.way.answer, "title"))},
+        {"title",
+         states_other_text(sale.options.title, sale.options.title_zh, sale.way.answer.title())},
         {"description", states_other_text(sale.options.description, sale.options.description_zh,
-                                          member_object(entry, "details.description"))},
-        {"source", states_other(sale.options.source, asset.source_class)},
-        {"access", states_other(sale.options.access, asset.access)},
-        {"level", asset.level == "GENERAL" && states_other(sale.options.level, asset.level)},
-        {"owner", sale.options.owner.is_stated && named_owners(sale) != asset.owners},
+                                          entry.details().description())},
+        {"source", states_other(sale.options.source, asset.source_class_text())},
+        {"access", states_other(sale.options.access, asset.access_text())},
+        {"level", asset.level() == api::Level::kGeneral &&
+                      states_other(sale.options.level, asset.level_text())},
+        {"owner", sale.options.owner.is_stated && named_owners(sale) != sale.way.owners},
         {"sector", states_other(sale.options.sector, std::string(sector_of(code)))},
-        {"updates", will_revise_frequency(sale) && !asset.owners.contains(party.id)},
+        {"updates", will_revise_frequency(sale) && !sale.way.owners.contains(party.id)},
         {"date",
          sale.series.has_editions && states_other(sale.options.date, sale.series.first_date)},
         {"identifier",
-         states_other(sale.options.identifier, member_text(entry, "dataset.dataset.identifier"))},
+         states_other(sale.options.identifier, entry.dataset().dataset().identifier())},
     });
     for (const auto& [option, differs] : declarations) {
         if (differs) {
@@ -85,9 +82,10 @@ Result<std::string> find_other_declaration(const SellingParty& party, Ledger& le
 // Every licence must end within the seller's grant.
 bool outlasts_grant(const Sale& sale) {
     const std::uint64_t end_ms = planned_grant_end_ms(sale);
-    const bool is_too_long = std::ranges::any_of(sale.way.steps, [](const SaleStep& step) {
-        return step.name == "grant" && step.refusal == "TERM_WIDENED";
-    });
+    const bool is_too_long =
+        std::ranges::any_of(sale.way.answer.steps(), [](const api::SaleStep& step) {
+            return step.step() == "grant" && step.refusal().code() == text(Code::kTermWidened);
+        });
     const bool is_too_late =
         sale.options.until.is_stated && sale.terms.until_ms + sale.terms.term_ms > end_ms;
     return end_ms > sale.way.time_ms && (is_too_long || is_too_late);
@@ -122,7 +120,7 @@ bool changes_operators_listing(const Session& session, Sale sale) {
 
 // An operator cannot give itself the longer grant that a longer term or a later end needs.
 bool needs_owners_grant(const Session& session, const SellingParty& party, const Sale& sale) {
-    if (!sale.listed || sale.way.asset.owners.contains(party.id)) {
+    if (!sale.listed || sale.way.owners.contains(party.id)) {
         return false;
     }
     if (sale.way.grant.empty()) {
@@ -159,7 +157,7 @@ Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
                                                        const Sale& sale) {
     using enum SaleConflict::Kind;
     if (was_sold(party, sale)) {
-        return SaleConflict{kAssetSold, sale.way.asset.owners.begin()->first};
+        return SaleConflict{kAssetSold, sale.way.owners.begin()->first};
     }
     if (has_other_content(party, sale)) {
         return SaleConflict{kOtherContent};
@@ -188,8 +186,9 @@ Result<std::optional<SaleConflict>> find_sale_conflict(const Session& session,
 }
 
 bool states_lower_level(const Sale& sale) {
-    const std::string& level = sale.way.asset.level;
-    return !level.empty() && level != "GENERAL" && states_other(sale.options.level, level);
+    const api::AssetRecord& asset = sale.way.asset;
+    return !asset.empty() && asset.level() != api::Level::kGeneral &&
+           states_other(sale.options.level, asset.level_text());
 }
 
 }  // namespace sanquan::trade

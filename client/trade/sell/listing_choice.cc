@@ -5,7 +5,6 @@
 #include <utility>
 #include <vector>
 
-#include "client/support/answer.h"
 #include "client/support/shell_word.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/sale_note.h"
@@ -42,18 +41,20 @@ boost::json::object unpause_step(const SaleListing& listing) {
 }
 
 // The node's last steps are those of another listing, so the status of this one replaces them.
-SaleWay way_to(const SaleListing& listing, bool must_make_way, boost::json::object answer) {
+SaleWay way_to(const SaleListing& listing, bool must_make_way, const api::AssetSteps& answer) {
     const bool stays = is_live(listing) && !must_make_way;
     boost::json::array steps;
-    for (boost::json::object step : member_objects(answer, "steps")) {
-        const std::string name = member_text(step, "step");
+    for (const auto& nodes : answer.steps()) {
+        const std::string name = nodes.step();
+        boost::json::object step = nodes.json();
         if (name == "withdraw" || name == "unpause") {
             continue;
         }
-        if (name == "offer" && (stays || member_text(step, "state") == "done")) {
+        if (name == "offer" && (stays || nodes.state() == api::SaleStepState::kDone)) {
             step["state"] = stays ? "done" : "ready";
         } else if (name == "approve") {
-            const char* state = listing.status == "COMPLIANCE_CHECK" ? "ready" : "done";
+            const char* state =
+                listing.status == word_of(api::ListingStatus::kComplianceCheck) ? "ready" : "done";
             step["state"] = stays ? state : "later";
             step["by"].emplace_array().emplace_back(listing.terms.exchange());
             step["command"] = "sanquan approve";
@@ -61,22 +62,21 @@ SaleWay way_to(const SaleListing& listing, bool must_make_way, boost::json::obje
         }
         steps.push_back(std::move(step));
     }
-    if (stays && listing.status == "PAUSED") {
+    if (stays && listing.status == word_of(api::ListingStatus::kPaused)) {
         steps.push_back(unpause_step(listing));
     }
-    answer["steps"] = std::move(steps);
-    SaleWay way = read_sale_way(std::move(answer));
+    SaleWay way = read_sale_way(with_steps(answer, std::move(steps)));
     way.listing = stays ? listing.id : "";
-    way.on_sale = listing.status == "LISTED";
+    way.on_sale = listing.status == word_of(api::ListingStatus::kListed);
     way.unsellable = must_make_way ? listing.id : "";
     way.withdrawn = is_withdrawn_status(listing.status) ? listing.id : "";
     return way;
 }
 
 // The way to a listing that does not exist yet, although the node has found another.
-SaleWay way_beside(SaleListing other, boost::json::object answer) {
+SaleWay way_beside(SaleListing other, const api::AssetSteps& answer) {
     other.status = "LISTING_EXPIRED";
-    return way_to(other, /*must_make_way=*/false, std::move(answer));
+    return way_to(other, /*must_make_way=*/false, answer);
 }
 
 // The grant and the split are planned from the sale's terms.
@@ -258,11 +258,11 @@ Status ListingChooser::take(const SaleListing& listing, const SaleListing& nodes
     }
     sale_.series.is_read |= !listing.is_of_series;
     chosen.ended_change = listing.ended_change;
-    chosen.is_waiting = listing.status == "COMPLIANCE_CHECK";
+    chosen.is_waiting = listing.status == word_of(api::ListingStatus::kComplianceCheck);
     if (chosen.is_waiting && !listing.replaces.empty()) {
         SANQUAN_TRY_ASSIGN(const auto earlier, load_sale_listing(ledger_, listing.replaces));
         chosen.replaces = earlier.successor.empty() ? earlier.id : earlier.successor;
-        chosen.old_terms_sell = earlier.status == "LISTED";
+        chosen.old_terms_sell = earlier.status == word_of(api::ListingStatus::kListed);
     }
     return {};
 }

@@ -156,16 +156,16 @@ void set_end(const Sale& sale, wire::CreateListing& listing) {
 }
 
 Status choose_exchange(const Session& session, const Sale& sale, wire::CreateListing& listing) {
-    const auto& known = sale.way.exchanges;
-    if (!listing.exchange().empty() || !known) {
+    const auto known = sale.way.answer.exchanges();
+    if (!listing.exchange().empty() || !sale.way.answer.has_exchanges()) {
         return {};
     }
-    if (known->size() != 1) {
+    if (known.size() != 1) {
         return fail(Code::kBadRequest,
                     session.say("choose the exchange with --exchange; see `sanquan org list`",
                                 "请用 --exchange 指定交易中心；见 `sanquan org list`"));
     }
-    listing.set_exchange(known->front());
+    listing.set_exchange(known.front());
     return {};
 }
 

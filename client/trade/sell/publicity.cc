@@ -6,15 +6,6 @@
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::trade {
-namespace {
-
-// What the ledger has, or else what is about to be registered.
-std::string declared_as(const Sale& sale, std::string SaleAsset::* field,
-                        const std::string& registering) {
-    return sale.way.answer.empty() ? registering : sale.way.asset.*field;
-}
-
-}  // namespace
 
 wire::Operation statement_about(const std::string& subject, const std::string& form) {
     wire::Operation operation;
@@ -24,10 +15,13 @@ wire::Operation statement_about(const std::string& subject, const std::string& f
 }
 
 bool is_general_and_impersonal(const Sale& sale) {
-    const wire::RegisterAsset& asset = sale.registration;
-    return declared_as(sale, &SaleAsset::level, wire::Level_Name(asset.level())) == "GENERAL" &&
-           declared_as(sale, &SaleAsset::source_class,
-                       wire::SourceClass_Name(asset.source_class())) != "PERSONAL_DATA";
+    const api::AssetRecord& asset = sale.way.asset;
+    if (asset.empty()) {
+        return sale.registration.level() == wire::GENERAL &&
+               sale.registration.source_class() != wire::PERSONAL_DATA;
+    }
+    return asset.level() == api::Level::kGeneral &&
+           asset.source_class() != api::SourceClass::kPersonalData;
 }
 
 Status read_sample(const Session& session, Sale& sale) {
@@ -48,10 +42,9 @@ Status read_sample(const Session& session, Sale& sale) {
 }
 
 Status check_publicity(const Session& session, const Sale& sale) {
-    const wire::RegisterAsset& asset = sale.registration;
-    const bool is_public =
-        declared_as(sale, &SaleAsset::access, wire::AccessLevel_Name(asset.dataset().access())) ==
-        "PUBLIC";
+    const bool is_public = sale.way.asset.empty()
+                               ? sale.registration.dataset().access() == wire::PUBLIC
+                               : sale.way.asset.access() == api::AccessLevel::kPublic;
     if (sale.options.in_shop.is_stated && !is_public) {
         return fail(Code::kBadRequest, session.say("--public needs --access public",
                                                    "--public 须与 --access public 同用"));
@@ -75,8 +68,8 @@ Status read_consents(Ledger& ledger, Sale& sale) {
     SANQUAN_TRY_ASSIGN(const auto consents, load_statements(ledger, "asset/" + sale.file.asset,
                                                             kSampleConsentForm, "IN_FORCE"));
     for (const auto& consent : consents) {
-        if (consent.evidence == to_hex(sale.sample_digest)) {
-            sale.consenting.insert(consent.signer);
+        if (consent.statement().terms().evidence() == to_hex(sale.sample_digest)) {
+            sale.consenting.insert(consent.statement().signer());
         }
     }
     return {};
@@ -84,7 +77,7 @@ Status read_consents(Ledger& ledger, Sale& sale) {
 
 std::optional<wire::Operation> missing_consent(const SellingParty& party, const Sale& sale) {
     // A consent ends with the content that it was given for, so it waits until the asset has some.
-    if (sale.sample.empty() || sale.way.asset.content.empty() ||
+    if (sale.sample.empty() || sale.way.asset.content().empty() ||
         !owners_of(sale).contains(party.id) || sale.consenting.contains(party.id) ||
         sale.has_signed("sample") || !sale.options.sample.is_stated) {
         return std::nullopt;

@@ -4,7 +4,6 @@
 #include <utility>
 
 #include "client/seller/service_keys.h"
-#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 
@@ -77,7 +76,7 @@ OwnerShares named_owners(const Sale& sale) {
 }
 
 OwnerShares owners_of(const Sale& sale) {
-    return sale.way.answer.empty() ? named_owners(sale) : sale.way.asset.owners;
+    return sale.way.answer.empty() ? named_owners(sale) : sale.way.owners;
 }
 
 bool is_co_owned(const Sale& sale) {
@@ -104,7 +103,7 @@ Result<SellingParty> load_selling_party(Session& session, const std::string& as)
                                 "{0} 尚未登记；见 `sanquan join --help`", party.id));
     }
     SANQUAN_TRY_ASSIGN(const auto found, entry);
-    party.record = member_object(found, "organisation");
+    party.record = found.organisation();
     SANQUAN_TRY_ASSIGN(party.folder, seller::service_folder(session, party.id));
     SANQUAN_TRY_ASSIGN(auto nodes, open_ledger(session, ""));
     const RulesVersion rules = nodes.rules();

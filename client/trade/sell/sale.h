@@ -27,10 +27,10 @@ namespace sanquan::trade {
 // The organisation that runs the command.
 struct SellingParty {
     std::string id;
-    std::set<std::string> also;    // co-owners whose keys are here
-    boost::json::object record;    // its entry in the register
-    std::filesystem::path folder;  // of its delivery service
-    std::string server;            // its published service, if that runs from another folder
+    std::set<std::string> also;      // co-owners whose keys are here
+    api::OrganisationRecord record;  // its entry in the register
+    std::filesystem::path folder;    // of its delivery service
+    std::string server;              // its published service, if that runs from another folder
     bool again = false;
     Chain chain = {};
     // Earlier rules know no series, plans or required sealing, and no fee, tax or least price of a call.

@@ -1,7 +1,6 @@
 #include "client/trade/sell/sale_quotas.h"
 
 #include <algorithm>
-#include <boost/json/object.hpp>
 #include <utility>
 
 #include "client/support/answer.h"
@@ -32,11 +31,11 @@ bool try_turns(const SellingParty& party, Ledger& ledger, std::span<const SaleTu
         }
     }
     // A trial that the node declines must not prevent the sales; the first real refusal then holds back the rest.
-    const auto answer =
-        ledger.post(kDryRunTarget, trial.request(party.id)).value_or(boost::json::object());
-    const auto results = member_objects(answer, "receipt.results");
+    const auto answer = api::DryRun::read(ledger.post(kDryRunTarget, trial.request(party.id)))
+                            .value_or(api::DryRun());
+    const auto results = answer.receipt().results();
     for (std::size_t at = 0; at < std::min(results.size(), turn_of_operation.size()); ++at) {
-        const auto code = find_code(member_text(results[at], "code"));
+        const auto code = find_code(results[at].code());
         if (code && hold_back_turns(*code, turns.subspan(turn_of_operation[at]))) {
             return true;
         }

@@ -3,20 +3,19 @@
 
 #include <boost/json/object.hpp>
 #include <cstdint>
+#include <limits>
 #include <map>
 #include <optional>
 #include <string>
+#include <utility>
 #include <vector>
 
+#include "client/api/answers.h"
+#include "client/lib/ledger_client.h"
 #include "client/trade/ledger.h"
 #include "client/trade/sell/sale.h"
 
 namespace sanquan::trade {
-
-struct SaleStatement {
-    std::string signer;
-    std::string evidence;  // hexadecimal
-};
 
 struct SaleListing {
     std::string id;
@@ -34,17 +33,43 @@ struct SaleListing {
     std::optional<wire::SetVat> vat = {};  // its own, not the seller's usual one
 };
 
-// All pages of a list. `target` has a query already.
-Result<std::vector<boost::json::object>> load_list(Ledger& ledger, const std::string& target,
-                                                   const char* list);
+// BOUND: each page reads a bounded part of the state.
+constexpr int kSalePagesMax = 100;
+// Where an entry that was left unread could cost a buyer its file.
+constexpr int kEveryPage = std::numeric_limits<int>::max();
 
-// Empty if there is none.
-Result<boost::json::object> load_record(Ledger& ledger, const std::string& key);
+// The entries of all pages. `target` has a query already.
+template <typename Page, typename List, typename Entry = decltype(List().front())>
+Result<std::vector<Entry>> load_list(Ledger& ledger, const std::string& target,
+                                     List (Page::*list)() const, int pages_max = kSalePagesMax) {
+    std::vector<Entry> entries;
+    std::string cursor;
+    for (int pages = 0; pages < pages_max; ++pages) {
+        SANQUAN_TRY_ASSIGN(const Page page, Page::read(ledger.get(target + cursor)));
+        for (const Entry& entry : (page.*list)()) {
+            entries.push_back(entry);
+        }
+        if (page.next_cursor().empty()) {
+            break;
+        }
+        cursor = "&cursor=" + client::percent_encode(page.next_cursor());
+    }
+    return entries;
+}
+
+// Both are empty if there is no such record.
+Result<boost::json::object> load_record_json(Ledger& ledger, const std::string& key);
+
+template <typename Record>
+Result<Record> load_record(Ledger& ledger, const std::string& key) {
+    auto record = load_record_json(ledger, key);
+    return record && record->empty() ? Record() : Record::read(std::move(record));
+}
 
 // The statements of one form about a subject. An empty `status` matches any.
-Result<std::vector<SaleStatement>> load_statements(Ledger& ledger, const std::string& subject,
-                                                   const std::string& form,
-                                                   const std::string& status);
+Result<std::vector<api::StatementEntry>> load_statements(Ledger& ledger, const std::string& subject,
+                                                         const std::string& form,
+                                                         const std::string& status);
 
 // An owner learns of all customers, and an operator of its own.
 Result<Customers> load_customers(Ledger& ledger, const std::string& asset);

@@ -6,7 +6,6 @@
 #include "client/import/catalogues/vocabulary.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/seller/fingerprints.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/file_digest.h"
 #include "client/trade/sell/api_sale.h"
@@ -238,8 +237,8 @@ void describe_dataset(const SellingParty& party, Sale& sale) {
         place_text(sale.options.description.text, sale.options.description_zh.text,
                    *sale.registration.mutable_details()->mutable_description());
     }
-    const auto& names = member_object(party.record, "name");
-    dataset.set_publisher(member_text(names, member_text(names, "en").empty() ? "zh" : "en"));
+    const api::Text names = party.record.name();
+    dataset.set_publisher(names.en().empty() ? names.zh() : names.en());
     const std::string type =
         name.has_extension() ? imports::forms::usual_media_type(name.extension().string().substr(1))
                              : "";
@@ -273,7 +272,7 @@ Status name_owners(Session& session, const SellingParty& party, Sale& sale) {
 
 Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     std::string missing;
-    const bool is_government = member_text(party.record, "kind") == "GOVERNMENT_BODY";
+    const bool is_government = party.record.kind() == api::OrganisationKind::kGovernmentBody;
     // A government body's data is mostly public data, which the law treats differently, so it must say which it is.
     const SaleOptions& options = sale.options;
     for (const auto& [option, is_needed] :
@@ -313,7 +312,7 @@ Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     registration.set_source_class(source);
     registration.set_level(level);
     registration.set_sector(sale.options.sector.text);
-    registration.set_region(member_text(party.record, "region"));
+    registration.set_region(party.record.region());
     registration.set_content(sale.fingerprint);
     registration.set_responsible_officer(party.id);
     return name_owners(session, party, sale);

@@ -4,76 +4,80 @@
 #include <utility>
 
 #include "client/support/answer.h"
+#include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::trade {
 namespace {
 
-SaleAsset read_sale_asset(const boost::json::object& record) {
-    OwnerShares owners;
-    for (const auto& share : member_objects(record, "owners")) {
-        owners[member_text(share, "organisation")] = member_number(share, "basis_points");
+api::SaleStepState state_of_step(const api::AssetSteps& answer, std::string_view name) {
+    for (const auto& step : answer.steps()) {
+        if (step.step() == name) {
+            return step.state();
+        }
     }
-    return {.status = member_text(record, "status"),
-            .stage = member_text(record, "stage"),
-            .level = member_text(record, "level"),
-            .source_class = member_text(record, "source_class"),
-            .access = member_text(record, "access"),
-            .content = member_text(record, "content"),
-            .owners = std::move(owners)};
+    return api::SaleStepState::kDone;
 }
 
 }  // namespace
 
 bool SaleWay::is_done(std::string_view step) const {
-    const auto found = std::ranges::find(steps, step, &SaleStep::name);
-    return found == steps.end() || found->state == "done";
+    return state_of_step(answer, step) == api::SaleStepState::kDone;
 }
 
 bool SaleWay::is_ready(std::string_view step) const {
-    const auto found = std::ranges::find(steps, step, &SaleStep::name);
-    return found != steps.end() && found->state == "ready";
+    return state_of_step(answer, step) == api::SaleStepState::kReady;
 }
 
 bool SaleWay::is_blocked() const {
-    return std::ranges::count(steps, "blocked", &SaleStep::state) > 0;
+    return std::ranges::count(answer.steps(), api::SaleStepState::kBlocked, &api::SaleStep::state) >
+           0;
 }
 
 bool SaleWay::leads_nowhere() const {
-    return std::ranges::any_of(steps, [](const SaleStep& step) {
-        return step.state == "blocked" && step.name != "serve";
+    return std::ranges::any_of(answer.steps(), [](const api::SaleStep& step) {
+        return step.state() == api::SaleStepState::kBlocked && step.step() != "serve";
     });
 }
 
-bool is_withdrawn_status(std::string_view listing_status) {
-    return listing_status == "DELISTED" || listing_status == "LISTING_REVOKED";
+bool is_ended_asset(const api::AssetRecord& asset) {
+    return asset.status() == api::AssetStatus::kRefused ||
+           asset.status() == api::AssetStatus::kCancelled;
 }
 
-SaleWay read_sale_way(boost::json::object answer) {
+bool is_withdrawn_status(std::string_view listing_status) {
+    return listing_status == word_of(api::ListingStatus::kDelisted) ||
+           listing_status == word_of(api::ListingStatus::kListingRevoked);
+}
+
+api::AssetSteps with_steps(const api::AssetSteps& answer, boost::json::array steps) {
+    boost::json::object changed = answer.json();
+    changed["steps"] = std::move(steps);
+    return api::AssetSteps(api::Part::unchecked(std::move(changed)));
+}
+
+SaleWay read_sale_way(const api::AssetSteps& answer) {
     SaleWay way;
-    way.time_ms = member_number(answer, "stamp.time_ms");
-    way.asset = read_sale_asset(member_object(answer, "asset"));
-    for (const auto& step : member_objects(answer, "steps")) {
-        way.steps.push_back({member_text(step, "step"), member_text(step, "state"),
-                             member_text(step, "refusal.code")});
-        if (way.steps.back().name == "withdraw") {
-            way.unsellable = member_text(step, "operation.change_listing.listing");
+    way.time_ms = answer.stamp().time_ms();
+    way.asset = answer.asset();
+    for (const auto& share : way.asset.owners()) {
+        way.owners[share.organisation()] = share.basis_points();
+    }
+    for (const auto& step : answer.steps()) {
+        if (wire::Operation operation;
+            step.step() == "withdraw" && read_record(step.operation().json(), operation)) {
+            way.unsellable = operation.change_listing().listing();
         }
     }
-    way.grant = member_text(answer, "grant");
-    way.grant_until_ms = member_number(answer, "grant_until_ms");
-    const auto& dues = member_object(answer, "dues");
-    for (const auto& due : dues) {
-        way.dues[std::string(due.key())] = member_number(dues, due.key());
+    way.grant = answer.grant();
+    way.grant_until_ms = answer.grant_until_ms();
+    for (const std::string& owner : answer.dues().keys()) {
+        way.dues[owner] = answer.dues().of(owner);
     }
-    if (answer.contains("exchanges")) {
-        way.exchanges = member_texts(answer, "exchanges");
-    }
-    way.listing = member_text(answer, "listing");
-    way.on_sale = member_is_true(answer, "on_sale");
-    way.last_listing = member_text(answer, "last_listing.id");
-    way.withdrawn =
-        is_withdrawn_status(member_text(answer, "last_listing.status")) ? way.last_listing : "";
-    way.answer = std::move(answer);
+    way.listing = answer.listing();
+    way.on_sale = answer.on_sale();
+    way.last_listing = answer.last_listing().id();
+    way.withdrawn = is_withdrawn_status(answer.last_listing().status()) ? way.last_listing : "";
+    way.answer = answer;
     return way;
 }
 

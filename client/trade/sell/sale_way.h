@@ -1,50 +1,26 @@
 // The node's answer about the steps between an asset and its sale, read once.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <map>
-#include <optional>
 #include <string>
 #include <string_view>
-#include <vector>
+
+#include "client/api/answers.h"
 
 namespace sanquan::trade {
 
 // Basis points by organisation.
 using OwnerShares = std::map<std::string, std::uint64_t>;
 
-// In the API's own words, so that a later node may add more.
-struct SaleAsset {
-    std::string status;
-    std::string stage;
-    std::string level;
-    std::string source_class;
-    std::string access;
-    std::string content;  // hexadecimal
-    OwnerShares owners;
-
-    [[nodiscard]] bool has_ended() const {
-        return status == "ASSET_REFUSED" || status == "ASSET_CANCELLED";
-    }
-};
-
-struct SaleStep {
-    std::string name;
-    std::string state;
-    std::string refusal;  // its code
-};
-
 struct SaleWay {
-    boost::json::object
-        answer;  // with the sentences for people; empty until the file is registered
+    api::AssetSteps answer;  // with the sentences for people; empty until the file is registered
     std::uint64_t time_ms = 0;
-    SaleAsset asset;
-    std::vector<SaleStep> steps;
+    api::AssetRecord asset;
+    OwnerShares owners;
     std::string grant;
     std::uint64_t grant_until_ms = 0;  // the end of that grant, or the latest end of a new one
     OwnerShares dues;
-    std::optional<std::vector<std::string>> exchanges;
 
     std::string listing;  // open, or on its way
     bool on_sale = false;
@@ -61,9 +37,13 @@ struct SaleWay {
     [[nodiscard]] bool leads_nowhere() const;
 };
 
+bool is_ended_asset(const api::AssetRecord& asset);
 bool is_withdrawn_status(std::string_view listing_status);
 
+// The node's answer, with steps that this program has rewritten.
+api::AssetSteps with_steps(const api::AssetSteps& answer, boost::json::array steps);
+
 // Reads an answer of /v1/assets/{code}/steps.
-SaleWay read_sale_way(boost::json::object answer);
+SaleWay read_sale_way(const api::AssetSteps& answer);
 
 }  // namespace sanquan::trade

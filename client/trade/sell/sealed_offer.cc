@@ -59,7 +59,7 @@ Status read_sealed_offer(Ledger& ledger, Sale& sale) {
     SANQUAN_TRY_ASSIGN(const auto consents, load_statements(ledger, "asset/" + sale.file.asset,
                                                             kSealedConsentForm, "IN_FORCE"));
     for (const auto& consent : consents) {
-        sale.sealed.consenting.insert(consent.signer);
+        sale.sealed.consenting.insert(consent.statement().signer());
     }
     if (sale.sealed.state == text(Code::kSealedNotOffered)) {
         const std::string listing = "listing/" + sale.way.listing;
@@ -81,7 +81,7 @@ Status add_sealed_moves(const Session& session, const SellingParty& party, const
         }
     };
     // A consent ends with the content that it was given for, so it waits until the asset has some.
-    if (is_stated && !sale.way.asset.content.empty() && owners_of(sale).contains(party.id) &&
+    if (is_stated && !sale.way.asset.content().empty() && owners_of(sale).contains(party.id) &&
         !sale.sealed.consenting.contains(party.id)) {
         add(kSealedConsentForm, "asset/" + sale.file.asset);
     }

@@ -3,7 +3,6 @@
 #include <cstdint>
 
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 #include "client/trade/sell/sale_records.h"
 #include "client/trade/sell/sale_way.h"
 
@@ -13,14 +12,13 @@ Result<std::vector<std::string>> SellerMarket::load_listings_of(const std::strin
     if (!has_all_listings_ && !listings_.contains(asset)) {
         const std::string filter =
             has_many_assets_ ? "" : "&asset=" + client::percent_encode(asset);
-        SANQUAN_TRY_ASSIGN(
-            const auto listings,
-            load_list(ledger_, "/v1/market/listings?limit=200" + filter, "listings"));
+        SANQUAN_TRY_ASSIGN(const auto listings,
+                           load_list(ledger_, "/v1/market/listings?limit=200" + filter,
+                                     &api::ListingPage::listings));
         for (const auto& listing : listings) {
-            if (member_text(listing, "seller") == ledger_.member().id &&
-                !is_withdrawn_status(member_text(listing, "status"))) {
-                listings_[member_text(listing, "terms.asset")].push_back(
-                    member_text(listing, "id"));
+            if (listing.seller() == ledger_.member().id &&
+                !is_withdrawn_status(listing.status_text())) {
+                listings_[listing.terms().asset()].push_back(listing.id());
             }
         }
         has_all_listings_ = has_many_assets_;
@@ -31,14 +29,16 @@ Result<std::vector<std::string>> SellerMarket::load_listings_of(const std::strin
 Result<std::size_t> SellerMarket::count_agreed_prices(const std::string& listing) {
     if (!agreed_prices_) {
         SANQUAN_TRY_ASSIGN(const auto entries,
-                           load_list(ledger_, "/v1/records?limit=200&key=negotiation/", "records"));
+                           load_list(ledger_, "/v1/records?limit=200&key=negotiation/",
+                                     &api::RecordPage::records));
         auto& counts = agreed_prices_.emplace();
         for (const auto& entry : entries) {
-            const std::uint64_t until_ms = member_number(entry, "record.offer_until_ms");
-            if (member_text(entry, "record.state") == "FINALIZED" &&
-                !member_is_true(entry, "record.used") &&
+            SANQUAN_TRY_ASSIGN(const auto record,
+                               api::NegotiationRecord::read(entry.record().json()));
+            const std::uint64_t until_ms = entry.offer_until_ms();
+            if (record.state() == api::NegotiationState::kFinalized && !record.used() &&
                 (until_ms == 0 || until_ms > ledger_.time().value)) {
-                ++counts[member_text(entry, "record.listing")];
+                ++counts[record.listing()];
             }
         }
     }

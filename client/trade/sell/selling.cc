@@ -30,6 +30,7 @@
 #include "client/trade/sell/sale_terms.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
+#include "ledger/base/amount.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::trade {
@@ -47,17 +48,17 @@ constexpr std::uint64_t kEndlessTermMs = 1'000 * kOfferMs;
 constexpr auto kOvertakenCodes = std::to_array(
     {Code::kDuplicateDataset, Code::kStageOrder, Code::kReferenceUsed, Code::kListingStatus});
 
-std::string result_fact(const json::object& result, std::string_view name) {
-    for (const auto& fact : member_objects(result, "facts")) {
-        if (member_text(fact, "name") == name) {
-            return member_text(fact, "value");
+std::string result_fact(const api::OperationResult& result, std::string_view name) {
+    for (const auto& fact : result.facts()) {
+        if (fact.name() == name) {
+            return fact.value();
         }
     }
     return {};
 }
 
-Code result_code(const json::object& result) {
-    return find_code(member_text(result, "code")).value_or(Code::kBadAnswer);
+Code result_code(const api::OperationResult& result) {
+    return find_code(result.code()).value_or(Code::kBadAnswer);
 }
 
 std::string steps_target(const Sale& sale, const SaleTerms& terms) {
@@ -67,7 +68,8 @@ std::string steps_target(const Sale& sale, const SaleTerms& terms) {
         target += value.empty() ? "" : name + client::percent_encode(value);
     };
     if (sale.options.price.is_set) {
-        add("&price=", member_text(to_json(terms.price), "amount") + ':' + terms.price.currency());
+        add("&price=", Amount::decode(terms.price.amount()).value_or(Amount()).to_string() + ':' +
+                           terms.price.currency());
     }
     add("&term_ms=", terms.term_ms == 0 ? "" : std::to_string(terms.term_ms));
     std::string purposes;
@@ -114,8 +116,9 @@ void Selling::find_new_files(const std::vector<Sale*>& sales) {
                 break;
             }
         }
-        const auto answer = ledger_.post(kDryRunTarget, trial.request(party_.id));
-        const auto results = member_objects(answer.value_or(json::object()), "receipt.results");
+        const auto answer =
+            api::DryRun::read(ledger_.post(kDryRunTarget, trial.request(party_.id)));
+        const auto results = answer.value_or(api::DryRun()).receipt().results();
         if (results.empty() || results.size() > trial.size()) {
             return;
         }
@@ -138,15 +141,15 @@ Status Selling::find_asset(Sale& sale) {
     const json::object trial{
         {"sender", party_.id},
         {"operations", json::array{json::object{{"register_asset", to_json(sale.registration)}}}}};
-    SANQUAN_TRY_ASSIGN(const auto answer, ledger_.post("/v1/transactions:dry-run", trial));
-    for (const auto& result : member_objects(answer, "receipt.results")) {
+    SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ledger_.post(kDryRunTarget, trial)));
+    for (const auto& result : answer.receipt().results()) {
         const Code code = result_code(result);
         if (code == Code::kDuplicateDataset) {
             sale.file.asset = result_fact(result, "asset");
         } else if (const auto conflict = quota_conflict(code, "register")) {
             sale.stop_at(*conflict);
         } else if (code != Code::kOk && code != Code::kOwnerSignatureMissing) {
-            sale.refusal = result;
+            sale.refusal = result.json();
             return fail(code);
         }
         sale.same_content_as = result_fact(result, "same_content_as");
@@ -155,11 +158,11 @@ Status Selling::find_asset(Sale& sale) {
 }
 
 // A node that lags does not know an asset that this run has just registered.
-Result<json::object> Selling::load_steps(const Sale& sale, const SaleTerms& terms) {
+Result<api::AssetSteps> Selling::load_steps(const Sale& sale, const SaleTerms& terms) {
     const Wait wait("waiting for the node to show your last transaction",
                     "正在等待节点同步到贵方最近一次提交");
     for (const Poll poll(time_, kLaggingNodeWait);;) {
-        auto answer = ledger_.get(steps_target(sale, terms));
+        auto answer = api::AssetSteps::read(ledger_.get(steps_target(sale, terms)));
         if (answer || answer.error().code != Code::kNotFound || !has_sent_ || !poll.again()) {
             return answer;
         }
@@ -170,8 +173,8 @@ Status Selling::read_listing(Sale& sale) {
     ListingChooser chooser(ledger_, market_, sale);
     SANQUAN_TRY(chooser.find_named(session_, party_.again));
     const auto choose = [&]() -> Status {
-        SANQUAN_TRY_ASSIGN(auto answer, load_steps(sale, sale.terms));
-        sale.way = read_sale_way(std::move(answer));
+        SANQUAN_TRY_ASSIGN(const auto answer, load_steps(sale, sale.terms));
+        sale.way = read_sale_way(answer);
         return chooser.choose();
     };
     SANQUAN_TRY(choose());
@@ -204,15 +207,15 @@ Status Selling::read_tariff(Sale& sale) {
 Status Selling::read_grants(Sale& sale) {
     sale.latest_grant_end_ms = 0;
     if (asks_for_later_end(sale) && !sale.way.grant.empty() && !sale.has_signed("grant") &&
-        sale.way.asset.owners.contains(party_.id)) {
+        sale.way.owners.contains(party_.id)) {
         SaleTerms endless = sale.terms;
         endless.term_ms = kEndlessTermMs;
         SANQUAN_TRY_ASSIGN(const auto answer, load_steps(sale, endless));
-        sale.latest_grant_end_ms = member_number(answer, "grant_until_ms");
+        sale.latest_grant_end_ms = answer.grant_until_ms();
     }
     sale.granted.reset();
     if (const std::string grant = binding_grant(party_, sale); !grant.empty()) {
-        SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger_, "revenue/" + grant));
+        SANQUAN_TRY_ASSIGN(const auto record, load_record_json(ledger_, "revenue/" + grant));
         SANQUAN_TRY(record.empty() ? Status() : from_json(record, sale.granted.emplace()));
     }
     return read_least_call_price(ledger_, party_, sale);
@@ -270,7 +273,7 @@ Status Selling::look_at(Sale& sale) {
         return read_effects(sale);
     }
     SANQUAN_TRY(read_way(sale));
-    if (!sale.way.asset.has_ended()) {
+    if (!is_ended_asset(sale.way.asset)) {
         SANQUAN_TRY_ASSIGN(const auto conflict,
                            find_sale_conflict(session_, party_, ledger_, sale));
         if (conflict) {
@@ -337,11 +340,12 @@ Status Selling::send(std::span<SaleTurn> left, std::size_t count) {
     }
     SANQUAN_TRY_ASSIGN(const Sent sent, ledger_.send(submission));
     has_sent_ = true;
-    const auto results = member_objects(sent.answer, "receipt.results");
+    SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(sent.answer));
+    const auto results = outcome.receipt().results();
     const bool is_accepted = sent.refusal == Code::kOk;
     if (results.empty() || results.size() > sale_of_operation.size() ||
         (is_accepted && results.size() < sale_of_operation.size())) {
-        return fail(is_accepted ? Code::kBadAnswer : sent.refusal, member_text(sent.answer, "id"));
+        return fail(is_accepted ? Code::kBadAnswer : sent.refusal, outcome.id());
     }
     if (!is_accepted) {
         // The results end with the refused operation. The other sales try again in the next round.
@@ -358,14 +362,14 @@ Status Selling::send(std::span<SaleTurn> left, std::size_t count) {
         for (const SaleTurn& turn : turns) {
             sent_alone_.insert(turn.sale);
         }
-        sale.refusal = results.back();
+        sale.refusal = results.back().json();
         sale.failure = Error{code, {}};
         return {};
     }
     auto result = results.begin();
     for (const SaleTurn& turn : turns) {
         for (const std::string& step : turn.moves.steps) {
-            note_signed(step, member_text(*result++, "subject"), *turn.sale);
+            note_signed(step, (*result++).subject(), *turn.sale);
         }
     }
     return look_again(turns);

@@ -31,7 +31,7 @@ class Selling {
   private:
     void find_new_files(const std::vector<Sale*>& sales);
     Status find_asset(Sale& sale);
-    Result<boost::json::object> load_steps(const Sale& sale, const SaleTerms& terms);
+    Result<api::AssetSteps> load_steps(const Sale& sale, const SaleTerms& terms);
     Status read_listing(Sale& sale);
     Status read_tariff(Sale& sale);
     Status read_grants(Sale& sale);

@@ -72,9 +72,9 @@ Status check_series_options(const Session& session, const SellingParty& party, c
 // A batch from before rules version 4 has no edition's record.
 Result<bool> is_recorded_edition(const SellingParty& party, Ledger& ledger, const Sale& sale) {
     const std::string content = to_hex(sale.fingerprint);
-    const auto batches = member_texts(
-        load_record(ledger, "collection/" + sale.file.asset).value_or(boost::json::object()),
-        "contents");
+    const auto batches = load_record<api::CollectionRecord>(ledger, "collection/" + sale.file.asset)
+                             .value_or(api::CollectionRecord())
+                             .contents();
     const bool is_batch = std::ranges::count(batches, content) > 0;
     if (is_batch || !party.has_rules_4) {
         return is_batch;
@@ -83,15 +83,15 @@ Result<bool> is_recorded_edition(const SellingParty& party, Ledger& ledger, cons
         "/v1/assets/" + client::percent_encode(sale.file.asset) + "/editions?newest=true&limit=200";
     for (std::uint64_t before = std::numeric_limits<std::uint32_t>::max(); before != 0;) {
         const bool is_first = before == std::numeric_limits<std::uint32_t>::max();
-        SANQUAN_TRY_ASSIGN(
-            const auto page,
-            ledger.get(target + (is_first ? "" : "&before=" + std::to_string(before))));
-        for (const auto& edition : member_objects(page, "editions")) {
-            if (member_text(edition, "content") == content) {
+        SANQUAN_TRY_ASSIGN(const auto page,
+                           api::EditionPage::read(ledger.get(
+                               target + (is_first ? "" : "&before=" + std::to_string(before)))));
+        for (const auto& edition : page.editions()) {
+            if (edition.content() == content) {
                 return true;
             }
         }
-        const std::uint64_t next = member_number(page, "next_before");
+        const std::uint64_t next = page.next_before();
         before = next < before ? next : 0;
     }
     return false;
@@ -100,18 +100,19 @@ Result<bool> is_recorded_edition(const SellingParty& party, Ledger& ledger, cons
 Status read_series_state(Ledger& ledger, Sale& sale) {
     SANQUAN_TRY_ASSIGN(
         const auto page,
-        ledger.get("/v1/assets/" + client::percent_encode(sale.file.asset) + "/editions?limit=1"));
+        api::EditionPage::read(ledger.get("/v1/assets/" + client::percent_encode(sale.file.asset) +
+                                          "/editions?limit=1")));
     SeriesState& series = sale.series;
-    series.is_live = member_is_true(page, "series.live");
-    series.is_approved = member_is_true(page, "series.approved");
-    series.frequency = member_text(page, "series.frequency");
-    const auto editions = member_objects(page, "editions");
-    series.first_date = editions.empty() ? "" : member_text(editions.front(), "date");
-    series.has_editions = member_number(page, "count") > 1 || !series.first_date.empty();
+    series.is_live = page.series().live();
+    series.is_approved = page.series().approved();
+    series.frequency = page.series().frequency();
+    series.first_date = page.editions().front().date();
+    series.has_editions = page.count() > 1 || !series.first_date.empty();
     // The answer makes up edition 1 while it has no record.
     if (series.is_approved && !series.has_editions) {
-        SANQUAN_TRY_ASSIGN(const auto record, load_record(ledger, "series/" + sale.file.asset));
-        series.has_editions = member_number(record, "editions") > 0;
+        SANQUAN_TRY_ASSIGN(const auto record,
+                           load_record<api::SeriesRecord>(ledger, "series/" + sale.file.asset));
+        series.has_editions = record.editions() > 0;
     }
     return {};
 }
@@ -120,10 +121,16 @@ Status read_series_state(Ledger& ledger, Sale& sale) {
 bool is_left_to_seller(const SaleWay& way) {
     constexpr auto kSellersSteps = std::to_array<std::string_view>(
         {"grant", "license", "aggregate", "process", "withdraw", "unpause"});
-    const auto offer = std::ranges::find(way.steps, "offer", &SaleStep::name);
-    return std::all_of(way.steps.begin(), offer, [&](const SaleStep& step) {
-        return step.state == "done" || std::ranges::count(kSellersSteps, step.name) > 0;
-    });
+    for (const auto& step : way.answer.steps()) {
+        if (step.step() == "offer") {
+            break;
+        }
+        if (step.state() != api::SaleStepState::kDone &&
+            std::ranges::count(kSellersSteps, step.step()) == 0) {
+            return false;
+        }
+    }
+    return true;
 }
 
 }  // namespace
@@ -182,7 +189,7 @@ Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
         SANQUAN_TRY(read_series_state(ledger, sale));
     }
     series.is_read = true;
-    const std::string& content = sale.way.asset.content;
+    const std::string content = sale.way.asset.content();
     if (!sale.has_file() || content.empty() || content == to_hex(sale.fingerprint)) {
         sale.is_changed = false;
     } else {
@@ -193,9 +200,9 @@ Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
         const boost::json::object trial{
             {"sender", party.id},
             {"operations", boost::json::array({to_json(frequency_revision(sale))})}};
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger.post("/v1/transactions:dry-run", trial));
-        const auto results = member_objects(answer, "receipt.results");
-        const auto code = find_code(results.empty() ? "" : member_text(results.front(), "code"));
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           api::DryRun::read(ledger.post("/v1/transactions:dry-run", trial)));
+        const auto code = find_code(answer.receipt().results().front().code());
         // A trial has no cosigners, so it cannot show what the ledger asks after the co-owners' signatures.
         SANQUAN_TRY_ASSIGN(const auto customers, code == Code::kOwnerSignatureMissing
                                                      ? load_customers(ledger, sale.file.asset)
@@ -209,7 +216,7 @@ Status read_series(const SellingParty& party, Ledger& ledger, Sale& sale) {
 
 void note_first_edition(const Session& session, TimeMs now, Sale& sale) {
     const std::string content = to_hex(sale.fingerprint);
-    const std::string& registered = sale.way.asset.content;
+    const std::string registered = sale.way.asset.content();
     if (!is_series(sale) || !sale.has_file() || (!registered.empty() && registered != content)) {
         return;
     }
@@ -256,7 +263,7 @@ wire::Operation frequency_revision(const Sale& sale) {
 
 bool lacks_first_edition(const Sale& sale) {
     return sale.series.is_approved && !sale.series.has_editions &&
-           !sale.way.asset.content.empty() && is_left_to_seller(sale.way);
+           !sale.way.asset.content().empty() && is_left_to_seller(sale.way);
 }
 
 wire::Operation first_edition(const Sale& sale) {
@@ -264,9 +271,9 @@ wire::Operation first_edition(const Sale& sale) {
     wire::RecordCollection& batch = *operation.mutable_record_collection();
     batch.set_asset(sale.file.asset);
     // With the registered content, the ledger describes what it has, and adds nothing.
-    batch.set_content(from_hex(sale.way.asset.content).value_or(Bytes()));
+    batch.set_content(from_hex(sale.way.asset.content()).value_or(Bytes()));
     wire::EditionNote& note = *batch.mutable_edition();
-    if (sale.options.first_content.text == sale.way.asset.content) {
+    if (sale.options.first_content.text == sale.way.asset.content()) {
         note.set_size(parse_whole<std::uint64_t>(sale.options.first_size.text).value_or(0));
         note.set_name(sale.options.first_name.text);
         note.set_date(sale.options.first_date.text);

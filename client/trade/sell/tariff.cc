@@ -5,8 +5,8 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 #include "client/support/money_text.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/number.h"
@@ -19,11 +19,10 @@ constexpr unsigned kShareDecimals = 2;
 // BOUND: a network has only a few exchanges.
 constexpr int kTariffPagesMax = 100;
 
-std::uint32_t tariff_field(const boost::json::object& entry, std::string_view name) {
-    for (const auto& value : member_objects(entry, "statement.terms.values")) {
-        if (member_text(value, "name") == name) {
-            return std::min(kTariffMax,
-                            parse_whole<std::uint32_t>(member_text(value, "value")).value_or(0));
+std::uint32_t tariff_field(const api::StatementEntry& entry, std::string_view name) {
+    for (const auto& value : entry.statement().terms().values()) {
+        if (value.name() == name) {
+            return std::min(kTariffMax, parse_whole<std::uint32_t>(value.value()).value_or(0));
         }
     }
     return 0;
@@ -37,7 +36,7 @@ Result<Tariffs> load_tariffs(const GetFromNode& get) {
     Tariffs tariffs;
     std::string cursor;
     for (int pages = 0; pages < kTariffPagesMax; ++pages) {
-        const auto page = get(target + cursor);
+        const auto page = api::StatementPage::read(get(target + cursor));
         if (!page) {
             const Code code = page.error().code;
             if (code == Code::kNotFound || code == Code::kNoSuchResource) {
@@ -45,11 +44,11 @@ Result<Tariffs> load_tariffs(const GetFromNode& get) {
             }
             return tl::unexpected(page.error());
         }
-        for (const auto& entry : member_objects(*page, "statements")) {
-            tariffs[member_text(entry, "statement.signer")] = {tariff_field(entry, "files"),
-                                                               tariff_field(entry, "calls")};
+        for (const auto& entry : page->statements()) {
+            tariffs[entry.statement().signer()] = {tariff_field(entry, "files"),
+                                                   tariff_field(entry, "calls")};
         }
-        const std::string next = member_text(*page, "next_cursor");
+        const std::string next = page->next_cursor();
         if (next.empty()) {
             break;
         }

@@ -23,6 +23,7 @@
 #include "client/trade/sell/sale_note.h"
 #include "ledger/codec/json_format.h"
 #include "tests/support/catch.h"
+#include "tests/support/fake_answer.h"
 #include "tests/support/sample_genesis.h"
 #include "tests/unit/client/temporary_folder.h"
 
@@ -66,11 +67,12 @@ class EditionLedger final : public Ledger {
 
     Result<Object> get(const std::string& target) override {
         SANQUAN_TRY_ASSIGN(const auto answer, look_up(target));
-        return boost::json::parse(boost::json::serialize(answer)).as_object();
+        return boost::json::parse(boost::json::serialize(api::completed(shape_at(target), answer)))
+            .as_object();
     }
 
     Result<Object> post(const std::string& /*target*/, const Object& /*body*/) override {
-        return receipt(trial, 1);
+        return api::completed(api::DryRun::kShape, receipt(trial, 1));
     }
 
     Result<Sent> send(const Submission& submission) override {
@@ -95,7 +97,26 @@ class EditionLedger final : public Ledger {
     static Object receipt(Code code, std::size_t edition) {
         const Object fact{{"name", "edition"}, {"value", std::to_string(edition)}};
         const Object result{{"code", text(code)}, {"facts", array_of({fact})}};
-        return {{"receipt", Object{{"results", array_of({result})}}}};
+        return api::completed(api::Outcome::kShape,
+                              {{"receipt", Object{{"results", array_of({result})}}}});
+    }
+
+    static const api::Shape& shape_at(const std::string& target) {
+        for (const auto& [part, shape] : {std::pair{"/editions/", &api::EditionAnswer::kShape},
+                                          {"/editions?", &api::EditionPage::kShape},
+                                          {"/customers", &api::CustomerPage::kShape},
+                                          {"/v1/assets?", &api::AssetPage::kShape},
+                                          {"/assets?", &api::ServedAssetPage::kShape},
+                                          {"/services/", &api::ServiceAnswer::kShape},
+                                          {"/orders/", &api::OrderAnswer::kShape},
+                                          {"/orders?", &api::OrderPage::kShape},
+                                          {"/access", &api::AccessAnswer::kShape},
+                                          {"/meters", &api::MeterPage::kShape}}) {
+            if (target.find(part) != std::string::npos) {
+                return *shape;
+            }
+        }
+        return api::Asset::kShape;
     }
 
     Result<Object> look_up(const std::string& target) {
@@ -121,7 +142,7 @@ class EditionLedger final : public Ledger {
         if (target.starts_with("/v1/assets/") && !target.starts_with(path)) {
             return fail(Code::kNotFound);
         }
-        return Object{{"asset", asset}};
+        return target == path ? Object{{"asset", asset}} : Object();
     }
 
     Member member_{{}, "X-SELLER"};

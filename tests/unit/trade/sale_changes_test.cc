@@ -19,6 +19,11 @@ TEST_CASE_METHOD(SaleWorld, "a new price names the customers and the agreed pric
     CHECK_THAT(preview, Catch::Contains("1 customer") && Catch::Contains("keep their terms") &&
                             Catch::Contains("private offers") && Catch::Contains("stay on sale"));
     buy(sale);
+
+    // A private offer that has expired is no loss to anybody.
+    world.tick(2 * kSaleDayMs);
+    const Sale later = sell({{"price", "700.00:CNY"}});
+    CHECK((later.has_signed("offer") && later.chosen.agreed_prices == 0));
 }
 
 TEST_CASE_METHOD(SaleWorld, "a second change withdraws the first, which still waits", "[sell]") {

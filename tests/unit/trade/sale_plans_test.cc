@@ -73,8 +73,8 @@ TEST_CASE_METHOD(SaleWorld, "a named plan keeps all other terms, and lends none 
     CHECK((repeated.way.on_sale && repeated.signed_steps.empty()));
     const Sale own = sell();
     CHECK(own.way.listing == sale.way.listing);
-    CHECK(own.choice("price") == "500.00:CNY");
-    CHECK(own.choice("uses") == "5");
+    CHECK(own.options.price.text == "500.00:CNY");
+    CHECK(own.options.uses.text == "5");
     delist(repeated.way.listing);
     check_refused(change, Code::kSaleEnded, repeated.way.listing);
 }
@@ -86,7 +86,7 @@ TEST_CASE_METHOD(SaleWorld, "naming the sale's own listing is the same as naming
     CHECK(changed.listed.value().split_size() == 3);
     const Sale later = sell();
     CHECK(later.way.listing == changed.way.listing);
-    CHECK(later.choice("fee") == "100");
+    CHECK(later.options.fee.text == "100");
     files = {write_file("wind.csv", "Monday,3 m/s")};
     put_on_sale();
     check_refused({{"listing", changed.way.listing}}, Code::kBadRequest,

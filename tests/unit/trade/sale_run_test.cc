@@ -170,7 +170,7 @@ TEST_CASE_METHOD(SaleWorld, "co-owners get one draft at a time", "[sell]") {
     check_refused({}, Code::kSaleEnded, "draft show " + draft);
     request.party.again = true;
     sign_draft(sell().draft);
-    CHECK(sell().way.asset.owners == OwnerShares{{"OW1", 7'000}, {"OW2", 3'000}});
+    CHECK(sell().way.owners == OwnerShares{{"OW1", 7'000}, {"OW2", 3'000}});
 }
 
 TEST_CASE_METHOD(SaleWorld, "co-owners need not agree to a higher price", "[sell]") {

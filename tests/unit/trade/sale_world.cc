@@ -20,12 +20,14 @@
 #include "ledger/codec/strict_json.h"
 #include "ledger/model/state_keys.h"
 #include "ledger/model/state_record.h"
+#include "node/gateway/views/agreed_price.h"
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/series_view.h"
 #include "node/gateway/views/steps_view.h"
 #include "tests/support/catch.h"
+#include "tests/support/fake_answer.h"
 #include "tests/support/sample_genesis.h"
 
 namespace sanquan::trade {
@@ -45,6 +47,12 @@ std::string percent_decoded(std::string text) {
         text.replace(at, 3, 1, static_cast<char>(std::stoi(text.substr(at + 1, 2), nullptr, 16)));
     }
     return text;
+}
+
+// The rest of such an answer comes from the node's own code, so the views check that code too.
+json::object stamped(json::object answer) {
+    answer["stamp"] = api::completed(api::Stamp::kShape, {});
+    return answer;
 }
 
 // As text, because a parser gives numbers another type than to_json does.
@@ -84,7 +92,8 @@ json::object steps_answer(steps::Question question, Parameters asked) {
         question.intent.price.set_amount(Amount(std::stoul(asked["price"])).encode());
     }
     json::object answer = node::way_json(question, steps::find_way(question));
-    answer["stamp"].emplace_object()["time_ms"] = std::to_string(question.block.time.value);
+    answer["stamp"] = api::completed(api::Stamp::kShape,
+                                     {{"time_ms", std::to_string(question.block.time.value)}});
     return as_received(answer);
 }
 
@@ -102,7 +111,7 @@ json::object listings_answer(const World& world) {
     for (const auto& [key, value] : records_below(world, "listing/")) {
         listings.push_back(record_as_json(world, key));
     }
-    return {{"listings", listings}};
+    return stamped({{"listings", listings}});
 }
 
 // All editions on one page.
@@ -114,9 +123,10 @@ json::object editions_answer(const World& world, const std::string& asset) {
     for (std::uint32_t number = 1; number <= count; ++number) {
         editions.push_back(to_json(contracts::find_edition(view, asset, number).value()));
     }
-    return as_received({{"count", count},
-                        {"series", node::series_json(view, block, asset)},
-                        {"editions", editions}});
+    return api::completed(api::EditionPage::kShape,
+                          {{"count", count},
+                           {"series", node::series_json(view, block, asset)},
+                           {"editions", editions}});
 }
 
 json::object customers_answer(const World& world, const std::string& asset) {
@@ -125,17 +135,21 @@ json::object customers_answer(const World& world, const std::string& asset) {
             node::running_licence(world.state(), world.context(), asset, "OW2", "")) {
         customers.push_back(json::object{{"until_ms", std::to_string(licence->until_ms)}});
     }
-    return {{"customers", customers}};
+    return api::completed(api::CustomerPage::kShape, {{"customers", customers}});
 }
 
 json::object records_answer(const World& world, const std::string& wanted) {
     json::array records;
     for (const auto& [key, value] : records_below(world, wanted)) {
         if (wanted.ends_with('/') || key == wanted) {
-            records.push_back(json::object{{"key", key}, {"record", record_as_json(world, key)}});
+            json::object entry{{"key", key}, {"record", record_as_json(world, key)}};
+            if (key.starts_with("negotiation/")) {
+                node::add_offer_end(world.state(), key.substr(key.find('/') + 1), entry);
+            }
+            records.push_back(std::move(entry));
         }
     }
-    return {{"records", records}};
+    return stamped({{"records", records}});
 }
 
 json::object statements_answer(const World& world, Parameters asked) {
@@ -148,7 +162,7 @@ json::object statements_answer(const World& world, Parameters asked) {
             statements.push_back(json::object{{"statement", one}});
         }
     }
-    return {{"statements", statements}};
+    return api::completed(api::StatementPage::kShape, {{"statements", statements}});
 }
 
 void take_office_step(World& world, steps::Step step) {
@@ -195,7 +209,8 @@ Result<SaleOutcome> SaleWorld::try_sell(const SaleChoices& choices) {
     preview.clear();
     SellingParty& party = request.party;
     member_ = {world.chain(), party.id};
-    party.record = record_as_json(world, keys::organisation(party.id));
+    party.record =
+        api::OrganisationRecord::read(record_as_json(world, keys::organisation(party.id))).value();
     party.folder = folder.path / party.id;
     request.sales.clear();
     const SaleOptions options = typed_options(choices);
@@ -350,11 +365,11 @@ Result<json::object> SaleWorld::get(const std::string& target) {
         return statements_answer(world, asked);
     }
     if (path.parent_path() == "/v1/market/listings") {
-        return listing_answer(world, listing(last));
+        return stamped(listing_answer(world, listing(last)));
     }
     json::object entry = record_as_json(world, keys::dataset_details(last));
     entry["dataset"] = record_as_json(world, keys::dataset(last));
-    return entry;
+    return api::completed(api::Asset::kShape, entry);
 }
 
 Result<json::object> SaleWorld::post(const std::string& /*target*/, const json::object& body) {
@@ -362,7 +377,7 @@ Result<json::object> SaleWorld::post(const std::string& /*target*/, const json::
     for (const auto& operation : member_objects(as_received(body), "operations")) {
         SANQUAN_TRY(from_json(operation, trial.operations.emplace_back()));
     }
-    return run_atomically(trial, /*is_trial=*/true).answer;
+    return api::completed(api::DryRun::kShape, run_atomically(trial, /*is_trial=*/true).answer);
 }
 
 Result<Sent> SaleWorld::send(const Submission& submission) {
@@ -395,6 +410,7 @@ Sent SaleWorld::run_atomically(const Submission& submission, bool is_trial) {
     } else {
         world.state().commit();
     }
+    sent.answer = api::completed(api::Outcome::kShape, sent.answer);
     return sent;
 }
 
