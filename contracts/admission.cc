@@ -13,7 +13,7 @@
 #include "contracts/parties/key_records.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
-#include "contracts/team_guard.h"
+#include "contracts/team/team_guard.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::contracts {

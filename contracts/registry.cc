@@ -9,14 +9,14 @@
 #include "contracts/core/operations.h"
 #include "contracts/doors/doors.h"
 #include "contracts/governance/equivocation.h"
-#include "contracts/market/dispute_steps.h"
+#include "contracts/market/disputes/dispute_steps.h"
 #include "contracts/parties/frozen_sender.h"
 #include "contracts/parties/identity.h"
 #include "contracts/policy/requirements.h"
 #include "contracts/quotas/open_items.h"
 #include "contracts/rights/channels.h"
 #include "contracts/rights/stops.h"
-#include "contracts/team_guard.h"
+#include "contracts/team/team_guard.h"
 #include "contracts/trade_log.h"
 
 namespace sanquan::contracts {
@@ -61,7 +61,7 @@ Verdict pass_doors(Passage passage) {
     SANQUAN_TRY_PASS(pass_office_door(passage));
     SANQUAN_TRY_PASS(pass_substance_door(passage));
     SANQUAN_TRY_PASS(pass_content_door(passage));
-    SANQUAN_TRY_PASS(pass_gate_door(passage));
+    SANQUAN_TRY_PASS(pass_giving_door(passage));
     SANQUAN_TRY_PASS(pass_ownership_door(passage));
     SANQUAN_TRY_PASS(pass_stop_door(passage));
     SANQUAN_TRY_PASS(pass_right_door(passage));

@@ -249,7 +249,7 @@ Status Node::make_parts(const NodeConfig& config) {
                                     limits::kWeightPerBlockMax},
                         std::chrono::milliseconds(config.consensus.clock_drift_ms),
                         wall_clock,
-                        upgrade_gate(),
+                        upgrade_barrier(),
                         [this] { return directory_->mark_later_rules(posix_env()); }};
     parts.behind_ms = std::max(parts.behind_ms, 4 * view_timeout_ms(config, genesis_));
     // A third of the short turn that a leader gets after a failure (SPEC 6.2).
@@ -275,7 +275,7 @@ Status Node::make_parts(const NodeConfig& config) {
     return {};
 }
 
-UpgradeGate Node::upgrade_gate() const {
+UpgradeBarrier Node::upgrade_barrier() const {
     return {[this] {
         KnownRules known{{config_.name, kNewestRules}};
         for (const PeerInfo& peer : network_->connected()) {
@@ -356,7 +356,7 @@ Status Node::make_network(const NodeConfig& config) {
         gossip_share(genesis_),
         std::chrono::milliseconds(
             std::min(kGossipAgainHeartbeats * heartbeat_ms(config, genesis_), kGossipAgainMsMax)),
-        upgrade_gate()});
+        upgrade_barrier()});
     runner_ = std::make_unique<EffectsRunner>(RunnerParts{
         genesis_.chain, vote_key_ ? &*vote_key_ : nullptr, recorder_.get(), *verifier_, *executor_,
         *blocks_, *pool_, *network_, std::chrono::milliseconds(config.consensus.tick_ms),

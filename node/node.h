@@ -82,7 +82,7 @@ class Node final : private PeerEvents {
     // If damage has stopped the node, waits for the scrubber to repair it; then the node must reopen and has not failed.
     void rescue(std::unique_lock<std::mutex>& lock);
     ExecutorEvents executor_events();
-    [[nodiscard]] UpgradeGate upgrade_gate() const;
+    [[nodiscard]] UpgradeBarrier upgrade_barrier() const;
     void fail_for_good(const Error& error);
 
     void on_connected(const PeerInfo& peer) override;

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <string>
 
-#include "contracts/market/fair_split.h"
+#include "contracts/market/listings/fair_split.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/dues.h"
 #include "contracts/rights/former_owners.h"

@@ -63,7 +63,7 @@ struct Context {
     RuleBook* rule_book = nullptr;
     PartyBook* party_book = nullptr;
     TradeLog* trade_log = nullptr;          // none outside a block, and before rules version 3
-    std::span<const Bytes> team_keys = {};  // ids of those that signed: contracts/team_guard.h
+    std::span<const Bytes> team_keys = {};  // ids of those that signed: contracts/team/team_guard.h
     mutable std::optional<IdDigest> last_id =
         {};  // make_id() is asked the same in check() and in apply()
 

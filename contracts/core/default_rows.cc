@@ -22,7 +22,7 @@ struct DefaultRow {
     std::string_view sector = {};
     std::string_view form = {};
     std::uint32_t clause = 0;
-    std::string_view gate = {};
+    std::string_view hook = {};
     std::string_view when = {};
     std::string_view needs = {};
     std::string_view threshold = {};
@@ -30,8 +30,8 @@ struct DefaultRow {
 
 #define SANQUAN_ENTRY(table, key, sector, en, zh) {table, key, en, zh, sector},
 #define SANQUAN_FORM(key, en, zh, form) {kFormTable, key, en, zh, {}, form},
-#define SANQUAN_REQUIREMENT(key, clause, gate, when, needs, en, zh) \
-    {kRequirementTable, key, en, zh, {}, {}, clause, gate, when, needs},
+#define SANQUAN_REQUIREMENT(key, clause, hook, when, needs, en, zh) \
+    {kRequirementTable, key, en, zh, {}, {}, clause, hook, when, needs},
 #define SANQUAN_THRESHOLD(currency, amount)                                                      \
     {kThresholdTable, currency, "Counts as 100,000 yuan", "视同 10 万元", {}, {}, 0, {}, {}, {}, \
      amount},
@@ -80,7 +80,7 @@ void add_default(const DefaultRow& entry, RowsByTable& tables) {
     } else if (entry.table == kRequirementTable) {
         wire::Requirement& requirement = *row.mutable_requirement();
         requirement.set_clause(entry.clause);
-        requirement.set_gate(std::string(entry.gate));
+        requirement.set_gate(std::string(entry.hook));
         requirement.set_when(std::string(entry.when));
         requirement.set_needs(std::string(entry.needs));
     } else if (!entry.threshold.empty()) {

@@ -1,4 +1,4 @@
-// The columns of ledger/model/operations.def that select common rules and policy gates, as constants of each message type.
+// The columns of ledger/model/operations.def that select common rules and policy hooks, as constants of each message type.
 //
 // A rule has one overload for each operation whose row names it, so a row that promises more does not compile. Pure.
 #pragma once
@@ -9,6 +9,7 @@
 
 #include "contracts/core/verdict.h"
 #include "ledger/codec/transaction.pb.h"
+#include "ledger/model/visit_message.h"
 
 namespace sanquan::contracts {
 namespace columns {
@@ -30,8 +31,8 @@ enum CommonRule : std::uint32_t {
     kOpenItems = 1U << 6U,
 };
 
-// An operation meets its gates in this order, which decides the refusal that it gets.
-constexpr auto kGateNames = std::to_array<std::string_view>(
+// An operation meets its hooks in this order, which decides the refusal that it gets.
+constexpr auto kHookNames = std::to_array<std::string_view>(
     {"register", "certify", "license", "aggregate", "process", "collect", "sell", "grant",
      "grant-usage", "use", "list", "order", "deliver", "apply", "publish", "bid", "attest",
      "revoke-role", "revoke-listing"});
@@ -39,84 +40,69 @@ constexpr auto kGateNames = std::to_array<std::string_view>(
 // The state on which requirements are read.
 enum class Moment : std::uint8_t { kAfter, kBefore, kInContract };
 
-struct Gates {
-    std::uint32_t all = 0;          // one bit for each of kGateNames
+struct Hooks {
+    std::uint32_t all = 0;          // one bit for each of kHookNames
     std::uint32_t conditional = 0;  // the fields of the operation decide whether it meets these
     Moment moment = Moment::kAfter;
 };
 
-consteval Gates gate_named(std::string_view name) {
+consteval Hooks hook_named(std::string_view name) {
     std::uint32_t index = 0;
-    while (kGateNames.at(index) != name) {
+    while (kHookNames.at(index) != name) {
         ++index;
     }
     return {1U << index};
 }
 
-constexpr Gates kNoGate;
-constexpr Gates kRegister = gate_named("register");
-constexpr Gates kCertify = gate_named("certify");
-constexpr Gates kLicense = gate_named("license");
-constexpr Gates kAggregate = gate_named("aggregate");
-constexpr Gates kProcess = gate_named("process");
-constexpr Gates kCollect = gate_named("collect");
-constexpr Gates kSell = gate_named("sell");
-constexpr Gates kGrant = gate_named("grant");
-constexpr Gates kGrantUsage = gate_named("grant-usage");
-constexpr Gates kUse = gate_named("use");
-constexpr Gates kList = gate_named("list");
-constexpr Gates kOrder = gate_named("order");
-constexpr Gates kDeliver = gate_named("deliver");
-constexpr Gates kApply = gate_named("apply");
-constexpr Gates kPublish = gate_named("publish");
-constexpr Gates kBid = gate_named("bid");
-constexpr Gates kAttest = gate_named("attest");
-constexpr Gates kRevokeRole = gate_named("revoke-role");
-constexpr Gates kRevokeListing = gate_named("revoke-listing");
+constexpr Hooks kNoHook;
+constexpr Hooks kRegister = hook_named("register");
+constexpr Hooks kCertify = hook_named("certify");
+constexpr Hooks kLicense = hook_named("license");
+constexpr Hooks kAggregate = hook_named("aggregate");
+constexpr Hooks kProcess = hook_named("process");
+constexpr Hooks kCollect = hook_named("collect");
+constexpr Hooks kSell = hook_named("sell");
+constexpr Hooks kGrant = hook_named("grant");
+constexpr Hooks kGrantUsage = hook_named("grant-usage");
+constexpr Hooks kUse = hook_named("use");
+constexpr Hooks kList = hook_named("list");
+constexpr Hooks kOrder = hook_named("order");
+constexpr Hooks kDeliver = hook_named("deliver");
+constexpr Hooks kApply = hook_named("apply");
+constexpr Hooks kPublish = hook_named("publish");
+constexpr Hooks kBid = hook_named("bid");
+constexpr Hooks kAttest = hook_named("attest");
+constexpr Hooks kRevokeRole = hook_named("revoke-role");
+constexpr Hooks kRevokeListing = hook_named("revoke-listing");
 
-// The gates of one operation share a moment, so before() and in_contract() enclose the whole column.
-consteval Gates operator|(Gates left, Gates right) {
+// The hooks of one operation share a moment, so before() and in_contract() enclose the whole column.
+consteval Hooks operator|(Hooks left, Hooks right) {
     return {left.all | right.all, left.conditional | right.conditional};
 }
-// Needs an overload of meets_gate() in policy/requirements.cc.
-consteval Gates sometimes(Gates gates) { return {gates.all, gates.all}; }
-consteval Gates before(Gates gates) { return {gates.all, gates.conditional, Moment::kBefore}; }
+// Needs an overload of meets_hook() in policy/requirements.cc.
+consteval Hooks sometimes(Hooks hooks) { return {hooks.all, hooks.all}; }
+consteval Hooks before(Hooks hooks) { return {hooks.all, hooks.conditional, Moment::kBefore}; }
 // The contract asks for the requirements itself.
-consteval Gates in_contract(Gates gates) {
-    return {gates.all, gates.conditional, Moment::kInContract};
+consteval Hooks in_contract(Hooks hooks) {
+    return {hooks.all, hooks.conditional, Moment::kInContract};
 }
 
 template <typename Message>
 struct Of;
 
 #define SANQUAN_OPERATION(Message, field, rule, since, journal, weight, surcharge, quota, frozen, \
-                          power, common, gates)                                                   \
+                          power, common, hooks)                                                   \
     template <>                                                                                   \
     struct Of<wire::Message> {                                                                    \
         static constexpr Quota kQuota = quota;                                                    \
         static constexpr Frozen kFrozen = frozen;                                                 \
         static constexpr std::uint32_t kCommon = common;                                          \
-        static constexpr Gates kGates = gates;                                                    \
+        static constexpr Hooks kHooks = hooks;                                                    \
     };
 #include "ledger/model/operations.def"
 #undef SANQUAN_OPERATION
 
 }  // namespace columns
-
-// Calls `visit` with the message that `operation` holds. An empty operation gives `otherwise`.
-template <typename Answer, typename Visit>
-Answer visit_message(const wire::Operation& operation, Answer otherwise, const Visit& visit) {
-    switch (operation.kind_case()) {
-#define SANQUAN_OPERATION(Message, field, ...) \
-    case wire::Operation::k##Message:          \
-        return visit(operation.field());
-#include "ledger/model/operations.def"
-#undef SANQUAN_OPERATION
-        case wire::Operation::KIND_NOT_SET:
-            break;
-    }
-    return otherwise;
-}
 
 // Calls `apply` with the operation's message if its row names `kRule`. Any other operation passes.
 template <columns::CommonRule kRule, typename Apply>

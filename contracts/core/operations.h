@@ -1,4 +1,4 @@
-// Declares one contract per row of ledger/model/operations.def. contract.h describes the three gates.
+// Declares one contract per row of ledger/model/operations.def. contract.h describes the three stages.
 #pragma once
 
 #include "contracts/core/contract.h"

@@ -11,7 +11,7 @@ Verdict pass_office_door(Passage& passage);
 // Content changes or appears again.
 Verdict pass_content_door(Passage& passage);
 // Data is given without an order. From rules version 4 on.
-Verdict pass_gate_door(Passage& passage);
+Verdict pass_giving_door(Passage& passage);
 // Ownership changes.
 Verdict pass_ownership_door(Passage& passage);
 // Trade or use is stopped.

@@ -81,7 +81,7 @@ Bytes licensed_content(const ReadView& view, const Context& context,
     const std::string& code = order.asset();
     const Bytes& delivered = order.delivered();
     const auto asset = peek_asset(view, code);
-    if (!context.has(Change::kLicencesFollowCorrections) || order.status() != wire::SETTLED ||
+    if (!context.has(Change::kWithdrawnDeliveryReplaced) || order.status() != wire::SETTLED ||
         delivered == asset->content()) {
         return delivered;
     }

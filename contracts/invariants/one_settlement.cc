@@ -6,7 +6,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/invariants/all.h"
-#include "contracts/market/ownership_orders.h"
+#include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/state_asset.pb.h"

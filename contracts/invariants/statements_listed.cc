@@ -1,4 +1,4 @@
-// Invariant statements_listed: what was signed never changes, and the lists that gates read agree with the statements.
+// Invariant statements_listed: what was signed never changes, and the lists that hooks read agree with the statements.
 //
 // A list may omit a statement that has expired, and a state has no clock. So only a new statement must be listed.
 #include <algorithm>

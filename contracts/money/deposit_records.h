@@ -1,4 +1,4 @@
-// Reads the record of a deposit (contracts/market/escrow.h). Its table is empty before rules version 4. Pure.
+// Reads the record of a deposit (contracts/market/deposits/escrow.h). Its table is empty before rules version 4. Pure.
 #pragma once
 
 #include <string_view>

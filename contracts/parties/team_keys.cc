@@ -90,4 +90,15 @@ Verdict require_currencies(const ReadView& view, const Sums& daily) {
     return kPass;
 }
 
+std::vector<Bytes> team_signers_of(ByteView id, const Context& context, const ReadView& view) {
+    const wire::DeliveryKeysRecord earlier = load_key_list(view, keys::team_signers(id));
+    std::vector<Bytes> ids(earlier.keys().begin(), earlier.keys().end());
+    for (const Bytes& key_id : context.team_keys) {
+        if (find_team_key(view, key_id)->organisation() == context.sender) {
+            ids.push_back(key_id);
+        }
+    }
+    return ids;
+}
+
 }  // namespace sanquan::contracts

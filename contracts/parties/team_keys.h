@@ -32,6 +32,9 @@ Shared<wire::KeyRecord> find_key_with(const ReadView& view, ByteView key_id, Pow
 // Whether the team key that opened the meter may spend no longer. Its holder still has the meter's own key.
 bool is_opener_removed(const ReadView& view, ByteView meter_id, TimeMs time);
 
+// The keys that were remembered with the draft or meter `id`, and those that sign for the sender now.
+std::vector<Bytes> team_signers_of(ByteView id, const Context& context, const ReadView& view);
+
 using Sums = google::protobuf::RepeatedPtrField<wire::Money>;
 
 // What the key has taken from its organisation's balances on the day of `time`.

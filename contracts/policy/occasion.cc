@@ -32,18 +32,18 @@ bool is_co_authority(const ReadView& view, const Context& context, std::string_v
 
 }  // namespace
 
-Occasion::Occasion(const ReadView& view, const Context& context, std::string_view gate,
+Occasion::Occasion(const ReadView& view, const Context& context, std::string_view hook,
                    const wire::Operation& operation, std::string_view created)
     : view_(view), context_(context), created_(created) {
     lend("sender", context.sender);
     visit_message(operation, false, [&]<typename Message>(const Message& message) {
-        if constexpr (columns::Of<Message>::kGates.all != 0) {
+        if constexpr (columns::Of<Message>::kHooks.all != 0) {
             describe(message);
         }
         return true;
     });
     if (const auto& transfer = operation.transfer_shares();
-        transfer.has_licence() && gate.starts_with("grant")) {
+        transfer.has_licence() && hook.starts_with("grant")) {
         // The licence that pays for shares goes the other way.
         set_deal(transfer.licence().asset(), transfer.buyer(), transfer.seller());
         set_all("purpose", named_purposes(transfer.licence().constraints()));
@@ -53,10 +53,10 @@ Occasion::Occasion(const ReadView& view, const Context& context, std::string_vie
     }
 }
 
-Occasion::Occasion(const ReadView& view, const Context& context, std::string_view gate,
+Occasion::Occasion(const ReadView& view, const Context& context, std::string_view hook,
                    const Licensing& licensing)
     : view_(view), context_(context) {
-    set("sender", gate == "order" ? licensing.buyer : licensing.seller);
+    set("sender", hook == "order" ? licensing.buyer : licensing.seller);
     set_deal(licensing.asset, licensing.seller, licensing.buyer);
     set("sector", sector_of(licensing.asset));
     set("listing", licensing.listing);

@@ -1,4 +1,4 @@
-// One operation at a gate: the values of its operands. Records are read only when a requirement asks for them.
+// One operation at a hook: the values of its operands. Records are read only when a requirement asks for them.
 #pragma once
 
 #include <array>
@@ -16,10 +16,10 @@ namespace sanquan::contracts::policy {
 class Occasion {
   public:
     // `created` is the subject of the operation's outcome.
-    Occasion(const ReadView& view, const Context& context, std::string_view gate,
+    Occasion(const ReadView& view, const Context& context, std::string_view hook,
              const wire::Operation& operation, std::string_view created);
-    // The sender is the buyer at the gate `order`, and the seller at every other.
-    Occasion(const ReadView& view, const Context& context, std::string_view gate,
+    // The sender is the buyer at the hook `order`, and the seller at every other.
+    Occasion(const ReadView& view, const Context& context, std::string_view hook,
              const Licensing& licensing);
 
     Occasion(const Occasion&) = delete;
@@ -31,7 +31,7 @@ class Occasion {
     [[nodiscard]] std::string_view first(Operand operand) const;
 
     void set_step(const wire::ProcessingStep& step);
-    // Gives the operand `subject` a value at a gate that has none of its own.
+    // Gives the operand `subject` a value at a hook that has none of its own.
     void set_subject(std::string_view key) { set("subject", key); }
 
   private:
@@ -48,7 +48,7 @@ class Occasion {
     void set_listing(std::string_view id);
     void set_order(std::string_view id);
 
-    // One overload for each operation whose row names a gate.
+    // One overload for each operation whose row names a hook.
     void describe(const wire::RecordUse& use);
     void describe(const wire::OpenMeter& opening);
     void describe(const wire::RegisterAsset&);

@@ -1,5 +1,5 @@
 // The operands that requirements can name (docs/FORMS.md). Code and parsed rows hold an operand as its number, so that an
-// operation at a gate compares no names.
+// operation at a hook compares no names.
 #pragma once
 
 #include <array>

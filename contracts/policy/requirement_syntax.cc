@@ -11,7 +11,7 @@ namespace {
 constexpr std::size_t kClauseBytesMax = 512;
 constexpr std::size_t kComparisonsMax = 6;
 constexpr std::size_t kAlternativesMax = 4;
-constexpr std::size_t kGatesPerRowMax = 6;
+constexpr std::size_t kHooksPerRowMax = 6;
 
 auto bad_word(std::string_view word, std::string_view expected) {
     return fail(Code::kRowMalformed,
@@ -61,8 +61,8 @@ std::vector<Grade> spared_grades(const Condition& when) {
 
 class ClauseParser {
   public:
-    ClauseParser(const GateInfo& gate, RulesVersion rules, std::string_view text)
-        : gate_(gate), rules_(rules), words_(words_of(text)) {}
+    ClauseParser(const HookInfo& hook, RulesVersion rules, std::string_view text)
+        : hook_(hook), rules_(rules), words_(words_of(text)) {}
 
     Status read_when(Requirement& out) {
         return words_.empty() ? Status() : read_condition(out.when, false);
@@ -102,11 +102,11 @@ class ClauseParser {
 
     [[nodiscard]] Result<Term> named(std::string_view word, bool is_subject) const {
         const OperandInfo* operand = find_operand(word);
-        if (operand == nullptr || !knows(gate_, *operand, rules_) ||
+        if (operand == nullptr || !knows(hook_, *operand, rules_) ||
             (is_subject && operand->subject.empty())) {
             return bad_word(word, std::string(is_subject ? "a subject" : "an operand")
                                       .append(" of the gate ")
-                                      .append(gate_.name));
+                                      .append(hook_.name));
         }
         return Term{.name = std::string(word), .operand = *Operand::named(word)};
     }
@@ -209,7 +209,7 @@ class ClauseParser {
         return accept("where") ? read_condition(out.condition, true) : Status();
     }
 
-    const GateInfo& gate_;
+    const HookInfo& hook_;
     RulesVersion rules_;
     std::vector<std::string_view> words_;
     std::size_t next_ = 0;
@@ -225,23 +225,23 @@ Result<Requirement> parse_requirement(const wire::RuleRow& row, RulesVersion rul
             return fail(Code::kRowMalformed, "write at most 512 printable ASCII characters");
         }
     }
-    const auto gates = words_of(text.gate());
-    if (gates.empty() || gates.size() > kGatesPerRowMax) {
+    const auto hooks = words_of(text.gate());
+    if (hooks.empty() || hooks.size() > kHooksPerRowMax) {
         return bad_word(text.gate(), "one to six gates");
     }
     Requirement requirement;
-    // Every gate must know the operands, and the result is the same for each.
-    for (const std::string_view name : gates) {
-        const GateInfo* gate = find_gate(name);
-        if (gate == nullptr || gate->since > rules) {
+    // Every hook must know the operands, and the result is the same for each.
+    for (const std::string_view name : hooks) {
+        const HookInfo* hook = find_hook(name);
+        if (hook == nullptr || hook->since > rules) {
             return bad_word(name, "a gate, such as register, certify, list, order or deliver");
         }
         requirement = Requirement();
-        SANQUAN_TRY(ClauseParser(*gate, rules, text.when()).read_when(requirement));
-        SANQUAN_TRY(ClauseParser(*gate, rules, text.needs()).read_needs(requirement));
+        SANQUAN_TRY(ClauseParser(*hook, rules, text.when()).read_when(requirement));
+        SANQUAN_TRY(ClauseParser(*hook, rules, text.needs()).read_needs(requirement));
     }
     requirement.row = row;
-    requirement.gates.assign(gates.begin(), gates.end());
+    requirement.hooks.assign(hooks.begin(), hooks.end());
     requirement.spared = spared_grades(requirement.when);
     return requirement;
 }

@@ -29,7 +29,7 @@ using Grade = std::pair<wire::Level, wire::SourceClass>;
 struct Requirement {
     wire::RuleRow row;
     std::uint64_t version = 0;
-    Values gates;
+    Values hooks;
     Condition when;
     std::vector<Grade> spared;  // `when` is false for such an asset, whatever else is true
     Need need = Need::kNever;
@@ -39,7 +39,7 @@ struct Requirement {
     Condition condition;  // after "where" or "that"
 };
 
-// kRowMalformed, with what to write instead. `rules` selects the grammar, the gates and the operands.
+// kRowMalformed, with what to write instead. `rules` selects the grammar, the hooks and the operands.
 Result<Requirement> parse_requirement(const wire::RuleRow& row, RulesVersion rules);
 
 }  // namespace sanquan::contracts::policy

@@ -17,51 +17,51 @@
 namespace sanquan::contracts {
 namespace {
 
-// BOUND: weights are fixed without the state, so a gate's rows must fit into the weight of the operation.
+// BOUND: weights are fixed without the state, so a hook's rows must fit into the weight of the operation.
 constexpr std::size_t kReadsPerWeight = 64;
 
-// Whether an operation meets a gate that its row marks with sometimes().
-bool meets_gate(const wire::ReviseDataset& revision, std::string_view /*gate*/) {
+// Whether an operation meets a hook that its row marks with sometimes().
+bool meets_hook(const wire::ReviseDataset& revision, std::string_view /*hook*/) {
     return !revision.dataset().keywords().empty();
 }
 
-bool meets_gate(const wire::GrantRight& grant, std::string_view /*gate*/) {
+bool meets_hook(const wire::GrantRight& grant, std::string_view /*hook*/) {
     return grant.right() == wire::USAGE;
 }
 
-bool meets_gate(const wire::RecordApplication& application, std::string_view /*gate*/) {
+bool meets_hook(const wire::RecordApplication& application, std::string_view /*hook*/) {
     return application.published();
 }
 
-bool meets_gate(const wire::TransferShares& transfer, std::string_view gate) {
-    return gate == "sell" ? !transfer.asset().empty() : transfer.has_licence();
+bool meets_hook(const wire::TransferShares& transfer, std::string_view hook) {
+    return hook == "sell" ? !transfer.asset().empty() : transfer.has_licence();
 }
 
 // No row can silence a party to a dispute.
-bool meets_gate(const wire::MakeStatement& statement, std::string_view /*gate*/) {
+bool meets_hook(const wire::MakeStatement& statement, std::string_view /*hook*/) {
     return !statement.form().starts_with("dispute-");
 }
 
-bool meets_gate(const wire::ChangeListing& change, std::string_view /*gate*/) {
+bool meets_hook(const wire::ChangeListing& change, std::string_view /*hook*/) {
     return change.change() == wire::REVOKE_LISTING;
 }
 
-// One bit for each of columns::kGateNames that the operation meets at `moment`.
-std::uint32_t gates_met(const wire::Operation& operation, columns::Moment moment) {
+// One bit for each of columns::kHookNames that the operation meets at `moment`.
+std::uint32_t hooks_met(const wire::Operation& operation, columns::Moment moment) {
     return visit_message(
         operation, std::uint32_t{0}, [&]<typename Message>(const Message& message) {
-            constexpr columns::Gates kGates = columns::Of<Message>::kGates;
-            std::uint32_t met = kGates.all;
-            if constexpr (kGates.conditional != 0) {
-                for (std::uint32_t index = 0; index < columns::kGateNames.size(); ++index) {
+            constexpr columns::Hooks kHooks = columns::Of<Message>::kHooks;
+            std::uint32_t met = kHooks.all;
+            if constexpr (kHooks.conditional != 0) {
+                for (std::uint32_t index = 0; index < columns::kHookNames.size(); ++index) {
                     const std::uint32_t bit = 1U << index;
-                    if ((kGates.conditional & bit) != 0 &&
-                        !meets_gate(message, columns::kGateNames[index])) {
+                    if ((kHooks.conditional & bit) != 0 &&
+                        !meets_hook(message, columns::kHookNames[index])) {
                         met &= ~bit;
                     }
                 }
             }
-            return kGates.moment == moment ? met : 0U;
+            return kHooks.moment == moment ? met : 0U;
         });
 }
 
@@ -113,7 +113,7 @@ Verdict check_row(const policy::Requirement& requirement, policy::RequirementChe
 Verdict check_row_without_order(const policy::Requirement& requirement,
                                 policy::RequirementCheck& checker) {
     if (needs_export_declaration(requirement)) {
-        return kPass;  // the gate `grant` asks for a security assessment instead
+        return kPass;  // the hook `grant` asks for a security assessment instead
     }
     if (!needs_statement_about(requirement, "listing") &&
         !needs_statement_about(requirement, "order")) {
@@ -130,17 +130,17 @@ Verdict check_row_without_order(const policy::Requirement& requirement,
 }
 
 template <typename Selects>
-Verdict present_licensing(const Licensing& licensing, std::initializer_list<std::string_view> gates,
+Verdict present_licensing(const Licensing& licensing, std::initializer_list<std::string_view> hooks,
                           const Selects& selects, const wire::Operation& operation,
                           const Context& context, const ReadView& view) {
     RuleBook own_book;
     RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
-    for (const std::string_view gate : gates) {
-        const RuleBook::Rows& rows = book.at(view, context.height, gate);
+    for (const std::string_view hook : hooks) {
+        const RuleBook::Rows& rows = book.at(view, context.height, hook);
         if (rows.empty()) {
             continue;
         }
-        policy::Occasion occasion(view, context, gate, licensing);
+        policy::Occasion occasion(view, context, hook, licensing);
         policy::RequirementCheck checker(view, context, occasion,
                                          kReadsPerWeight * weight_under(context.rules, operation));
         for (const auto& row : rows) {
@@ -154,10 +154,10 @@ Verdict present_licensing(const Licensing& licensing, std::initializer_list<std:
     return kPass;
 }
 
-Verdict pass_gate(std::string_view gate, const RuleBook::Rows& rows,
+Verdict pass_hook(std::string_view hook, const RuleBook::Rows& rows,
                   const wire::Operation& operation, std::string_view created,
                   const Context& context, const ReadView& view) {
-    policy::Occasion occasion(view, context, gate, operation, created);
+    policy::Occasion occasion(view, context, hook, operation, created);
     policy::RequirementCheck checker(view, context, occasion,
                                      kReadsPerWeight * weight_under(context.rules, operation));
     const auto& steps = operation.process_asset().steps();
@@ -174,21 +174,21 @@ Verdict pass_gate(std::string_view gate, const RuleBook::Rows& rows,
     return kPass;
 }
 
-Verdict pass_gates(columns::Moment moment, const wire::Operation& operation,
+Verdict pass_hooks(columns::Moment moment, const wire::Operation& operation,
                    std::string_view created, const Context& context, const ReadView& view) {
-    const std::uint32_t met = context.has(Change::kRuleRows) ? gates_met(operation, moment) : 0;
+    const std::uint32_t met = context.has(Change::kRuleRows) ? hooks_met(operation, moment) : 0;
     if (met == 0) {
         return kPass;
     }
     RuleBook own_book;
     RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
-    for (std::uint32_t index = 0; index < columns::kGateNames.size(); ++index) {
+    for (std::uint32_t index = 0; index < columns::kHookNames.size(); ++index) {
         if ((met & (1U << index)) == 0) {
             continue;
         }
-        const std::string_view gate = columns::kGateNames[index];
-        if (const RuleBook::Rows& rows = book.at(view, context.height, gate); !rows.empty()) {
-            SANQUAN_TRY_PASS(pass_gate(gate, rows, operation, created, context, view));
+        const std::string_view hook = columns::kHookNames[index];
+        if (const RuleBook::Rows& rows = book.at(view, context.height, hook); !rows.empty()) {
+            SANQUAN_TRY_PASS(pass_hook(hook, rows, operation, created, context, view));
         }
     }
     return kPass;
@@ -203,12 +203,12 @@ Verdict check_requirements(const wire::Operation& operation, std::string_view cr
         operation.revoke_role().role() == wire::PLATFORM_COMPANY) {
         return kPass;
     }
-    return pass_gates(columns::Moment::kAfter, operation, created, context, view);
+    return pass_hooks(columns::Moment::kAfter, operation, created, context, view);
 }
 
 Verdict check_requirements_before(const wire::Operation& operation, const Context& context,
                                   const ReadView& view) {
-    return pass_gates(columns::Moment::kBefore, operation, {}, context, view);
+    return pass_hooks(columns::Moment::kBefore, operation, {}, context, view);
 }
 
 Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
@@ -224,14 +224,14 @@ Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::As
     }
     wire::Operation operation;
     *operation.mutable_trade_ownership() = sale;
-    return pass_gate("sell", rows, operation, {}, context, view);
+    return pass_hook("sell", rows, operation, {}, context, view);
 }
 
-Verdict check_licensing(const Licensing& licensing, std::initializer_list<std::string_view> gates,
+Verdict check_licensing(const Licensing& licensing, std::initializer_list<std::string_view> hooks,
                         const wire::Operation& operation, const Context& context,
                         const ReadView& view) {
     const auto every_row = [](const wire::Requirement& /*row*/) { return true; };
-    return present_licensing(licensing, gates, every_row, operation, context, view);
+    return present_licensing(licensing, hooks, every_row, operation, context, view);
 }
 
 Verdict check_export(const Licensing& licensing, const wire::Operation& operation,

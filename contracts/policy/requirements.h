@@ -1,4 +1,4 @@
-// Holds an operation against the requirements of its gates. It only reads, and it can only refuse.
+// Holds an operation against the requirements of its hooks. It only reads, and it can only refuse.
 #pragma once
 
 #include <initializer_list>
@@ -16,17 +16,17 @@ namespace sanquan::contracts {
 Verdict check_requirements(const wire::Operation& operation, std::string_view created,
                            const Context& context, const ReadView& view);
 
-// The gates that a row marks with before(). Processing ends the statements about the old content, so they are read first.
+// The hooks that a row marks with before(). Processing ends the statements about the old content, so they are read first.
 Verdict check_requirements_before(const wire::Operation& operation, const Context& context,
                                   const ReadView& view);
 
-// The gate of trade_ownership. Its contract calls this with the record that it has read anyway, which is enough to
+// The hook of trade_ownership. Its contract calls this with the record that it has read anyway, which is enough to
 // clear most sales.
 Verdict check_sale_requirements(const wire::TradeOwnership& sale, const wire::AssetRecord& asset,
                                 const Context& context, const ReadView& view);
 
-// Presents a licence or a use at gates that its operation does not name. The operation's weight bounds the reads.
-Verdict check_licensing(const Licensing& licensing, std::initializer_list<std::string_view> gates,
+// Presents a licence or a use at hooks that its operation does not name. The operation's weight bounds the reads.
+Verdict check_licensing(const Licensing& licensing, std::initializer_list<std::string_view> hooks,
                         const wire::Operation& operation, const Context& context,
                         const ReadView& view);
 

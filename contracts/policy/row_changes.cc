@@ -22,9 +22,9 @@ namespace {
 // BOUND: each index and each row's record stays below the largest state value.
 constexpr int kIndexKeysMax = 900;
 constexpr int kRowVersionsMax = 5;
-// BOUND: besides its defaults, a gate has this many rows for each sector and as many for all sectors together.
-constexpr std::size_t kGateRowsPerSectorMax = 8;
-constexpr std::size_t kGateRowsMax = 192;
+// BOUND: besides its defaults, a hook has this many rows for each sector and as many for all sectors together.
+constexpr std::size_t kHookRowsPerSectorMax = 8;
+constexpr std::size_t kHookRowsMax = 192;
 
 wire::RuleRowRecord load_row_record(const ReadView& view, std::string_view table,
                                     std::string_view key) {
@@ -150,11 +150,11 @@ Verdict check_calendar_change(const wire::SetRuleRow& change, TimeMs now) {
                                "leave it out: the deciding vote changes the calendar at once");
 }
 
-// The other proposed requirements of a gate that apply now or will: key to sector.
-std::map<std::string, std::string> gate_neighbours(const wire::RuleRow& row, std::string_view gate,
+// The other proposed requirements of a hook that apply now or will: key to sector.
+std::map<std::string, std::string> hook_neighbours(const wire::RuleRow& row, std::string_view hook,
                                                    const ReadView& view, Height height) {
     std::map<std::string, std::string> sectors;
-    const auto index = load_rule_index(view, policy::gate_index(gate));
+    const auto index = load_rule_index(view, policy::hook_index(hook));
     for (const std::string& key : index.keys()) {
         const auto record = load_row_record(view, kRequirementTable, key);
         const wire::RuleRowVersion& last = *record.versions().rbegin();
@@ -167,18 +167,18 @@ std::map<std::string, std::string> gate_neighbours(const wire::RuleRow& row, std
     return sectors;
 }
 
-Verdict check_gate_room(const wire::RuleRow& row, std::string_view gate, const ReadView& view,
+Verdict check_hook_room(const wire::RuleRow& row, std::string_view hook, const ReadView& view,
                         Height height) {
-    const auto others = gate_neighbours(row, gate, view, height);
+    const auto others = hook_neighbours(row, hook, view, height);
     const auto alike = static_cast<std::size_t>(std::ranges::count_if(
         others, [&](const auto& other) { return other.second == row.sector(); }));
-    if (alike < kGateRowsPerSectorMax && others.size() < kGateRowsMax) {
+    if (alike < kHookRowsPerSectorMax && others.size() < kHookRowsMax) {
         return kPass;
     }
     return refuse(
-        Code::kRowsFull, {fact("gate", gate)},
-        {fact("at_most", std::uint64_t{alike < kGateRowsPerSectorMax ? kGateRowsMax
-                                                                     : kGateRowsPerSectorMax})});
+        Code::kRowsFull, {fact("gate", hook)},
+        {fact("at_most", std::uint64_t{alike < kHookRowsPerSectorMax ? kHookRowsMax
+                                                                     : kHookRowsPerSectorMax})});
 }
 
 wire::RuleIndexRecord index_with(const ReadView& view, std::string_view name,
@@ -191,10 +191,10 @@ wire::RuleIndexRecord index_with(const ReadView& view, std::string_view name,
 }
 
 // Retired rows give up their place, except those that hide a default.
-void enter_at_gate(const wire::RuleRow& row, std::string_view gate, Height height,
+void enter_at_hook(const wire::RuleRow& row, std::string_view hook, Height height,
                    Overlay& overlay) {
-    const std::string name = policy::gate_index(gate);
-    const auto others = gate_neighbours(row, gate, overlay, height);
+    const std::string name = policy::hook_index(hook);
+    const auto others = hook_neighbours(row, hook, overlay, height);
     const wire::RuleIndexRecord all = index_with(overlay, name, row.key());
     wire::RuleIndexRecord kept;
     for (const std::string& key : all.keys()) {
@@ -243,8 +243,8 @@ Verdict check_row_change(const wire::SetRuleRow& change, const ReadView& view,
     }
     if (find_default(view, context.height, row.table(), row.key()) == nullptr) {
         const wire::RuleRow& stored = after.versions().rbegin()->row();
-        for (const std::string_view gate : policy::words_of(stored.requirement().gate())) {
-            SANQUAN_TRY_PASS(check_gate_room(stored, gate, view, context.height));
+        for (const std::string_view hook : policy::words_of(stored.requirement().gate())) {
+            SANQUAN_TRY_PASS(check_hook_room(stored, hook, view, context.height));
         }
     }
     return kPass;
@@ -258,8 +258,8 @@ std::vector<Fact> enact_row_change(const wire::SetRuleRow& change, const Context
     store(overlay, keys::rule_row(row.table(), row.key()), record);
     store(overlay, keys::rule_index(row.table()), index_with(overlay, row.table(), row.key()));
     store(overlay, keys::rule_index(kTablesIndex), index_with(overlay, kTablesIndex, row.table()));
-    for (const std::string_view gate : policy::words_of(row.requirement().gate())) {
-        enter_at_gate(row, gate, context.height, overlay);
+    for (const std::string_view hook : policy::words_of(row.requirement().gate())) {
+        enter_at_hook(row, hook, context.height, overlay);
     }
     if (row.table() == kRegionTable) {
         wire::RegionRecord region;

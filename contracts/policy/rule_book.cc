@@ -35,33 +35,33 @@ const RuleBook::Rows& default_requirements(RulesVersion rules) {
     return kParsedOf3;
 }
 
-bool stands_at(const policy::Requirement& requirement, std::string_view gate) {
-    return std::ranges::count(requirement.gates, gate) != 0;
+bool stands_at(const policy::Requirement& requirement, std::string_view hook) {
+    return std::ranges::count(requirement.hooks, hook) != 0;
 }
 
 }  // namespace
 
-const RuleBook::Rows& RuleBook::at(const ReadView& view, Height height, std::string_view gate) {
-    if (const auto known = gates_.find(gate); known != gates_.end()) {
+const RuleBook::Rows& RuleBook::at(const ReadView& view, Height height, std::string_view hook) {
+    if (const auto known = hooks_.find(hook); known != hooks_.end()) {
         return known->second;
     }
-    Rows& rows = gates_[std::string(gate)];
-    const wire::RuleIndexRecord at_gate = load_rule_index(view, policy::gate_index(gate));
-    for (const std::string& key : at_gate.keys()) {
+    Rows& rows = hooks_[std::string(hook)];
+    const wire::RuleIndexRecord at_hook = load_rule_index(view, policy::hook_index(hook));
+    for (const std::string& key : at_hook.keys()) {
         const auto version = find_row_version(view, height, kRequirementTable, key);
         if (version && version->version() != 0 && !version->row().retired()) {
             rows.push_back(parse_enacted(version->row(), version->version()));
         }
     }
     if (policy_applies(view, height)) {
-        // An enacted row hides the default with its key, even if a later rules version gave that default other gates.
+        // An enacted row hides the default with its key, even if a later rules version gave that default other hooks.
         const wire::RuleIndexRecord enacted = load_rule_index(view, kRequirementTable);
         const auto is_hidden = [&](const std::string& key) {
             return std::binary_search(enacted.keys().begin(), enacted.keys().end(), key) &&
                    find_row_version(view, height, kRequirementTable, key)->version() != 0;
         };
         for (const auto& one : default_requirements(rules_at(view, height))) {
-            if (stands_at(*one, gate) && is_switched_on(view, height, one->row.key()) &&
+            if (stands_at(*one, hook) && is_switched_on(view, height, one->row.key()) &&
                 !is_hidden(one->row.key())) {
                 rows.push_back(one);
             }
@@ -74,7 +74,7 @@ const RuleBook::Rows& RuleBook::at(const ReadView& view, Height height, std::str
 
 RuleBook::Rows::value_type RuleBook::set_aside(std::string_view key) {
     Rows::value_type dropped;
-    for (auto& [gate, rows] : gates_) {
+    for (auto& [hook, rows] : hooks_) {
         const auto found =
             std::ranges::find_if(rows, [&](const auto& one) { return one->row.key() == key; });
         if (found != rows.end()) {

@@ -1,4 +1,4 @@
-// The requirements of each gate, read and parsed at most once per block.
+// The requirements of each hook, read and parsed at most once per block.
 //
 // A row or parameter never takes effect in the block that enacts it, so nothing here can become stale.
 #pragma once
@@ -17,8 +17,8 @@ namespace sanquan::contracts {
 namespace policy {
 struct Requirement;
 
-// The index of the requirements that proposals have enacted for a gate.
-inline std::string gate_index(std::string_view gate) { return std::string("gate.").append(gate); }
+// The index of the requirements that proposals have enacted for a hook.
+inline std::string hook_index(std::string_view hook) { return std::string("gate.").append(hook); }
 }  // namespace policy
 
 class RuleBook {
@@ -26,9 +26,9 @@ class RuleBook {
     using Rows = std::vector<std::shared_ptr<const policy::Requirement>>;
 
     // Those in force for any sector, ascending by key. Every call must name the same height.
-    const Rows& at(const ReadView& view, Height height, std::string_view gate);
+    const Rows& at(const ReadView& view, Height height, std::string_view hook);
 
-    // Drops a requirement from the gates read so far and returns it; null if they lack it.
+    // Drops a requirement from the hooks read so far and returns it; null if they lack it.
     // SECURITY: only for questions about what else would refuse an operation, never for a block.
     Rows::value_type set_aside(std::string_view key);
 
@@ -40,7 +40,7 @@ class RuleBook {
     } doors;
 
   private:
-    std::map<std::string, Rows, std::less<>> gates_;
+    std::map<std::string, Rows, std::less<>> hooks_;
 };
 
 }  // namespace sanquan::contracts

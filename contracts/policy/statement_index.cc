@@ -83,7 +83,7 @@ wire::StatementMark make_mark(const wire::StatementRecord& statement) {
     return mark;
 }
 
-// A gate must see every open question, whatever its key.
+// A hook must see every open question, whatever its key.
 StatementQuery home_list(const wire::StatementRecord& statement) {
     const auto lists = lists_of(statement);
     return statement.terms().due_ms() != 0 ? lists.front() : lists.back();

@@ -1,4 +1,4 @@
-// The records through which statements are found. Contracts cannot scan the state, so gates read bounded lists of marks.
+// The records through which statements are found. Contracts cannot scan the state, so hooks read bounded lists of marks.
 //
 // Each form and subject has one list. A statement with a key, or an answer, also stands in a list of its own topic, so a
 // subject can have any number of them.
@@ -12,7 +12,7 @@
 
 namespace sanquan::contracts {
 
-// BOUND: a gate reads a whole list.
+// BOUND: a hook reads a whole list.
 constexpr std::size_t kStatementMarksMax = 256;
 constexpr std::size_t kMarksPerSignerMax = 64;
 

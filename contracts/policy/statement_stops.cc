@@ -59,8 +59,8 @@ StopEffect stop_effect(const ReadView& view, const Context& context,
     RuleBook own_book;
     RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
     StopEffect effect = StopEffect::kNone;
-    for (const std::string_view gate : columns::kGateNames) {
-        for (const auto& requirement : book.at(view, context.height, gate)) {
+    for (const std::string_view hook : columns::kHookNames) {
+        for (const auto& requirement : book.at(view, context.height, hook)) {
             if (!has_word(requirement->forms, name)) {
                 continue;
             }
@@ -80,8 +80,8 @@ std::set<std::string> required_forms(const ReadView& view, const Context& contex
     RuleBook own_book;
     RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
     std::set<std::string> forms;
-    for (const std::string_view gate : columns::kGateNames) {
-        for (const auto& requirement : book.at(view, context.height, gate)) {
+    for (const std::string_view hook : columns::kHookNames) {
+        for (const auto& requirement : book.at(view, context.height, hook)) {
             forms.insert(requirement->forms.begin(), requirement->forms.end());
         }
     }

@@ -22,13 +22,13 @@
 namespace sanquan::contracts {
 namespace {
 
-constexpr std::string_view kStoppedGate = "order";
+constexpr std::string_view kStoppedHook = "order";
 // BOUND: the lists of statements are bounded. A lower limit would let a flood of statements hide a stop.
 constexpr std::size_t kStopReadsMax = std::numeric_limits<std::size_t>::max();
 
 const RuleBook::Rows& order_rows(const ReadView& view, const Context& context, RuleBook& own_book) {
     RuleBook& book = context.rule_book == nullptr ? own_book : *context.rule_book;
-    return book.at(view, context.height, kStoppedGate);
+    return book.at(view, context.height, kStoppedHook);
 }
 
 bool depends_on_buyer(const policy::Requirement& requirement) {
@@ -48,7 +48,7 @@ std::vector<TradeStop> find_trade_stops(const ReadView& view, const Context& con
     deal.mutable_trade_ownership()->set_asset(std::string(code));
     deal.mutable_trade_ownership()->set_seller(std::string(seller));
     *deal.mutable_trade_ownership()->mutable_price() = make_money("CNY", Amount());
-    policy::Occasion occasion(view, context, kStoppedGate, deal, {});
+    policy::Occasion occasion(view, context, kStoppedHook, deal, {});
     policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
     RuleBook own_book;
     std::vector<TradeStop> found;
@@ -162,7 +162,7 @@ Verdict check_listing_requirements(const ReadView& view, const Context& context,
                                    std::string_view listing) {
     wire::Operation offer;
     offer.mutable_create_listing();
-    policy::Occasion occasion(view, context, kStoppedGate, offer, listing);
+    policy::Occasion occasion(view, context, kStoppedHook, offer, listing);
     policy::RequirementCheck checker(view, context, occasion, kStopReadsMax);
     RuleBook own_book;
     for (const auto& requirement : order_rows(view, context, own_book)) {

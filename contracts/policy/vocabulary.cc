@@ -9,8 +9,8 @@ namespace {
 constexpr std::string_view kOrderOperands =
     "asset listing order seller buyer mode price purpose destination";
 
-// Settlement, refunds, complaints and votes have no gate, so no row can trap money or prevent its own repeal.
-constexpr auto kGates = std::to_array<GateInfo>({
+// Settlement, refunds, complaints and votes have no hook, so no row can trap money or prevent its own repeal.
+constexpr auto kHooks = std::to_array<HookInfo>({
     {"register", "asset"},
     {"certify", "asset"},
     {"license", "asset"},
@@ -34,9 +34,9 @@ constexpr auto kGates = std::to_array<GateInfo>({
 
 }  // namespace
 
-const GateInfo* find_gate(std::string_view name) {
-    const auto* found = std::ranges::find(kGates, name, &GateInfo::name);
-    return found == kGates.end() ? nullptr : found;
+const HookInfo* find_hook(std::string_view name) {
+    const auto* found = std::ranges::find(kHooks, name, &HookInfo::name);
+    return found == kHooks.end() ? nullptr : found;
 }
 
 const OperandInfo* find_operand(std::string_view name) {
@@ -44,12 +44,12 @@ const OperandInfo* find_operand(std::string_view name) {
     return found == kOperandInfos.end() ? nullptr : found;
 }
 
-bool knows(const GateInfo& gate, const OperandInfo& operand, RulesVersion rules) {
+bool knows(const HookInfo& hook, const OperandInfo& operand, RulesVersion rules) {
     const auto is_among = [&](std::string_view operands) {
         return has_word(operands, operand.name) || has_word(operands, operand.source);
     };
-    return operand.since <= rules && (operand.source == "sender" || is_among(gate.operands) ||
-                                      (rules >= 3 && is_among(gate.operands_3)));
+    return operand.since <= rules && (operand.source == "sender" || is_among(hook.operands) ||
+                                      (rules >= 3 && is_among(hook.operands_3)));
 }
 
 std::vector<std::string_view> words_of(std::string_view text) {

@@ -1,4 +1,5 @@
-// The gates at which requirements apply, and the operands that each gate knows (docs/FORMS.md).
+// The hooks at which requirements apply, and the operands that each hook knows (docs/FORMS.md).
+// Released fields, keys and receipts call a hook "gate", and must keep that word.
 #pragma once
 
 #include <span>
@@ -10,7 +11,7 @@
 
 namespace sanquan::contracts::policy {
 
-struct GateInfo {
+struct HookInfo {
     std::string_view name;
     std::string_view
         operands;  // besides the sender's; "asset" brings those that describe the asset
@@ -19,10 +20,10 @@ struct GateInfo {
 };
 
 // These two return nullptr for an unknown name.
-const GateInfo* find_gate(std::string_view name);
+const HookInfo* find_hook(std::string_view name);
 const OperandInfo* find_operand(std::string_view name);
 
-bool knows(const GateInfo& gate, const OperandInfo& operand, RulesVersion rules);
+bool knows(const HookInfo& hook, const OperandInfo& operand, RulesVersion rules);
 
 // Splits at spaces.
 std::vector<std::string_view> words_of(std::string_view text);

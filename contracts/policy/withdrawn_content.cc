@@ -69,7 +69,7 @@ std::vector<wire::StandingWithdrawal> withdrawals_on_sources(const ReadView& vie
         if (!twins.standing().empty()) {
             found.push_back(*twins.standing().rbegin());
         }
-        if (!context.has(Change::kWithdrawalsReachFurther)) {
+        if (!context.has(Change::kWithdrawalsFollowBytes)) {
             continue;
         }
         const auto asset = peek_asset(view, source.asset());
@@ -117,7 +117,7 @@ std::string withdrawal_of(const ReadView& view, const Context& context, const st
             return statement;
         }
     }
-    const auto by_authority = context.has(Change::kWithdrawalsReachFurther)
+    const auto by_authority = context.has(Change::kWithdrawalsFollowBytes)
                                   ? authoritys_withdrawal(view, digest)
                                   : std::nullopt;
     return by_authority ? by_authority->id() : "";
@@ -139,7 +139,7 @@ std::string withdrawal_of_source(const ReadView& view, const Context& context,
     };
     for (const wire::StandingWithdrawal& withdrawal : withdrawals) {
         if (withdrawal.time_ms() > since ||
-            (withdrawal.time_ms() == since && context.has(Change::kWithdrawalsReachFurther) &&
+            (withdrawal.time_ms() == since && context.has(Change::kWithdrawalsFollowBytes) &&
              !came_first(withdrawal.statement()))) {
             return withdrawal.statement();
         }

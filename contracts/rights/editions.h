@@ -7,7 +7,7 @@
 //     and public data. A processed one waits for the reviews that changed content needs.
 //  4. An office's stop bars the edition's content for everybody. A withdrawal or a correction only takes it off sale.
 //
-// This file reads the records, contracts/assets/edition_log.h writes them, and contracts/market/included_editions.h says
+// This file reads the records, contracts/assets/edition_log.h writes them, and contracts/market/delivery/included_editions.h says
 // which editions a licence includes. The tables are empty before rules version 4.
 #pragma once
 

@@ -17,7 +17,7 @@ namespace {
 // The franchise by which a source's grant is judged. A later one spares the product, but the end of its own does not.
 std::string franchise_of_source(const ReadView& view, const Context& context,
                                 const std::vector<GrantLink>& chain) {
-    if (!context.has(Change::kSourceFranchiseFromChain)) {
+    if (!context.has(Change::kSourcesEndWithFranchise)) {
         return chain.front().record->franchise();
     }
     const std::string& own = chain.back().record->franchise();

@@ -183,7 +183,7 @@ bool Executor::check_now(const consensus::Proposal& proposal, const Block& block
     if (!proposal.is_reproposal() &&
         contracts::rules_at(*parent.state, block.header.height) == kFirstRules) {
         for (const SharedTransaction& transaction : *transactions) {
-            if (const Status ready = parts_.upgrade_gate.check(*transaction, parent); !ready) {
+            if (const Status ready = parts_.upgrade_barrier.check(*transaction, parent); !ready) {
                 return refuse(to_string(ready.error()));
             }
         }
@@ -383,7 +383,7 @@ std::vector<SharedTransaction> Executor::choose(const consensus::BuildPayload& r
         } else if (place.error().code != Code::kNotFound) {
             verdicts[i] = Verdict::kUnknown;
             reasons[i] = place.error();
-        } else if (const Status ready = parts_.upgrade_gate.check(candidate, parent); !ready) {
+        } else if (const Status ready = parts_.upgrade_barrier.check(candidate, parent); !ready) {
             verdicts[i] = Verdict::kRefused;
             reasons[i] = ready.error();
         } else if (AdmissionView(parent).admit_again(candidate, context, candidates[i].admission)) {

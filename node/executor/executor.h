@@ -26,7 +26,7 @@
 #include "node/executor/carried_records.h"
 #include "node/executor/committer.h"
 #include "node/executor/gathering.h"
-#include "node/executor/upgrade_gate.h"
+#include "node/executor/upgrade_barrier.h"
 
 namespace sanquan::node {
 
@@ -40,7 +40,7 @@ struct ExecutorParts {
     BatchLimits batch;
     std::chrono::milliseconds drift;
     std::function<TimeMs()> wall_clock;
-    UpgradeGate upgrade_gate = {};
+    UpgradeBarrier upgrade_barrier = {};
     // Called before a state that has enacted later rules than the first is stored or used.
     std::function<Status()> mark_later_rules = [] { return Status(); };
     // How far a proposal's time may be behind the clock (SPEC 12.3).

@@ -4,11 +4,11 @@
 #include <set>
 #include <string>
 
-#include "contracts/market/arbiters.h"
-#include "contracts/market/dispute_steps.h"
-#include "contracts/market/disputes.h"
-#include "contracts/market/sealed_orders.h"
-#include "contracts/market/stranded_orders.h"
+#include "contracts/market/delivery/sealed_orders.h"
+#include "contracts/market/disputes/arbiters.h"
+#include "contracts/market/disputes/dispute_steps.h"
+#include "contracts/market/disputes/disputes.h"
+#include "contracts/market/orders/stranded_orders.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/stops.h"
 #include "ledger/model/state_keys.h"

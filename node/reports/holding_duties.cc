@@ -8,10 +8,10 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/market/holding.h"
-#include "contracts/market/included_editions.h"
+#include "contracts/market/delivery/included_editions.h"
+#include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/market/plans.h"
+#include "contracts/market/orders/holding.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/asset_records.h"

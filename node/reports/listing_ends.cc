@@ -5,7 +5,7 @@
 #include <string>
 
 #include "contracts/core/records.h"
-#include "contracts/market/plans.h"
+#include "contracts/market/listings/plans.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"

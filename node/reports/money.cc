@@ -7,7 +7,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/market/meters.h"
+#include "contracts/market/meters/meters.h"
 #include "contracts/money/deposit_records.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/model/state_keys.h"

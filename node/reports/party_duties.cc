@@ -4,7 +4,7 @@
 #include "contracts/bank/corrections.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/drafts.h"
+#include "contracts/drafts/drafts.h"
 #include "contracts/governance/governance.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/crypto/digest.h"

@@ -9,9 +9,9 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/market/listings/plans.h"
+#include "contracts/market/listings/private_offers.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/market/plans.h"
-#include "contracts/market/private_offers.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/grant_chain.h"
 #include "ledger/model/state_keys.h"

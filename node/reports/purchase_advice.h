@@ -4,7 +4,7 @@
 #include <optional>
 #include <string>
 
-#include "contracts/market/holding.h"
+#include "contracts/market/orders/holding.h"
 #include "ledger/codec/state_market.pb.h"
 #include "node/reports/agenda.h"
 

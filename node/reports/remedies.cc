@@ -2,8 +2,8 @@
 
 #include <cstddef>
 
-#include "contracts/market/arbiters.h"
-#include "contracts/market/disputes.h"
+#include "contracts/market/disputes/arbiters.h"
+#include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/deposit_records.h"
 #include "node/reports/steps/dry_run.h"

@@ -4,7 +4,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
-#include "contracts/market/disputes.h"
+#include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"

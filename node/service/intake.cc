@@ -50,7 +50,7 @@ Result<Admission> Intake::check(const Transaction& transaction) const {
         return parts_.verifier.check(key, message, signature);
     };
     SANQUAN_TRY_ASSIGN(auto admission, state.admit(transaction, context, verify));
-    SANQUAN_TRY(parts_.upgrade_gate.check(transaction, *head));
+    SANQUAN_TRY(parts_.upgrade_barrier.check(transaction, *head));
     return admission;
 }
 

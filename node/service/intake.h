@@ -15,7 +15,7 @@
 #include "node/base/inbox.h"
 #include "node/base/worker_pool.h"
 #include "node/executor/executed_block.h"
-#include "node/executor/upgrade_gate.h"
+#include "node/executor/upgrade_barrier.h"
 #include "node/mempool/tx_pool.h"
 #include "node/net/peer_network.h"
 #include "node/verifier/verifier.h"
@@ -36,7 +36,7 @@ struct IntakeParts {
     std::function<void(const PeerInfo&)> cut;                   // it broke the protocol
     InboxLimits share;                                          // of one peer's gossip
     std::chrono::milliseconds again_after;                      // when gossip is repeated first
-    UpgradeGate upgrade_gate = {};
+    UpgradeBarrier upgrade_barrier = {};
 };
 
 // What became of a submitted transaction.

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "contracts/apply_block.h"
-#include "contracts/market/sale_terms.h"
+#include "contracts/market/ownership/sale_terms.h"
 #include "tests/bench/bench_report.h"
 #include "tests/bench/options.h"
 #include "tests/unit/contracts/deep_asset.h"

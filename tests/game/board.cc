@@ -5,7 +5,7 @@
 #include "contracts/core/rows.h"
 #include "contracts/core/wire_versions.h"
 #include "contracts/invariants/invariant.h"
-#include "contracts/market/sale_terms.h"
+#include "contracts/market/ownership/sale_terms.h"
 #include "contracts/registry.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/crypto/digest.h"

@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

@@ -191,6 +191,10 @@ GATES = {
                                planted("client/python/sanquan/trade/b.py", "from .. import a\n")),
          ["import each other", "sanquan/a.py"]),
     ]),
+    "answers": (["python3", "scripts/check_answers.py"], [
+        (code, planted("client/trade/planted.cc", code), ["planted.cc", "reads by string"])
+        for code in ('member_text(answer, "paid");', 'answer->at("paid");', 'answer["paid"] == true;', 'view.json().contains("paid");')
+    ]),
     "nondet": (["python3", "scripts/check_nondet.py"], [
         ban("unordered", "contracts/planted.cc", "std::unordered_map<int, int> m;"),
         ban("float", "consensus/planted.cc", "double share = 1;"),
@@ -259,9 +263,13 @@ GATES = {
         ("unknown shape", planted("ledger/model/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
         ("hand edit", planted("docs/PARAMETERS.md", "| x |\n", True), ["docs/PARAMETERS.md", "differs"]),
     ]),
+    "references": (["python3", "scripts/make_references.py", "--check"], [
+        ("new spelling", reworded("ledger/model/references.toml", '"renew-', '"again-'),
+         ["ledger/model/references.h", "payment_references.py", "payment_references.ts"]),
+    ]),
     "weights": (["python3", "scripts/make_weights_doc.py", "--check"], [
         ("new operation", planted("ledger/model/operations.def",
-                                  'SANQUAN_OPERATION(P, planted, "p", 2, kAsset, 7, kNoSurcharge, kFree, kFrozenNever, kNoRule, kNoGate)\n', True),
+                                  'SANQUAN_OPERATION(P, planted, "p", 2, kAsset, 7, kNoSurcharge, kFree, kFrozenNever, kNoRule, kNoHook)\n', True),
          ["docs/guides/integrate.md", "differ"]),
         ("unknown shape", planted("ledger/model/operations.def", "SANQUAN_OPERATION(Planted)\n", True), ["does not have the expected shape"]),
         ("counter without words", planted("ledger/model/weight.cc", ""), ["the counter per_key needs a comment"]),
@@ -270,7 +278,7 @@ GATES = {
     "forms": (["python3", "scripts/make_forms_doc.py", "--check"], [
         ("new operation", planted("ledger/model/operations.def", "SANQUAN_OPERATION(Planted, planted, kBid)\n", True),
          ["docs/FORMS.md", "differs"]),
-        ("gate without an operation", planted("ledger/model/operations.def", ""), ["no operation meets the gate bid"]),
+        ("hook without an operation", planted("ledger/model/operations.def", ""), ["no operation meets the hook bid"]),
         ("table that is gone", planted("docs/FORMS.md", "# Forms\n"), ["docs/FORMS.md", "needs exactly one table"]),
     ]),
     "policy": (["python3", "scripts/make_policy_doc.py", "--check"], [

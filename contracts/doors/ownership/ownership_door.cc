@@ -1,5 +1,5 @@
 // The door for ownership. A seller keeps no more than its share and cannot undo what it sold, and no office gives an asset
-// away alone. What the buyer signs for stands in market/sale_terms.h.
+// away alone. What the buyer signs for stands in market/ownership/sale_terms.h.
 #include <algorithm>
 
 #include "contracts/core/explain.h"
@@ -7,7 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/doors/doors.h"
 #include "contracts/doors/ownership/handover.h"
-#include "contracts/market/meter_split.h"
+#include "contracts/market/meters/meter_split.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_ties.h"
 #include "ledger/model/split_keys.h"

@@ -6,7 +6,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/doors/ownership/handover.h"
-#include "contracts/market/seller_powers.h"
+#include "contracts/market/ownership/seller_powers.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/former_owners.h"

@@ -6,7 +6,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/doors/payment/guards.h"
-#include "contracts/market/price_hold.h"
+#include "contracts/market/orders/price_hold.h"
 #include "contracts/rights/stops.h"
 #include "ledger/codec/state_payment.pb.h"
 #include "ledger/model/agreement_keys.h"

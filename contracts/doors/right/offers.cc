@@ -6,7 +6,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/doors/right/guards.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/market/ownership_orders.h"
+#include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
 #include "contracts/policy/requirements.h"
@@ -51,7 +51,7 @@ Verdict require_usable_offer(const Passage& passage, const wire::CreateListing& 
 
 // A fee for each use is a price too. Otherwise a licence for one fen could ask for a million at each use.
 Verdict check_fee_per_use(const Passage& passage, const wire::ListingRecord& listing,
-                          std::string_view gate, const wire::OrderRecord& order) {
+                          std::string_view hook, const wire::OrderRecord& order) {
     const wire::CreateListing& terms = listing.terms();
     auto fee = least_payment(terms.constraints());
     if (const auto calls = find_call_offer(passage.overlay, listing.id());
@@ -72,7 +72,7 @@ Verdict check_fee_per_use(const Passage& passage, const wire::ListingRecord& lis
                             .purposes = purposes_of(terms, order.purpose()),
                             .listing = listing.id(),
                             .order = order.id()},
-                           {gate}, passage.operation, passage.context, passage.overlay);
+                           {hook}, passage.operation, passage.context, passage.overlay);
 }
 
 }  // namespace

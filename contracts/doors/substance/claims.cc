@@ -7,7 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rows.h"
 #include "contracts/doors/substance/substance.h"
-#include "contracts/market/sealed_orders.h"
+#include "contracts/market/delivery/sealed_orders.h"
 #include "contracts/policy/statements.h"
 #include "contracts/policy/subjects.h"
 

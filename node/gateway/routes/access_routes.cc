@@ -1,7 +1,7 @@
 // What a seller's server and its buyers ask: where the server is, and whether it may send a file.
 #include <boost/json/object.hpp>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"

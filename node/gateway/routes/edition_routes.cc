@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "contracts/core/records.h"
-#include "contracts/market/included_editions.h"
+#include "contracts/market/delivery/included_editions.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/use_chain.h"
 #include "ledger/base/number.h"

@@ -2,11 +2,11 @@
 #include <algorithm>
 #include <boost/json/object.hpp>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/rules.h"
-#include "contracts/market/disputes.h"
+#include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/market/stranded_orders.h"
+#include "contracts/market/orders/stranded_orders.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/base/limits.h"

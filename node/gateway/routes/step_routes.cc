@@ -7,8 +7,8 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/market/plans.h"
-#include "contracts/market/sealed_offer.h"
+#include "contracts/market/listings/plans.h"
+#include "contracts/market/listings/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/as_seen.h"
 #include "contracts/rights/asset_records.h"

@@ -3,7 +3,7 @@
 #include <optional>
 
 #include "contracts/core/checks.h"
-#include "contracts/market/private_offers.h"
+#include "contracts/market/listings/private_offers.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_market.pb.h"
 #include "node/gateway/views/present_time.h"

@@ -6,7 +6,7 @@
 
 #include "contracts/bank/corrections.h"
 #include "contracts/core/records.h"
-#include "contracts/drafts.h"
+#include "contracts/drafts/drafts.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/bank_keys.h"
 #include "node/gateway/views/key_shape.h"

@@ -7,9 +7,9 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
+#include "contracts/market/listings/sealed_offer.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/market/order_terms.h"
-#include "contracts/market/sealed_offer.h"
+#include "contracts/market/orders/order_terms.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/policy/trade_stops.h"

@@ -5,7 +5,7 @@
 #include <utility>
 
 #include "contracts/core/records.h"
-#include "contracts/market/plans.h"
+#include "contracts/market/listings/plans.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/catalogue_entry.h"

@@ -7,7 +7,7 @@
 #include <string>
 
 #include "contracts/core/contract.h"
-#include "contracts/market/holding.h"
+#include "contracts/market/orders/holding.h"
 #include "ledger/codec/state_market.pb.h"
 #include "node/ledger_service.h"
 

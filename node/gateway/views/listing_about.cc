@@ -3,13 +3,13 @@
 #include <algorithm>
 #include <string>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/invoices/vat.h"
-#include "contracts/market/plans.h"
-#include "contracts/market/sealed_offer.h"
+#include "contracts/market/listings/plans.h"
+#include "contracts/market/listings/sealed_offer.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl_usable.h"
 #include "contracts/rights/paid.h"

@@ -2,7 +2,7 @@
 
 #include <boost/json/array.hpp>
 
-#include "contracts/market/meter_split.h"
+#include "contracts/market/meters/meter_split.h"
 #include "contracts/money/meter_records.h"
 #include "ledger/codec/json_format.h"
 

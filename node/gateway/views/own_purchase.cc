@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "contracts/core/records.h"
-#include "contracts/market/ownership_orders.h"
-#include "contracts/market/sealed_orders.h"
+#include "contracts/market/delivery/sealed_orders.h"
+#include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"

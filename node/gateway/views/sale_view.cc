@@ -4,11 +4,11 @@
 #include <cstdint>
 #include <set>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/records.h"
-#include "contracts/market/ownership_orders.h"
-#include "contracts/market/sale_terms.h"
-#include "contracts/market/seller_powers.h"
+#include "contracts/market/ownership/ownership_orders.h"
+#include "contracts/market/ownership/sale_terms.h"
+#include "contracts/market/ownership/seller_powers.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_ties.h"
 #include "contracts/rights/grant_chain.h"

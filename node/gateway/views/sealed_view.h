@@ -3,7 +3,7 @@
 
 #include <boost/json/object.hpp>
 
-#include "contracts/market/sealed_orders.h"
+#include "contracts/market/delivery/sealed_orders.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::node {

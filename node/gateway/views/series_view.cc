@@ -2,7 +2,7 @@
 
 #include <boost/json/array.hpp>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/rights/editions.h"

@@ -6,7 +6,7 @@
 #include <string>
 
 #include "contracts/core/block_context.h"
-#include "contracts/market/included_editions.h"
+#include "contracts/market/delivery/included_editions.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/state/read_view.h"
 

@@ -3,9 +3,9 @@
 #include <algorithm>
 #include <cstdint>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/records.h"
-#include "contracts/market/holding.h"
+#include "contracts/market/orders/holding.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/editions.h"

@@ -3,7 +3,7 @@
 #include <algorithm>
 
 #include "contracts/core/records.h"
-#include "contracts/market/holding.h"
+#include "contracts/market/orders/holding.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
 #include "node/reports/figures.h"

@@ -9,7 +9,7 @@
 #include "contracts/agreements/settlement.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/drafts.h"
+#include "contracts/drafts/drafts.h"
 #include "contracts/money/balances.h"
 #include "contracts/policy/rule_book.h"
 #include "contracts/registry.h"

@@ -9,9 +9,9 @@
 #include "contracts/agreements/agreement_rules.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/drafts.h"
-#include "contracts/market/meters.h"
-#include "contracts/market/ownership_orders.h"
+#include "contracts/drafts/drafts.h"
+#include "contracts/market/meters/meters.h"
+#include "contracts/market/ownership/ownership_orders.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_policy.pb.h"
@@ -20,6 +20,7 @@
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/policy_keys.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/visit_message.h"
 #include "node/reports/journal/bank_rows.h"
 
 namespace sanquan::journal {
@@ -155,19 +156,50 @@ void read_order(const wire::OrderRecord& order, Row& row) {
     }
 }
 
-// What the operations on series and holdings say beyond the usual fields.
-void read_particulars(const wire::Operation& operation, Row& row) {
-    if (operation.has_refund_order()) {
-        set_money(row, operation.refund_order().money());
-        row.detail = "BY_SELLER";
-    } else if (operation.has_change_edition()) {
-        add_detail(row, std::to_string(operation.change_edition().edition()));
-    } else if (operation.has_change_series()) {
-        add_party(row, operation.change_series().publisher());
-    } else if (operation.has_report_delivery()) {
-        add_detail(row, operation.report_delivery().failing() ? "UNDELIVERABLE" : "DELIVERABLE");
-    } else if (!operation.place_order().renews().empty()) {
-        add_detail(row, "RENEWS " + operation.place_order().renews());
+// For these, read_fields and the reader of their kind find every party and sum. Any other needs read_particulars.
+using WithoutParticulars = Messages<
+    wire::RegisterOrganisation, wire::ClaimOrganisation, wire::ConfirmOrganisation, wire::AddKey,
+    wire::RevokeKey, wire::AddDeliveryKey, wire::AddTeamKey, wire::ChangeTeamKey,
+    wire::SetThreshold, wire::GrantRole, wire::RevokeRole, wire::ApprovePilotSector,
+    wire::GrantMandate, wire::RevokeMandate, wire::IssueMoney, wire::RedeemMoney, wire::OpenCustody,
+    wire::BookLine, wire::ResolveLine, wire::RegisterAccount, wire::RequestPayout,
+    wire::FilePayouts, wire::EndPayout, wire::CloseBankDay, wire::CorrectCredit, wire::SetVat,
+    wire::RecordInvoice, wire::VoidInvoice, wire::OpenTender, wire::SubmitBid, wire::RevealBid,
+    wire::AwardTender, wire::CancelTender, wire::SubmitProposal, wire::CastVote, wire::AddNodeKey,
+    wire::RevokeNodeKey, wire::ReplaceVoteKey, wire::RestartLedger, wire::ReportReadiness,
+    wire::ChangeNodeAddress, wire::GrantRight, wire::RevokeRight, wire::RecordUse,
+    wire::RegisterAsset, wire::ObjectToAsset, wire::ResolveObjection, wire::AppealObjection,
+    wire::CertifyAsset, wire::ReviewGrading, wire::ChangeAssetStatus, wire::AmendAsset,
+    wire::ReviseDataset, wire::SeparateAsset, wire::RecordReview, wire::Freeze, wire::LiftFreeze,
+    wire::RatifyFreeze, wire::AppealStop, wire::DecideStop, wire::LicenseAsset,
+    wire::AggregateAssets, wire::ProcessAsset, wire::DeclareStageNotNeeded, wire::CreateListing,
+    wire::ChangeListing, wire::Negotiate, wire::RecordCollection, wire::PublishService,
+    wire::Deliver, wire::AcceptDelivery, wire::Complain, wire::ResolveComplaint,
+    wire::WithdrawComplaint, wire::ReferComplaint, wire::SettleDeposit, wire::CancelOrder,
+    wire::SettleOrder, wire::RecordApplication, wire::IssueVoucher, wire::TradeOwnership,
+    wire::OrderOwnership, wire::TransferShares, wire::SetChannel, wire::OfferHosting,
+    wire::HostAsset, wire::EndHosting, wire::MakePrivateOffer, wire::OpenMeter, wire::ClaimMeter,
+    wire::CloseMeter, wire::ConfirmCopy, wire::ReleaseKey, wire::ProveBadChunk, wire::MakeStatement,
+    wire::EndStatement, wire::ProposeAgreement, wire::SignAgreement, wire::ChangeAgreement,
+    wire::ShareRevenue, wire::MakeCounterEntry, wire::SubmitDraft, wire::SignDraft,
+    wire::CancelDraft>;
+
+void read_particulars(const wire::RefundOrder& refund, Row& row) {
+    set_money(row, refund.money());
+    row.detail = "BY_SELLER";
+}
+void read_particulars(const wire::ChangeEdition& change, Row& row) {
+    add_detail(row, std::to_string(change.edition()));
+}
+void read_particulars(const wire::ChangeSeries& change, Row& row) {
+    add_party(row, change.publisher());
+}
+void read_particulars(const wire::ReportDelivery& report, Row& row) {
+    add_detail(row, report.failing() ? "UNDELIVERABLE" : "DELIVERABLE");
+}
+void read_particulars(const wire::PlaceOrder& order, Row& row) {
+    if (!order.renews().empty()) {
+        add_detail(row, "RENEWS " + order.renews());
     }
 }
 
@@ -335,9 +367,14 @@ void describe_any(const wire::Operation& operation, const ReadView& state, Row& 
         read_agreement(operation, state, row);
     } else if (row.kind != Kind::kRefusal) {
         read_record(terms, state, row);
-        read_particulars(operation, row);
     } else if (row.asset.empty() && !row.subject.empty()) {
         row.asset = asset_known_to_sender(state, row);
+    }
+    if (row.kind != Kind::kRefusal) {
+        visit_message<WithoutParticulars>(operation, /*otherwise=*/false, [&](const auto& message) {
+            read_particulars(message, row);
+            return true;
+        });
     }
     add_named_parties(terms, row);
 }

@@ -2,8 +2,8 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/gate/gate.h"
-#include "contracts/market/holding.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/orders/holding.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants.h"

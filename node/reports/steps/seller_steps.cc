@@ -2,7 +2,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"

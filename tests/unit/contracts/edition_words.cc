@@ -4,12 +4,12 @@
 #include <string>
 #include <vector>
 
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/records.h"
-#include "contracts/market/holding.h"
-#include "contracts/market/included_editions.h"
+#include "contracts/market/delivery/included_editions.h"
+#include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/market/plans.h"
+#include "contracts/market/orders/holding.h"
 #include "contracts/rights/editions.h"
 #include "ledger/model/edition_keys.h"
 #include "tests/support/catch.h"

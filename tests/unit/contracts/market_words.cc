@@ -1,6 +1,6 @@
 // The words of the market's table.
 #include "contracts/core/records.h"
-#include "contracts/market/sale_terms.h"
+#include "contracts/market/ownership/sale_terms.h"
 #include "contracts/money/balances.h"
 #include "contracts/rights/as_seen.h"
 #include "ledger/base/limits.h"

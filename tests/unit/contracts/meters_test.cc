@@ -1,13 +1,13 @@
 // Goal: however a seller cuts its claims, everybody is paid what one claim would pay, and the invariant sees a wrong meter.
 // Method: seeded prices, shares and claims against a sum that is computed apart; one flaw at a time in a sound meter.
-#include "contracts/market/meters.h"
+#include "contracts/market/meters/meters.h"
 
 #include <map>
 #include <random>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/market/meter_split.h"
+#include "contracts/market/meters/meter_split.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/portions.h"
 #include "ledger/crypto/signature.h"

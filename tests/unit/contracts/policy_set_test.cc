@@ -143,7 +143,7 @@ TEST_CASE("Each currency of a new network has a threshold", "[contracts][policy]
 }
 
 TEST_CASE("Every way of giving a right meets the requirements of an order", "[contracts][right]") {
-    CHECK(run_script(path_in_tree("tests/unit/contracts/right_gates.table"), policy_set_words())
+    CHECK(run_script(path_in_tree("tests/unit/contracts/right_hooks.table"), policy_set_words())
               .contains("STATEMENT_MISSING"));
 }
 

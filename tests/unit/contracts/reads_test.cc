@@ -5,7 +5,7 @@
 #include <google/protobuf/text_format.h>
 
 #include "contracts/core/records.h"
-#include "contracts/market/sale_terms.h"
+#include "contracts/market/ownership/sale_terms.h"
 #include "contracts/registry.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/sources.h"

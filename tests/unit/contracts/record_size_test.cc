@@ -11,7 +11,7 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
-#include "contracts/drafts.h"
+#include "contracts/drafts/drafts.h"
 #include "contracts/governance/nodes.h"
 #include "contracts/money/mandate.h"
 #include "contracts/odrl/odrl.h"

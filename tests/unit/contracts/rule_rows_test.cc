@@ -10,12 +10,12 @@
 namespace sanquan::contracts::testing {
 namespace {
 
-Code code_of_requirement(const std::string& gate, const std::string& when,
+Code code_of_requirement(const std::string& hook, const std::string& when,
                          const std::string& needs) {
     wire::RuleRow row;
     row.set_table("requirement");
     row.set_key("r");
-    row.mutable_requirement()->set_gate(gate);
+    row.mutable_requirement()->set_gate(hook);
     row.mutable_requirement()->set_when(when);
     row.mutable_requirement()->set_needs(needs);
     static const World kWorld;
@@ -42,8 +42,8 @@ TEST_CASE("Every default row passes the checks of a proposed one", "[contracts][
 
 TEST_CASE("A misspelt requirement is refused when it is proposed", "[contracts][rows]") {
     CHECK(code_of_requirement("list", "price gt 5 CNY", "valuation") == Code::kOk);
-    for (const char* gate : {"", "settle", "list certify"}) {
-        CHECK(code_of_requirement(gate, "price gt 5 CNY", "valuation") == Code::kRowMalformed);
+    for (const char* hook : {"", "settle", "list certify"}) {
+        CHECK(code_of_requirement(hook, "price gt 5 CNY", "valuation") == Code::kRowMalformed);
     }
     for (const char* when :
          {"levl eq CORE", "level >= CORE", "level eq core", "level eq", "level eq CORE and",

@@ -1,7 +1,7 @@
 // The words of guarantees/sealed.table.
+#include "contracts/market/delivery/sealed_orders.h"
+#include "contracts/market/listings/sealed_offer.h"
 #include "contracts/market/market_rules.h"
-#include "contracts/market/sealed_offer.h"
-#include "contracts/market/sealed_orders.h"
 #include "tests/support/sealed_copies.h"
 #include "tests/unit/contracts/words.h"
 

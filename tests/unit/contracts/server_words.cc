@@ -1,5 +1,5 @@
 // The words of guarantees/servers.table.
-#include "contracts/access.h"
+#include "contracts/access/access.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
 #include "ledger/codec/delivery.pb.h"

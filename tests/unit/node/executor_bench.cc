@@ -61,7 +61,7 @@ void ExecutorBench::open(bool keep_history) {
         SANQUAN_ASSERT(error.code == Code::kRulesUnknown);
         stops.push_back(error);
     };
-    const node::UpgradeGate gate{[this] { return known_rules; }};
+    const node::UpgradeBarrier gate{[this] { return known_rules; }};
     const auto clock = [this] { return now; };
     executor = std::make_unique<node::Executor>(
         node::ExecutorParts{genesis.chain,

@@ -1,0 +1,68 @@
+// Which edition is meant, and may anybody have it?
+#include "contracts/access/questions.h"
+#include "contracts/assets/edition_log.h"
+#include "contracts/core/explain.h"
+#include "contracts/gate/gate.h"
+#include "contracts/market/delivery/included_editions.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/policy/withdrawn_content.h"
+#include "contracts/rights/editions.h"
+#include "contracts/rights/rights_query.h"
+
+namespace sanquan::contracts {
+namespace questions {
+namespace {
+
+IncludedEditions editions_under(const ReadView& view, const Context& now,
+                                const AccessTerms& terms) {
+    if (terms.basis == AccessBasis::kGrant) {
+        return IncludedEditions::of_grant(view, terms.grant);
+    }
+    return IncludedEditions::all(terms.basis == AccessBasis::kOpen ? now.time : TimeMs{});
+}
+
+}  // namespace
+
+// Turns the terms to the edition that is asked for. Before its settlement, an order gives only what it delivers.
+Verdict choose_edition(const ReadView& view, const Context& now, std::uint32_t number,
+                       AccessTerms& terms) {
+    if (number == 0) {
+        terms.edition = edition_with(view, terms.asset, terms.fingerprint);
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(require_edition(view, terms.asset, number));
+    const wire::EditionRecord edition = *find_edition(view, terms.asset, number);
+    terms.edition = number;
+    if (terms.basis == AccessBasis::kOrder &&
+        peek_order(view, terms.order).record->status() != wire::SETTLED) {
+        return edition.content() == terms.fingerprint ? kPass : refuse(Code::kEditionNotIncluded);
+    }
+    if (edition.content() != terms.fingerprint) {
+        terms.fingerprint = edition.content();
+        terms.seal = nullptr;
+    }
+    return editions_under(view, now, terms).check(view, edition);
+}
+
+}  // namespace questions
+
+Code decide_edition(const ReadView& view, const BlockContext& block,
+                    const wire::EditionRecord& edition) {
+    const Context now = question_context(block);
+    const std::string nobody;
+    Verdict verdict = IncludedEditions::all(TimeMs{}).check(view, edition);
+    if (verdict.passed() && now.has(Change::kWithdrawalsFollowBytes)) {
+        // A withdrawal of consent bars these bytes for ever, so it is named before any stop that may end.
+        verdict = require_not_withdrawn(view, now, edition.asset(), edition.content());
+    }
+    if (verdict.passed() && now.has(Change::kGateDecidesGiving)) {
+        verdict = may_give(view, now,
+                           {.way = Way::kPaidDownload,
+                            .asset = edition.asset(),
+                            .seller = nobody,
+                            .content = edition.content()});
+    }
+    return verdict.refused() ? verdict.refusal().code : Code::kOk;
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,132 @@
+// Who gives which bytes to whom, and on what terms?
+#include <algorithm>
+
+#include "contracts/access/questions.h"
+#include "contracts/core/records.h"
+#include "contracts/gate/licensee.h"
+#include "contracts/market/delivery/sealed_orders.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/meters/meter_split.h"
+#include "contracts/market/orders/first_fee.h"
+#include "contracts/market/ownership/ownership_orders.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/earlier_content.h"
+#include "contracts/rights/use_chain.h"
+
+namespace sanquan::contracts::questions {
+namespace {
+
+AccessTerms terms_of_grant(const ReadView& view, const Context& now, const std::string& id) {
+    const wire::GrantRecord grant = *peek_term(view, id);
+    AccessTerms terms;
+    terms.basis = AccessBasis::kGrant;
+    terms.asset = grant.asset();
+    terms.seller = seller_of_use(view, grant);
+    terms.holder = grant.holder();
+    terms.order = grant.order();
+    terms.grant = id;
+    terms.fingerprint = grant.order().empty()
+                            ? load_asset(view, grant.asset()).content()
+                            : licensed_content(view, now, find_order(view, grant.order()).record);
+    terms.until_ms = running_term(view, now, id).until;
+    if (!grant.order().empty()) {
+        terms.calls = find_call_offer(view, find_order(view, grant.order()).record.listing());
+        const auto seal = find_seal(view, grant.order());
+        terms.seal = seal && seal->content() == terms.fingerprint ? seal : nullptr;
+    }
+    for (const GrantLink& link : counting_links(view, grant_chain(view, id))) {
+        const Constraints& constraints = link.record->constraints();
+        terms.is_paid_by_use = terms.is_paid_by_use || has_operand(constraints, "payAmount");
+        terms.is_metered =
+            terms.is_metered || terms.is_paid_by_use || has_operand(constraints, "count");
+        if (const auto most = most_uses(constraints)) {
+            const std::uint64_t left = *most - std::min(*most, uses_at(view, link));
+            terms.uses_left = std::min(left, terms.uses_left.value_or(left));
+        }
+    }
+    return terms;
+}
+
+AccessTerms terms_of_order(const ReadView& view, const Context& now,
+                           const wire::OrderRecord& order) {
+    AccessTerms terms;
+    terms.basis = AccessBasis::kOrder;
+    terms.asset = order.asset();
+    terms.seller = order.seller();
+    terms.holder = order.buyer();
+    terms.order = order.id();
+    terms.must_deliver = order.status() == wire::FUNDED;
+    terms.fingerprint = terms.must_deliver
+                            ? ordered_content(view, order, load_asset(view, order.asset()))
+                            : order.delivered();
+    terms.seal = find_seal(view, order.id());
+    if (terms.seal) {
+        terms.must_deliver = false;
+        terms.fingerprint = terms.seal->content();
+    }
+    if (sells_ownership(order)) {
+        return terms;
+    }
+    terms.until_ms = promised_licence(view, order).valid_until_ms();
+    terms.calls = find_call_offer(view, order.listing());
+    // A server records the delivery and asks again before it sends a byte. The buyer then settles and pays for a use.
+    terms.is_paid_by_use = now.has(Change::kFirstDownloadPaysFee) && !terms.seal &&
+                           fee_exceeds_price(listing_of(view, order)->terms(), order.price());
+    terms.is_metered = terms.is_paid_by_use && !terms.must_deliver;
+    return terms;
+}
+
+std::optional<AccessTerms> terms_of_meter(const ReadView& view, const Context& now,
+                                          const std::string& id) {
+    const auto meter = peek<tables::Meter>(view, id);
+    if (!meter) {
+        return std::nullopt;
+    }
+    AccessTerms terms = terms_of_grant(view, now, meter->grant());
+    terms.basis = AccessBasis::kMeter;
+    terms.seller = meter->seller();
+    terms.until_ms = std::min(terms.until_ms, with_owners_change(view, *meter).until_ms());
+    terms.meter = meter;
+    return terms;
+}
+
+}  // namespace
+
+std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context& now,
+                                            const AccessQuestion& question) {
+    if (!question.meter.empty()) {
+        return terms_of_meter(view, now, question.meter);
+    }
+    if (question.order.empty()) {
+        return require_grant(view, question.grant).passed()
+                   ? std::optional(terms_of_grant(view, now, question.grant))
+                   : std::nullopt;
+    }
+    const auto [order, verdict] = find_order(view, question.order);
+    if (verdict.refused()) {
+        return std::nullopt;
+    }
+    return order.status() == wire::SETTLED && !sells_ownership(order)
+               ? terms_of_grant(view, now, order.usage_grant())
+               : terms_of_order(view, now, order);
+}
+
+bool is_in_open_channel(const ReadView& view, const std::string& code) {
+    const auto record = peek<tables::Channel>(view, code);
+    // A revision may have narrowed the access level since the channel was set.
+    return record && record->channel() == wire::CHANNEL_OPEN &&
+           load_asset(view, code).access() == wire::PUBLIC;
+}
+
+AccessTerms terms_of_open_channel(const ReadView& view, const std::string& code) {
+    const wire::AssetRecord asset = load_asset(view, code);
+    AccessTerms terms;
+    terms.asset = code;
+    terms.seller = largest_owner(asset);
+    terms.fingerprint = asset.content();
+    return terms;
+}
+
+}  // namespace sanquan::contracts::questions

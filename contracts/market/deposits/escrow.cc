@@ -1,0 +1,313 @@
+#include "contracts/market/deposits/escrow.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
+#include "contracts/core/records.h"
+#include "contracts/core/rules.h"
+#include "contracts/market/deposits/deposit_payouts.h"
+#include "contracts/market/disputes/disputes.h"
+#include "contracts/market/listings/fair_split.h"
+#include "contracts/market/listings/plans.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/orders/holding.h"
+#include "contracts/market/orders/refunds.h"
+#include "contracts/market/orders/stranded_orders.h"
+#include "contracts/money/balances.h"
+#include "contracts/money/deposit_records.h"
+#include "contracts/money/meter_records.h"
+#include "contracts/odrl/odrl.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/clock.h"
+#include "contracts/rights/editions.h"
+#include "contracts/rights/revocations.h"
+#include "contracts/rights/split.h"
+#include "contracts/rights/stops.h"
+#include "ledger/model/escrow_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+Shared<wire::GrantRecord> licence_of_deposit(const ReadView& view, const wire::OrderRecord& order) {
+    return peek_existing<tables::Grant>(view, order.usage_grant());
+}
+
+// Rounded down, and at most the whole amount.
+Amount fraction_of(Amount amount, std::uint64_t part, std::uint64_t whole) {
+    if (part >= whole) {
+        return amount;
+    }
+    const Amount each = amount.divided_by(whole);
+    const Amount remainder = *amount.minus(*each.times(whole));
+    return *each.times(part)->plus(remainder.times(part).value_or(Amount()).divided_by(whole));
+}
+
+// The price of the time that remains at `until` stays in escrow. Stopped time earns nothing, and neither does
+// a step that has not ended, or the time before a renewal's own term.
+Amount earned_by_time(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                      const wire::DepositRecord& deposit, TimeMs until, std::uint64_t step_ms = 1) {
+    const auto licence = licence_of_deposit(view, order);
+    std::uint64_t served = std::min(context.time, until).value;
+    if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        served = std::min(served, complained_at(view, order).value);
+    }
+    if (licence->revoked_ms() != 0) {
+        served = std::min(served, licence->revoked_ms());
+    }
+    const std::uint64_t from = std::min(served, licence->valid_from_ms());
+    const std::uint64_t stopped =
+        stopped_between(view, context, order.usage_grant(), *licence, {from, served});
+    const std::uint64_t begins =
+        std::max(licence->valid_from_ms(), holding_record(view, order.id())->begins_ms());
+    const std::uint64_t term = licence->valid_until_ms() - begins;
+    const std::uint64_t run = served - from - stopped;
+    const std::uint64_t used = run - std::min(run, begins - licence->valid_from_ms());
+    const Amount kept = fraction_of(amount_of(deposit.price()),
+                                    term - std::min(term, used - (used % step_ms)), term);
+    return rest_of_deposit(deposit).minus(kept).value_or(Amount());
+}
+
+bool is_subscription(const ReadView& view, const wire::OrderRecord& order) {
+    return plan_of(view, order.listing())->plan().subscription();
+}
+
+// Without the exclusive case, a rival could shut everybody else out for a whole term at no cost. Without the last, a buyer
+// could make all its calls under a renewal, and have the first term back.
+bool has_served(const ReadView& view, const wire::OrderRecord& order,
+                const wire::DepositRecord& deposit) {
+    if (deposit.claimed() != 0 || licence_of_deposit(view, order)->exclusive() ||
+        is_subscription(view, order)) {
+        return true;
+    }
+    const std::string renewal = deposit.calls() == 0 ? renewal_of(view, order.id()) : "";
+    return !renewal.empty() && peek_order(view, renewal).record->status() == wire::SETTLED;
+}
+
+Amount months_due_of(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                     const wire::DepositRecord& deposit) {
+    if (!is_running(deposit.status()) || !is_subscription(view, order)) {
+        return {};
+    }
+    // Otherwise one edition during the complaint would earn the months without any.
+    if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        const Amount disputed = amount_of(dispute_of(view, order).price());
+        return rest_of_deposit(deposit).minus(disputed).value_or(Amount());
+    }
+    const TimeMs due = next_edition_due(*series_of(view, order.asset()));
+    return earned_by_time(view, context, order, deposit, due.value == 0 ? context.time : due,
+                          parameter(view, context, Parameter::kSubscriptionMonthMs));
+}
+
+// Money goes back only when the seller has had its time to claim the calls that it answered before they `ended`.
+TimeMs after_last_claims(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order, TimeMs ended) {
+    const std::uint64_t wait = find_deposit(view, order.id())->open_meters() == 0
+                                   ? 0
+                                   : parameter(view, context, Parameter::kMeterClaimMs);
+    return TimeMs{ended.value + std::min(wait, kUntilDecided - ended.value)};
+}
+
+// When a revocation, or an office's ruling on the asset, took the licence away. kUntilDecided if none did.
+// A buyer that is an owner or an office gains no refund by its own act.
+TimeMs licence_lost_at(const ReadView& view, const Context& context,
+                       const wire::OrderRecord& order) {
+    const auto licence = licence_of_deposit(view, order);
+    if (licence->revoked_ms() != 0 && licence->revoked_by() != order.buyer()) {
+        return TimeMs{licence->revoked_ms()};
+    }
+    const auto asset = peek_asset(view, order.asset());
+    const bool is_ruled = has_ended(asset->status()) && asset->appeal_ends_ms() != 0 &&
+                          !judges_asset(view, context, order.buyer(), order.asset());
+    return TimeMs{is_ruled ? asset->appeal_ends_ms() : kUntilDecided};
+}
+
+DepositFate fate_of_complaint(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order) {
+    const auto ruling = pending_ruling(view, context, order);
+    DepositFate fate =
+        ruling ? DepositFate{ruling->refund_basis_points, ruling->final_after()}
+               : DepositFate{kBasisPointsWhole, decision_deadline(view, context, order)};
+    if (fate.refund_basis_points != 0) {
+        fate.after = std::max(fate.after, disputed_claims_end(view, context, order));
+    }
+    return fate;
+}
+
+// The buyer asked for its money, so the record names it as the one who gave the licence up.
+void end_refunded_licence(Overlay& overlay, const Context& context,
+                          const wire::OrderRecord& order) {
+    wire::GrantRecord licence = *licence_of_deposit(overlay, order);
+    if (licence.revoked_ms() == 0 && context.time < deposit_term_end(overlay, context, order)) {
+        licence.set_revoked_ms(context.time.value);
+        licence.set_revoked_by(order.buyer());
+        store(overlay, keys::grant(order.usage_grant()), licence);
+    }
+}
+
+}  // namespace
+
+bool becomes_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    return context.has(Change::kPrepaymentsStayInEscrow) && order.has_price() &&
+           (find_call_offer(view, order.listing()) != nullptr || is_subscription(view, order));
+}
+
+void open_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order) {
+    const auto listing = listing_of(overlay, order);
+    wire::DepositRecord deposit;
+    deposit.set_buyer(order.buyer());
+    deposit.set_seller(order.seller());
+    deposit.set_exchange(order.exchange());
+    deposit.set_status(wire::DEPOSIT_OPEN);
+    *deposit.mutable_price() = order.price();
+    deposit.mutable_drawn()->set_currency(order.price().currency());
+    deposit.mutable_refunded()->set_currency(order.price().currency());
+    deposit.set_calls(most_uses(listing->terms().constraints()).value_or(0));
+    for (const wire::SettlementPart& share :
+         parts_of_order(overlay, context, order, amount_of(order.price()))) {
+        wire::SettlementPart& paid = *deposit.add_paid();
+        paid.set_part(share.part());
+        paid.set_organisation(share.organisation());
+    }
+    store_deposit(overlay, order.id(), deposit, context.time);
+}
+
+void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRecord& meter,
+                  std::uint64_t calls, std::vector<Fact>& facts) {
+    if (!is_running(deposit_status(overlay, meter.order()))) {
+        return;
+    }
+    wire::DepositRecord deposit = *find_deposit(overlay, meter.order());
+    const auto order = peek_order(overlay, meter.order()).record;
+    // A claim is one trade in one currency. An entry fee in another currency waits for the end of the term.
+    if (!meter.has_deposit() || meter.deposit().currency() == deposit.price().currency()) {
+        const Amount earned =
+            deposit.calls() == 0
+                ? earned_by_time(overlay, context, *order, deposit, TimeMs{meter.until_ms()})
+                : fraction_of(rest_of_deposit(deposit), calls, deposit.calls() - deposit.claimed());
+        pay_from_deposit(overlay, context, *order, deposit, earned, facts);
+    }
+    deposit.set_claimed(deposit.claimed() + std::min(calls, UINT64_MAX - deposit.claimed()));
+    store_deposit(overlay, meter.order(), deposit, context.time);
+}
+
+Amount months_due(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    const auto deposit = find_deposit(view, order.id());
+    return deposit ? months_due_of(view, context, order, *deposit) : Amount();
+}
+
+Outcome release_months(Overlay& overlay, const Context& context, const wire::OrderRecord& order) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    Outcome outcome{order.id(), {fact("asset", order.asset())}};
+    pay_from_deposit(overlay, context, order, deposit,
+                     months_due_of(overlay, context, order, deposit), outcome.facts);
+    store_deposit(overlay, order.id(), deposit, context.time);
+    outcome.facts.insert(outcome.facts.begin(),
+                         fact("status", wire::DepositStatus_Name(deposit.status())));
+    return outcome;
+}
+
+Amount part_in_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                       const std::string& payee) {
+    const auto deposit = find_deposit(view, order.id());
+    return deposit && is_running(deposit->status())
+               ? outstanding_part(view, context, order, *deposit, payee)
+               : Amount();
+}
+
+void advance_from_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                          const std::string& payee, Amount amount, std::vector<Fact>& facts) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    pay_ahead(overlay, context, order, deposit, payee, amount, facts);
+    store_deposit(overlay, order.id(), deposit, context.time);
+}
+
+TimeMs deposit_term_end(const ReadView& view, const Context& context,
+                        const wire::OrderRecord& order) {
+    // Otherwise a revocation during the gained time would end the term, and give the rest to the seller.
+    wire::GrantRecord licence = *licence_of_deposit(view, order);
+    licence.clear_revoked_ms();
+    return TimeMs{paid_until(view, context, order.usage_grant(), licence)};
+}
+
+DepositFate deposit_fate(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    const TimeMs ends = deposit_term_end(view, context, order);
+    const TimeMs lost = licence_lost_at(view, context, order);
+    const bool may_return =
+        keeps_its_place(view, context, order.usage_grant(), *licence_of_deposit(view, order));
+    if (lost < ends && !may_return) {
+        return {kBasisPointsWhole, after_last_claims(view, context, order, lost)};
+    }
+    const auto deposit = find_deposit(view, order.id());
+    if (deposit->status() == wire::DEPOSIT_DISPUTED) {
+        return fate_of_complaint(view, context, order);
+    }
+    if (lost < ends) {
+        return {kBasisPointsWhole,
+                TimeMs{kUntilDecided}};  // an appeal can still restore the licence
+    }
+    return !has_served(view, order, *deposit)
+               ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
+               : DepositFate{0, ends};
+}
+
+TimeMs disputed_claims_end(const ReadView& view, const Context& context,
+                           const wire::OrderRecord& order) {
+    return after_last_claims(view, context, order, complained_at(view, order));
+}
+
+void dispute_deposit(Overlay& overlay, const wire::OrderRecord& order) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    deposit.set_status(wire::DEPOSIT_DISPUTED);
+    store(overlay, keys::deposit(order.id()), deposit);
+}
+
+Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                       std::uint32_t refund_basis_points) {
+    wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    const std::string& currency = order.price().currency();
+    Outcome outcome{order.id(), {fact("asset", order.asset())}};
+    // A licence that was lost without a complaint is paid for the time that it had.
+    if (refund_basis_points != 0 && deposit.status() == wire::DEPOSIT_OPEN &&
+        deposit.calls() == 0 && has_served(overlay, order, deposit)) {
+        const Amount earned = earned_by_time(overlay, context, order, deposit,
+                                             licence_lost_at(overlay, context, order));
+        pay_from_deposit(overlay, context, order, deposit, earned, outcome.facts);
+    } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        pay_from_deposit(overlay, context, order, deposit,
+                         months_due_of(overlay, context, order, deposit), outcome.facts);
+    }
+    const Amount rest = rest_of_deposit(deposit);
+    const Amount kept = rest.share_rounded_up(kBasisPointsWhole - refund_basis_points);
+    // What the seller has refunded from its own balance is not returned a second time.
+    const Amount returned = std::min(*rest.minus(kept), refundable(overlay, order));
+    repay_refunds(overlay, context, order, deposit, *rest.minus(kept)->minus(returned),
+                  outcome.facts);
+    if (!returned.is_zero()) {
+        credit(overlay, order.buyer(), currency, returned);
+        deposit.mutable_refunded()->set_amount(
+            amount_of(deposit.refunded()).plus(returned)->encode());
+        outcome.facts.push_back(fact("refund", price_text(make_money(currency, returned))));
+    }
+    if (kept.is_zero()) {
+        end_refunded_licence(overlay, context, order);
+        deposit.set_status(wire::DEPOSIT_RETURNED);
+    } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        if (refund_basis_points != 0) {
+            note_upheld_complaint(overlay, context, order.usage_grant(),
+                                  complained_at(overlay, order));
+        }
+        deposit.set_status(wire::DEPOSIT_OPEN);
+    } else {
+        pay_from_deposit(overlay, context, order, deposit, kept, outcome.facts);
+    }
+    store_deposit(overlay, order.id(), deposit, context.time);
+    outcome.facts.insert(outcome.facts.begin(),
+                         fact("status", wire::DepositStatus_Name(deposit.status())));
+    return outcome;
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,24 @@
+#include "contracts/market/orders/refunds.h"
+
+#include <string_view>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/money/deposit_records.h"
+#include "ledger/codec/holding.pb.h"
+
+namespace sanquan::contracts {
+
+Amount refunded_by_seller(const ReadView& view, std::string_view order) {
+    const auto record = peek<tables::Refund>(view, order);
+    return record ? amount_of(record->refunded()) : Amount();
+}
+
+// A ruling before the settlement has already lowered the order's price.
+Amount refundable(const ReadView& view, const wire::OrderRecord& order) {
+    const auto deposit = find_deposit(view, order.id());
+    const Amount returned = deposit ? amount_of(deposit->refunded()) : Amount();
+    return *amount_of(order.price()).minus(returned)->minus(refunded_by_seller(view, order.id()));
+}
+
+}  // namespace sanquan::contracts
