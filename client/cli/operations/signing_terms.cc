@@ -6,12 +6,12 @@
 #include <string_view>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/transaction_file.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/call_price.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/reader.h"
@@ -21,6 +21,7 @@
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/transaction.h"
+#include "ledger/model/visit_message.h"
 
 namespace sanquan::cli {
 namespace {
@@ -56,24 +57,72 @@ std::string total_line(const Context& context, const wire::Money& money,
     return term_line(context.say(english, chinese), paint(context, 'b', text));
 }
 
-std::string price_lines(const Context& context, const wire::Operation& operation) {
-    std::string text = total_line(context, operation.issue_money().money()) +
-                       total_line(context, operation.make_counter_entry().money()) +
-                       total_line(context, operation.redeem_money().money()) +
-                       total_line(context, operation.refund_order().money()) +
-                       total_line(context, operation.request_payout().money()) +
-                       total_line(context, operation.correct_credit().money());
-    for (const wire::Money* price :
-         {&operation.create_listing().price(), &operation.negotiate().price(),
-          &operation.reveal_bid().price(), &operation.make_private_offer().price()}) {
-        text += total_line(context, *price, "price: ", "价格：");
+// The signer of these reads only their fields. Any other operation needs sum_lines, or SigningTerms::text_of to ask a node.
+using WithoutTerms =
+    Messages<wire::RegisterOrganisation, wire::ClaimOrganisation, wire::ConfirmOrganisation,
+             wire::AddKey, wire::RevokeKey, wire::AddDeliveryKey, wire::AddTeamKey,
+             wire::ChangeTeamKey, wire::SetThreshold, wire::GrantRole, wire::RevokeRole,
+             wire::ApprovePilotSector, wire::RevokeMandate, wire::BookLine, wire::ResolveLine,
+             wire::RegisterAccount, wire::FilePayouts, wire::EndPayout, wire::CloseBankDay,
+             wire::SetVat, wire::RecordInvoice, wire::VoidInvoice, wire::OpenTender,
+             wire::SubmitBid, wire::AwardTender, wire::CancelTender, wire::SubmitProposal,
+             wire::AddNodeKey, wire::RevokeNodeKey, wire::ReplaceVoteKey, wire::RestartLedger,
+             wire::ReportReadiness, wire::ChangeNodeAddress, wire::RevokeRight, wire::RegisterAsset,
+             wire::ObjectToAsset, wire::ResolveObjection, wire::AppealObjection, wire::CertifyAsset,
+             wire::ReviewGrading, wire::ChangeAssetStatus, wire::AmendAsset, wire::ReviseDataset,
+             wire::SeparateAsset, wire::RecordReview, wire::Freeze, wire::RatifyFreeze,
+             wire::AppealStop, wire::DecideStop, wire::LicenseAsset, wire::AggregateAssets,
+             wire::ProcessAsset, wire::DeclareStageNotNeeded, wire::ChangeListing,
+             wire::RecordCollection, wire::PublishService, wire::Deliver, wire::AcceptDelivery,
+             wire::Complain, wire::ResolveComplaint, wire::WithdrawComplaint, wire::ReferComplaint,
+             wire::SettleDeposit, wire::CancelOrder, wire::SettleOrder, wire::RecordApplication,
+             wire::IssueVoucher, wire::SetChannel, wire::OfferHosting, wire::HostAsset,
+             wire::EndHosting, wire::ChangeEdition, wire::ChangeSeries, wire::ReportDelivery,
+             wire::OpenMeter, wire::ClaimMeter, wire::CloseMeter, wire::ConfirmCopy,
+             wire::ReleaseKey, wire::ProveBadChunk, wire::MakeStatement, wire::EndStatement,
+             wire::ProposeAgreement, wire::ChangeAgreement, wire::ShareRevenue, wire::CancelDraft>;
+
+template <typename Message>
+    requires requires(const Message& message) { message.money(); }
+std::string sum_lines(const Context& context, const Message& payment) {
+    return total_line(context, payment.money());
+}
+
+template <typename Message>
+    requires requires(const Message& message) { message.price(); }
+std::string sum_lines(const Context& context, const Message& offer) {
+    return total_line(context, offer.price(), "price: ", "价格：");
+}
+
+std::string sum_lines(const Context& context, const wire::OpenCustody& custody) {
+    if (custody.opening() == 0) {
+        return {};
     }
-    if (const wire::OpenCustody& custody = operation.open_custody(); custody.opening() != 0) {
-        text += term_line(
-            context.say("opening balance: ", "期初余额："),
-            context.directory().money(std::to_string(custody.opening()), custody.currency()));
+    return term_line(
+        context.say("opening balance: ", "期初余额："),
+        context.directory().money(std::to_string(custody.opening()), custody.currency()));
+}
+
+std::string sum_lines(const Context& context, const wire::GrantMandate& mandate) {
+    std::string text = total_line(context, mandate.total());
+    for (const std::string& warning : mandate_warnings(context, mandate)) {
+        text += term_line(paint(context, 'y', warning));
     }
-    const wire::GrantRight& grant = operation.grant_right();
+    return text;
+}
+
+std::string sum_lines(const Context& context, const wire::RecordUse& use) {
+    if (!use.has_paid()) {
+        return {};
+    }
+    return total_line(context, use.paid()) +
+           term_line(
+               context.say("(rules version 1 charges this once per grantor that asks for payment)",
+                           "（在规则版本 1 下，每个收费的授权方各收取一次）"));
+}
+
+std::string least_price_lines(const Context& context, const wire::GrantRight& grant) {
+    std::string text;
     if (grant.has_call_price_min()) {
         wire::CallOffer least;
         *least.mutable_price() = grant.call_price_min();
@@ -105,7 +154,11 @@ std::string sealed_line(const Context& context) {
                   "外（第 4 版规则）")));
 }
 
-std::string burden_lines(const Context& context, const boost::json::object& sale) {
+std::string ending_grants_text(const api::SaleTerms& sale) {
+    return sale.has_grants_ending() ? std::to_string(sale.grants_ending()) : "";
+}
+
+std::string burden_lines(const Context& context, const api::SaleTerms& sale) {
     const char* label = context.say("stays on the asset: ", "出售后仍然有效：");
     std::string text;
     for (const std::string& sentence : burden_sentences(context, sale)) {
@@ -136,25 +189,27 @@ client::LedgerClient* SigningTerms::ledger() {
     return asking_ ? &*ledger_ : nullptr;
 }
 
-const boost::json::object* SigningTerms::look_up(const std::string& target) {
+Result<boost::json::object> SigningTerms::look_up(const std::string& target) {
     if (auto* client = ledger();
         client != nullptr && !answers_.contains(target) && answers_.size() < kSaleLookUpsMax) {
         const auto answer = client->get(target);
         asking_ = answer || info(answer.error().code).group != CodeGroup::kOperating;
-        answers_[target] = answer ? *answer : boost::json::object();
+        answers_.emplace(target, answer);
     }
     const auto found = answers_.find(target);
-    return found == answers_.end() || found->second.empty() ? nullptr : &found->second;
+    return found == answers_.end() ? fail(Code::kUnreachable) : found->second;
 }
 
 template <typename Sale>
 void SigningTerms::name_sale(Sale& sale, bool even_if_unchanged) {
-    const auto* now = sale.grants().empty() ? look_up(sale_target(sale)) : nullptr;
-    if (now != nullptr && member_is_true(*now, "binding") &&
-        (even_if_unchanged || member_is_true(*now, "revised"))) {
-        sale.set_grants(from_hex(member_text(*now, "grants")).value_or(Bytes()));
+    if (!sale.grants().empty()) {
+        return;
+    }
+    const auto now = api::SaleTerms::read(look_up(sale_target(sale)));
+    if (now && now->binding() && (even_if_unchanged || now->revised())) {
+        sale.set_grants(from_hex(now->grants()).value_or(Bytes()));
         if (sale.content().empty()) {
-            sale.set_content(from_hex(member_text(*now, "content")).value_or(Bytes()));
+            sale.set_content(from_hex(now->content()).value_or(Bytes()));
         }
     }
 }
@@ -167,9 +222,9 @@ void SigningTerms::name_sales(Operations& operations, bool in_draft) {
         }
         if (!operation.transfer_shares().asset().empty()) {
             wire::TransferShares& transfer = *operation.mutable_transfer_shares();
-            if (const auto* now =
-                    transfer.grants().empty() ? look_up(sale_target(transfer)) : nullptr) {
-                transfer.set_grants(from_hex(member_text(*now, "grants")).value_or(Bytes()));
+            if (transfer.grants().empty()) {
+                const auto now = api::SaleTerms::read(look_up(sale_target(transfer)));
+                transfer.set_grants(from_hex(now ? now->grants() : "").value_or(Bytes()));
             }
             continue;
         }
@@ -204,23 +259,22 @@ std::string SigningTerms::sold_asset_text(const Sale& sale) {
             "still change the asset",
             "警告：该出售的有效期过远且未指明授权状况，卖方仍可能变更资产");
     }
-    const auto* now = look_up(sale_target(sale));
-    if (now == nullptr) {
+    const auto now = api::SaleTerms::read(look_up(sale_target(sale)));
+    if (!now) {
         return text + unchecked_sale_line(context_, sale.asset());
     }
-    text +=
-        term_line(context_.say("content: ", "内容指纹："), visible(member_text(*now, "content")));
+    text += term_line(context_.say("content: ", "内容指纹："), visible(now->content()));
     text += burden_lines(context_, *now);
     text += term_line(context_.say("owners' own grants that end with the sale: ",
                                    "随出售终止的所有权人自有授权数："),
-                      visible(member_text(*now, "grants_ending")));
-    const auto differs = [&](const Bytes& named, const char* name) {
-        return !named.empty() && to_hex(named) != member_text(*now, name);
+                      ending_grants_text(*now));
+    const auto differs = [](const Bytes& named, const std::string& present) {
+        return !named.empty() && to_hex(named) != present;
     };
-    if (!member_is_true(*now, "binding")) {
+    if (!now->binding()) {
         warn("warning: under rules version 1 the seller can still change the asset",
              "警告：在规则版本 1 下，卖方仍可变更资产");
-    } else if (differs(sale.content(), "content") || differs(sale.grants(), "grants")) {
+    } else if (differs(sale.content(), now->content()) || differs(sale.grants(), now->grants())) {
         warn(
             "warning: the sale names other content or grants than those shown; do not sign or pass "
             "it on",
@@ -230,9 +284,8 @@ std::string SigningTerms::sold_asset_text(const Sale& sale) {
 }
 
 std::string SigningTerms::text_of(const wire::TradeOwnership& sale) {
-    const auto* now = look_up(sale_target(sale));
-    const std::string warning =
-        no_data_warning(context_, now == nullptr ? boost::json::object() : *now);
+    const auto now = api::SaleTerms::read(look_up(sale_target(sale)));
+    const std::string warning = no_data_warning(context_, now.value_or(api::SaleTerms()));
     return sold_asset_text(sale) + term_line(paint(context_, 'y', warning));
 }
 
@@ -250,44 +303,41 @@ std::string SigningTerms::text_of(const wire::TransferShares& transfer) {
         return text;
     }
     // An older node knows only the sale of the whole asset.
-    const auto* exact =
+    const auto exact = api::SaleTerms::read(
         look_up(sale_target(transfer) + "?seller=" + client::percent_encode(transfer.seller()) +
                 "&buyer=" + client::percent_encode(transfer.buyer()) +
-                "&basis_points=" + std::to_string(transfer.basis_points()));
-    const auto* now = exact != nullptr ? exact : look_up(sale_target(transfer));
-    if (now == nullptr || to_hex(transfer.grants()) != member_text(*now, "grants")) {
+                "&basis_points=" + std::to_string(transfer.basis_points())));
+    const auto now = exact ? exact : api::SaleTerms::read(look_up(sale_target(transfer)));
+    if (!now || to_hex(transfer.grants()) != now->grants()) {
         return text + unchecked_sale_line(context_, transfer.asset());
     }
-    text +=
-        term_line(context_.say("content: ", "内容指纹："), visible(member_text(*now, "content")));
+    text += term_line(context_.say("content: ", "内容指纹："), visible(now->content()));
     const char* own_grants =
-        exact != nullptr
-            ? context_.say("the seller's own grants that end with the sale: ",
-                           "随出售终止的卖方自有授权数：")
-            : context_.say("besides, owners' own grants, which stay while they own a share: ",
-                           "另有所有权人自有授权（持有份额期间继续有效）：");
-    return text + burden_lines(context_, *now) +
-           term_line(own_grants, visible(member_text(*now, "grants_ending")));
+        exact ? context_.say("the seller's own grants that end with the sale: ",
+                             "随出售终止的卖方自有授权数：")
+              : context_.say("besides, owners' own grants, which stay while they own a share: ",
+                             "另有所有权人自有授权（持有份额期间继续有效）：");
+    return text + burden_lines(context_, *now) + term_line(own_grants, ending_grants_text(*now));
 }
 
 std::string SigningTerms::text_of(const wire::SignAgreement& signature) {
-    const auto* page =
-        look_up("/v1/records?key=" + client::percent_encode("agreement/" + signature.agreement()));
-    if (page == nullptr) {
+    const auto page = api::RecordPage::read(
+        look_up("/v1/records?key=" + client::percent_encode("agreement/" + signature.agreement())));
+    if (!page) {
         return term_line(context_.say("legs not checked; run sanquan agreement show {0}",
                                       "未核对各项给付；请执行 sanquan agreement show {0}",
                                       visible(signature.agreement())));
     }
     std::string text;
-    for (const boost::json::object& item : member_objects(*page, "records")) {
-        text += record_text(context_, member_object(item, "record"), 6);
+    for (const api::RecordEntry& item : page->records()) {
+        text += record_text(context_, item.record().json(), 6);
     }
     return text;
 }
 
 std::string SigningTerms::text_of(const wire::CastVote& vote) {
-    const auto* page = look_up(proposal_target(vote.proposal()));
-    if (page == nullptr || vote.proposal().empty()) {
+    const auto page = api::RecordPage::read(look_up(proposal_target(vote.proposal())));
+    if (!page || vote.proposal().empty()) {
         return term_line(context_.say("proposal not checked; run sanquan govern show {0}",
                                       "未核对提案；请执行 sanquan govern show {0}",
                                       visible(vote.proposal())));
@@ -295,19 +345,20 @@ std::string SigningTerms::text_of(const wire::CastVote& vote) {
     std::string text =
         term_line(vote.approve() ? context_.say("a vote FOR this proposal:", "赞成以下提案：")
                                  : context_.say("a vote AGAINST this proposal:", "反对以下提案："));
-    for (const boost::json::object& entry : member_objects(*page, "records")) {
+    for (const api::RecordEntry& entry : page->records()) {
         text += proposal_text(context_, entry, 6);
     }
     return text;
 }
 
 std::string SigningTerms::text_of(const wire::SignDraft& signature) {
-    const auto* answer = look_up("/v1/drafts/" + client::percent_encode(signature.draft()));
+    const auto answer =
+        api::DraftAnswer::read(look_up("/v1/drafts/" + client::percent_encode(signature.draft())));
     wire::Operation drafted;
     // The digest keeps a node from showing other terms than those that are signed.
     const auto chain = context_.chain();
-    if (answer == nullptr || !chain ||
-        !from_json(member_object(*answer, "draft.draft"), *drafted.mutable_submit_draft()) ||
+    if (!answer || !chain ||
+        !from_json(answer->draft().draft().json(), *drafted.mutable_submit_draft()) ||
         hash(chain->content_hash(), {encode(drafted.submit_draft())}).view() !=
             signature.content()) {
         return term_line(context_.say("draft not checked; run sanquan draft show {0}",
@@ -319,15 +370,15 @@ std::string SigningTerms::text_of(const wire::SignDraft& signature) {
 
 std::string SigningTerms::text_of(const wire::PlaceOrder& order) {
     std::string text;
-    if (const auto* answer =
-            look_up("/v1/market/listings/" + client::percent_encode(order.listing()))) {
-        const auto& listing = member_object(*answer, "listing");
-        boost::json::object bought{{"seller", member_text(listing, "seller")}};
-        for (const char* name : {"asset", "exclusive", "licence_term_ms", "constraints"}) {
-            if (const auto* value = member_object(listing, "terms").if_contains(name)) {
-                bought[name] = *value;
-            }
-        }
+    if (const auto answer = api::ListingAnswer::read(
+            look_up("/v1/market/listings/" + client::percent_encode(order.listing())))) {
+        const api::CreateListing terms = answer->listing().terms();
+        const boost::json::object bought{
+            {"seller", answer->listing().seller()},
+            {"asset", terms.asset()},
+            {"exclusive", terms.exclusive()},
+            {"licence_term_ms", std::to_string(terms.licence_term_ms())},
+            {"constraints", terms.constraints().json()}};
         text = record_text(context_, bought, 6);
     }
     if (!order.sealed_content().empty()) {
@@ -337,10 +388,10 @@ std::string SigningTerms::text_of(const wire::PlaceOrder& order) {
 }
 
 std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
-    if (const auto* answer =
-            look_up("/v1/records?key=" + client::percent_encode("freeze/" + lifting.subject()))) {
-        const auto found = member_objects(*answer, "records");
-        if (!found.empty() && member_is_true(found.front(), "record.ratified")) {
+    if (const auto answer = api::RecordPage::read(
+            look_up("/v1/records?key=" + client::percent_encode("freeze/" + lifting.subject())))) {
+        const auto freeze = api::FreezeRecord::read(answer->records().front().record().json());
+        if (freeze && freeze->ratified()) {
             return {};
         }
     }
@@ -352,33 +403,9 @@ std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
                   "警告：解除未经追认的冻结后，须有新证据且间隔满一个追认期，方可再次冻结该对象")));
 }
 
-std::string SigningTerms::text_of(const wire::Operation& operation) {
-    if (operation.has_sign_agreement()) {
-        return text_of(operation.sign_agreement());
-    }
-    if (operation.has_cast_vote()) {
-        return text_of(operation.cast_vote());
-    }
-    if (operation.has_sign_draft()) {
-        return text_of(operation.sign_draft());
-    }
-    if (operation.has_trade_ownership()) {
-        return text_of(operation.trade_ownership());
-    }
-    if (operation.has_order_ownership()) {
-        return text_of(operation.order_ownership());
-    }
-    if (operation.has_transfer_shares()) {
-        return text_of(operation.transfer_shares());
-    }
-    if (operation.has_place_order()) {
-        return text_of(operation.place_order());
-    }
-    if (operation.has_lift_freeze()) {
-        return text_of(operation.lift_freeze());
-    }
-    std::string text = price_lines(context_, operation);
-    if (leaves_price_open(operation.grant_right(), body_.sender())) {
+std::string SigningTerms::text_of(const wire::GrantRight& grant) {
+    std::string text = least_price_lines(context_, grant);
+    if (leaves_price_open(grant, body_.sender())) {
         text += term_line(
             paint(context_, 'y',
                   context_.say("warning: without --price-min (rules version 2), the holder can "
@@ -386,22 +413,25 @@ std::string SigningTerms::text_of(const wire::Operation& operation) {
                                "警告：未指定 --price-min（需规则版本 "
                                "2），获得方可以极低价格出售本方数据的许可及衍生产品")));
     }
-    if (operation.has_grant_mandate()) {
-        text = total_line(context_, operation.grant_mandate().total());
-        for (const std::string& warning : mandate_warnings(context_, operation.grant_mandate())) {
-            text += term_line(paint(context_, 'y', warning));
-        }
-    }
-    if (operation.record_use().has_paid()) {
-        text = total_line(context_, operation.record_use().paid()) +
-               term_line(context_.say(
-                   "(rules version 1 charges this once per grantor that asks for payment)",
-                   "（在规则版本 1 下，每个收费的授权方各收取一次）"));
-    }
-    for (const wire::Operation& drafted : operation.submit_draft().operations()) {
+    return text;
+}
+
+std::string SigningTerms::text_of(const wire::SubmitDraft& draft) {
+    std::string text;
+    for (const wire::Operation& drafted : draft.operations()) {
         text += text_of(drafted);
     }
     return text;
+}
+
+template <typename Message>
+std::string SigningTerms::text_of(const Message& message) {
+    return sum_lines(context_, message);
+}
+
+std::string SigningTerms::text_of(const wire::Operation& operation) {
+    return visit_message<WithoutTerms>(operation, std::string(),
+                                       [this](const auto& message) { return text_of(message); });
 }
 
 std::string SigningTerms::text() {

@@ -31,13 +31,17 @@ class SigningTerms {
     using Operations = google::protobuf::RepeatedPtrField<wire::Operation>;
 
     client::LedgerClient* ledger();
-    const boost::json::object* look_up(const std::string& target);
+    Result<boost::json::object> look_up(const std::string& target);
     void name_sales(Operations& operations, bool in_draft);
     template <typename Sale>
     void name_sale(Sale& sale, bool even_if_unchanged);
     template <typename Sale>
     std::string sold_asset_text(const Sale& sale);
     std::string text_of(const wire::Operation& operation);
+    template <typename Message>
+    std::string text_of(const Message& message);
+    std::string text_of(const wire::GrantRight& grant);
+    std::string text_of(const wire::SubmitDraft& draft);
     std::string text_of(const wire::TradeOwnership& sale);
     std::string text_of(const wire::OrderOwnership& sale);
     std::string text_of(const wire::TransferShares& transfer);
@@ -49,7 +53,7 @@ class SigningTerms {
 
     Context& context_;
     wire::TransactionBody body_;
-    std::map<std::string, boost::json::object> answers_;  // by target; empty if the node refused
+    std::map<std::string, Result<boost::json::object>> answers_;  // by target
     std::optional<client::LedgerClient> ledger_;
     bool asking_ = true;
 };
