@@ -1,7 +1,5 @@
 // `sanquan approve FILE…`: the informatisation authority registers applicants, and an exchange admits them, in either order.
 
-#include <algorithm>
-#include <array>
 #include <iostream>
 #include <map>
 #include <utility>
@@ -12,7 +10,6 @@
 #include "client/cli/queries/standing.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 #include "ledger/codec/canonical.h"
@@ -42,12 +39,12 @@ Result<Applications> load_applications(const Context& context, const Chain& chai
 // SECURITY: anybody can apply under any id, so the file speaks for a registered organisation only with that one's key.
 bool is_registered_as_applied(const ApplicantStanding& standing, const Application& application,
                               TimeMs now) {
-    const auto applied = to_json(application.organisation);
-    const auto& registered = member_object(standing.entry, "organisation");
+    const wire::RegisterOrganisation& applied = application.organisation;
+    const auto registered = standing.entry.organisation();
     return live_key_ids(standing.entry, now).contains(applicant_key_id(application)) &&
-           std::ranges::all_of(std::array{"name", "kind", "region"}, [&](const char* field) {
-               return registered.contains(field) && registered.at(field) == applied.at(field);
-           });
+           registered.name().json() == to_json(applied.name()) &&
+           registered.kind_text() == wire::OrganisationKind_Name(applied.kind()) &&
+           registered.region() == applied.region();
 }
 
 Decision plan_admission(const Context& context, const Application& application,

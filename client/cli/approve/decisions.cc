@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/fact_text.h"
@@ -74,16 +75,17 @@ Status send_decision_batch(Context& context, client::LedgerClient& ledger,
     }
     SANQUAN_TRY_ASSIGN(const auto answer,
                        ask_patiently([&] { return ledger.submit(whole, client::Stage::kSealed); }));
-    const auto& receipt = member_object(answer.body, "receipt");
-    const auto results = member_objects(receipt, "results");
+    SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(answer.body));
+    const api::Receipt receipt = outcome.receipt();
+    const auto results = receipt.results();
     for (std::size_t i = 0; i < batch.items.size(); ++i) {
         // A transaction that is refused as a whole has no results.
-        const auto& result = results.size() == batch.items.size() ? results[i] : receipt;
+        const bool has_result = results.size() == batch.items.size();
         Decision& decision = *batch.items[i];
-        if (member_text(result, "code") == "OK") {
+        if ((has_result ? results[i].code() : receipt.code()) == "OK") {
             ++decision.accepted;
         } else if (decision.refusal.empty()) {
-            decision.refusal = result;
+            decision.refusal = has_result ? results[i].json() : receipt.json();
         }
     }
     return {};

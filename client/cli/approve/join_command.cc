@@ -5,13 +5,13 @@
 #include <memory>
 #include <system_error>
 
+#include "client/api/answers.h"
 #include "client/cli/approve/application.h"
 #include "client/cli/approve/commands.h"
 #include "client/cli/queries/standing.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/key_choice.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
@@ -115,11 +115,11 @@ Result<std::string> usual_region(Context& context, client::LedgerClient& ledger,
             return code;
         }
     }
-    SANQUAN_TRY_ASSIGN(const auto page, ledger.get("/v1/records?key=governance"));
-    const auto records = member_objects(page, "records");
-    return region_of(context, records.empty() ? std::string()
-                                              : member_text(records.front(),
-                                                            "record.informatisation_authority"));
+    SANQUAN_TRY_ASSIGN(const auto page,
+                       api::RecordPage::read(ledger.get("/v1/records?key=governance")));
+    SANQUAN_TRY_ASSIGN(const auto governance,
+                       api::GovernanceRecord::read(page.records().front().record().json()));
+    return region_of(context, governance.informatisation_authority());
 }
 
 // What was typed, over what an earlier run wrote, over the defaults.
@@ -214,11 +214,11 @@ Status check_alias_is_free(Context& context, client::LedgerClient& ledger,
 // The register cannot be changed by applying again, so the file then repeats what it says.
 Status follow_register(const ApplicantStanding& standing,
                        wire::RegisterOrganisation& organisation) {
-    const auto& entry = member_object(standing.entry, "organisation");
+    const auto entry = standing.entry.organisation();
     return from_json(boost::json::object{{"id", organisation.id()},
-                                         {"name", member_object(entry, "name")},
-                                         {"kind", member_text(entry, "kind")},
-                                         {"region", member_text(entry, "region")}},
+                                         {"name", entry.name().json()},
+                                         {"kind", entry.kind_text()},
+                                         {"region", entry.region()}},
                      organisation);
 }
 

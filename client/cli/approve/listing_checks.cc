@@ -4,8 +4,8 @@
 #include <map>
 #include <set>
 
+#include "client/api/answers.h"
 #include "client/lib/host_port.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/progress.h"
 #include "client/support/visible.h"
@@ -27,15 +27,16 @@ class ServiceProbes {
     void probe(const wire::ListingRecord& listing, ListingChecks& checks) {
         const std::string& seller = listing.seller();
         if (!services_.contains(seller)) {
-            services_[seller] = ledger_.get("/v1/services/" + client::percent_encode(seller));
+            services_[seller] = api::ServiceAnswer::read(
+                ledger_.get("/v1/services/" + client::percent_encode(seller)));
         }
         const auto& published = services_[seller];
         if (!published) {
             return;
         }
-        const auto service = trade::read_service(seller, member_object(*published, "service"));
+        const auto service = trade::read_service(seller, published->service());
         checks.address = service.address;
-        checks.host = member_text(*published, "host");
+        checks.host = published->host();
         if (service.address.empty()) {
             checks.reach = Code::kNoService;
         } else if (silent_.contains(service.address)) {
@@ -49,11 +50,11 @@ class ServiceProbes {
     // A service finds the edition of a series, and the description of an API, by itself.
     std::string ready_target(const wire::CreateListing& terms) {
         const std::string asset = client::percent_encode(terms.asset());
-        const auto found = ledger_.get("/v1/assets/" + asset).value_or(boost::json::object());
-        const bool is_one_file =
-            !terms.has_calls() && !member_is_true(found, "dataset.dataset.real_time");
-        return "/readyz?asset=" + asset + "&content=" +
-               (is_one_file ? client::percent_encode(member_text(found, "asset.content")) : "");
+        const auto found =
+            api::Asset::read(ledger_.get("/v1/assets/" + asset)).value_or(api::Asset());
+        const bool is_one_file = !terms.has_calls() && !found.dataset().dataset().real_time();
+        return "/readyz?asset=" + asset +
+               "&content=" + (is_one_file ? client::percent_encode(found.asset().content()) : "");
     }
 
     std::optional<Code> ask(const trade::Service& service, const wire::CreateListing& terms) {
@@ -89,8 +90,8 @@ class ServiceProbes {
     Progress& progress_;
     std::chrono::steady_clock::time_point deadline_ =
         std::chrono::steady_clock::now() + kAllServicesWait;
-    std::map<std::string, Result<boost::json::object>> services_;  // by seller
-    std::set<std::string> silent_;                                 // addresses
+    std::map<std::string, Result<api::ServiceAnswer>> services_;  // by seller
+    std::set<std::string> silent_;                                // addresses
 };
 
 std::string reach_text(const Context& context, const ListingChecks& checks) {

@@ -6,6 +6,7 @@
 #include <functional>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "ledger/base/number.h"
@@ -50,27 +51,28 @@ json::array step_names(const OfficeCase& one) {
 }
 
 // Only the kind of a step is taken from the node. The operations are built here, from what is shown.
-void add_owed_step(OfficeCase& one, const json::object& step) {
-    const json::object& operation = member_object(step, "operation");
-    const json::object& asked = member_object(operation, "record_review");
-    wire::ReviewKind kind = wire::REVIEW_KIND_UNSPECIFIED;
-    if (operation.contains("review_grading")) {
+void add_owed_step(OfficeCase& one, const api::SaleStep& step) {
+    wire::Operation operation;
+    if (!read_record(step.operation().json(), operation)) {
+        return;  // a kind of review that this release does not know
+    }
+    if (operation.has_review_grading()) {
         one.needs_grading = true;
-    } else if (operation.contains("certify_asset")) {
+    } else if (operation.has_certify_asset()) {
         one.needs_certificate = true;
-    } else if (wire::ReviewKind_Parse(member_text(asked, "kind"), &kind)) {
-        one.reviews.emplace_back().set_kind(kind);
-        one.reviews.back().set_sector(member_text(asked, "sector"));
+    } else if (operation.has_record_review()) {
+        one.reviews.emplace_back().set_kind(operation.record_review().kind());
+        one.reviews.back().set_sector(operation.record_review().sector());
     } else {
         return;
     }
-    one.ripe.value = std::max(one.ripe.value, member_number(step, "not_before_ms"));
+    one.ripe.value = std::max(one.ripe.value, step.not_before_ms());
 }
 
-Status read_listing_step(const json::object& step, OfficeCase& offer) {
-    SANQUAN_TRY(from_json(member_object(step, "listing_record"), offer.listing));
-    SANQUAN_TRY(from_json(member_object(step, "plan"), offer.plan));
-    SANQUAN_TRY(from_json(member_object(step, "replaced_record"), offer.replaced));
+Status read_listing_step(const api::SaleStep& step, OfficeCase& offer) {
+    SANQUAN_TRY(from_json(step.listing_record().json(), offer.listing));
+    SANQUAN_TRY(from_json(step.plan().json(), offer.plan));
+    SANQUAN_TRY(from_json(step.replaced_record().json(), offer.replaced));
     offer.subject = offer.listing.id();
     if (!is_listing_id(offer.subject) || offer.listing.terms().asset() != offer.code) {
         return fail(Code::kBadAnswer, "a step of " + offer.code + " lacks its listing");
@@ -78,8 +80,8 @@ Status read_listing_step(const json::object& step, OfficeCase& offer) {
     return {};
 }
 
-Status read_edition_step(const json::object& step, OfficeCase& one) {
-    SANQUAN_TRY(from_json(member_object(step, "edition_record"), one.edition));
+Status read_edition_step(const api::SaleStep& step, OfficeCase& one) {
+    SANQUAN_TRY(from_json(step.edition_record().json(), one.edition));
     if (one.edition.number() == 0 || one.edition.asset() != one.code) {
         return fail(Code::kBadAnswer, "a step of " + one.code + " lacks its edition");
     }
@@ -87,16 +89,16 @@ Status read_edition_step(const json::object& step, OfficeCase& one) {
 }
 
 // One entry of the queue is an asset. Each of its waiting listings and editions is a case of its own.
-Result<std::vector<OfficeCase>> cases_of_entry(const json::object& entry) {
+Result<std::vector<OfficeCase>> cases_of_entry(const api::AssetSteps& entry) {
     OfficeCase about;
-    about.code = about.subject = member_text(entry, "code");
+    about.code = about.subject = entry.code();
     SANQUAN_TRY(parse_asset_code(about.code));
-    SANQUAN_TRY(from_json(member_object(entry, "asset"), about.asset));
-    SANQUAN_TRY(from_json(member_object(entry, "dataset"), about.dataset));
-    SANQUAN_TRY(from_json(member_object(entry, "description"), about.description));
+    SANQUAN_TRY(from_json(entry.asset().json(), about.asset));
+    SANQUAN_TRY(from_json(entry.dataset().json(), about.dataset));
+    SANQUAN_TRY(from_json(entry.description().json(), about.description));
     std::vector<OfficeCase> cases{about};
-    for (const json::object& step : member_objects(entry, "steps")) {
-        const std::string name = member_text(step, "step");
+    for (const api::SaleStep& step : entry.steps()) {
+        const std::string name = step.step();
         if (name == "approve") {
             SANQUAN_TRY(read_listing_step(step, cases.emplace_back(about)));
         } else if (name == "edition-review" || name == "edition-appeal") {
@@ -105,7 +107,7 @@ Result<std::vector<OfficeCase>> cases_of_entry(const json::object& entry) {
             one.subject = fmt::format("{0}/{1}", one.code, one.edition.number());
         } else {
             add_owed_step(cases.front(), step);
-            if (step.contains("edition_record")) {
+            if (step.has_edition_record()) {
                 SANQUAN_TRY(read_edition_step(step, cases.front()));
             }
         }
@@ -121,15 +123,15 @@ Status walk_cases(const Context& context, client::LedgerClient& ledger, const st
     std::size_t count = 0;
     std::string page = target + "limit=500";
     while (true) {
-        SANQUAN_TRY_ASSIGN(const auto answer, get_page(ledger, page));
-        for (const json::object& entry : member_objects(answer, "cases")) {
+        SANQUAN_TRY_ASSIGN(const auto answer, api::CasePage::read(get_page(ledger, page)));
+        for (const api::AssetSteps& entry : answer.cases()) {
             SANQUAN_TRY_ASSIGN(auto cases, cases_of_entry(entry));
             count += cases.size();
             if (!std::ranges::all_of(cases, take)) {
                 return {};
             }
         }
-        const std::string cursor = member_text(answer, "next_cursor");
+        const std::string cursor = answer.next_cursor();
         if (cursor.empty()) {
             return {};
         }

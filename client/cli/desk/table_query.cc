@@ -7,10 +7,10 @@
 #include <iostream>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/patience.h"
 #include "client/support/reader.h"
@@ -130,19 +130,20 @@ class PagePrinter {
             return {};
         }
         auto answer = parse_strict_json(page.body, client::kAnswerBytesMax);
-        if (!answer || !answer->is_object() ||
-            member_list(answer->get_object(), "tables").empty() ||
-            !answer->at("tables").at(0).is_object()) {
+        if (!answer || !answer->is_object()) {
             return fail(Code::kBadAnswer, "the answer holds no table");
         }
-        last_ = std::move(answer->get_object());
-        const json::array& found = member_list(first_table(), "rows");
+        SANQUAN_TRY_ASSIGN(last_, api::Tables::read(std::move(answer->get_object())));
+        if (last_.tables().empty()) {
+            return fail(Code::kBadAnswer, "the answer holds no table");
+        }
+        const api::ListOfView found = last_.tables().front().rows();
         if (!context_.json) {
             const bool is_empty = rows_ == 0 && found.empty() && page.next_cursor.empty();
             std::cout << (is_empty && closing_.empty() ? query_.nothing : "")
                       << tables_screen(context_, last_, query_.layout);
         } else if (!is_first || !page.next_cursor.empty()) {
-            stream_rows(found);
+            stream_rows(found.json());
         }
         rows_ += found.size();
         return {};
@@ -150,30 +151,30 @@ class PagePrinter {
 
     void finish() {
         if (is_streaming_) {
-            first_table().erase("rows");
-            std::cout << "]," << json::serialize(first_table()).substr(1);
-            last_.erase("tables");
-            last_["names"] = std::move(names_);
-            last_["currencies"] = std::move(currencies_);
-            std::cout << "]," << json::serialize(last_).substr(1) << '\n';
+            json::object first_table = last_.tables().front().json();
+            first_table.erase("rows");
+            std::cout << "]," << json::serialize(first_table).substr(1);
+            json::object rest = last_.json();
+            rest.erase("tables");
+            rest["names"] = std::move(names_);
+            rest["currencies"] = std::move(currencies_);
+            std::cout << "]," << json::serialize(rest).substr(1) << '\n';
         } else if (!query_.csv) {
-            show(context_, last_, closing_ + period_line(context_, last_));
+            show(context_, last_.json(), closing_ + period_line(context_, last_));
         }
     }
 
   private:
-    json::object& first_table() { return last_.at("tables").at(0).as_object(); }
-
     // The rows go first; finish() closes the object with the members of the last page.
     void stream_rows(const json::array& found) {
         std::cout << (std::exchange(is_streaming_, true) ? "" : R"({"tables":[{"rows":[)");
         for (std::size_t i = 0; i < found.size(); ++i) {
             std::cout << (rows_ + i == 0 ? "" : ",") << json::serialize(found[i]);
         }
-        for (const auto& entry : member_object(last_, "names")) {
+        for (const auto& entry : last_.names().json()) {
             names_[entry.key()] = entry.value();
         }
-        for (const auto& entry : member_object(last_, "currencies")) {
+        for (const auto& entry : last_.currencies().json()) {
             currencies_[entry.key()] = entry.value();
         }
     }
@@ -181,7 +182,7 @@ class PagePrinter {
     const Context& context_;
     const TableQuery& query_;
     std::string closing_;
-    json::object last_;
+    api::Tables last_;
     json::object names_;
     json::object currencies_;
     std::size_t rows_ = 0;

@@ -25,8 +25,8 @@ struct ScreenColumn {
     std::string type;
 };
 
-std::string heading_of(const Context& context, const json::object& named) {
-    std::string heading = member_text(named, context.say("name", "zh"));
+std::string heading_of(const Context& context, const auto& named) {
+    std::string heading = context.chinese ? named.zh() : named.name();
     std::ranges::replace(heading, '_', ' ');
     return heading == "span ms" || heading == "时间跨度（毫秒）" ? context.say("span", "时间跨度")
                                                                  : visible(heading);
@@ -34,14 +34,13 @@ std::string heading_of(const Context& context, const json::object& named) {
 
 class TableScreen {
   public:
-    TableScreen(const Context& context, const json::object& source, const ScreenLayout& layout)
-        : context_(context),
-          layout_(layout),
-          name_(member_text(source, "name")),
-          rows_(member_objects(source, "rows")) {
-        for (const auto& column : member_objects(source, "columns")) {
-            columns_.push_back({member_text(column, "name"), heading_of(context, column),
-                                member_text(column, "type")});
+    TableScreen(const Context& context, const api::Table& source, const ScreenLayout& layout)
+        : context_(context), layout_(layout), name_(source.name()) {
+        for (const api::View& row : source.rows()) {
+            rows_.push_back(row.json());
+        }
+        for (const auto& column : source.columns()) {
+            columns_.push_back({column.name(), heading_of(context, column), column.type_text()});
         }
         if (name_ == "counts") {  // they matter only where items were left out
             std::erase_if(rows_, [](const json::object& row) {
@@ -250,18 +249,18 @@ class TableScreen {
 
 }  // namespace
 
-std::string tables_screen(const Context& context, const json::object& answer,
+std::string tables_screen(const Context& context, const api::Tables& answer,
                           const ScreenLayout& layout) {
     context.directory().learn(answer);
     std::string screen;
-    for (const auto& source : member_objects(answer, "tables")) {
-        const std::string name = member_text(source, "name");
+    for (const auto& source : answer.tables()) {
+        const std::string name = source.name();
         const bool is_wanted = layout.only_table.empty() || name == layout.only_table;
         const std::string text = is_wanted ? TableScreen(context, source, layout).text() : "";
         if (text.empty()) {
             continue;
         }
-        if (name != member_text(answer, "name") && name != "scope") {
+        if (name != answer.name() && name != "scope") {
             screen += paint(context, 'g', '[' + heading_of(context, source) + ']') + '\n';
         }
         screen.append(text) += '\n';
@@ -269,14 +268,14 @@ std::string tables_screen(const Context& context, const json::object& answer,
     return screen;
 }
 
-std::string period_line(const Context& context, const json::object& answer) {
-    const std::uint64_t first = member_number(answer, "from_height");
-    const std::uint64_t last = member_number(answer, "height");
+std::string period_line(const Context& context, const api::Tables& answer) {
+    const std::uint64_t first = answer.from_height();
+    const std::uint64_t last = answer.height();
     if (first > last) {
         return context.say("The ledger has no blocks in this period.\n", "该时段内没有区块。\n");
     }
     return context.say("Blocks {0} to {1}, as of {2}\n", "区块 {0} 至 {1}，截至 {2}\n", first, last,
-                       time_text({member_number(answer, "time_ms")}, context.zone));
+                       time_text({answer.time_ms()}, context.zone));
 }
 
 }  // namespace sanquan::cli

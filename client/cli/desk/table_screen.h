@@ -1,10 +1,10 @@
 // The API's table answers as people read them: names, local times and decimal money.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
@@ -18,10 +18,10 @@ struct ScreenLayout {
 };
 
 // The tables of one page. Rows that have a sentence become paragraphs, and empty columns are left out.
-std::string tables_screen(const Context& context, const boost::json::object& answer,
+std::string tables_screen(const Context& context, const api::Tables& answer,
                           const ScreenLayout& layout);
 
 // One line that names the blocks and the time zone of an answer.
-std::string period_line(const Context& context, const boost::json::object& answer);
+std::string period_line(const Context& context, const api::Tables& answer);
 
 }  // namespace sanquan::cli

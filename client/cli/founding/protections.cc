@@ -1,22 +1,24 @@
 #include "client/cli/founding/protections.h"
 
-#include "client/support/answer.h"
+#include "client/api/answers.h"
 
 namespace sanquan::cli {
 
 Result<bool> is_switched_on(client::LedgerClient& ledger, std::string_view parameter) {
-    const auto answer = ledger.get(fmt::format("/v1/records?key=parameter/{}", parameter));
+    const auto answer =
+        api::RecordPage::read(ledger.get(fmt::format("/v1/records?key=parameter/{}", parameter)));
     if (!answer) {
         // A ledger that began under earlier rules has no record until the leading group sets one.
         return answer.error().code == Code::kNotFound ? Result<bool>(false)
                                                       : tl::unexpected(answer.error());
     }
-    const std::uint64_t next = stamp_height(*answer) + 1;
+    const std::uint64_t next = answer->stamp().height() + 1;
     bool is_on = false;
-    for (const auto& entry : member_objects(*answer, "records")) {
-        for (const auto& version : member_objects(entry, "record.versions")) {
-            if (member_number(version, "activation_height") <= next) {
-                is_on = member_number(version, "value") != 0;
+    for (const auto& entry : answer->records()) {
+        SANQUAN_TRY_ASSIGN(const auto record, api::ParameterRecord::read(entry.record().json()));
+        for (const auto& version : record.versions()) {
+            if (version.activation_height() <= next) {
+                is_on = version.value() != 0;
             }
         }
     }

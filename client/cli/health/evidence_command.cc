@@ -4,16 +4,16 @@
 
 #include <boost/json/array.hpp>
 
+#include "client/api/answers.h"
 #include "client/cli/health/commands.h"
 #include "client/lib/http_client.h"
-#include "client/support/answer.h"
 #include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::cli {
 namespace {
 
-Result<std::vector<boost::json::object>> load_evidence(const client::NodeAddress& node) {
+Result<api::EvidenceList> load_evidence(const client::NodeAddress& node) {
     client::HttpRequest request;
     request.target = "/v1/evidence";
     SANQUAN_TRY_ASSIGN(const auto answer,
@@ -23,7 +23,7 @@ Result<std::vector<boost::json::object>> load_evidence(const client::NodeAddress
         return fail(Code::kBadAnswer,
                     fmt::format("HTTP {}; look for the event evidence in its log", answer.status));
     }
-    return member_objects(body->get_object(), "evidence");
+    return api::EvidenceList::read(body->get_object());
 }
 
 Status show_evidence(Context& context) {
@@ -43,13 +43,11 @@ Status show_evidence(Context& context) {
                                     visible(to_string(held.error())));
             continue;
         }
-        for (boost::json::object& entry : *held) {
-            entry["seen_by"] = node.name;
-            auto& row = rows.emplace_back();
-            for (const char* column : {"validator", "kind", "epoch", "view", "count", "seen_by"}) {
-                row.push_back(visible(member_text(entry, column)));
-            }
-            entries.push_back(std::move(entry));
+        for (const api::EvidenceEntry& entry : held->evidence()) {
+            rows.push_back({visible(entry.validator()), visible(entry.kind_text()),
+                            std::to_string(entry.epoch()), std::to_string(entry.view()),
+                            std::to_string(entry.count()), visible(node.name)});
+            entries.emplace_back(entry.json()).as_object()["seen_by"] = node.name;
         }
     }
     std::string text;

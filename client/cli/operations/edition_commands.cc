@@ -1,17 +1,16 @@
 // The commands of `sanquan edition` that change an edition or a series. Each signs one operation.
 #include <array>
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <iostream>
 #include <memory>
 #include <string>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/edition_queries.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "ledger/codec/edition.pb.h"
@@ -74,18 +73,19 @@ struct EditionChangeFlags {
 };
 
 // A repeated command would only leave a refusal in the journal.
-bool has_had_change(const boost::json::object& edition, wire::EditionChange change) {
-    const std::string status = member_text(edition, "status");
-    const bool is_under_appeal = member_number(edition, "stop.appealed_ms") != 0 &&
-                                 member_text(edition, "stop.upheld_by").empty();
+bool has_had_change(const api::Edition& edition, wire::EditionChange change) {
+    const api::EditionStatus status = edition.status();
+    const bool is_under_appeal =
+        edition.stop().appealed_ms() != 0 && edition.stop().upheld_by().empty();
     if (change == wire::WITHDRAW_EDITION) {
-        return member_number(edition, "withdrawn_ms") != 0;
+        return edition.withdrawn_ms() != 0;
     }
     if (change == wire::APPROVE_EDITION) {
-        return status == "EDITION_PUBLISHED";
+        return status == api::EditionStatus::kPublished;
     }
-    return change == wire::APPEAL_EDITION ? is_under_appeal
-                                          : status == "EDITION_STOPPED" && !is_under_appeal;
+    return change == wire::APPEAL_EDITION
+               ? is_under_appeal
+               : status == api::EditionStatus::kStopped && !is_under_appeal;
 }
 
 Status send_edition_change(Context& context, const EditionChangeFlags& flags,
@@ -97,10 +97,10 @@ Status send_edition_change(Context& context, const EditionChangeFlags& flags,
         return tl::unexpected(answer.error());
     }
     if (answer) {
-        const boost::json::object& edition = member_object(*answer, "edition");
+        const api::Edition edition = answer->edition();
         const std::string page = context.json ? "" : edition_page(context, edition);
         if (has_had_change(edition, change)) {
-            show(context, {{"already_done", true}, {"edition", edition}},
+            show(context, {{"already_done", true}, {"edition", edition.json()}},
                  page + context.say("That is so already, and nothing was sent.\n",
                                     "已是该状态，未发送任何内容。\n"));
             return {};

@@ -9,6 +9,7 @@
 #include <sstream>
 #include <string_view>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/support/reader.h"
 #include "ledger/base/assert.h"
@@ -51,8 +52,9 @@ std::size_t index_of_field(const TypedFields& typed, std::string_view path) {
 
 bool ledger_lacks_totals(Context& context) {
     auto ledger = open_ledger(context, "");
-    const auto status = ledger ? ledger->get("/v1/status") : tl::unexpected(ledger.error());
-    return status && (!status->contains("rules") || status->at("rules") == 1);
+    const auto status =
+        api::NodeStatus::read(ledger ? ledger->get("/v1/status") : tl::unexpected(ledger.error()));
+    return status && (!status->has_rules() || status->rules() == 1);
 }
 
 }  // namespace

@@ -2,23 +2,23 @@
 //
 // The reference comes from the listing, the buyer and the price. So a repeated command finds the earlier offer, and makes
 // a new one only if that has ended unused.
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <iostream>
 #include <memory>
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/used_reference.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
+#include "client/support/repeated_command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/crypto/digest.h"
@@ -42,31 +42,29 @@ struct OfferFlags {
     SendOptions sending;
 };
 
-// An entry of /v1/records under negotiation/.
-struct PrivateOffer {
-    boost::json::object entry;
+// A negotiation that the seller began, and that has an end.
+struct PrivateOffer : api::NegotiationRecord {
+    TimeMs until;
 
-    [[nodiscard]] std::string id() const { return member_text(entry, "record.id"); }
-    [[nodiscard]] TimeMs until() const { return {member_number(entry, "offer_until_ms")}; }
-    [[nodiscard]] bool is_used() const { return member_is_true(entry, "record.used"); }
     [[nodiscard]] bool is_withdrawn() const {
-        return member_text(entry, "record.state") == "TERMINATED";
+        return state() == api::NegotiationState::kTerminated;
     }
     [[nodiscard]] bool has_ended_unused(TimeMs now) const {
-        return !is_used() && (is_withdrawn() || until() <= now);
+        return !used() && (is_withdrawn() || until <= now);
     }
 };
 
 Result<PrivateOffer> load_private_offer(const Context& context, client::LedgerClient& ledger,
                                         const std::string& id) {
-    const auto page =
-        get_page(ledger, "/v1/records?key=" + client::percent_encode("negotiation/" + id));
+    const auto page = api::RecordPage::read(
+        get_page(ledger, "/v1/records?key=" + client::percent_encode("negotiation/" + id)));
     if (!page && page.error().code != Code::kNotFound) {
         return tl::unexpected(page.error());
     }
-    for (const auto& entry : member_objects(page.value_or(boost::json::object()), "records")) {
-        if (entry.contains("offer_until_ms") && member_text(entry, "record.id") == id) {
-            return PrivateOffer{entry};
+    for (const auto& entry : page.value_or(api::RecordPage()).records()) {
+        SANQUAN_TRY_ASSIGN(const auto record, api::NegotiationRecord::read(entry.record().json()));
+        if (entry.has_offer_until_ms() && record.id() == id) {
+            return PrivateOffer{record, {entry.offer_until_ms()}};
         }
     }
     return fail(Code::kNotFound,
@@ -75,14 +73,14 @@ Result<PrivateOffer> load_private_offer(const Context& context, client::LedgerCl
 }
 
 std::string offer_state_text(Context& context, const PrivateOffer& offer) {
-    if (offer.is_used()) {
+    if (offer.used()) {
         return context.say("taken", "已使用");
     }
     if (offer.is_withdrawn()) {
         return context.say("withdrawn", "已撤回");
     }
-    return offer.until() <= context.ledger_time() ? context.say("ended", "已过期")
-                                                  : context.say("open", "有效");
+    return offer.until <= context.ledger_time() ? context.say("ended", "已过期")
+                                                : context.say("open", "有效");
 }
 
 Status list_private_offers(Context& context, client::LedgerClient& ledger) {
@@ -90,18 +88,20 @@ Status list_private_offers(Context& context, client::LedgerClient& ledger) {
         {context.say("offer", "报价编号"), context.say("listing", "挂牌编号"),
          context.say("buyer", "买方"), context.say("price", "价格"), context.say("until", "截止"),
          context.say("state", "状态")}};
-    PageWalk walk{"/v1/records?key=negotiation%2F&", "records", SIZE_MAX};
-    SANQUAN_TRY(walk_pages(context, ledger, walk, [&](const boost::json::object& entry) {
-        const PrivateOffer offer{entry};
-        if (entry.contains("offer_until_ms")) {
-            show(context, entry, "");
-            rows.push_back({visible(offer.id()), visible(member_text(entry, "record.listing")),
-                            context.directory().organisation(member_text(entry, "record.consumer")),
-                            value_text(context, "price", member_object(entry, "record.price")),
-                            time_text(offer.until(), context.zone),
-                            offer_state_text(context, offer)});
-        }
-    }));
+    PageWalk walk{"/v1/records?key=negotiation%2F&", SIZE_MAX};
+    SANQUAN_TRY(walk_pages(
+        context, ledger, walk, &api::RecordPage::records, [&](const api::RecordEntry& entry) {
+            const PrivateOffer offer{api::NegotiationRecord(entry.record()),
+                                     {entry.offer_until_ms()}};
+            if (entry.has_offer_until_ms()) {
+                show(context, entry.json(), "");
+                rows.push_back({visible(offer.id()), visible(offer.listing()),
+                                context.directory().organisation(offer.consumer()),
+                                value_text(context, "price", offer.price().json()),
+                                time_text(offer.until, context.zone),
+                                offer_state_text(context, offer)});
+            }
+        }));
     if (!context.json) {
         std::cout << (rows.size() == 1 ? context.say("no private offers\n", "没有专属报价\n")
                                        : table(context, rows));
@@ -112,7 +112,7 @@ Status list_private_offers(Context& context, client::LedgerClient& ledger) {
 Status withdraw_private_offer(Context& context, client::LedgerClient& ledger,
                               const OfferFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto offer, load_private_offer(context, ledger, flags.withdraw));
-    if (offer.is_used()) {
+    if (offer.used()) {
         return fail(
             Code::kOfferEnded,
             context.say("the buyer has already ordered with {0}; see `sanquan trade list{1}`",
@@ -128,7 +128,7 @@ Status withdraw_private_offer(Context& context, client::LedgerClient& ledger,
     wire::Operation operation;
     wire::Negotiate& ending = *operation.mutable_negotiate();
     ending.set_negotiation(flags.withdraw);
-    ending.set_listing(member_text(offer.entry, "record.listing"));
+    ending.set_listing(offer.listing());
     ending.set_message(wire::TERMINATE);
     ending.set_reason(flags.reason.empty() ? context.say("the offer is withdrawn", "报价已撤回")
                                            : flags.reason);
@@ -164,8 +164,8 @@ std::string offer_reference(const wire::MakePrivateOffer& offer, unsigned attemp
 
 void show_earlier_offer(Context& context, const OfferFlags& flags, const PrivateOffer& offer) {
     const std::string id = visible(offer.id());
-    show(context, {{"already_done", true}, {"offer", offer.id()}, {"used", offer.is_used()}},
-         offer.is_used() || offer.has_ended_unused(context.ledger_time())
+    show(context, {{"already_done", true}, {"offer", offer.id()}, {"used", offer.used()}},
+         offer.used() || offer.has_ended_unused(context.ledger_time())
              ? context.say("You made this offer before ({0}: {1}), so nothing was sent.\n"
                            "To make it again, add a new --reference.\n",
                            "该报价此前已发出（{0}：{1}），未发送任何内容。\n"
@@ -175,22 +175,23 @@ void show_earlier_offer(Context& context, const OfferFlags& flags, const Private
                            "  sanquan offer --withdraw {0}{2}\n",
                            "该报价有效至 {1}，未发送任何内容。如需撤回：\n"
                            "  sanquan offer --withdraw {0}{2}\n",
-                           id, time_text(offer.until(), context.zone),
+                           id, time_text(offer.until, context.zone),
                            flag_with("as", flags.sending.as)));
 }
 
 Status check_listing_stands(const Context& context, client::LedgerClient& ledger,
                             const OfferFlags& flags) {
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        get_page(ledger, "/v1/market/listings/" + client::percent_encode(flags.listing)));
-    const std::string successor = member_text(answer, "about.successor");
+    SANQUAN_TRY_ASSIGN(const auto answer, api::ListingAnswer::read(get_page(
+                                              ledger, "/v1/market/listings/" +
+                                                          client::percent_encode(flags.listing))));
+    const std::string successor = answer.about().successor();
     if (successor.empty()) {
         return {};
     }
-    const std::string command = "sanquan offer " + shell_word(successor) +
-                                flag_with("to", flags.buyer) + flag_with("price", flags.price) +
-                                flag_with("until", flags.until) + flag_with("as", flags.sending.as);
+    const std::string command = repeated_command({"offer", successor}, {{"to", flags.buyer},
+                                                                        {"price", flags.price},
+                                                                        {"until", flags.until},
+                                                                        {"as", flags.sending.as}});
     return fail(
         Code::kListingStatus,
         context.say("another listing has taken the place of {0}; to offer that one, run\n  {1}",
@@ -230,9 +231,8 @@ Status make_private_offer(Context& context, client::LedgerClient& ledger, const 
         }
         SANQUAN_TRY_ASSIGN(const auto earlier, load_private_offer(context, ledger, used_by));
         // The seller's own reference may belong to other terms, and the ledger says so.
-        if (member_text(earlier.entry, "record.listing") != offer.listing() ||
-            member_text(earlier.entry, "record.consumer") != offer.buyer() ||
-            member_text(earlier.entry, "record.price.amount") !=
+        if (earlier.listing() != offer.listing() || earlier.consumer() != offer.buyer() ||
+            earlier.price().amount() !=
                 Amount::decode(offer.price().amount()).value_or(Amount()).to_string()) {
             return send_private_offer(context, flags, operation);
         }

@@ -7,6 +7,7 @@
 #include <boost/json/array.hpp>
 #include <iostream>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/key_file.h"
 #include "client/cli/operations/operation_examples.h"
@@ -91,8 +92,9 @@ void warn_if_unsellable(Context& context, const std::string& asset, const std::s
     if (!ledger || context.json) {
         return;
     }
-    const auto way = ledger->get("/v1/assets/" + client::percent_encode(asset) + "/steps");
-    const auto is_refused = [](const json::object& step) { return step.contains("refusal"); };
+    const auto way = api::AssetSteps::read(
+        ledger->get("/v1/assets/" + client::percent_encode(asset) + "/steps"));
+    const auto is_refused = [](const api::SaleStep& step) { return step.has_refusal(); };
     if (way && std::ranges::any_of(open_steps(*way), is_refused)) {
         std::cerr << context.say("Warning: nobody can buy this listing as it is.\n",
                                  "警告：该挂牌目前无法成交。\n")

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "client/cli/shell/confirm.h"
-#include "client/support/answer.h"
 #include "client/support/reader.h"
 
 namespace sanquan::cli {
@@ -14,7 +13,7 @@ constexpr auto kSpentQuotaTrusted = std::chrono::seconds(2);
 // A trial is a courtesy, so a silent node must not delay the sending for long.
 constexpr auto kTrialNodeWait = std::chrono::seconds(2);
 
-bool is_refused_by_quota(const boost::json::object& result) {
+bool is_refused_by_quota(const api::OperationResult& result) {
     return refusing_quota(result).has_value();
 }
 
@@ -50,14 +49,14 @@ std::string needs_of(const wire::TransactionBody& body) {
 
 }  // namespace
 
-std::vector<boost::json::object> QuotaGuard::try_as(const std::string& sender, const Trial& trial) {
+api::ListOfOperationResult QuotaGuard::try_as(const std::string& sender, const Trial& trial) {
     auto ledger = open_ledger(context_, sender);
     if (!ledger) {
         return {};
     }
     const auto status = ledger->get("/v1/status", kTrialNodeWait);
     return status || status.error().code == Code::kRateLimited ? trial.run(*ledger, sender)
-                                                               : std::vector<boost::json::object>();
+                                                               : api::ListOfOperationResult();
 }
 
 bool QuotaGuard::admits(const BuiltTransaction& built) {
@@ -106,12 +105,11 @@ void QuotaGuard::foresee(std::istream& input, OperationFile& source) {
     }
     input.clear();
     input.seekg(start);
-    const auto results =
-        trial.size() < 2 ? std::vector<boost::json::object>() : try_as(sender, trial);
+    const auto results = trial.size() < 2 ? api::ListOfOperationResult() : try_as(sender, trial);
     if (const auto first = std::ranges::find_if(results, is_refused_by_quota);
         first != results.end()) {
-        first_doubtful_line_ =
-            line_of_operation.at(static_cast<std::size_t>(first - results.begin()));
+        first_doubtful_line_ = line_of_operation.at(
+            static_cast<std::size_t>(std::ranges::distance(results.begin(), first)));
         context_.warn(context_.say(
             "warning: line {0} would pass a quota. Lines of which nothing fits are not sent. {1}",
             "警告：第 {0} 行将超出额度，完全超出额度的行不予发送。{1}", first_doubtful_line_,
@@ -151,11 +149,12 @@ std::optional<Error> QuotaGuard::hold(const client::SubmitTask& task) {
     return refusal;
 }
 
-void QuotaGuard::note(const boost::json::object& answer) {
-    if (member_is_true(answer, "accepted")) {
+void QuotaGuard::note(const boost::json::object& line) {
+    // The line has no stamp, and no outcome at all if it could not be sent.
+    const api::Outcome answer(api::Part::unchecked(line));
+    if (answer.accepted()) {
         spent_.clear();
-    } else if (std::ranges::any_of(member_objects(answer, "receipt.results"),
-                                   is_refused_by_quota)) {
+    } else if (std::ranges::any_of(answer.receipt().results(), is_refused_by_quota)) {
         first_doubtful_line_ = 0;
     }
 }

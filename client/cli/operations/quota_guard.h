@@ -11,8 +11,8 @@
 #include <map>
 #include <optional>
 #include <string>
-#include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/operation_file.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/bulk_submitter.h"
@@ -32,10 +32,10 @@ class QuotaGuard {
     // The refusal of a line of which nothing would pass a quota.
     std::optional<Error> hold(const client::SubmitTask& task);
     // Takes in the answer to a line that was sent.
-    void note(const boost::json::object& answer);
+    void note(const boost::json::object& line);
 
   private:
-    std::vector<boost::json::object> try_as(const std::string& sender, const Trial& trial);
+    api::ListOfOperationResult try_as(const std::string& sender, const Trial& trial);
 
     Context& context_;
     std::uint64_t first_doubtful_line_ = UINT64_MAX;

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/operations/used_reference.h"
@@ -31,25 +32,23 @@ struct RefundFlags {
 };
 
 Status check_refundable(const Context& context, const RefundFlags& flags, const std::string& seller,
-                        const boost::json::object& answer) {
-    if (member_text(answer, "order.seller") != seller) {
+                        const api::OrderAnswer& answer) {
+    if (answer.order().seller() != seller) {
         return fail(
             Code::kNotTheSeller,
             context.say("only {0} can refund order {1}", "只有{0}可以退还订单 {1} 的价款",
-                        context.directory().organisation(member_text(answer, "order.seller")),
-                        flags.order));
+                        context.directory().organisation(answer.order().seller()), flags.order));
     }
-    const std::string status = member_text(answer, "order.status");
-    if (status != "SETTLED") {
+    if (answer.order().status() != api::OrderStatus::kSettled) {
         const std::string command =
             "sanquan trade show " + flags.order + flag_with("as", flags.sending.as);
         return fail(
             Code::kOrderStatus,
             context.say("only a settled order can be refunded, and this one is {0}; see `{1}`",
                         "只有已结算的订单可以退款，而该订单的状态为{0}；请查看 `{1}`",
-                        word_text(context, status), command));
+                        word_text(context, answer.order().status_text()), command));
     }
-    if (!answer.contains("refundable")) {
+    if (!answer.has_refundable()) {
         return fail(Code::kUnknownField,
                     context.say("refunds need rules version 4; see `sanquan status`",
                                 "退款需要第 4 版规则；请查看 `sanquan status`"));
@@ -85,13 +84,13 @@ Result<bool> was_refunded_before(client::LedgerClient& ledger, const RefundFlags
 }
 
 Result<wire::Operation> make_refund(const Context& context, const RefundFlags& flags,
-                                    const boost::json::object& answer) {
+                                    const api::OrderAnswer& answer) {
     wire::Operation operation;
     wire::RefundOrder& refund = *operation.mutable_refund_order();
     refund.set_order(flags.order);
     refund.set_reason(flags.reason);
     if (flags.money.empty()) {
-        SANQUAN_TRY(from_json(member_object(answer, "refundable"), *refund.mutable_money()));
+        SANQUAN_TRY(from_json(answer.refundable().json(), *refund.mutable_money()));
     } else {
         SANQUAN_TRY_ASSIGN(const TypedMoney money, context.directory().parse_money(flags.money));
         refund.mutable_money()->set_currency(money.currency);
@@ -102,38 +101,40 @@ Result<wire::Operation> make_refund(const Context& context, const RefundFlags& f
 }
 
 void show_earlier_refund(const Context& context, const RefundFlags& flags,
-                         const boost::json::object& answer) {
-    const boost::json::object& left = member_object(answer, "refundable");
-    const boost::json::object& given = member_object(answer, "refund.refunded");
-    show(
-        context,
-        {{"already_done", true}, {"order", flags.order}, {"refunded", given}, {"refundable", left}},
-        member_text(left, "amount") == "0"
-            ? context.say("Nothing is left to refund of order {0}, so nothing was sent.\n",
-                          "订单 {0} 已无可退金额，未发送任何内容。\n", flags.order)
-            : context.say("This refund was made before, so nothing was sent. You have given back "
-                          "{0} in all.\nTo refund the same sum again, add a new --reference.\n",
-                          "该笔退款此前已办理，未发送任何内容。累计已退 {0}。\n"
-                          "如需再退相同金额，请用 --reference 指定新的业务编号。\n",
-                          value_text(context, "refunded", given)));
+                         const api::OrderAnswer& answer) {
+    const api::Money left = answer.refundable();
+    const boost::json::object& given = answer.refund().refunded().json();
+    show(context,
+         {{"already_done", true},
+          {"order", flags.order},
+          {"refunded", given},
+          {"refundable", left.json()}},
+         left.amount() == "0"
+             ? context.say("Nothing is left to refund of order {0}, so nothing was sent.\n",
+                           "订单 {0} 已无可退金额，未发送任何内容。\n", flags.order)
+             : context.say("This refund was made before, so nothing was sent. You have given back "
+                           "{0} in all.\nTo refund the same sum again, add a new --reference.\n",
+                           "该笔退款此前已办理，未发送任何内容。累计已退 {0}。\n"
+                           "如需再退相同金额，请用 --reference 指定新的业务编号。\n",
+                           value_text(context, "refunded", given)));
 }
 
 Status run_refund(Context& context, const RefundFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     const std::string seller = profile->organisation_id(flags.sending.as);
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        get_page(ledger, "/v1/market/orders/" + client::percent_encode(flags.order)));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::OrderAnswer::read(get_page(
+                           ledger, "/v1/market/orders/" + client::percent_encode(flags.order))));
     SANQUAN_TRY(check_refundable(context, flags, seller, answer));
     SANQUAN_TRY_ASSIGN(const wire::Operation operation, make_refund(context, flags, answer));
     SANQUAN_TRY_ASSIGN(const bool is_repeat, was_refunded_before(ledger, flags, seller, operation));
-    if (is_repeat || (flags.money.empty() && member_text(answer, "refundable.amount") == "0")) {
+    if (is_repeat || (flags.money.empty() && answer.refundable().amount() == "0")) {
         show_earlier_refund(context, flags, answer);
         return {};
     }
     const std::string sum = value_text(context, "money", to_json(operation.refund_order().money()));
-    const std::string buyer = context.directory().organisation(member_text(answer, "order.buyer"));
+    const std::string buyer = context.directory().organisation(answer.order().buyer());
     if (!flags.yes && flags.sending.out.empty() && can_ask(context) &&
         !ask_yes(context.say("Give {0} back to {1}? This cannot be undone.",
                              "向{1}退款 {0}？此操作不可撤销。", sum, buyer))) {

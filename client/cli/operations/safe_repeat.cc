@@ -6,26 +6,28 @@
 
 #include "client/cli/operations/send_transaction.h"
 #include "client/support/reader.h"
-#include "client/support/shell_word.h"
+#include "client/support/repeated_command.h"
 #include "ledger/base/amount.h"
 
 namespace sanquan::cli {
 namespace {
 
-std::string use_arguments(const wire::TransactionBody& body) {
+std::string repeated_use(const Context& context, const wire::TransactionBody& body) {
     const wire::RecordUse& use = body.operations(0).record_use();
     const Amount amount = Amount::decode(use.paid().amount()).value_or(Amount());
-    std::string text =
-        " right use" + flag_with("grant", use.grant()) +
-        flag_with("action", wire::Action_Name(use.action())) + flag_with("purpose", use.purpose()) +
-        flag_with("recipient", use.recipient()) + flag_with("spatial", use.spatial()) +
-        flag_with("count", std::to_string(use.count())) +
-        flag_with("paid", amount.to_string() + ":" + use.paid().currency()) +
-        flag_with("reference", use.reference()) + flag_with("as", body.sender());
-    for (const std::string& cosigner : body.cosigners()) {
-        text += flag_with("also", cosigner);
-    }
-    return text;
+    return repeated_command(
+        {"right", "use"},
+        {{"grant", use.grant()},
+         {"action", wire::Action_Name(use.action())},
+         {"purpose", use.purpose()},
+         {"recipient", use.recipient()},
+         {"spatial", use.spatial()},
+         {"count", std::to_string(use.count())},
+         {"paid", amount.to_string() + ":" + use.paid().currency()},
+         {"reference", use.reference()},
+         {"as", body.sender()},
+         {"also", std::vector(body.cosigners().begin(), body.cosigners().end())}},
+        context.profile_dir);
 }
 
 }  // namespace
@@ -48,14 +50,12 @@ std::string repeat_command(const Context& context, const client::SignedTransacti
                      [](const auto& operation) { return operation.record_use().has_paid(); })) {
         return {};
     }
-    const std::string program =
-        "sanquan" +
-        flag_with("profile", context.profile_dir == "." ? "" : context.profile_dir.string());
     if (body.operations_size() == 1 && !body.operations(0).record_use().reference().empty()) {
-        return program + use_arguments(body);
+        return repeated_use(context, body);
     }
     // The ledger executes the same bytes once, under every rules version.
-    return "echo " + to_hex(transaction.raw) + " | " + program + " submit -";
+    return "echo " + to_hex(transaction.raw) + " | " +
+           repeated_command({"submit", "-"}, {}, context.profile_dir);
 }
 
 std::string repeat_advice(const Context& context, const std::string& command) {

@@ -3,11 +3,11 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/signing_terms.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 #include "client/support/write_file.h"
@@ -148,9 +148,9 @@ Status send_transaction(Context& context, const client::SignedTransaction& trans
     std::string text = receipt_text(context, answer.body);
     if (answer.stage != "admitted" && answer.accepted) {
         text += revoked_keys_text(context, body_of(transaction));
-        if (const auto results = member_objects(answer.body, "receipt.results");
-            remark && !results.empty()) {
-            const Remark added = remark(member_text(results.front(), "subject"));
+        if (const auto outcome = api::Outcome::read(answer.body);
+            remark && outcome && !outcome->receipt().results().empty()) {
+            const Remark added = remark(outcome->receipt().results().front().subject());
             answer.body.insert(added.members.begin(), added.members.end());
             text += added.text;
         }

@@ -7,6 +7,7 @@
 #include <optional>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/document_aliases.h"
 #include "client/cli/operations/line_feed.h"
@@ -221,9 +222,10 @@ Status submit_signed(Context& context, const SubmitFlags& flags, const std::stri
     if (const std::string missing = missing_signers(states); !missing.empty()) {
         // Keys and thresholds may have changed since it was sent: what is on the ledger already lacks nobody's signature.
         SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
-        if (const auto known = ledger.get("/v1/transactions/" + transaction.id.hex())) {
-            show(context, *known, receipt_text(context, *known));
-            if (known->contains("accepted") && !member_is_true(*known, "accepted")) {
+        if (const auto known =
+                api::Outcome::read(ledger.get("/v1/transactions/" + transaction.id.hex()))) {
+            show(context, known->json(), receipt_text(context, known->json()));
+            if (known->has_accepted() && !known->accepted()) {
                 context.exit = ExitCode::kRefused;
             }
             return {};
@@ -331,7 +333,8 @@ Status dry_run(Context& context, const SubmitFlags& flags) {
                                                       {{"body", to_hex(built.transaction.body)},
                                                        {"signatures", std::move(signatures)}}));
     show(context, answer, receipt_text(context, answer));
-    if (!answer.at("accepted").as_bool()) {
+    SANQUAN_TRY_ASSIGN(const auto trial, api::DryRun::read(answer));
+    if (!trial.accepted()) {
         context.exit = ExitCode::kRefused;
     }
     return {};

@@ -3,10 +3,10 @@
 #include <array>
 #include <boost/json/array.hpp>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/key_file.h"
 #include "client/cli/operations/send_transaction.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
@@ -43,17 +43,17 @@ constexpr auto kPowerWords = std::to_array<PowerWord>({
     {"POWER_ADMINISTER", "administer", "管理"},
 });
 
-bool lists_power(const json::object& person, const char* power) {
-    return std::ranges::count(member_texts(person, "powers"), power) > 0;
+bool lists_power(const std::vector<std::string>& powers, const char* power) {
+    return std::ranges::count(powers, power) > 0;
 }
 
-std::string team_powers_text(const Context& context, const json::object& person) {
-    if (lists_power(person, "POWER_ADMINISTER")) {
+std::string team_powers_text(const Context& context, const api::TeamMember& person) {
+    if (lists_power(person.powers(), "POWER_ADMINISTER")) {
         return context.say("all", "全部");
     }
     std::string text;
     for (const PowerWord& word : kPowerWords) {
-        if (lists_power(person, word.on_ledger)) {
+        if (lists_power(person.powers(), word.on_ledger)) {
             text.append(text.empty() ? "" : context.say(", ", "、"))
                 .append(context.say(word.english, word.chinese));
         }
@@ -61,20 +61,20 @@ std::string team_powers_text(const Context& context, const json::object& person)
     return text.empty() ? context.say("deliver", "交付") : text;
 }
 
-std::string team_sums_text(const Context& context, const json::object& person, const char* member) {
+std::string team_sums_text(const Context& context, const api::ListOfMoney& sums) {
     std::string text;
-    for (const auto& sum : member_objects(person, member)) {
+    for (const auto& sum : sums) {
         text += text.empty() ? "" : ", ";
-        text += context.directory().money(member_text(sum, "amount"), member_text(sum, "currency"));
+        text += context.directory().money(sum.amount(), sum.currency());
     }
     return text;
 }
 
-Result<json::object> load_team(Context& context, const std::string& as) {
+Result<api::Team> load_team(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
-    return ledger.get("/v1/organisations/" + client::percent_encode(profile->organisation_id(as)) +
-                      "/team");
+    return api::Team::read(ledger.get(
+        "/v1/organisations/" + client::percent_encode(profile->organisation_id(as)) + "/team"));
 }
 
 Status list_team(Context& context, const TeamFlags& flags) {
@@ -83,25 +83,23 @@ Status list_team(Context& context, const TeamFlags& flags) {
         {context.say("label", "岗位"), context.say("powers", "权限"),
          context.say("daily sum", "每日限额"), context.say("spent today", "今日已用"),
          context.say("key id", "密钥编号")}};
-    for (const auto& person : member_objects(team, "people")) {
-        rows.push_back({visible(member_text(person, "label")),
-                        member_is_true(person, "live") ? team_powers_text(context, person)
-                                                       : context.say("not in force", "不在有效期"),
-                        team_sums_text(context, person, "daily"),
-                        team_sums_text(context, person, "spent_today"),
-                        visible(member_text(person, "key_id"))});
+    for (const auto& person : team.people()) {
+        rows.push_back({visible(person.label()),
+                        person.live() ? team_powers_text(context, person)
+                                      : context.say("not in force", "不在有效期"),
+                        team_sums_text(context, person.daily()),
+                        team_sums_text(context, person.spent_today()), visible(person.key_id())});
     }
-    show(context, team, table(context, rows));
+    show(context, team.json(), table(context, rows));
     return {};
 }
 
-Result<json::object> load_employee(Context& context, const TeamFlags& flags) {
+Result<api::TeamMember> load_employee(Context& context, const TeamFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto team, load_team(context, flags.sending.as));
-    auto people = member_objects(team, "people");
-    std::erase_if(people, [&](const json::object& person) {
-        return member_text(person, "kind") != "TEAM" ||
-               (member_text(person, "key_id") != flags.subject &&
-                member_text(person, "label") != flags.subject);
+    std::vector<api::TeamMember> people(team.people().begin(), team.people().end());
+    std::erase_if(people, [&](const api::TeamMember& person) {
+        return person.kind() != api::TeamMemberKind::kTeam ||
+               (person.key_id() != flags.subject && person.label() != flags.subject);
     });
     if (people.size() == 1) {
         return people.front();
@@ -116,26 +114,26 @@ Result<json::object> load_employee(Context& context, const TeamFlags& flags) {
 
 // The label, powers and sums that were typed. Those of `present` stand for what was not.
 Result<json::object> team_terms(const Context& context, const TeamFlags& flags,
-                                const json::object& present) {
-    json::array powers;
+                                const api::TeamMember& present) {
+    std::vector<std::string> powers;
     for (const PowerWord& word : kPowerWords) {
-        if (flags.powers.empty() ? lists_power(present, word.on_ledger)
+        if (flags.powers.empty() ? lists_power(present.powers(), word.on_ledger)
                                  : std::ranges::count(flags.powers, word.english) > 0) {
             powers.emplace_back(word.on_ledger);
         }
     }
-    json::object terms{{"label", flags.label.empty() ? member_text(present, "label") : flags.label},
-                       {"powers", std::move(powers)}};
-    const bool administers = lists_power(terms, "POWER_ADMINISTER");
+    json::object terms{{"label", flags.label.empty() ? present.label() : flags.label},
+                       {"powers", json::array(powers.begin(), powers.end())}};
+    const bool administers = lists_power(powers, "POWER_ADMINISTER");
     json::array daily =
-        flags.daily.empty() && !administers ? member_list(present, "daily") : json::array();
+        flags.daily.empty() && !administers ? present.daily().json() : json::array();
     for (const std::string& text : flags.daily) {
         SANQUAN_TRY_ASSIGN(const auto sum, context.directory().parse_money(text));
         daily.push_back(
             json::object{{"amount", sum.amount.to_string()}, {"currency", sum.currency}});
     }
     if (daily.empty() && !administers &&
-        (lists_power(terms, "POWER_SPEND") || lists_power(terms, "POWER_PAYOUT"))) {
+        (lists_power(powers, "POWER_SPEND") || lists_power(powers, "POWER_PAYOUT"))) {
         context.warn(context.say("without --daily, this key cannot pay anything",
                                  "未指定 --daily，此密钥不能支付任何款项"));
     }
@@ -170,20 +168,19 @@ Status change_employee(Context& context, const TeamFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto person, load_employee(context, flags));
     SANQUAN_TRY_ASSIGN(auto terms, team_terms(context, flags, person));
     // SECURITY: what stays unchanged is one node's word, and a lie must not make an administrator.
-    if (flags.powers.empty() && lists_power(terms, "POWER_ADMINISTER")) {
+    if (flags.powers.empty() && lists_power(person.powers(), "POWER_ADMINISTER")) {
         return fail(Code::kBadRequest,
                     context.say("this key administers; add --may administer, or its new powers",
                                 "此密钥有管理权限；请加上 --may administer，或指定新的权限"));
     }
-    terms["key_id"] = member_text(person, "key_id");
+    terms["key_id"] = person.key_id();
     return send_team_operation(context, flags, "change_team_key", terms);
 }
 
 Status remove_employee(Context& context, const TeamFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto person, load_employee(context, flags));
-    return send_team_operation(
-        context, flags, "revoke_key",
-        {{"key_id", member_text(person, "key_id")}, {"reason", flags.reason}});
+    return send_team_operation(context, flags, "revoke_key",
+                               {{"key_id", person.key_id()}, {"reason", flags.reason}});
 }
 
 void add_team_terms(Subcommand& command, TeamFlags& flags, const OptionRule& rule) {

@@ -4,6 +4,7 @@
 #include <boost/json/array.hpp>
 #include <iostream>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/operation_table.h"
 #include "client/cli/shell/record_text.h"
 #include "client/lib/ledger_client.h"
@@ -36,8 +37,8 @@ std::vector<std::string> signers_in_order(const wire::TransactionBody& body) {
     return signers;
 }
 
-std::uint64_t threshold_of(const json::object& register_entry) {
-    return std::max<std::uint64_t>(member_number(register_entry, "organisation.threshold"), 1);
+std::uint64_t threshold_of(const api::Organisation& register_entry) {
+    return std::max<std::uint64_t>(register_entry.organisation().threshold(), 1);
 }
 
 void add_key(const wire::PublicKey& listed, std::vector<PublicKey>& keys) {
@@ -47,18 +48,21 @@ void add_key(const wire::PublicKey& listed, std::vector<PublicKey>& keys) {
 }
 
 // The keys that count toward the threshold, or with `alone` the employees' keys that stand for all of it.
-std::vector<PublicKey> live_keys(const json::object& register_entry, TimeMs now, bool alone) {
+std::vector<PublicKey> live_keys(const api::Organisation& register_entry, TimeMs now, bool alone) {
     std::vector<PublicKey> keys;
     const auto live = live_key_ids(register_entry, now);
-    for (const char* list : {"keys", "team_keys"}) {
-        for (const auto& record : member_objects(register_entry, list)) {
-            wire::PublicKey key;
-            if (live.contains(member_text(record, "key_id")) &&
-                member_is_true(record, "signs_alone") == alone &&
-                read_record(member_object(record, "key"), key)) {
-                add_key(key, keys);
-            }
+    const auto add = [&](const auto& record, bool signs_alone) {
+        wire::PublicKey key;
+        if (live.contains(record.key_id()) && signs_alone == alone &&
+            read_record(record.key().json(), key)) {
+            add_key(key, keys);
         }
+    };
+    for (const api::HeldKey& record : register_entry.keys()) {
+        add(record, false);
+    }
+    for (const api::TeamKey& record : register_entry.team_keys()) {
+        add(record, record.signs_alone());
     }
     return keys;
 }

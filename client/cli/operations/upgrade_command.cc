@@ -5,12 +5,12 @@
 #include <string>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
-#include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -53,10 +53,11 @@ Result<std::string> overdue_complaints(Context& context, const std::string& read
     std::string lines;
     std::string target = "/v1/market/complaints?limit=500";
     while (true) {
-        SANQUAN_TRY_ASSIGN(const auto page, ask_patiently([&] { return ledger.get(target); }));
-        for (const auto& complaint : member_objects(page, "complaints")) {
-            const TimeMs deadline{member_number(complaint, "decision_deadline_ms")};
-            const std::string order = visible(member_text(complaint, "order"));
+        SANQUAN_TRY_ASSIGN(const auto page, api::ComplaintPage::read(
+                                                ask_patiently([&] { return ledger.get(target); })));
+        for (const auto& complaint : page.complaints()) {
+            const TimeMs deadline{complaint.decision_deadline_ms()};
+            const std::string order = visible(complaint.order());
             if (deadline < context.ledger_time()) {
                 lines += context.say("  {0}  overdue at once\n", "  {0}  升级后立即逾期\n", order);
             } else if (deadline.value < until_ms) {
@@ -64,7 +65,7 @@ Result<std::string> overdue_complaints(Context& context, const std::string& read
                                      time_text(deadline, context.zone));
             }
         }
-        const std::string cursor = member_text(page, "next_cursor");
+        const std::string cursor = page.next_cursor();
         if (cursor.empty()) {
             return lines;
         }

@@ -1,6 +1,6 @@
 #include "client/cli/operations/used_reference.h"
 
-#include "client/support/answer.h"
+#include "client/api/answers.h"
 #include "client/support/patience.h"
 #include "client/support/quota_trial.h"
 
@@ -10,14 +10,13 @@ Result<std::string> load_reference_use(client::LedgerClient& ledger, const std::
                                        const wire::Operation& operation) {
     Trial trial;
     trial.add(operation);
-    SANQUAN_TRY_ASSIGN(const auto answer, ask_patiently([&] {
+    SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ask_patiently([&] {
                            return ledger.post(kDryRunTarget, trial.request(sender));
-                       }));
-    for (const auto& result : member_objects(answer, "receipt.results")) {
-        for (const auto& fact : member_objects(result, "facts")) {
-            if (member_text(result, "code") == text(Code::kReferenceUsed) &&
-                member_text(fact, "name") == "used_by") {
-                return member_text(fact, "value");
+                       })));
+    for (const auto& result : answer.receipt().results()) {
+        for (const auto& fact : result.facts()) {
+            if (result.code() == text(Code::kReferenceUsed) && fact.name() == "used_by") {
+                return fact.value();
             }
         }
     }

@@ -7,6 +7,8 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/answers.h"
+#include "client/api/bookings.h"
 #include "client/cli/queries/standing.h"
 #include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
@@ -233,10 +235,10 @@ class AccountDecision {
         std::vector<wire::StatementRecord> approvals;
         PageWalk walk{
             "/v1/statements?subject=" + client::percent_encode(request_.terms().subject()) + '&',
-            "statements", SIZE_MAX};
-        SANQUAN_TRY(walk_pages(context_, ledger_, walk, [&](const boost::json::object& entry) {
+            SIZE_MAX};
+        const auto take = [&](const api::StatementEntry& entry) {
             wire::StatementRecord one;
-            if (!read_record(member_object(entry, "statement"), one)) {
+            if (!read_record(entry.statement().json(), one)) {
                 return;
             }
             if (one.terms().form() == request_.terms().form() &&
@@ -246,7 +248,8 @@ class AccountDecision {
                        one.made_ms() >= since_ms) {
                 approvals.push_back(std::move(one));
             }
-        }));
+        };
+        SANQUAN_TRY(walk_pages(context_, ledger_, walk, &api::StatementPage::statements, take));
         std::multiset<std::uint64_t> times;
         for (const wire::StatementRecord& approval : approvals) {
             if (alike.contains(approval.terms().answers())) {
@@ -266,50 +269,51 @@ class AccountDecision {
         do {
             SANQUAN_TRY_ASSIGN(
                 const auto page,
-                get_page(ledger_, cursor.empty()
-                                      ? target
-                                      : target + "&cursor=" + client::percent_encode(cursor)));
-            for (const auto& sheet : member_objects(page, "tables")) {
-                for (const auto& row : member_objects(sheet, "rows")) {
-                    const std::uint64_t time_ms = member_number(row, "time");
-                    // A correction or a returned payout carries out no request.
-                    const std::string detail = member_text(row, "detail");
-                    if ((detail.empty() || detail == "DEPOSIT") && time_ms >= since_ms &&
-                        member_text(row, "sender") == office_ &&
-                        member_text(row, "amount") == minor_units_ &&
-                        member_text(row, "currency") == money_.currency()) {
-                        times.push_back(time_ms);
-                    }
+                api::Tables::read(
+                    get_page(ledger_, cursor.empty()
+                                          ? target
+                                          : target + "&cursor=" + client::percent_encode(cursor))));
+
+            SANQUAN_TRY_ASSIGN(const auto rows,
+                               api::BookingRow::read_rows(page.tables().front().rows()));
+            for (const auto& row : rows) {
+                const std::uint64_t time_ms = row.time();
+                // A correction or a returned payout carries out no request.
+                const std::string detail = row.detail();
+                if ((detail.empty() || detail == "DEPOSIT") && time_ms >= since_ms &&
+                    row.sender() == office_ && row.amount() == minor_units_ &&
+                    row.currency() == money_.currency()) {
+                    times.push_back(time_ms);
                 }
             }
-            cursor = member_text(page, "next_cursor");
+            cursor = page.next_cursor();
         } while (!cursor.empty());
         return times;
     }
 
     Status add_open_drafts(SimilarBookings& similar) {
-        PageWalk walk{"/v1/drafts?", "drafts", SIZE_MAX};
-        return walk_pages(context_, ledger_, walk, [&](const boost::json::object& entry) {
-            wire::SubmitDraft draft;
-            if (member_text(entry, "submitter") != office_ ||
-                member_number(entry, "submitted_ms") < request_.made_ms() ||
-                !read_record(member_object(entry, "draft"), draft) ||
-                draft.expires_ms() <= context_.ledger_time().value) {
-                return;
-            }
-            bool pays = false;
-            std::string closes;
-            for (const wire::Operation& one : draft.operations()) {
-                pays = pays || (one.redeem_money().from() == request_.signer() &&
-                                is_same_sum(one.redeem_money().money()));
-                closes = one.has_make_statement() ? one.make_statement().answers() : closes;
-            }
-            if (pays && closes == request_.id()) {
-                similar.own_draft = member_text(entry, "id");
-            } else if (pays && closes.empty()) {
-                ++similar.by_hand;
-            }
-        });
+        PageWalk walk{"/v1/drafts?", SIZE_MAX};
+        return walk_pages(
+            context_, ledger_, walk, &api::DraftPage::drafts, [&](const api::Draft& entry) {
+                wire::SubmitDraft draft;
+                if (entry.submitter() != office_ || entry.submitted_ms() < request_.made_ms() ||
+                    !read_record(entry.draft().json(), draft) ||
+                    draft.expires_ms() <= context_.ledger_time().value) {
+                    return;
+                }
+                bool pays = false;
+                std::string closes;
+                for (const wire::Operation& one : draft.operations()) {
+                    pays = pays || (one.redeem_money().from() == request_.signer() &&
+                                    is_same_sum(one.redeem_money().money()));
+                    closes = one.has_make_statement() ? one.make_statement().answers() : closes;
+                }
+                if (pays && closes == request_.id()) {
+                    similar.own_draft = entry.id();
+                } else if (pays && closes.empty()) {
+                    ++similar.by_hand;
+                }
+            });
     }
 
     Context& context_;
@@ -333,12 +337,12 @@ Status send_account_decision(Context& context, const wire::Operation& decision, 
                              const SendOptions& sending) {
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, sending.as));
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        get_page(ledger,
-                 "/v1/statements/" + client::percent_encode(decision.make_statement().answers())));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::SignedStatement::read(get_page(
+                           ledger, "/v1/statements/" + client::percent_encode(
+                                                           decision.make_statement().answers()))));
     wire::StatementRecord request;
-    SANQUAN_TRY(read_record(member_object(answer, "statement"), request));
+    SANQUAN_TRY(read_record(answer.statement().json(), request));
     // The ledger says why a closed request takes no answer.
     if (request.answered_ms() != 0 || request.ended_ms() != 0 ||
         !is_account_request(request.terms())) {

@@ -4,6 +4,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/policy/account_decision.h"
@@ -12,7 +13,6 @@
 #include "client/cli/policy/rows.h"
 #include "client/cli/shell/command.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/file_digest.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -132,9 +132,10 @@ Status attest(Context& context, AttestFlags flags) {
 Status answer_statement(Context& context, AttestFlags flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
     SANQUAN_TRY_ASSIGN(const auto asked,
-                       ledger.get("/v1/statements/" + client::percent_encode(flags.answers)));
+                       api::SignedStatement::read(
+                           ledger.get("/v1/statements/" + client::percent_encode(flags.answers))));
     SANQUAN_TRY_ASSIGN(const auto forms, load_rows(ledger, "form"));
-    const std::string form = member_text(asked, "statement.terms.form");
+    const std::string form = asked.statement().terms().form();
     const auto names = answer_forms(forms, form, true);
     if (names.size() != 1) {
         // Another kind of answer may end the statement, so it is never chosen silently.

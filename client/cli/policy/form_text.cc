@@ -4,9 +4,9 @@
 #include <cstddef>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/visible.h"
 #include "ledger/model/form_words.h"
 
@@ -103,7 +103,8 @@ std::vector<std::string> requirements_reading(const ListedRows& requirements,
             .append(" ");
         std::ranges::replace_if(
             words, [](char c) { return c == '$' || c == ':' || c == '.'; }, ' ');
-        if (one.status == "in-force" && words.find(' ' + form + ' ') != std::string::npos) {
+        if (one.item.status() == api::RuleRowEntryStatus::kInForce &&
+            words.find(' ' + form + ' ') != std::string::npos) {
             names.push_back(one.row.key());
         }
     }
@@ -132,8 +133,7 @@ std::string form_text(const Context& context, const ListedRow& listed, const Lis
     lines.add("purpose", "用途", local_text(context, form.description()));
     lines.add("about", "对象", subjects_text(form.subjects(), chinese));
     lines.add("answers", "用于答复", comma_list(form.answers()));
-    lines.add("signed by", "签署方",
-              value_text(context, "", member_object(listed.item, "signers")));
+    lines.add("signed by", "签署方", value_text(context, "", listed.item.signers().json()));
     lines.add("cosigned by", "会签方", actors_text(form.cosigners(), chinese));
     lines.add("addressed to", "接收方", actors_text(form.addressees(), chinese));
     lines.add("longest term", "最长有效期",

@@ -5,11 +5,11 @@
 #include <string_view>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/form_text.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -26,16 +26,17 @@ struct RowQuery {
 };
 
 std::string row_status(const Context& context, const ListedRow& listed) {
-    if (listed.status == "pending") {
-        const std::uint64_t height = member_number(listed.item, "activation_height");
+    if (listed.item.status() == api::RuleRowEntryStatus::kPending) {
+        const std::uint64_t height = listed.item.activation_height();
         return listed.row.retired() ? context.say("retires at height {0}", "停用高度 {0}", height)
                                     : context.say("starts at height {0}", "生效高度 {0}", height);
     }
-    if (listed.status == "off") {
+    if (listed.item.status() == api::RuleRowEntryStatus::kOff) {
         return context.say("off", "未启用");
     }
-    return listed.status == "retired" ? context.say("retired", "已停用")
-                                      : context.say("in force", "有效");
+    return listed.item.status() == api::RuleRowEntryStatus::kRetired
+               ? context.say("retired", "已停用")
+               : context.say("in force", "有效");
 }
 
 std::string rows_table(const Context& context, const std::string& name, const ListedRows& rows) {
@@ -56,7 +57,7 @@ std::string rows_table(const Context& context, const std::string& name, const Li
         cells.push_back(
             {visible(row.key()), row_status(context, one),
              row.sector().empty() ? context.say("all", "全部") : visible(row.sector()),
-             visible(has_gate ? row.requirement().gate() : member_text(one.item, "version")),
+             visible(has_gate ? row.requirement().gate() : std::to_string(one.item.version())),
              local_text(context, row.title())});
         if (name == "price-threshold") {
             const Amount amount = Amount::decode(row.threshold().amount()).value_or(Amount());
@@ -64,7 +65,7 @@ std::string rows_table(const Context& context, const std::string& name, const Li
                                        ? context.directory().money(amount.to_string(), row.key())
                                        : "");
         }
-        if (one.status == "off" && row.key() == "sale-valuation") {
+        if (one.item.status() == api::RuleRowEntryStatus::kOff && row.key() == "sale-valuation") {
             advice =
                 *advice != 0
                     ? advice
@@ -72,7 +73,7 @@ std::string rows_table(const Context& context, const std::string& name, const Li
                           "To switch sale-valuation on, propose `sanquan govern policy "
                           "evidence`.\n",
                           "如需启用 sale-valuation，请提案：`sanquan govern policy evidence`。\n");
-        } else if (one.status == "off") {
+        } else if (one.item.status() == api::RuleRowEntryStatus::kOff) {
             advice = context.say(
                 "To switch the policy's requirements on, propose `sanquan govern policy yunnan`.\n",
                 "如需启用政策规定的各项要求，请提案：`sanquan govern policy yunnan`。\n");
@@ -95,7 +96,7 @@ Status list_rows(Context& context, const RowQuery& query) {
     });
     boost::json::array items;
     for (const ListedRow& one : rows) {
-        items.push_back(one.item);
+        items.push_back(one.item.json());
     }
     show(context, {{"rows", items}}, rows_table(context, query.table, rows));
     return {};
@@ -112,7 +113,7 @@ Status show_row(Context& context, const RowQuery& query) {
         const wire::RuleRow& row = one.row;
         LabelledLines lines(context);
         lines.add("status", "状态", row_status(context, one));
-        lines.add("version", "版本", member_text(one.item, "version"));
+        lines.add("version", "版本", std::to_string(one.item.version()));
         lines.add("sector", "行业",
                   row.sector().empty() ? "" : context.directory().sector(row.sector()));
         lines.add("gate", "环节", row.requirement().gate());
@@ -129,23 +130,19 @@ Status show_row(Context& context, const RowQuery& query) {
             text += form_text(context, one, forms, requirements);
         }
     }
-    show(context, versions.front().item, text);
+    show(context, versions.front().item.json(), text);
     return {};
 }
 
 Status list_code_lists(Context& context, const RowQuery& query) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.as));
-    SANQUAN_TRY_ASSIGN(auto answer, ledger.get("/v1/rules"));
-    const auto* names = answer["tables"].if_array();
-    if (names == nullptr) {
-        return fail(Code::kBadAnswer, "the answer has no tables");
-    }
+    SANQUAN_TRY_ASSIGN(const auto answer, api::RuleTables::read(ledger.get("/v1/rules")));
     boost::json::array lists;
     std::string text;
-    for (const auto& name : *names) {
+    for (const std::string& name : answer.tables()) {
         if (name != "form" && name != "requirement") {
-            lists.push_back(name);
-            text.append(value_text(context, "", name)) += '\n';
+            lists.emplace_back(name);
+            text.append(value_text(context, "", lists.back())) += '\n';
         }
     }
     show(context, {{"tables", lists}}, text);

@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/visible.h"
 #include "ledger/codec/json_format.h"
@@ -14,14 +13,14 @@ Result<ListedRows> load_rows(client::LedgerClient& ledger, const std::string& ta
                              const std::string& key) {
     SANQUAN_TRY_ASSIGN(
         const auto answer,
-        get_page(ledger, "/v1/rules/" + client::percent_encode(table) +
-                             (key.empty() ? "" : "?key=" + client::percent_encode(key))));
+        api::RuleRows::read(
+            get_page(ledger, "/v1/rules/" + client::percent_encode(table) +
+                                 (key.empty() ? "" : "?key=" + client::percent_encode(key)))));
     ListedRows rows;
-    for (auto& item : member_objects(answer, "rows")) {
+    for (const auto& item : answer.rows()) {
         ListedRow& listed = rows.emplace_back();
-        SANQUAN_TRY(from_json(member_object(item, "row"), listed.row));
-        listed.status = member_text(item, "status");
-        listed.item = std::move(item);
+        SANQUAN_TRY(from_json(item.row().json(), listed.row));
+        listed.item = item;
     }
     if (rows.empty()) {
         return fail(Code::kBadAnswer, "the answer has no rows");
@@ -33,7 +32,8 @@ std::vector<std::string> answer_forms(const ListedRows& forms, const std::string
                                       bool closing) {
     std::vector<std::string> names;
     for (const ListedRow& one : forms) {
-        if (one.status == "in-force" && std::ranges::count(one.row.form().answers(), form) > 0 &&
+        if (one.item.status() == api::RuleRowEntryStatus::kInForce &&
+            std::ranges::count(one.row.form().answers(), form) > 0 &&
             (!closing || one.row.form().effect() == wire::ANSWER_CLOSES)) {
             names.push_back(one.row.key());
         }

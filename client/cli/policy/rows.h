@@ -1,10 +1,10 @@
 // Fetches rule rows from a node.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/codec/operations_policy.pb.h"
@@ -13,8 +13,7 @@ namespace sanquan::cli {
 
 struct ListedRow {
     wire::RuleRow row;
-    std::string status;        // "in-force", "retired", "off" or "pending"
-    boost::json::object item;  // as the API gave it
+    api::RuleRowEntry item;
 };
 using ListedRows = std::vector<ListedRow>;
 

@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/policy/commands.h"
 #include "client/cli/policy/form_text.h"
 #include "client/cli/policy/notation.h"
@@ -31,12 +32,10 @@ struct StatementFlags {
     std::string as;
 };
 
-std::string standing_text(const Context& context, const json::object& item) {
-    const std::string status = member_text(item, "status");
-    return (status == "OPEN" ? context.say("OPEN", "待答复") : word_text(context, status)) +
-           (member_is_true(item, "statement.terms.negative")
-                ? context.say(" (negative)", "（否定结论）")
-                : "");
+std::string standing_text(const Context& context, const auto& item) {
+    return (item.status() == api::StatementStatus::kOpen ? context.say("OPEN", "待答复")
+                                                         : word_text(context, item.status_text())) +
+           (item.statement().terms().negative() ? context.say(" (negative)", "（否定结论）") : "");
 }
 
 std::string moment_text(const Context& context, std::uint64_t time_ms) {
@@ -62,22 +61,21 @@ Status list_statements(Context& context, const StatementFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const auto target, statements_target(context, flags));
     std::multimap<std::uint64_t, std::vector<std::string>> by_time;
-    const auto take = [&](const json::object& item) {
+    const auto take = [&](const api::StatementEntry& item) {
         if (context.json) {
-            show(context, item, "");
+            show(context, item.json(), "");
             return;
         }
-        const auto& record = member_object(item, "statement");
-        const auto& terms = member_object(record, "terms");
-        const char* end = member_number(terms, "due_ms") == 0 ? "valid_until_ms" : "due_ms";
-        by_time.insert(
-            {member_number(record, "made_ms"),
-             {visible(member_text(item, "id")), visible(member_text(terms, "form")),
-              visible(member_text(terms, "subject")), visible(member_text(record, "signer")),
-              standing_text(context, item), moment_text(context, member_number(terms, end))}});
+        const auto record = item.statement();
+        const auto terms = record.terms();
+        const std::uint64_t end_ms = terms.due_ms() == 0 ? terms.valid_until_ms() : terms.due_ms();
+        by_time.insert({record.made_ms(),
+                        {visible(item.id()), visible(terms.form()), visible(terms.subject()),
+                         visible(record.signer()), standing_text(context, item),
+                         moment_text(context, end_ms)}});
     };
-    PageWalk walk{target, "statements", flags.limit};
-    SANQUAN_TRY(walk_pages(context, ledger, walk, take));
+    PageWalk walk{target, flags.limit};
+    SANQUAN_TRY(walk_pages(context, ledger, walk, &api::StatementPage::statements, take));
     std::vector<std::vector<std::string>> rows = {
         {context.say("id", "编号"), context.say("form", "表单"), context.say("subject", "对象"),
          context.say("signer", "签署方"), context.say("status", "状态"),
@@ -101,7 +99,7 @@ Status list_statements(Context& context, const StatementFlags& flags) {
     return {};
 }
 
-std::string statement_text(const Context& context, const json::object& item,
+std::string statement_text(const Context& context, const api::SignedStatement& item,
                            const wire::StatementRecord& record, const wire::RuleRow& row) {
     const auto& terms = record.terms();
     const auto party = [&](const std::string& id) {
@@ -117,8 +115,7 @@ std::string statement_text(const Context& context, const json::object& item,
     lines.add("signer", "签署方", party(record.signer()));
     lines.add("signed", "签署时间", moment_text(context, record.made_ms()));
     lines.add("valid until", "有效期至", moment_text(context, terms.valid_until_ms()));
-    lines.add("stop ends", "停止措施结束时间",
-              moment_text(context, member_number(item, "stop_ends_ms")));
+    lines.add("stop ends", "停止措施结束时间", moment_text(context, item.stop_ends_ms()));
     lines.add("answers", "所答复声明", terms.answers());
     for (const auto& value : terms.values()) {
         const std::string name = visible(value.name());
@@ -141,22 +138,22 @@ std::string statement_text(const Context& context, const json::object& item,
     lines.add("ended by", "终止方", party(record.ended_by()));
     lines.add("reason", "原因", record.end_reason());
     lines.add("followed by", "后续声明", record.successor());
-    return paint(context, 'b', visible(member_text(item, "id"))) + "  " +
-           local_text(context, row.title()) + '\n' + lines.text();
+    return paint(context, 'b', visible(item.id())) + "  " + local_text(context, row.title()) +
+           '\n' + lines.text();
 }
 
 Status show_statement(Context& context, const StatementFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    SANQUAN_TRY_ASSIGN(const auto item,
-                       ledger.get("/v1/statements/" + client::percent_encode(flags.id)));
+    SANQUAN_TRY_ASSIGN(const auto item, api::SignedStatement::read(ledger.get(
+                                            "/v1/statements/" + client::percent_encode(flags.id))));
     std::string text;
     if (!context.json) {
         wire::StatementRecord record;
-        SANQUAN_TRY(read_record(member_object(item, "statement"), record));
+        SANQUAN_TRY(read_record(item.statement().json(), record));
         SANQUAN_TRY_ASSIGN(const auto versions, load_rows(ledger, "form", record.terms().form()));
         text = statement_text(context, item, record, versions.front().row);
     }
-    show(context, item, text);
+    show(context, item.json(), text);
     return {};
 }
 

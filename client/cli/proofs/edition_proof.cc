@@ -2,6 +2,7 @@
 
 #include <chrono>
 
+#include "client/api/answers.h"
 #include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/patience.h"
@@ -24,18 +25,20 @@ std::string edition_target(const EditionWish& wish) {
 // The node does not say which licences include a stopped edition, so the first order stands for them.
 Result<std::string> find_including_order(const Context& context, client::LedgerClient& ledger,
                                          const EditionWish& wish) {
-    SANQUAN_TRY_ASSIGN(const auto answer, get_page(ledger, "/v1/holdings?asset=" +
-                                                               client::percent_encode(wish.asset)));
-    for (const auto& holding : member_objects(answer, "holdings")) {
-        for (const auto& licence : member_objects(holding, "licences")) {
-            std::string order = member_text(licence, "order");
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::HoldingPage::read(get_page(
+                           ledger, "/v1/holdings?asset=" + client::percent_encode(wish.asset))));
+    for (const auto& holding : answer.holdings()) {
+        for (const auto& licence : holding.licences()) {
+            std::string order = licence.order();
             if (order.empty()) {
                 continue;
             }
             SANQUAN_TRY_ASSIGN(
                 const auto asked,
-                get_page(ledger, edition_target(wish) + "?order=" + client::percent_encode(order)));
-            if (find_code(member_text(asked, "edition.included")) != Code::kEditionNotIncluded) {
+                api::EditionAnswer::read(get_page(
+                    ledger, edition_target(wish) + "?order=" + client::percent_encode(order))));
+            if (find_code(asked.edition().included()) != Code::kEditionNotIncluded) {
                 return order;
             }
         }
@@ -69,10 +72,11 @@ Result<Bytes> fetch_edition_record(const Context& context, client::LedgerClient&
 
 Result<ProvenEdition> fetch_edition_voucher(const Context& context, client::LedgerClient& ledger,
                                             const ChainId& chain, const EditionWish& wish) {
-    SANQUAN_TRY_ASSIGN(const auto listed, get_page(ledger, edition_target(wish)));
-    if (member_number(listed, "edition.published_ms") == 0) {
+    SANQUAN_TRY_ASSIGN(const auto listed,
+                       api::EditionAnswer::read(get_page(ledger, edition_target(wish))));
+    if (listed.edition().published_ms() == 0) {
         return fail(
-            find_code(member_text(listed, "edition.state")).value_or(Code::kBadAnswer),
+            find_code(listed.edition().state()).value_or(Code::kBadAnswer),
             context.say("edition {0} was never published", "第 {0} 版从未发布", wish.number));
     }
     SANQUAN_TRY_ASSIGN(const std::string order, wish.order.empty()

@@ -189,7 +189,9 @@ std::string list_text(const Context& context, std::string_view name,
     std::string text;
     for (const json::object& item : items) {
         const bool is_proposal = member_text(item, "key").starts_with("proposal/");
-        text.append(is_proposal ? proposal_text(context, item, 0) : record_text(context, item, 0))
+        text.append(is_proposal
+                        ? proposal_text(context, api::RecordEntry(api::Part::unchecked(item)), 0)
+                        : record_text(context, item, 0))
             .append("\n");
     }
     return text;

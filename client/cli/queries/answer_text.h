@@ -7,6 +7,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
@@ -27,20 +28,20 @@ std::string list_text(const Context& context, std::string_view name,
 // An answer of /v1/rights.
 std::string rights_text(const Context& context, boost::json::object answer);
 
-// One sentence for each burden that `sale`, an answer of GET /v1/assets/{code}/sale, reports. An older node reports fewer.
-std::vector<std::string> burden_sentences(const Context& context, const boost::json::object& sale);
+// One sentence for each burden that `sale` reports. An older node reports fewer.
+std::vector<std::string> burden_sentences(const Context& context, const api::SaleTerms& sale);
 
 // The whole answer: the terms to name, and then those sentences.
-std::string sale_text(const Context& context, const boost::json::object& sale);
+std::string sale_text(const Context& context, const api::SaleTerms& sale);
 
 // The target that answers one proposal, or with an empty id all of them.
 std::string proposal_target(const std::string& id);
 
 // An entry of /v1/records: who proposes what and why, the exact terms, and the votes so far.
-std::string proposal_text(const Context& context, const boost::json::object& entry,
+std::string proposal_text(const Context& context, const api::RecordEntry& entry,
                           std::size_t indent);
 
 // What the buyer of an immediate sale must know. `sale` is the preview, or empty if no node gave one.
-std::string no_data_warning(const Context& context, const boost::json::object& sale);
+std::string no_data_warning(const Context& context, const api::SaleTerms& sale);
 
 }  // namespace sanquan::cli

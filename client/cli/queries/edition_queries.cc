@@ -7,7 +7,6 @@
 #include <vector>
 
 #include "client/cli/queries/edition_text.h"
-#include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 
@@ -35,9 +34,9 @@ std::string editions_target(const std::string& asset) {
 }
 
 struct EditionList {
-    boost::json::object series;
-    std::vector<boost::json::object> editions;  // ascending
-    std::uint64_t before = 0;                   // earlier editions exist below this number
+    api::Series series;
+    std::vector<api::Edition> editions;  // ascending
+    std::uint64_t before = 0;            // earlier editions exist below this number
 };
 
 Result<EditionList> load_newest_editions(Context& context, const EditionQueryFlags& flags) {
@@ -52,12 +51,11 @@ Result<EditionList> load_newest_editions(Context& context, const EditionQueryFla
         const std::uint64_t asked = list.before;
         SANQUAN_TRY_ASSIGN(
             const auto page,
-            get_page(ledger, asked == 0 ? target : fmt::format("{0}&before={1}", target, asked)));
-        list.series = member_object(page, "series");
-        for (boost::json::object& edition : member_objects(page, "editions")) {
-            list.editions.push_back(std::move(edition));
-        }
-        list.before = member_number(page, "next_before");
+            api::EditionPage::read(get_page(
+                ledger, asked == 0 ? target : fmt::format("{0}&before={1}", target, asked))));
+        list.series = page.series();
+        list.editions.insert(list.editions.end(), page.editions().begin(), page.editions().end());
+        list.before = page.next_before();
         if (asked != 0 && list.before >= asked) {
             return fail(Code::kBadAnswer, "the list of editions does not end");
         }
@@ -70,12 +68,11 @@ Result<EditionList> load_newest_editions(Context& context, const EditionQueryFla
 Status print_editions(Context& context, const EditionQueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(const EditionList list, load_newest_editions(context, flags));
     if (context.json) {
-        for (const boost::json::object& edition : list.editions) {
-            show(context, edition, "");
+        for (const api::Edition& edition : list.editions) {
+            show(context, edition.json(), "");
         }
     } else {
-        const bool has_story =
-            member_is_true(list.series, "live") || member_number(list.series, "editions") > 1;
+        const bool has_story = list.series.live() || list.series.editions() > 1;
         std::cout << (list.editions.empty() ? context.say("no editions\n", "没有版次\n")
                                             : editions_table(context, list.editions))
                   << (has_story ? series_outlook(context, list.series) : "");
@@ -91,18 +88,18 @@ Status print_edition(Context& context, const EditionQueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const auto answer, load_edition_answer(ledger, flags.asset, flags.number,
                                                               flags.licence_query()));
-    show(context, answer,
-         context.json ? "" : edition_page(context, member_object(answer, "edition")));
+    show(context, answer.json(), context.json ? "" : edition_page(context, answer.edition()));
     return {};
 }
 
 }  // namespace
 
-Result<boost::json::object> load_edition_answer(client::LedgerClient& ledger,
-                                                const std::string& asset, std::uint32_t number,
-                                                const std::string& query) {
-    return get_page(ledger, fmt::format("{0}/{1}{2}{3}", editions_target(asset), number,
-                                        query.empty() ? "" : "?", query));
+Result<api::EditionAnswer> load_edition_answer(client::LedgerClient& ledger,
+                                               const std::string& asset, std::uint32_t number,
+                                               const std::string& query) {
+    return api::EditionAnswer::read(
+        get_page(ledger, fmt::format("{0}/{1}{2}{3}", editions_target(asset), number,
+                                     query.empty() ? "" : "?", query)));
 }
 
 void add_edition_queries(Subcommand& group, Context& context) {

@@ -1,10 +1,10 @@
 // `sanquan edition list` and `show`, and the reading that the commands which change an edition share with them.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <string>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 
@@ -13,8 +13,8 @@ namespace sanquan::cli {
 void add_edition_queries(Subcommand& group, Context& context);
 
 // kNotFound names the command that lists the editions.
-Result<boost::json::object> load_edition_answer(client::LedgerClient& ledger,
-                                                const std::string& asset, std::uint32_t number,
-                                                const std::string& query = {});
+Result<api::EditionAnswer> load_edition_answer(client::LedgerClient& ledger,
+                                               const std::string& asset, std::uint32_t number,
+                                               const std::string& query = {});
 
 }  // namespace sanquan::cli

@@ -6,7 +6,6 @@
 #include <string_view>
 
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/shell_word.h"
@@ -35,12 +34,12 @@ constexpr auto kRemedyLeads = std::to_array<RemedyLead>({
     {"settle-deposit", "To settle the deposit:", "结算预付款："},
 });
 
-std::string deposit_fate_text(const Context& context, const boost::json::object& deposit) {
-    if (!deposit.contains("settle_after_ms")) {
+std::string deposit_fate_text(const Context& context, const api::Deposit& deposit) {
+    if (!deposit.has_settle_after_ms()) {
         return context.say("It waits for a decision.\n", "余额须待裁定后处理。\n");
     }
-    const std::string after = time_text({member_number(deposit, "settle_after_ms")}, context.zone);
-    const std::uint64_t refund = member_number(deposit, "refund_basis_points");
+    const std::string after = time_text({deposit.settle_after_ms()}, context.zone);
+    const std::uint64_t refund = deposit.refund_basis_points();
     if (refund == kBasisPointsWhole) {
         return context.say("As things stand, it goes back to the buyer after {0}.\n",
                            "按目前情况，余额将在 {0} 之后退还买方。\n", after);
@@ -50,114 +49,110 @@ std::string deposit_fate_text(const Context& context, const boost::json::object&
                            "按目前情况，余额的 {1}% 将在 {0} 之后退还买方。\n", after,
                            decimal_text(std::to_string(refund), 2));
     }
-    if (member_is_true(deposit, "subscription") &&
-        member_text(deposit, "status") == "DEPOSIT_OPEN") {
+    if (deposit.subscription() && deposit.status() == api::DepositStatus::kOpen) {
         return context.say(
             "Without a complaint, it goes to the seller month by month while editions come, and "
             "the last of it after {0}.\n",
             "如无投诉且版次持续发布，余额按月付给卖方，最后一笔在 {0} 之后支付。\n", after);
     }
-    return member_text(deposit, "status") == "DEPOSIT_DISPUTED"
+    return deposit.status() == api::DepositStatus::kDisputed
                ? context.say("As things stand, the complaint ends without a refund after {0}.\n",
                              "按目前情况，投诉将在 {0} 之后了结，不予退款。\n", after)
                : context.say("Without a complaint, it goes to the seller after {0}.\n",
                              "如无投诉，余额将在 {0} 之后付给卖方。\n", after);
 }
 
-std::string silence_text(const Context& context, const boost::json::object& hearing) {
-    const std::string outcome = member_text(hearing, "on_silence");
-    const std::string by =
-        time_text({member_number(hearing, "decision_deadline_ms")}, context.zone);
-    if (outcome == "BUYER_REFUNDED") {
+std::string silence_text(const Context& context, const api::Hearing& hearing) {
+    const api::HearingOnSilence outcome = hearing.on_silence();
+    const std::string by = time_text({hearing.decision_deadline_ms()}, context.zone);
+    if (outcome == api::HearingOnSilence::kBuyerRefunded) {
         return context.say(
             "Unless the complaint is decided by {0}, or the seller takes it to a stand-in, the "
             "buyer is refunded.\n",
             "若投诉在 {0} 前未获裁定，且卖方未提请监管方处理，价款退还买方。\n", by);
     }
-    if (outcome == "SELLER_PAID") {
+    if (outcome == api::HearingOnSilence::kSellerPaid) {
         return context.say(
             "Unless the complaint is decided by {0}, or the buyer takes it to a stand-in, the "
             "seller is paid.\n",
             "若投诉在 {0} 前未获裁定，且买方未提请监管方处理，价款付给卖方。\n", by);
     }
-    if (outcome == "RULING_STANDS") {
+    if (outcome == api::HearingOnSilence::kRulingStands) {
         return context.say(
             "The complaint has a ruling, which stands unless an appeal changes it.\n",
             "投诉已有裁定；未经申诉改判的，按该裁定执行。\n");
     }
-    return outcome.empty() ? ""
-                           : context.say("The money waits until the complaint is decided.\n",
-                                         "款项须待投诉裁定后处理。\n");
+    return !hearing.has_on_silence()
+               ? ""
+               : context.say("The money waits until the complaint is decided.\n",
+                             "款项须待投诉裁定后处理。\n");
 }
 
-std::string holding_lines(const Context& context, const boost::json::object& holding) {
+std::string holding_lines(const Context& context, const api::HoldingRecord& holding) {
     std::string lines;
-    if (const std::uint64_t edition = member_number(holding, "edition"); edition != 0) {
+    if (const std::uint64_t edition = holding.edition(); edition != 0) {
         lines += context.say("Its delivery is edition {0}.\n", "本订单交付第 {0} 版。\n", edition);
     }
-    if (const std::string earlier = member_text(holding, "renews"); !earlier.empty()) {
+    if (const std::string earlier = holding.renews(); !earlier.empty()) {
         lines += context.say("It renews order {0}, and its paid term counts from {1}.\n",
                              "本订单续订订单 {0}，付费期限自 {1} 起算。\n", visible(earlier),
-                             time_text({member_number(holding, "begins_ms")}, context.zone));
+                             time_text({holding.begins_ms()}, context.zone));
     }
-    if (const std::string later = member_text(holding, "renewed_by"); !later.empty()) {
+    if (const std::string later = holding.renewed_by(); !later.empty()) {
         lines += context.say("Order {0} was placed to renew it.\n", "续订本订单的订单：{0}。\n",
                              visible(later));
     }
     return lines;
 }
 
-std::string refund_lines(const Context& context, const boost::json::object& answer) {
-    const boost::json::object& given = member_object(answer, "refund.refunded");
+std::string refund_lines(const Context& context, const api::OrderAnswer& answer) {
+    const api::Money given = answer.refund().refunded();
     if (given.empty()) {
         return {};
     }
-    std::string lines =
-        context.say("The buyer has been refunded {0}, and {1} more could be.\n",
-                    "已向买方退款 {0}，尚可退 {1}。\n", value_text(context, "refunded", given),
-                    value_text(context, "refundable", member_object(answer, "refundable")));
-    for (const auto& part : member_objects(answer, "refund.borne")) {
-        lines += context.say(
-            "    {0} came from {1}\n", "    其中 {0} 由{1}承担\n",
-            context.directory().money(member_text(part, "amount"), member_text(given, "currency")),
-            context.directory().organisation(member_text(part, "organisation")));
+    std::string lines = context.say("The buyer has been refunded {0}, and {1} more could be.\n",
+                                    "已向买方退款 {0}，尚可退 {1}。\n",
+                                    value_text(context, "refunded", given.json()),
+                                    value_text(context, "refundable", answer.refundable().json()));
+    for (const auto& part : answer.refund().borne()) {
+        lines += context.say("    {0} came from {1}\n", "    其中 {0} 由{1}承担\n",
+                             context.directory().money(part.amount(), given.currency()),
+                             context.directory().organisation(part.organisation()));
     }
     return lines;
 }
 
 }  // namespace
 
-std::string deposit_text(const Context& context, const boost::json::object& deposit) {
-    const std::string status = member_text(deposit, "status");
-    if (status != "DEPOSIT_OPEN" && status != "DEPOSIT_DISPUTED") {
+std::string deposit_text(const Context& context, const api::Deposit& deposit) {
+    const api::DepositStatus status = deposit.status();
+    if (status != api::DepositStatus::kOpen && status != api::DepositStatus::kDisputed) {
         return {};
     }
     return context.say("Of the price of order {0}, {1} is still in escrow. ",
-                       "订单 {0} 的预付款尚有 {1} 在托管中。",
-                       visible(member_text(deposit, "order")),
-                       value_text(context, "rest", member_object(deposit, "rest"))) +
+                       "订单 {0} 的预付款尚有 {1} 在托管中。", visible(deposit.order()),
+                       value_text(context, "rest", deposit.rest().json())) +
            deposit_fate_text(context, deposit);
 }
 
-std::string order_outlook(const Context& context, const boost::json::object& answer,
+std::string order_outlook(const Context& context, const api::OrderAnswer& answer,
                           const std::string& as) {
-    std::string lines = holding_lines(context, member_object(answer, "holding")) +
-                        refund_lines(context, answer) +
-                        deposit_text(context, member_object(answer, "deposit")) +
-                        silence_text(context, member_object(answer, "hearing"));
-    if (const std::uint64_t added_ms = member_number(answer, "licence.added_ms"); added_ms > 0) {
+    std::string lines = holding_lines(context, answer.holding()) + refund_lines(context, answer) +
+                        deposit_text(context, answer.deposit()) +
+                        silence_text(context, answer.hearing());
+    if (const std::uint64_t added_ms = answer.licence().added_ms(); added_ms > 0) {
         lines += context.say("The licence has gained {0}, during which it could not be used.\n",
                              "许可曾无法使用，期限已顺延 {0}。\n",
                              duration_text(added_ms, context.chinese));
     }
-    for (const auto& remedy : member_objects(answer, "remedies")) {
-        const std::string kind = member_text(remedy, "kind");
+    for (const auto& remedy : answer.remedies()) {
+        const std::string kind = remedy.kind();
         const auto* lead =
             std::ranges::find(kRemedyLeads, std::string_view(kind), &RemedyLead::kind);
         lines += lead == kRemedyLeads.end()
                      ? visible(kind) + ':'
                      : std::string(context.say(lead->english, lead->chinese));
-        lines += "\n    " + visible(member_text(remedy, "command") + flag_with("as", as)) + '\n';
+        lines += "\n    " + visible(remedy.command() + flag_with("as", as)) + '\n';
     }
     return lines;
 }

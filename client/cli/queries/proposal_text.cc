@@ -4,10 +4,10 @@
 #include <iostream>
 #include <memory>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
@@ -23,15 +23,15 @@ struct ProposalFlags {
     bool all = false;
 };
 
-std::string proposal_id(const json::object& entry) {
-    const std::string key = member_text(entry, "key");
+std::string proposal_id(const api::RecordEntry& entry) {
+    const std::string key = entry.key();
     return key.substr(key.find('/') + 1);
 }
 
-bool takes_votes(Context& context, const json::object& entry) {
-    const json::object& record = member_object(entry, "record");
-    return member_text(record, "status") == "PROPOSAL_OPEN" &&
-           context.ledger_time().value < member_number(record, "proposal.voting_ends_ms");
+bool takes_votes(Context& context, const api::RecordEntry& entry) {
+    const api::ProposalRecord record(entry.record());
+    return record.status() == api::ProposalStatus::kOpen &&
+           context.ledger_time().value < record.proposal().voting_ends_ms();
 }
 
 std::string voting_lines(const Context& context, const std::string& id, const std::string& as) {
@@ -46,17 +46,18 @@ std::string voting_lines(const Context& context, const std::string& id, const st
 Status show_proposals(Context& context, const ProposalFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     std::size_t shown = 0;
-    PageWalk walk{proposal_target(flags.id) + "&", "records", SIZE_MAX};
-    SANQUAN_TRY(walk_pages(context, ledger, walk, [&](const json::object& entry) {
-        const bool is_open = takes_votes(context, entry);
-        if (!is_open && !flags.all && flags.id.empty()) {
-            return;
-        }
-        const std::string text =
-            (shown++ == 0 ? "" : "\n") + proposal_text(context, entry, 0) +
-            (is_open ? voting_lines(context, proposal_id(entry), flags.as) : "");
-        show(context, entry, text);
-    }));
+    PageWalk walk{proposal_target(flags.id) + "&", SIZE_MAX};
+    SANQUAN_TRY(walk_pages(
+        context, ledger, walk, &api::RecordPage::records, [&](const api::RecordEntry& entry) {
+            const bool is_open = takes_votes(context, entry);
+            if (!is_open && !flags.all && flags.id.empty()) {
+                return;
+            }
+            const std::string text =
+                (shown++ == 0 ? "" : "\n") + proposal_text(context, entry, 0) +
+                (is_open ? voting_lines(context, proposal_id(entry), flags.as) : "");
+            show(context, entry.json(), text);
+        }));
     if (shown == 0 && !context.json) {
         std::cerr << (flags.all
                           ? context.say("You can read no proposals.\n", "没有可查看的提案。\n")
@@ -73,15 +74,16 @@ std::string proposal_target(const std::string& id) {
     return "/v1/records?key=" + client::percent_encode("proposal/" + id);
 }
 
-std::string proposal_text(const Context& context, const json::object& entry, std::size_t indent) {
-    const json::object& record = member_object(entry, "record");
-    const json::object& words = member_object(entry, "words");
+std::string proposal_text(const Context& context, const api::RecordEntry& entry,
+                          std::size_t indent) {
+    const api::ProposalRecord record(entry.record());
+    const json::object& words = entry.words().json();
     json::object facts{{"id", proposal_id(entry)}};
-    const json::object& terms = member_object(record, "proposal");
+    const json::object& terms = record.proposal().json();
     facts.insert(terms.begin(), terms.end());
-    facts.insert(record.begin(), record.end());
+    facts.insert(record.json().begin(), record.json().end());
     facts.stable_erase("proposal");
-    if (member_number(record, "decided_height") == 0) {
+    if (record.decided_height() == 0) {
         facts.stable_erase("decided_height");
     }
     if (words.empty()) {  // an older node

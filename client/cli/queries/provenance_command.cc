@@ -8,6 +8,7 @@
 #include <iostream>
 #include <set>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/queries/provenance_graph.h"
 #include "client/cli/shell/record_text.h"
@@ -73,10 +74,11 @@ class AssetFinder {
                                   : id.starts_with("G-") ? "grant/"
                                                          : "";
         if (!table.empty()) {
-            SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get("/v1/records?key=" +
-                                                              client::percent_encode(table + id)));
-            for (const json::object& found : member_objects(answer, "records")) {
-                assets_.insert(member_text(found, "record.asset"));
+            SANQUAN_TRY_ASSIGN(const auto answer,
+                               api::RecordPage::read(ledger_.get(
+                                   "/v1/records?key=" + client::percent_encode(table + id))));
+            for (const api::RecordEntry& found : answer.records()) {
+                assets_.insert(member_text(found.record().json(), "asset"));
             }
         } else if (parse_asset_code(id)) {
             assets_.insert(id);
@@ -84,20 +86,17 @@ class AssetFinder {
         return {};
     }
 
-    Status collect(PageWalk walk, const char* field) {
-        return walk_pages(context_, ledger_, walk, [&](const json::object& item) {
-            assets_.insert(member_text(item, field));
-        });
-    }
-
     // Deliveries come first, because anybody can register somebody else's digest.
     Status by_digest(const std::string& digest) {
         if (is_member_) {
-            SANQUAN_TRY(collect({"/v1/market/orders?delivered=" + digest + "&", "orders", SIZE_MAX},
-                                "asset"));
+            PageWalk orders{"/v1/market/orders?delivered=" + digest + "&", SIZE_MAX};
+            SANQUAN_TRY(walk_pages(context_, ledger_, orders, &api::OrderPage::orders,
+                                   [&](const auto& order) { assets_.insert(order.asset()); }));
         }
+        PageWalk assets{"/v1/assets?content=" + digest + "&", SIZE_MAX};
         return assets_.empty()
-                   ? collect({"/v1/assets?content=" + digest + "&", "assets", SIZE_MAX}, "code")
+                   ? walk_pages(context_, ledger_, assets, &api::AssetPage::assets,
+                                [&](const auto& asset) { assets_.insert(asset.code()); })
                    : Status();
     }
 
@@ -140,38 +139,38 @@ Status show_provenance(Context& context, const std::string& subject, const std::
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, as));
     SANQUAN_TRY_ASSIGN(const std::string code,
                        AssetFinder(context, ledger, !as.empty()).find(subject));
-    SANQUAN_TRY_ASSIGN(
-        const auto answer,
-        get_page(ledger, "/v1/assets/" + client::percent_encode(code) + "/provenance"));
+    SANQUAN_TRY_ASSIGN(const auto answer,
+                       api::Provenance::read(get_page(
+                           ledger, "/v1/assets/" + client::percent_encode(code) + "/provenance")));
     SANQUAN_TRY_ASSIGN(const auto graph, make_provenance_graph(answer));
-    if (answer.contains("history_lost")) {
+    if (answer.has_history_lost()) {
         context.warn(
             context.say("warning: HISTORY_LOST: payments before block {0} are missing, because "
                         "those blocks are lost",
                         "警告：HISTORY_LOST：区块 {0} 之前的历史已丢失，其中的付款未列出",
-                        member_number(answer, "history_from")));
-    } else if (answer.contains("history_from")) {
+                        answer.history_from()));
+    } else if (answer.has_history_from()) {
         context.warn(context.say(
             "warning: payments before block {0} are missing, because no archive node could answer; "
             "see `sanquan status`",
             "警告：没有归档节点能够作答，区块 {0} 之前的付款未列出；见 `sanquan status`",
-            member_number(answer, "history_from")));
+            answer.history_from()));
     }
-    const json::value* left_off = answer.if_contains("descendants_left_off");
+    const bool is_older_node = !answer.has_descendants_left_off();
     if (format == "prov") {
         std::cout << json::serialize(provenance_prov(graph, profile->chain.id.hex())) << '\n';
     } else if (context.json) {
-        show(context, answer, "");
+        show(context, answer.json(), "");
         return {};
     } else if (format == "tree") {
         // An older node has no `trades` for the tree, but its `payments` are worth showing.
-        std::cout << (left_off == nullptr ? record_text(context, answer, 0)
-                                          : provenance_tree(context, graph));
+        std::cout << (is_older_node ? record_text(context, answer.json(), 0)
+                                    : provenance_tree(context, graph));
     } else {
         std::cout << (format == "dot" ? provenance_dot(context, graph)
                                       : provenance_svg(context, graph));
     }
-    if (left_off == nullptr || *left_off == json::value(true)) {
+    if (is_older_node || answer.descendants_left_off()) {
         std::cerr << context.say(
             "Some products may be missing; run: sanquan report descendants --asset {0}\n",
             "衍生产品可能不全，请运行：sanquan report descendants --asset {0}\n", visible(code));

@@ -1,14 +1,12 @@
 #include "client/cli/queries/provenance_graph.h"
 
 #include <algorithm>
-#include <boost/json/array.hpp>
 #include <cstdint>
 #include <map>
 #include <set>
 
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
 
@@ -19,31 +17,28 @@ namespace json = boost::json;
 
 constexpr std::size_t kGraphAssetsMax = 1'024;  // BOUND: twice what a node sends
 
-std::string graph_field(const Context& context, const json::object& object, const char* field) {
-    return object.contains(field) ? value_text(context, field, object.at(field)) : "";
+std::string graph_field(const Context& context, const char* field, const std::string& value) {
+    return value_text(context, field, json::string(value));
 }
 
-void add_trade_lines(const Context& context, const json::object& trade,
+void add_trade_lines(const Context& context, const api::Trade& trade,
                      std::vector<std::string>& lines) {
-    const std::string kind = member_text(trade, "kind");
-    std::string line = graph_field(context, trade, "time_ms") + "  ";
+    const std::string kind = trade.kind();
+    std::string line = graph_field(context, "time_ms", std::to_string(trade.time_ms())) + "  ";
     line += kind == "sale"         ? context.say("ownership sold", "所有权转让")
             : kind == "settlement" ? context.say("order settled", "订单结算")
                                    : context.say("use paid", "付费使用");
-    for (const char* field : {"price", "subject"}) {
-        if (trade.contains(field)) {
-            line += "  " + graph_field(context, trade, field);
-        }
-    }
+    line += trade.has_price() ? "  " + value_text(context, "price", trade.price().json()) : "";
+    line += trade.has_subject() ? "  " + graph_field(context, "subject", trade.subject()) : "";
     lines.push_back(line);
-    if (trade.contains("buyer")) {
-        lines.push_back(
-            context.say("  buyer: {0}", "  买方：{0}", graph_field(context, trade, "buyer")));
+    if (trade.has_buyer()) {
+        lines.push_back(context.say("  buyer: {0}", "  买方：{0}",
+                                    graph_field(context, "buyer", trade.buyer())));
     }
-    for (const json::object& part : member_objects(trade, "paid")) {
+    for (const auto& part : trade.paid()) {
         lines.push_back(context.say("  {0} to {1}", "  {0} 付给 {1}",
-                                    graph_field(context, part, "money"),
-                                    graph_field(context, part, "organisation")));
+                                    value_text(context, "money", part.money().json()),
+                                    graph_field(context, "organisation", part.organisation())));
     }
 }
 
@@ -80,13 +75,13 @@ struct TreeWriter {
 
 }  // namespace
 
-Result<ProvenanceGraph> make_provenance_graph(const json::object& answer) {
+Result<ProvenanceGraph> make_provenance_graph(const api::Provenance& answer) {
     ProvenanceGraph graph;
     std::map<std::string, std::size_t> places;
-    for (const char* list : {"nodes", "descendants"}) {
-        for (const json::object& entry : member_objects(answer, list)) {
-            places.emplace(member_text(entry, "code"), graph.size());
-            graph.push_back({member_text(entry, "code"), entry});
+    for (const auto& list : {answer.nodes(), answer.descendants()}) {
+        for (const auto& entry : list) {
+            places.emplace(entry.code(), graph.size());
+            graph.push_back({entry.code(), entry});
         }
     }
     if (graph.empty() || graph.size() > kGraphAssetsMax) {
@@ -94,12 +89,10 @@ Result<ProvenanceGraph> make_provenance_graph(const json::object& answer) {
                     "the provenance has " + std::to_string(graph.size()) + " assets");
     }
     for (std::size_t product = 0; product < graph.size(); ++product) {
-        for (const json::object& input :
-             member_objects(member_object(graph[product].entry, "derivation"), "inputs")) {
-            if (const auto source = places.find(member_text(input, "asset"));
-                source != places.end()) {
-                graph[product].sources.push_back({source->second, member_text(input, "grant")});
-                graph[source->second].products.push_back({product, member_text(input, "grant")});
+        for (const auto& input : graph[product].entry.derivation().inputs()) {
+            if (const auto source = places.find(input.asset()); source != places.end()) {
+                graph[product].sources.push_back({source->second, input.grant()});
+                graph[source->second].products.push_back({product, input.grant()});
             }
         }
     }
@@ -108,43 +101,40 @@ Result<ProvenanceGraph> make_provenance_graph(const json::object& answer) {
 
 std::vector<std::string> asset_lines(const Context& context, const GraphAsset& asset,
                                      std::size_t trades_max) {
-    const json::object& entry = asset.entry;
-    if (!entry.contains("asset")) {
+    const api::ProvenanceNode& entry = asset.entry;
+    if (!entry.has_asset()) {
         return {visible(asset.code), context.say("not open to the public", "未公开")};
     }
     std::vector<std::string> lines{
-        graph_field(context, entry, "title") + " (" + visible(asset.code) + ")",
-        context.say("status: {0}", "状态：{0}", status_text(context, entry))};
-    for (const json::object& share : member_objects(entry, "asset.owners")) {
-        lines.push_back(context.say(
-            "owner: {0}  {1}%", "所有权人：{0}  {1}%", graph_field(context, share, "organisation"),
-            decimal_text(std::to_string(member_number(share, "basis_points")), 2)));
+        value_text(context, "title", entry.title().json()) + " (" + visible(asset.code) + ")",
+        context.say("status: {0}", "状态：{0}", status_text(context, entry.json()))};
+    for (const auto& share : entry.asset().owners()) {
+        lines.push_back(context.say("owner: {0}  {1}%", "所有权人：{0}  {1}%",
+                                    graph_field(context, "organisation", share.organisation()),
+                                    decimal_text(std::to_string(share.basis_points()), 2)));
     }
-    for (const json::object& processing : member_objects(entry, "processings")) {
-        for (const json::object& step : member_objects(processing, "steps")) {
-            lines.push_back(context.say(
-                "processed: {0}  {1}  {2}", "加工：{0}  {1}  {2}",
-                graph_field(context, step, "kind"), graph_field(context, step, "tool"),
-                value_text(context, "organisation", json::string(member_text(step, "operator")))));
+    for (const auto& processing : entry.processings()) {
+        for (const auto& step : processing.steps()) {
+            lines.push_back(context.say("processed: {0}  {1}  {2}", "加工：{0}  {1}  {2}",
+                                        graph_field(context, "kind", step.kind_text()),
+                                        graph_field(context, "tool", step.tool()),
+                                        graph_field(context, "organisation", step.operator_())));
         }
     }
-    const auto trades = member_objects(entry, "trades");
+    const auto trades = entry.trades();
     for (std::size_t i = 0; i < std::min(trades.size(), trades_max); ++i) {
         add_trade_lines(context, trades[i], lines);
     }
     const std::string code = visible(asset.code);
-    const auto is_set = [&](const char* flag) {
-        return entry.contains(flag) && entry.at(flag) == json::value(true);
-    };
-    if (trades.size() > trades_max || is_set("trades_left_off")) {
+    if (trades.size() > trades_max || entry.trades_left_off()) {
         lines.push_back(context.say("all trades: sanquan trades --asset {0}",
                                     "全部交易：sanquan trades --asset {0}", code));
     }
-    if (is_set("processings_left_off")) {
+    if (entry.processings_left_off()) {
         lines.push_back(context.say("earlier steps: sanquan asset history {0}",
                                     "更早的加工：sanquan asset history {0}", code));
     }
-    if (is_set("sources_left_off")) {
+    if (entry.sources_left_off()) {
         lines.push_back(context.say("more sources: sanquan asset provenance {0}",
                                     "更多来源：sanquan asset provenance {0}", code));
     }

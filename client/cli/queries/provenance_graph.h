@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 
 namespace sanquan::cli {
@@ -17,7 +18,7 @@ struct GraphLink {
 
 struct GraphAsset {
     std::string code;
-    boost::json::object entry;  // of the answer
+    api::ProvenanceNode entry;
     std::vector<GraphLink> sources = {};
     std::vector<GraphLink> products = {};
 };
@@ -25,8 +26,8 @@ struct GraphAsset {
 // The asset that was asked for comes first.
 using ProvenanceGraph = std::vector<GraphAsset>;
 
-// Of an answer of /v1/assets/{code}/provenance; kBadAnswer.
-Result<ProvenanceGraph> make_provenance_graph(const boost::json::object& answer);
+// kBadAnswer if it has no assets, or too many.
+Result<ProvenanceGraph> make_provenance_graph(const api::Provenance& answer);
 
 // Title and code, then status, owners, processing steps and the newest `trades_max` trades. Safe for a terminal.
 std::vector<std::string> asset_lines(const Context& context, const GraphAsset& asset,

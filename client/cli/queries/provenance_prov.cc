@@ -4,8 +4,8 @@
 #include <initializer_list>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/provenance_graph.h"
-#include "client/support/answer.h"
 
 namespace sanquan::cli {
 namespace {
@@ -21,15 +21,16 @@ class ProvDocument {
 
     void add_asset(const ProvenanceGraph& graph, const GraphAsset& asset) {
         const std::string id = "id:" + asset.code;
-        const json::object& record = member_object(asset.entry, "asset");
-        json::object entity = attributes(record, {"content", "level"});
-        if (asset.entry.contains("effective_status")) {
-            entity["sq:status"] = asset.entry.at("effective_status");
+        const api::AssetRecord record = asset.entry.asset();
+        json::object entity =
+            attributes({{"content", record.content()}, {"level", record.level_text()}});
+        if (asset.entry.has_effective_status()) {
+            entity["sq:status"] = asset.entry.effective_status();
         }
         json::array labels;
-        for (const char* language : {"zh", "en"}) {
-            if (const auto title = member_text(member_object(asset.entry, "title"), language);
-                !title.empty()) {
+        const api::Text titles = asset.entry.title();
+        for (const auto& [language, title] : {std::pair{"zh", titles.zh()}, {"en", titles.en()}}) {
+            if (!title.empty()) {
                 labels.push_back(json::object{{"$", title}, {"lang", language}});
             }
         }
@@ -37,25 +38,29 @@ class ProvDocument {
             entity["prov:label"] = std::move(labels);
         }
         section("entity")[id] = std::move(entity);
-        for (const json::object& share : member_objects(record, "owners")) {
+        for (const auto& share : record.owners()) {
             relate("wasAttributedTo", {{"prov:entity", id},
-                                       {"prov:agent", agent(share, "organisation")},
-                                       {"sq:basis_points", member_number(share, "basis_points")}});
+                                       {"prov:agent", agent(share.organisation())},
+                                       {"sq:basis_points", share.basis_points()}});
         }
-        if (asset.entry.contains("derivation")) {
+        if (asset.entry.has_derivation()) {
             add_derivation(graph, asset, id);
         }
         std::size_t steps = 0;
-        for (const json::object& processing : member_objects(asset.entry, "processings")) {
-            for (const json::object& step : member_objects(processing, "steps")) {
+        for (const auto& processing : asset.entry.processings()) {
+            for (const auto& step : processing.steps()) {
                 const std::string activity = id + "-step-" + std::to_string(++steps);
-                add_activity(activity, processing,
-                             attributes(step, {"kind", "tool", "tool_version", "input", "output"}));
+                add_activity(activity, {processing.time_ms()},
+                             attributes({{"kind", step.kind_text()},
+                                         {"tool", step.tool()},
+                                         {"tool_version", step.tool_version()},
+                                         {"input", step.input()},
+                                         {"output", step.output()}}));
                 relate("used", {{"prov:activity", activity}, {"prov:entity", id}});
-                associate(activity, step, "operator");
+                associate(activity, step.operator_(), "operator");
             }
         }
-        for (const json::object& trade : member_objects(asset.entry, "trades")) {
+        for (const auto& trade : asset.entry.trades()) {
             add_trade(trade, id);
         }
     }
@@ -63,11 +68,11 @@ class ProvDocument {
     [[nodiscard]] const json::object& document() const { return document_; }
 
   private:
-    static json::object attributes(const json::object& from,
-                                   std::initializer_list<const char*> names) {
+    static json::object attributes(
+        std::initializer_list<std::pair<const char*, std::string>> values) {
         json::object found;
-        for (const char* name : names) {
-            if (const std::string value = member_text(from, name); !value.empty()) {
+        for (const auto& [name, value] : values) {
+            if (!value.empty()) {
                 found[std::string("sq:") + name] = value;
             }
         }
@@ -82,32 +87,32 @@ class ProvDocument {
         section(relation)["_:r" + std::to_string(++relations_)] = std::move(ends);
     }
 
-    std::string agent(const json::object& from, const char* field) {
-        std::string id = "id:" + member_text(from, field);
+    std::string agent(const std::string& organisation) {
+        std::string id = "id:" + organisation;
         const json::object type{{"$", "prov:Organization"}, {"type", "prov:QUALIFIED_NAME"}};
         section("agent")[id].emplace_object()["prov:type"] = type;
         return id;
     }
 
-    void associate(const std::string& activity, const json::object& from, const char* role) {
-        if (!member_text(from, role).empty()) {
+    void associate(const std::string& activity, const std::string& organisation, const char* role) {
+        if (!organisation.empty()) {
             relate("wasAssociatedWith", {{"prov:activity", activity},
-                                         {"prov:agent", agent(from, role)},
+                                         {"prov:agent", agent(organisation)},
                                          {"prov:role", role}});
         }
     }
 
-    void add_activity(const std::string& id, const json::object& dated, json::object activity) {
-        activity["prov:endTime"] = rfc3339_text({member_number(dated, "time_ms")}, Zone{0});
+    void add_activity(const std::string& id, TimeMs end, json::object activity) {
+        activity["prov:endTime"] = rfc3339_text(end, Zone{0});
         section("activity")[id] = std::move(activity);
     }
 
     void add_derivation(const ProvenanceGraph& graph, const GraphAsset& product,
                         const std::string& id) {
-        const json::object& derivation = member_object(product.entry, "derivation");
+        const api::DerivationRecord derivation = product.entry.derivation();
         const std::string activity = id + "-aggregation";
-        add_activity(activity, derivation, {{"sq:kind", "aggregation"}});
-        associate(activity, derivation, "operator");
+        add_activity(activity, {derivation.time_ms()}, {{"sq:kind", "aggregation"}});
+        associate(activity, derivation.operator_(), "operator");
         relate("wasGeneratedBy", {{"prov:entity", id}, {"prov:activity", activity}});
         for (const GraphLink& link : product.sources) {
             const std::string source = "id:" + graph[link.asset].code;
@@ -120,23 +125,23 @@ class ProvDocument {
         }
     }
 
-    void add_trade(const json::object& trade, const std::string& asset) {
-        const std::string activity = "id:trade-" + member_text(trade, "id");
-        json::object facts = attributes(trade, {"kind", "subject"});
-        const json::object price =
-            attributes(member_object(trade, "price"), {"currency", "amount"});
+    void add_trade(const api::Trade& trade, const std::string& asset) {
+        const std::string activity = "id:trade-" + trade.id();
+        json::object facts = attributes({{"kind", trade.kind()}, {"subject", trade.subject()}});
+        const json::object price = attributes(
+            {{"currency", trade.price().currency()}, {"amount", trade.price().amount()}});
         facts.insert(price.begin(), price.end());
-        add_activity(activity, trade, std::move(facts));
+        add_activity(activity, {trade.time_ms()}, std::move(facts));
         relate("used", {{"prov:activity", activity}, {"prov:entity", asset}});
-        associate(activity, trade, "seller");
-        associate(activity, trade, "buyer");
-        for (const json::object& part : member_objects(trade, "paid")) {
-            const std::string payment = activity + "-to-" + member_text(part, "organisation");
-            section("entity")[payment] =
-                attributes(member_object(part, "money"), {"currency", "amount"});
+        associate(activity, trade.seller(), "seller");
+        associate(activity, trade.buyer(), "buyer");
+        for (const auto& part : trade.paid()) {
+            const std::string payment = activity + "-to-" + part.organisation();
+            section("entity")[payment] = attributes(
+                {{"currency", part.money().currency()}, {"amount", part.money().amount()}});
             relate("wasGeneratedBy", {{"prov:entity", payment}, {"prov:activity", activity}});
             relate("wasAttributedTo",
-                   {{"prov:entity", payment}, {"prov:agent", agent(part, "organisation")}});
+                   {{"prov:entity", payment}, {"prov:agent", agent(part.organisation())}});
         }
     }
 

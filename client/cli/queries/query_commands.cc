@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/queries/edition_text.h"
@@ -60,7 +61,8 @@ Status ask_asset(Context& context, const QueryFlags& flags) {
     }
     json::object records = answer;
     records.stable_erase("series");
-    std::string editions = series_outlook(context, member_object(answer, "series"));
+    std::string editions =
+        series_outlook(context, api::Asset(api::Part::unchecked(answer)).series());
     if (!editions.empty()) {
         editions += "    sanquan edition list " + shell_word(flags.first) +
                     flag_with("as", flags.as) + '\n';
@@ -96,7 +98,9 @@ Status ask_order(Context& context, const QueryFlags& flags) {
     }
     show(context, answer,
          context.json ? ""
-                      : answer_text(context, records) + order_outlook(context, answer, flags.as));
+                      : answer_text(context, records) +
+                            order_outlook(context, api::OrderAnswer(api::Part::unchecked(answer)),
+                                          flags.as));
     return {};
 }
 
@@ -109,8 +113,8 @@ Status ask_pages(Context& context, const QueryFlags& flags, const std::string& t
         std::cout << (items.empty() ? "" : list_text(context, list, items));
         items.clear();
     };
-    PageWalk walk{target, list, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
-    const Status walked = walk_pages(context, ledger, walk, [&](const json::object& item) {
+    PageWalk walk{target, flags.all ? SIZE_MAX : flags.limit, flags.cursor};
+    const Status walked = walk_pages(context, ledger, walk, list, [&](const json::object& item) {
         context.json ? show(context, item, "") : items.push_back(item);
         if (items.size() == kListRowsMax) {
             print();
@@ -329,7 +333,8 @@ Status ask_sale(Context& context, const QueryFlags& flags) {
                   "basis_points=" + client::percent_encode(flags.basis_points);
     }
     SANQUAN_TRY_ASSIGN(const auto answer, ledger.get(target));
-    show(context, answer, context.json ? "" : sale_text(context, answer));
+    show(context, answer,
+         context.json ? "" : sale_text(context, api::SaleTerms(api::Part::unchecked(answer))));
     return {};
 }
 

@@ -6,8 +6,8 @@
 #include <set>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
-#include "client/support/answer.h"
 #include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
 
@@ -33,7 +33,9 @@ RootsByHeight roots_of(const NodeState& state, const std::set<std::uint64_t>& he
         }
         const auto body = parse_strict_json(response->body);
         if (response->status == 200 && body && body->is_object()) {
-            roots[*height] = member_text(body->get_object(), "header.state_root");
+            if (const auto answer = api::HeaderAnswer::read(body->get_object())) {
+                roots[*height] = answer->header().state_root();
+            }
         }
     }
     return roots;

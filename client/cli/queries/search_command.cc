@@ -1,14 +1,13 @@
 // `sanquan asset search`: finds datasets by words and filters, and counts them.
-#include <boost/json/array.hpp>
 #include <chrono>
 #include <iostream>
 #include <map>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/patience.h"
@@ -69,42 +68,42 @@ Result<std::string> search_target(Context& context, const SearchFlags& flags) {
            "&limit=" + std::to_string(flags.all ? 500 : flags.limit);
 }
 
-Result<json::object> get_hits(const Context& context, client::LedgerClient& ledger,
-                              const std::string& target) {
+Result<api::AssetPage> get_hits(const Context& context, client::LedgerClient& ledger,
+                                const std::string& target) {
     Progress progress(
         context, context.say("waiting for the node's search index", "正在等待节点建立搜索索引"));
-    return ask_patiently([&] { return ledger.get(target); }, Patience(progress, kIndexWait));
+    return api::AssetPage::read(
+        ask_patiently([&] { return ledger.get(target); }, Patience(progress, kIndexWait)));
 }
 
-void show_hits(const Context& context, const json::object& page) {
+void show_hits(const Context& context, const api::AssetPage& page) {
     std::vector<std::vector<std::string>> rows{
         {context.say("asset", "资产编码"), context.say("title", "名称"),
          context.say("publisher", "发布单位"), context.say("status", "状态")}};
-    for (json::object& hit : member_objects(page, "assets")) {
+    for (const api::AssetEntry& hit : page.assets()) {
         if (context.json) {
-            show(context, hit, "");
+            show(context, hit.json(), "");
             continue;
         }
-        rows.push_back(
-            {visible(member_text(hit, "code")), value_text(context, "title", hit["title"]),
-             visible(member_text(hit, "publisher")),
-             value_text(context, "status", hit["effective_status"]) +
-                 (hit["gone"] == json::value(true) ? context.say(" (gone)", "（已撤下）") : "")});
+        rows.push_back({visible(hit.code()), value_text(context, "title", hit.title().json()),
+                        visible(hit.publisher()),
+                        value_text(context, "status", json::string(hit.effective_status())) +
+                            (hit.gone() ? context.say(" (gone)", "（已撤下）") : "")});
     }
     std::cout << (rows.size() > 1 ? table(context, rows) : "");
 }
 
-std::string counts_text(const Context& context, const json::object& facets) {
+std::string counts_text(const Context& context, const api::MapOfListOfFacetCount& facets) {
     std::vector<std::vector<std::string>> rows{{context.say("filter", "筛选项"),
                                                 context.say("datasets", "数量"),
                                                 context.say("value", "取值")}};
     for (const SearchFilter& filter : kSearchFilters) {
         const std::string name = filter.name;
         const bool is_id = name == "sector" || name == "region" || name == "owner";
-        for (json::object& item : member_objects(facets, name)) {
-            const std::string value = is_id ? value_text(context, name, item["value"])
-                                            : visible(member_text(item, "value"));
-            rows.push_back({"--" + name, value_text(context, "count", item["count"]),
+        for (const api::FacetCount& item : facets.of(name)) {
+            const std::string value = is_id ? value_text(context, name, json::string(item.value()))
+                                            : visible(item.value());
+            rows.push_back({"--" + name, value_text(context, "count", item.count()),
                             value.empty() ? context.say("(not stated)", "（未注明）") : value});
         }
     }
@@ -115,21 +114,23 @@ Status search_assets(Context& context, const SearchFlags& flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(const std::string target, search_target(context, flags));
     std::string cursor = flags.cursor;
-    json::object page;
+    api::AssetPage page;
     do {
         const std::string from = cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor);
         SANQUAN_TRY_ASSIGN(page, get_hits(context, ledger, target + from));
         if (flags.counts) {
-            page.erase("assets");
-            page.erase("next_cursor");
-            show(context, page,
-                 context.json ? "" : counts_text(context, member_object(page, "facets")));
+            json::object counts = page.json();
+            counts.erase("assets");
+            counts.erase("next_cursor");
+            show(context, counts, context.json ? "" : counts_text(context, page.facets()));
+            cursor.clear();
+            break;
         }
         show_hits(context, page);
-        cursor = member_text(page, "next_cursor");
+        cursor = page.next_cursor();
     } while (flags.all && !cursor.empty());
     if (!context.json) {
-        const std::string total = value_text(context, "count", page["total"]);
+        const std::string total = value_text(context, "count", page.total());
         std::cerr << (flags.as.empty()
                           ? context.say("{0} found; add --as ORG to include non-public assets\n",
                                         "{0} 条结果；加上 --as 机构，可搜索未公开的资产\n", total)

@@ -2,44 +2,35 @@
 
 #include <algorithm>
 
-#include "client/support/answer.h"
 #include "client/support/pages.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::cli {
-namespace {
-
-// An empty object when there is no such record.
-Result<boost::json::object> get_if_present(client::LedgerClient& ledger,
-                                           const std::string& target) {
-    auto answer = get_page(ledger, target);
-    return answer || answer.error().code != Code::kNotFound ? answer : boost::json::object();
-}
-
-}  // namespace
 
 bool ApplicantStanding::holds(wire::Role role, TimeMs now) const {
-    return std::ranges::any_of(member_objects(entry, "roles"), [&](const auto& held) {
-        const std::uint64_t until_ms = member_number(held, "valid_until_ms");
-        return member_text(held, "role") == keys::word(role) &&
-               (until_ms == 0 || now.value < until_ms);
+    return std::ranges::any_of(entry.roles(), [&](const auto& held) {
+        const std::uint64_t until_ms = held.valid_until_ms();
+        return held.role() == keys::word(role) && (until_ms == 0 || now.value < until_ms);
     });
 }
 
 Result<ApplicantStanding> load_standing(client::LedgerClient& ledger, const std::string& id,
                                         TimeMs now) {
     ApplicantStanding standing;
-    SANQUAN_TRY_ASSIGN(standing.entry,
-                       get_if_present(ledger, "/v1/organisations/" + client::percent_encode(id)));
-    if (standing.is_registered()) {
-        SANQUAN_TRY_ASSIGN(const auto unconfirmed,
-                           get_if_present(ledger, "/v1/records?key=" + client::percent_encode(
-                                                                           keys::unconfirmed(id))));
-        standing.is_unconfirmed = !unconfirmed.empty();
-        standing.is_member = standing.holds(wire::EXCHANGE_MEMBER, now);
+    const auto entry = get_page(ledger, "/v1/organisations/" + client::percent_encode(id));
+    if (!entry && entry.error().code == Code::kNotFound) {
+        return standing;
     }
+    SANQUAN_TRY_ASSIGN(standing.entry, api::Organisation::read(entry));
+    const auto unconfirmed =
+        get_page(ledger, "/v1/records?key=" + client::percent_encode(keys::unconfirmed(id)));
+    if (!unconfirmed && unconfirmed.error().code != Code::kNotFound) {
+        return tl::unexpected(unconfirmed.error());
+    }
+    standing.is_unconfirmed = unconfirmed.has_value();
+    standing.is_member = standing.holds(wire::EXCHANGE_MEMBER, now);
     return standing;
 }
 

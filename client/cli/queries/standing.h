@@ -1,9 +1,9 @@
 // How far an applicant has come, as the ledger's register tells everybody.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <string>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 #include "ledger/codec/operations_party.pb.h"
@@ -11,7 +11,7 @@
 namespace sanquan::cli {
 
 struct ApplicantStanding {
-    boost::json::object entry;  // of /v1/organisations/{id}; empty before the registration
+    api::Organisation entry;  // empty before the registration
     bool is_unconfirmed =
         false;  // an exchange entered it, and the informatisation authority has not confirmed that
     bool is_member = false;

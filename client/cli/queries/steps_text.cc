@@ -16,14 +16,13 @@ namespace json = boost::json;
 
 constexpr std::size_t kStepFactIndent = 6;
 
-std::string step_words(const Context& context, const json::object& step, std::string_view name) {
-    const json::object& words = member_object(step, name);
-    const std::string chosen = member_text(words, context.say("en", "zh"));
-    return visible(chosen.empty() ? member_text(words, context.say("zh", "en")) : chosen);
+std::string step_words(const Context& context, const api::Text& words) {
+    return visible((context.chinese && !words.zh().empty()) || words.en().empty() ? words.zh()
+                                                                                  : words.en());
 }
 
-std::string first_signer(const json::object& step) {
-    const auto signers = member_texts(step, "by");
+std::string first_signer(const api::SaleStep& step) {
+    const auto signers = step.by();
     return signers.empty() ? std::string() : signers.front();
 }
 
@@ -38,62 +37,65 @@ std::string alias_of(Context& context, const std::string& organisation) {
     return organisation;
 }
 
-std::string step_command(Context& context, const json::object& step) {
-    const std::string command = member_text(step, "command");
-    if (command.empty() || member_text(step, "state") == "blocked") {
+std::string step_command(Context& context, const api::SaleStep& step) {
+    const std::string command = step.command();
+    if (command.empty() || step.state() == api::SaleStepState::kBlocked) {
         return {};
     }
     return "      " + visible(command + flag_with("as", alias_of(context, first_signer(step)))) +
            '\n';
 }
 
-std::string open_step_text(const Context& context, const json::object& step) {
-    const std::string state = member_text(step, "state");
+std::string open_step_text(const Context& context, const api::SaleStep& step) {
+    const api::SaleStepState state = step.state();
     const std::string signer = first_signer(step);
-    const std::string who = signer.empty() ? step_words(context, step, "who")
-                                           : context.directory().organisation(signer);
+    const std::string who =
+        signer.empty() ? step_words(context, step.who()) : context.directory().organisation(signer);
     std::string when = context.say("now", "现在");
-    if (state == "waiting") {
-        when = context.say("from {0}", "自 {0} 起",
-                           time_text({member_number(step, "not_before_ms")}, context.zone));
-    } else if (state == "later") {
+    if (state == api::SaleStepState::kWaiting) {
+        when =
+            context.say("from {0}", "自 {0} 起", time_text({step.not_before_ms()}, context.zone));
+    } else if (state == api::SaleStepState::kLater) {
         when = context.say("once the data is final", "数据定稿后");
-    } else if (state == "blocked") {
+    } else if (state == api::SaleStepState::kBlocked) {
         when = paint(context, 'r', context.say("blocked", "受阻"));
     }
     const std::string heading =
         "  " + when + (who.empty() ? "" : context.say(", {0}", "，{0}", who));
-    if (state == "blocked" && step.contains("refusal")) {
-        const json::object& refusal = member_object(step, "refusal");
-        const std::string sentence = step_words(context, step, "sentence");
-        const bool repeats = sentence == member_text(refusal, context.say("en", "zh"));
+    if (state == api::SaleStepState::kBlocked && step.has_refusal()) {
+        const auto refusal = step.refusal();
+        const std::string sentence = step_words(context, step.sentence());
+        const bool repeats = sentence == (context.chinese ? refusal.zh() : refusal.en());
         return heading + (repeats ? "" : context.say(": ", "：") + sentence) + '\n' +
-               step_refusal_text(context, refusal);
+               step_refusal_text(context, refusal.json());
     }
     const std::string text =
-        heading + context.say(": ", "：") + step_words(context, step, "sentence") + '\n';
-    return step.contains("refusal") && member_text(step, "step") != "statement"
-               ? text + step_refusal_text(context, member_object(step, "refusal"))
+        heading + context.say(": ", "：") + step_words(context, step.sentence()) + '\n';
+    return step.has_refusal() && step.step() != "statement"
+               ? text + step_refusal_text(context, step.refusal().json())
                : text;
 }
 
-Result<std::vector<json::object>> load_cases(const Context& context, client::LedgerClient& ledger,
-                                             const std::string& part, std::size_t wanted) {
-    std::vector<json::object> cases;
-    PageWalk walk{"/v1/steps?part=" + part + '&', "cases", wanted};
-    SANQUAN_TRY(walk_pages(context, ledger, walk, [&](const auto& one) { cases.push_back(one); }));
+Result<std::vector<api::AssetSteps>> load_cases(const Context& context,
+                                                client::LedgerClient& ledger,
+                                                const std::string& part, std::size_t wanted) {
+    std::vector<api::AssetSteps> cases;
+    PageWalk walk{"/v1/steps?part=" + part + '&', wanted};
+    SANQUAN_TRY(walk_pages(context, ledger, walk, &api::CasePage::cases,
+                           [&](const auto& one) { cases.push_back(one); }));
     return cases;
 }
 
 }  // namespace
 
-bool stops_sale(const json::object& step) {
-    return member_text(step, "state") == "blocked" && member_text(step, "step") != "serve";
+bool stops_sale(const api::SaleStep& step) {
+    return step.state() == api::SaleStepState::kBlocked && step.step() != "serve";
 }
 
-std::vector<json::object> open_steps(const json::object& way) {
-    auto steps = member_objects(way, "steps");
-    std::erase_if(steps, [](const auto& step) { return member_text(step, "state") == "done"; });
+std::vector<api::SaleStep> open_steps(const api::AssetSteps& way) {
+    std::vector<api::SaleStep> steps(way.steps().begin(), way.steps().end());
+    std::erase_if(steps,
+                  [](const auto& step) { return step.state() == api::SaleStepState::kDone; });
     return steps;
 }
 
@@ -109,7 +111,7 @@ std::string step_refusal_text(const Context& context, const json::object& refusa
     return code ? text + refusal_advice(context, *code, refusal) : text;
 }
 
-std::string steps_text(Context& context, const json::object& way) {
+std::string steps_text(Context& context, const api::AssetSteps& way) {
     std::string text;
     std::string later;
     std::string command;
@@ -117,17 +119,17 @@ std::string steps_text(Context& context, const json::object& way) {
     auto steps = open_steps(way);
     // Nothing else is worth doing while the sale itself is blocked.
     if (const auto blocked = std::ranges::find_if(steps, stops_sale); blocked != steps.end()) {
-        const bool has_reason = member_text(*blocked, "refusal.code") == "REVIEW_NEGATIVE";
-        reason = has_reason ? context.say("    The reason: sanquan asset history {0}\n",
-                                          "    理由见：sanquan asset history {0}\n",
-                                          visible(member_text(way, "code")))
-                            : "";
+        const bool has_reason = blocked->refusal().code() == "REVIEW_NEGATIVE";
+        reason = has_reason
+                     ? context.say("    The reason: sanquan asset history {0}\n",
+                                   "    理由见：sanquan asset history {0}\n", visible(way.code()))
+                     : "";
         std::erase_if(steps, [](const auto& step) { return !stops_sale(step); });
     }
-    for (const json::object& step : steps) {
-        if (member_text(step, "state") == "later" && member_text(step, "step") != "statement") {
+    for (const api::SaleStep& step : steps) {
+        if (step.state() == api::SaleStepState::kLater && step.step() != "statement") {
             later +=
-                (later.empty() ? "" : context.say(", ", "、")) + step_words(context, step, "title");
+                (later.empty() ? "" : context.say(", ", "、")) + step_words(context, step.title());
         } else {
             // Steps that one command signs together name it once, after the last of them.
             const std::string next = step_command(context, step);
@@ -141,7 +143,8 @@ std::string steps_text(Context& context, const json::object& way) {
 
 std::string load_asset_steps_text(Context& context, client::LedgerClient& ledger,
                                   const std::string& asset) {
-    const auto way = ledger.get("/v1/assets/" + client::percent_encode(asset) + "/steps");
+    const auto way =
+        api::AssetSteps::read(ledger.get("/v1/assets/" + client::percent_encode(asset) + "/steps"));
     const std::string steps = way ? steps_text(context, *way) : "";
     return steps.empty()
                ? steps
@@ -160,11 +163,10 @@ std::string load_own_steps_text(Context& context, client::LedgerClient& ledger,
     }
     std::string all;
     for (std::size_t i = 0; i < std::min(cases->size(), assets_max); ++i) {
-        const json::object& way = (*cases)[i];
+        const api::AssetSteps& way = (*cases)[i];
         all += paint(context, 'b',
                      context.say("Steps to a sale of {0} ({1}):", "出售 {0}（{1}）前尚待办理：",
-                                 step_words(context, way, "title"),
-                                 visible(member_text(way, "code")))) +
+                                 step_words(context, way.title()), visible(way.code()))) +
                '\n' + steps_text(context, way) + '\n';
     }
     if (cases->size() > assets_max) {

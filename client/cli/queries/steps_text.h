@@ -5,19 +5,20 @@
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 
 namespace sanquan::cli {
 
 // The steps of the answer that are not done.
-std::vector<boost::json::object> open_steps(const boost::json::object& way);
+std::vector<api::SaleStep> open_steps(const api::AssetSteps& way);
 
 // Whether the step is blocked, and is not merely the delivery, which the owners can make possible.
-bool stops_sale(const boost::json::object& step);
+bool stops_sale(const api::SaleStep& step);
 
 // Who must act now or from when, with the command, and then the names of the later steps.
-std::string steps_text(Context& context, const boost::json::object& way);
+std::string steps_text(Context& context, const api::AssetSteps& way);
 
 // A step's `refusal`, or the result of a refused operation.
 std::string step_refusal_text(const Context& context, const boost::json::object& refusal);

@@ -1,6 +1,5 @@
 #include "client/cli/queries/vat_text.h"
 
-#include "client/support/answer.h"
 #include "client/trade/sell/tariff.h"
 
 namespace sanquan::cli {
@@ -12,13 +11,13 @@ std::string vat_text(const Language& language, std::uint64_t basis_points, bool 
                                       "不含税，{0} 增值税须在账本之外另付卖方", rate);
 }
 
-std::string vat_suffix(const Language& language, const boost::json::object& about) {
-    if (!about.contains("vat")) {
+std::string vat_suffix(const Language& language, const api::ListingAbout& about) {
+    if (!about.has_vat()) {
         return {};
     }
-    return language.say(" ({0})", "（{0}）",
-                        vat_text(language, member_number(about, "vat.rate_basis_points"),
-                                 member_is_true(about, "vat.included")));
+    return language.say(
+        " ({0})", "（{0}）",
+        vat_text(language, about.vat().rate_basis_points(), about.vat().included()));
 }
 
 }  // namespace sanquan::cli

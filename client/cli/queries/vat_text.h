@@ -1,10 +1,10 @@
 // What a listing says about VAT, for sellers and buyers.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <string>
 
+#include "client/api/answers.h"
 #include "client/support/language.h"
 
 namespace sanquan::cli {
@@ -13,6 +13,6 @@ namespace sanquan::cli {
 std::string vat_text(const Language& language, std::uint64_t basis_points, bool is_included);
 
 // The same in brackets, from a listing's `about`; empty if it states none.
-std::string vat_suffix(const Language& language, const boost::json::object& about);
+std::string vat_suffix(const Language& language, const api::ListingAbout& about);
 
 }  // namespace sanquan::cli

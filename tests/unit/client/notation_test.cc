@@ -7,12 +7,14 @@
 #include <random>
 #include <sstream>
 
+#include "client/api/answers.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/cli/shell/fact_text.h"
 #include "client/cli/shell/record_text.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "tests/support/catch.h"
+#include "tests/support/fake_answer.h"
 
 namespace sanquan::cli {
 
@@ -93,7 +95,8 @@ TEST_CASE("a table fits the terminal and cuts no id or amount", "[cli][notation]
 
 TEST_CASE("no amount in a receipt is shown a hundred times too large", "[cli][notation]") {
     Context context;
-    context.directory().learn(boost::json::parse(R"({"currencies": {"CNY": 2}})").as_object());
+    context.directory().learn(
+        api::fake<api::Tables>(boost::json::parse(R"({"currencies": {"CNY": 2}})").as_object()));
     const auto result = boost::json::parse(R"({"facts": [
         {"name": "OWNER X-A", "value": "CNY 297"}, {"name": "payAmount", "value": "5 CNY"},
         {"name": "constraint", "value": "payAmount eq 500 CNY"}, {"name": "total", "value": "7"},
@@ -143,7 +146,8 @@ TEST_CASE("every field and value of operations and records has a Chinese name", 
 TEST_CASE("series and editions are told in words", "[cli][notation]") {
     Context context;
     const auto state = [&](const char* edition) {
-        return edition_state_text(context, boost::json::parse(edition).as_object());
+        return edition_state_text(context,
+                                  api::fake<api::Edition>(boost::json::parse(edition).as_object()));
     };
     CHECK(state(R"({"status": "EDITION_PUBLISHED", "state": "OK", "replaces": 12})") ==
           "published, corrects 12");
@@ -155,7 +159,7 @@ TEST_CASE("series and editions are told in words", "[cli][notation]") {
         "stopped, appealed, withdrawn");
     const auto series = boost::json::parse(
         R"({"live": true, "frequency": "R/P1W", "editions": 9, "on_time": 7, "late": 1})");
-    CHECK(series_text(context, series.as_object()) ==
+    CHECK(series_text(context, api::fake<api::Series>(series.as_object())) ==
           "updates: weekly, editions: 9, 7 of 8 on time");
     CHECK(frequency_text(context, "") == "irregular");
     CHECK(frequency_text(context, "R/P9D") == "R/P9D");

@@ -11,6 +11,7 @@
 #include <sstream>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/cli/founding/network_files.h"
 #include "client/cli/operations/key_file.h"
 #include "client/cli/operations/operation_fields.h"
@@ -25,6 +26,7 @@
 #include "ledger/model/genesis.h"
 #include "ledger/model/transaction.h"
 #include "tests/support/catch.h"
+#include "tests/support/fake_answer.h"
 #include "tests/unit/client/temporary_folder.h"
 
 namespace sanquan::cli {
@@ -271,7 +273,8 @@ TEST_CASE("only registered keys sign", "[cli][keys]") {
         return more;
     };
     const auto signing = [&](json::array keys) {
-        return registered_keys(held, {{"id", "X-A"}, {"keys", std::move(keys)}}, kNow);
+        return registered_keys(
+            held, api::fake<api::Organisation>({{"id", "X-A"}, {"keys", std::move(keys)}}), kNow);
     };
     CHECK(signing({listed(old_key, {})}) == SigningKeys{&old_key});
     CHECK(signing({listed(fresh, {}), listed(old_key, {})}) == held);
