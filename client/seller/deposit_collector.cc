@@ -6,8 +6,6 @@
 #include <tuple>
 #include <utility>
 
-#include "client/support/answer.h"
-
 namespace sanquan::seller {
 namespace {
 
@@ -40,21 +38,21 @@ Status DepositCollector::collect(const std::stop_token& stop) {
     do {
         SANQUAN_TRY_ASSIGN(
             const auto page,
-            ledger_.get_current(
+            ledger_.get_current<api::DepositPage>(
                 "/v1/deposits?ripe=true" +
                 (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
-        for (const auto& deposit : member_objects(page, "deposits")) {
+        for (const auto& deposit : page.deposits()) {
             // The seller may still want to contest a refund, so its service never carries one out.
-            const bool is_ripe = member_is_true(deposit, "ripe");
-            const bool is_owed = is_ripe ? member_number(deposit, "refund_basis_points") == 0
-                                         : member_number(deposit, "due.amount") > 0;
+            const bool is_ripe = deposit.ripe();
+            const bool is_owed = is_ripe
+                                     ? deposit.refund_basis_points() == 0
+                                     : deposit.due().has_amount() && deposit.due().amount() != "0";
             if (is_owed && !stop.stop_requested()) {
-                SANQUAN_TRY(
-                    settle(member_text(deposit, "order"),
-                           is_ripe ? OrderEvent::kDepositSettled : OrderEvent::kMonthsReleased));
+                SANQUAN_TRY(settle(deposit.order(), is_ripe ? OrderEvent::kDepositSettled
+                                                            : OrderEvent::kMonthsReleased));
             }
         }
-        cursor = member_text(page, "next_cursor");
+        cursor = page.next_cursor();
     } while (!cursor.empty() && !stop.stop_requested());
     return {};
 }

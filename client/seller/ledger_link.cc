@@ -4,8 +4,6 @@
 
 #include <algorithm>
 
-#include "client/support/answer.h"
-
 namespace sanquan::seller {
 namespace {
 
@@ -38,11 +36,11 @@ std::string access_target(const AccessQuestion& question) {
     return download.edition == 0 ? target : fmt::format("{}&edition={}", target, download.edition);
 }
 
-Code verdict_of(const boost::json::object& body) {
-    if (member_is_true(body, "allowed")) {
+Code verdict_of(const auto& body) {
+    if (body.allowed()) {
         return Code::kOk;
     }
-    const auto code = code_from_number(static_cast<std::uint32_t>(member_number(body, "number")));
+    const auto code = code_from_number(static_cast<std::uint32_t>(body.number()));
     return code && *code != Code::kOk ? *code : Code::kRefusedByLedger;
 }
 
@@ -55,32 +53,32 @@ std::string uploader_target(const AccessQuestion& question, const std::string& h
 }
 
 // A seller that has left may still see, fetch and delete its files.
-Code uploader_code(const boost::json::object& body, const AccessQuestion& question) {
-    if (member_text(body, "signer.organisation") != question.hosted_for ||
-        !(member_is_true(body, "may_sell") ||
-          (!question.removes && member_is_true(body, "may_publish")))) {
+Code uploader_code(const api::UploaderAnswer& body, const AccessQuestion& question) {
+    if (body.signer().organisation() != question.hosted_for ||
+        !(body.may_sell() || (!question.removes && body.may_publish()))) {
         return Code::kForbidden;
     }
     if (question.upload->empty()) {
         return Code::kOk;
     }
     const Code code = verdict_of(body);
-    return code == Code::kOk && !member_is_true(body, "hosted") ? Code::kNotHosted : code;
+    return code == Code::kOk && !body.hosted() ? Code::kNotHosted : code;
 }
 
 // SECURITY: whoever is not the holder learns nothing about the order, not even that this seller has it.
-Code access_code(const boost::json::object& body, const AccessQuestion& question,
+Code access_code(const api::AccessAnswer& body, const AccessQuestion& question,
                  const std::string& seller) {
-    if (!question.meter.empty() && member_text(body, "seller") != seller) {
+    if (!question.meter.empty() && body.seller() != seller) {
         return Code::kMeterUnknown;
     }
     if (!question.download.order.empty() || !question.download.grant.empty() ||
-        member_text(body, "basis") == "OWNER" || member_text(body, "basis") == "REVIEW") {
-        const std::string signer = member_text(body, "signer.organisation");
+        body.basis() == api::AccessAnswerBasis::kOwner ||
+        body.basis() == api::AccessAnswerBasis::kReview) {
+        const std::string signer = body.signer().organisation();
         if (signer.empty()) {
             return Code::kAuthenticationFailed;
         }
-        if (member_text(body, "holder") != signer || member_text(body, "seller") != seller) {
+        if (body.holder() != signer || body.seller() != seller) {
             return Code::kAccessUnknown;
         }
     }
@@ -122,9 +120,9 @@ Status LedgerLink::try_nodes(const std::function<Status(client::LedgerClient&)>&
     return outcome;
 }
 
-Status LedgerLink::check_current(const boost::json::object& stamp, std::uint64_t height_min) {
-    const std::uint64_t height = member_number(stamp, "height");
-    const TimeMs time{member_number(stamp, "time_ms")};
+Status LedgerLink::check_current(const api::Stamp& stamp, std::uint64_t height_min) {
+    const std::uint64_t height = stamp.height();
+    const TimeMs time{stamp.time_ms()};
     const auto now = std::chrono::steady_clock::now();
     const auto stale_after = kStaleHeartbeats * settings_.heartbeat;
     const std::scoped_lock lock(mutex_);
@@ -144,12 +142,12 @@ Status LedgerLink::check_current(const boost::json::object& stamp, std::uint64_t
                : Status();
 }
 
-Result<boost::json::object> LedgerLink::get_current(const std::string& target) {
+Status LedgerLink::read_current(
+    const std::string& target, const std::function<Result<api::Stamp>(boost::json::object)>& take) {
     std::unique_lock lock(mutex_);
     const std::uint64_t height_min = height_;
     lock.unlock();
-    boost::json::object body;
-    SANQUAN_TRY(try_nodes([&](client::LedgerClient& node) -> Status {
+    return try_nodes([&](client::LedgerClient& node) -> Status {
         auto answer = node.get(target, kAccessTimeout);
         // A visitor's malformed question is not an outage.
         if (!answer && answer.error().code == Code::kBadRequest) {
@@ -158,31 +156,37 @@ Result<boost::json::object> LedgerLink::get_current(const std::string& target) {
         if (!answer) {
             return ledger_unavailable(answer.error().code);
         }
-        body = *std::move(answer);
-        return check_current(member_object(body, "stamp"), height_min);
-    }));
-    return body;
+        const auto stamp = take(*std::move(answer));
+        return stamp ? check_current(*stamp, height_min)
+                     : fail(Code::kLedgerUnavailable, stamp.error().context);
+    });
 }
 
 Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
     const auto asked = std::chrono::steady_clock::now();
     const std::uint64_t asked_ms = client::now_ms().value;
-    SANQUAN_TRY_ASSIGN(const auto body,
-                       get_current(question.upload ? uploader_target(question, seller())
-                                                   : access_target(question)));
-    const std::string& selling = question.hosted_for.empty() ? seller() : question.hosted_for;
-    AccessAnswer answer{
-        question.upload ? uploader_code(body, question) : access_code(body, question, selling),
-        member_text(body, "signer.organisation"),
-        member_text(body, "grant"),
-        member_text(body, "fingerprint"),
-        member_is_true(body, "deliver"),
-        member_is_true(body, "metered"),
-        asked + kAnswerLifetime};
-    if (answer.code != Code::kMeterUnknown) {
-        answer.meter = member_object(body, "meter");
+    if (question.upload) {
+        SANQUAN_TRY_ASSIGN(const auto body,
+                           get_current<api::UploaderAnswer>(uploader_target(question, seller())));
+        return AccessAnswer{.code = uploader_code(body, question),
+                            .signer = body.signer().organisation(),
+                            .grant = {},
+                            .fingerprint = {},
+                            .good_until = asked + kAnswerLifetime};
     }
-    if (const std::uint64_t until_ms = member_number(body, "until_ms"); until_ms != 0) {
+    SANQUAN_TRY_ASSIGN(const auto body, get_current<api::AccessAnswer>(access_target(question)));
+    const std::string& selling = question.hosted_for.empty() ? seller() : question.hosted_for;
+    AccessAnswer answer{access_code(body, question, selling),
+                        body.signer().organisation(),
+                        body.grant(),
+                        body.fingerprint(),
+                        body.deliver(),
+                        body.metered(),
+                        asked + kAnswerLifetime};
+    if (answer.code != Code::kMeterUnknown) {
+        answer.meter = body.meter();
+    }
+    if (const std::uint64_t until_ms = body.until_ms(); until_ms != 0) {
         const std::uint64_t left_ms = std::min<std::uint64_t>(
             until_ms - std::min(until_ms, asked_ms), kAnswerLifetime.count());
         answer.good_until = asked + std::chrono::milliseconds(left_ms);
@@ -190,31 +194,22 @@ Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {
             answer.code = Code::kAccessEnded;
         }
     }
-    if (answer.code == Code::kOk && answer.fingerprint.empty() && !question.upload) {
+    if (answer.code == Code::kOk && answer.fingerprint.empty()) {
         answer.code = Code::kAccessNoContent;
     }
     return answer;
 }
 
-Result<std::uint64_t> LedgerLink::read_assets(
-    const std::string& asset, const std::function<void(const boost::json::object&)>& visit) {
-    const std::string target =
-        fmt::format("/v1/{}/{}/assets?limit=100{}{}", settings_.is_host ? "hosts" : "services",
-                    seller(), asset.empty() ? "" : "&asset=", asset);
-    for (std::string cursor;;) {
-        SANQUAN_TRY_ASSIGN(const auto page, get_current(target + cursor));
-        std::ranges::for_each(member_objects(page, "assets"), visit);
-        const std::string next = member_text(page, "next_cursor");
-        if (next.empty()) {
-            return member_number(page, "rules");
-        }
-        cursor = "&cursor=" + client::encode_segment(next);
-    }
+std::string LedgerLink::assets_target(const std::string& asset, const std::string& cursor) const {
+    return fmt::format("/v1/{}/{}/assets?limit=100{}{}{}{}",
+                       settings_.is_host ? "hosts" : "services", seller(),
+                       asset.empty() ? "" : "&asset=", asset,
+                       cursor.empty() ? "" : "&cursor=", client::encode_segment(cursor));
 }
 
 Status LedgerLink::check_ready() {
     // Any question will do, since a refusal is an answer too.
-    SANQUAN_TRY(get_current("/v1/access?order=O-0"));
+    SANQUAN_TRY(get_current<api::AccessAnswer>("/v1/access?order=O-0"));
     return {};
 }
 

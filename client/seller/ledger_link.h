@@ -3,6 +3,7 @@
 // It believes only a node whose newest block is recent, and not older than one that it has already seen.
 #pragma once
 
+#include <algorithm>
 #include <array>
 #include <atomic>
 #include <boost/json/object.hpp>
@@ -14,6 +15,7 @@
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/http/server.h"
@@ -31,7 +33,7 @@ struct AccessQuestion {
     bool removes = false;  // the host may have the only copy, so the power to publish is not enough
 };
 
-// The answer of /v1/access.
+// What the service concludes from the node's answer.
 struct AccessAnswer {
     Code code = Code::kOk;
     std::string signer;  // the organisation whose live key signed, if any
@@ -40,7 +42,7 @@ struct AccessAnswer {
     bool must_deliver = false;
     bool is_metered = false;
     SteadyTime good_until;  // no byte may be sent on this answer after that
-    boost::json::object meter = {};
+    api::Meter meter = {};
 };
 
 struct LedgerLinkSettings {
@@ -70,11 +72,29 @@ class LedgerLink {
     Status check_ready();
 
     // What a current node answers. kLedgerUnavailable, kBadRequest.
-    Result<boost::json::object> get_current(const std::string& target);
+    template <typename Answer>
+    Result<Answer> get_current(const std::string& target) {
+        Answer answer;
+        SANQUAN_TRY(read_current(target, [&answer](boost::json::object body) -> Result<api::Stamp> {
+            SANQUAN_TRY_ASSIGN(answer, Answer::read(std::move(body)));
+            return answer.stamp();
+        }));
+        return answer;
+    }
 
     // Visits the rows of what the service has to deliver, of one asset or of all. It returns the rules version.
-    Result<std::uint64_t> read_assets(const std::string& asset,
-                                      const std::function<void(const boost::json::object&)>& visit);
+    // `Page` is api::HostedAssetPage for a host, and api::ServedAssetPage for a seller.
+    template <typename Page>
+    Result<std::uint64_t> read_assets(const std::string& asset, const auto& visit) {
+        for (std::string cursor;;) {
+            SANQUAN_TRY_ASSIGN(const auto page, get_current<Page>(assets_target(asset, cursor)));
+            std::ranges::for_each(page.assets(), visit);
+            cursor = page.next_cursor();
+            if (cursor.empty()) {
+                return page.rules();
+            }
+        }
+    }
 
     // A transaction of the delivery key. Its operations take effect together.
     Result<client::SignedTransaction> sign_all(std::vector<wire::Operation> operations,
@@ -104,7 +124,12 @@ class LedgerLink {
 
     // Calls `attempt` for one node after the other, until it succeeds.
     Status try_nodes(const std::function<Status(client::LedgerClient&)>& attempt);
-    Status check_current(const boost::json::object& stamp, std::uint64_t height_min);
+    // An answer that `take` refuses counts as an outage of that node.
+    Status read_current(const std::string& target,
+                        const std::function<Result<api::Stamp>(boost::json::object)>& take);
+    [[nodiscard]] std::string assets_target(const std::string& asset,
+                                            const std::string& cursor) const;
+    Status check_current(const api::Stamp& stamp, std::uint64_t height_min);
     Result<client::SignedTransaction> sign_as(wire::Mode mode,
                                               std::vector<wire::Operation> operations,
                                               std::optional<TimeMs> until);

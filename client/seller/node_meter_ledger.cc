@@ -19,21 +19,20 @@ bool has_sold_calls(const std::filesystem::path& folder) {
            std::filesystem::exists(folder / kCallsFolder, absent);
 }
 
-namespace json = boost::json;
-
 // A refusal is believed for as long as a permit is used before it is renewed.
 constexpr std::chrono::seconds kRefusalLifetime{1};
 
-MeterStage stage_named(const std::string& status) {
-    if (status == "OPEN") {
+MeterStage stage_named(api::MeterEffectiveStatus status) {
+    if (status == api::MeterEffectiveStatus::kOpen) {
         return MeterStage::kOpen;
     }
-    return status == "ENDED" ? MeterStage::kEnded : MeterStage::kClosed;
+    return status == api::MeterEffectiveStatus::kEnded ? MeterStage::kEnded : MeterStage::kClosed;
 }
 
 Code refusal_in(const client::SubmitAnswer& answer) {
-    for (const auto& result : member_objects(answer.body, "receipt.results")) {
-        if (const auto code = find_code(member_text(result, "code")); code && *code != Code::kOk) {
+    const auto outcome = api::Outcome::read(answer.body).value_or(api::Outcome());
+    for (const auto& result : outcome.receipt().results()) {
+        if (const auto code = find_code(result.code()); code && *code != Code::kOk) {
             return *code;
         }
     }
@@ -73,13 +72,13 @@ class NodeMeterLedger final : public MeterLedger {
         }
         SANQUAN_TRY_ASSIGN(
             const auto answer,
-            ledger_.get_current(
+            ledger_.get_current<api::MeterPage>(
                 "/v1/meters?limit=100" +
                 (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
-        for (const auto& meter : member_objects(answer, "meters")) {
+        for (const auto& meter : answer.meters()) {
             SANQUAN_TRY_ASSIGN(page.meters.emplace_back(), read_meter(meter));
         }
-        page.next_cursor = member_text(answer, "next_cursor");
+        page.next_cursor = answer.next_cursor();
         return page;
     }
 
@@ -98,32 +97,32 @@ class NodeMeterLedger final : public MeterLedger {
     }
 
   private:
-    [[nodiscard]] Result<MeterTerms> read_meter(const json::object& meter) const {
+    [[nodiscard]] Result<MeterTerms> read_meter(const api::Meter& meter) const {
         wire::PublicKey key;
-        if (!from_json(member_object(meter, "key"), key)) {
+        if (!from_json(meter.key().json(), key)) {
             return fail(Code::kLedgerUnavailable, "the node's meter has no key");
         }
-        const std::string asset = member_text(meter, "asset");
-        return MeterTerms{member_text(meter, "id"),
+        const std::string asset = meter.asset();
+        return MeterTerms{meter.id(),
                           asset,
-                          member_text(meter, "buyer"),
+                          meter.buyer(),
                           {static_cast<KeyAlgorithm>(key.algorithm()), key.key()},
-                          member_number(meter, "calls"),
-                          member_number(meter, "claimed"),
-                          member_number(meter, "offer.window"),
-                          TimeMs{member_number(meter, "until_ms")},
-                          stage_named(member_text(meter, "effective_status")),
+                          meter.calls(),
+                          meter.claimed(),
+                          meter.offer().window(),
+                          TimeMs{meter.until_ms()},
+                          stage_named(meter.effective_status()),
                           has_served_api(folder_, asset)};
     }
 
     // SECURITY: the seller's file may name more routes than this buyer's listing offers.
     [[nodiscard]] Result<ServedApi> offered_api(const AccessAnswer& access) const {
-        const std::string asset = member_text(access.meter, "asset");
+        const std::string asset = access.meter.asset();
         SANQUAN_TRY_ASSIGN(ServedApi api, load_served_api(folder_, asset, log_));
         auto known = std::exchange(api.routes, {});
-        for (const auto& offered : member_objects(access.meter, "offer.routes")) {
-            const auto route = known.find(member_text(offered, "name"));
-            if (route != known.end() && route->second.method == member_text(offered, "method")) {
+        for (const auto& offered : access.meter.offer().routes()) {
+            const auto route = known.find(offered.name());
+            if (route != known.end() && route->second.method == offered.method()) {
                 api.routes.insert(*route);
             }
         }
@@ -132,17 +131,18 @@ class NodeMeterLedger final : public MeterLedger {
 
     // The end of a meter hides a freeze or a revocation, which must stop its stored answers too.
     Result<Code> refusal_of_licence(const std::string& grant, Code otherwise) {
-        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get_current("/v1/access?calls=1&grant=" +
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           ledger_.get_current<api::AccessAnswer>("/v1/access?calls=1&grant=" +
                                                                   client::encode_segment(grant)));
-        const Code code = find_code(member_text(answer, "code")).value_or(Code::kRefusedByLedger);
+        const Code code = find_code(answer.code()).value_or(Code::kRefusedByLedger);
         return code == Code::kOk || code == Code::kUseCountExceeded ? otherwise : code;
     }
 
     // It starts from the ledger's own count, because an earlier claim may have arrived after its timeout.
     Result<MeterTerms> send_claim(const std::string& id, const MeterCount& count, bool closes) {
-        SANQUAN_TRY_ASSIGN(const auto answer,
-                           ledger_.get_current("/v1/meters/" + client::encode_segment(id)));
-        SANQUAN_TRY_ASSIGN(MeterTerms meter, read_meter(member_object(answer, "meter")));
+        SANQUAN_TRY_ASSIGN(const auto answer, ledger_.get_current<api::MeterAnswer>(
+                                                  "/v1/meters/" + client::encode_segment(id)));
+        SANQUAN_TRY_ASSIGN(MeterTerms meter, read_meter(answer.meter()));
         std::vector<wire::Operation> operations;
         if (count.answered > meter.claimed) {
             wire::ClaimMeter& claim = *operations.emplace_back().mutable_claim_meter();

@@ -8,8 +8,6 @@
 #include <tuple>
 #include <utility>
 
-#include "client/support/answer.h"
-
 namespace sanquan::seller {
 namespace {
 
@@ -91,20 +89,24 @@ void OfferWatch::run(const std::stop_token& stop) {
 
 Status OfferWatch::load_offers() {
     std::map<OfferName, Offer> offers;
-    const auto take_row = [&](const boost::json::object& row) {
-        Offer& offer = offers[{member_text(row, "asset"),
-                               stock_.hosted != nullptr ? member_text(row, "seller") : ""}];
-        if (const std::string content = member_text(row, "content"); !content.empty()) {
+    const auto take_row = [&](const auto& row, const std::string& seller) {
+        Offer& offer = offers[{row.asset(), seller}];
+        if (const std::string content = row.content(); !content.empty()) {
             offer.content = content;
-            offer.edition = static_cast<std::uint32_t>(member_number(row, "edition"));
+            offer.edition = static_cast<std::uint32_t>(row.edition());
         }
-        offer.is_listed = offer.is_listed || member_is_true(row, "listed");
-        offer.is_sold = offer.is_sold || member_is_true(row, "sold");
-        if (row.contains("undeliverable")) {
-            offer.marked = static_cast<std::uint32_t>(member_number(row, "undeliverable.edition"));
+        offer.is_listed = offer.is_listed || row.listed();
+        offer.is_sold = offer.is_sold || row.sold();
+        if (row.has_undeliverable()) {
+            offer.marked = static_cast<std::uint32_t>(row.undeliverable().edition());
         }
     };
-    SANQUAN_TRY_ASSIGN(const std::uint64_t rules, ledger_.read_assets("", take_row));
+    const auto take_hosted = [&](const api::HostedAsset& row) { take_row(row, row.seller()); };
+    const auto take_own = [&](const api::ServedAsset& row) { take_row(row, ""); };
+    SANQUAN_TRY_ASSIGN(const std::uint64_t rules,
+                       stock_.hosted != nullptr
+                           ? ledger_.read_assets<api::HostedAssetPage>("", take_hosted)
+                           : ledger_.read_assets<api::ServedAssetPage>("", take_own));
     may_report_ = rules >= kFirstRulesWithReports;
     std::erase_if(offers, [](const auto& entry) { return entry.second.content.empty(); });
     std::erase_if(findings_, [&](const auto& entry) { return !offers.contains(entry.first); });
@@ -156,16 +158,16 @@ Status OfferWatch::keep_editions(const std::string& asset, const Offer& offer, F
         return {};
     }
     while (findings.kept_up_to < std::max(offer.edition, 1U)) {
-        SANQUAN_TRY_ASSIGN(
-            const auto page,
-            ledger_.get_current(fmt::format("/v1/assets/{}/editions?after={}",
-                                            client::encode_segment(asset), findings.kept_up_to)));
-        for (const auto& edition : member_objects(page, "editions")) {
-            if (member_text(edition, "state") == "OK") {
-                keeper_->keep_later(asset, member_text(edition, "content"));
+        SANQUAN_TRY_ASSIGN(const auto page,
+                           ledger_.get_current<api::EditionPage>(
+                               fmt::format("/v1/assets/{}/editions?after={}",
+                                           client::encode_segment(asset), findings.kept_up_to)));
+        for (const auto& edition : page.editions()) {
+            if (edition.state() == "OK") {
+                keeper_->keep_later(asset, edition.content());
             }
         }
-        const auto next = static_cast<std::uint32_t>(member_number(page, "next_after"));
+        const auto next = static_cast<std::uint32_t>(page.next_after());
         findings.kept_up_to = next > findings.kept_up_to ? next : std::max(offer.edition, 1U);
     }
     return {};
@@ -207,10 +209,12 @@ Status OfferWatch::report() {
     }
     SANQUAN_TRY_ASSIGN(const auto transaction, ledger_.sign_each(reports));
     SANQUAN_TRY_ASSIGN(const auto answer, ledger_.submit(transaction));
-    const auto results = member_objects(answer.body, "receipt.results");
+    // An unreadable outcome counts as a refusal, so the report is not sent again at once.
+    const auto results =
+        api::Outcome::read(answer.body).value_or(api::Outcome()).receipt().results();
     for (std::size_t i = 0; i < reports.size(); ++i) {
         const OfferName name = reported_offer(reports[i]);
-        if (i >= results.size() || member_text(results[i], "code") != "OK") {
+        if (results[i].code() != "OK") {
             findings_[name].next_report = WatchClock::now() + kRefusedReportPause;
             log_.warn(name.asset,
                       {Code::kRefusedByLedger,

@@ -8,10 +8,10 @@
 #include <iterator>
 #include <utility>
 
+#include "client/api/services.h"
 #include "client/lib/download_request.h"
 #include "client/lib/route_path.h"
 #include "client/seller/served_apis.h"
-#include "client/support/answer.h"
 #include "client/support/read_file.h"
 #include "client/support/write_file.h"
 #include "ledger/codec/strict_json.h"
@@ -34,12 +34,6 @@ void write_guide_texts(const auto& record, const auto& members, boost::json::obj
         if (!(record.*member).empty()) {
             object[key] = record.*member;
         }
-    }
-}
-
-void read_guide_texts(const boost::json::object& object, const auto& members, auto& record) {
-    for (const auto& [key, member] : members) {
-        record.*member = member_text(object, key);
     }
 }
 
@@ -126,15 +120,24 @@ boost::json::object route_guides_json(const RouteGuides& guides) {
 }
 
 RouteGuides read_route_guides(const boost::json::object& document) {
+    // Sellers edit these texts by hand, and one mistyped example must not hide the rest.
+    const api::PublishedRoutes published(api::Part::unchecked(document));
     RouteGuides guides;
-    for (const auto& route : member_objects(document, "routes")) {
-        RouteGuide& guide = guides[member_text(route, "name")];
-        read_guide_texts(route, kGuideTexts, guide);
-        for (const auto& shown : member_objects(route, "parameters")) {
+    for (const auto& route : published.routes()) {
+        RouteGuide& guide = guides[route.name()];
+        guide.description = route.description();
+        guide.body_type = route.body_type();
+        guide.body_example = route.body_example();
+        for (const auto& shown : route.parameters()) {
             RouteParameter& parameter = guide.parameters.emplace_back();
-            read_guide_texts(shown, kParameterTexts, parameter);
-            parameter.is_required = member_is_true(shown, "required");
-            parameter.values = member_texts(shown, "values");
+            parameter.name = shown.name();
+            parameter.place = shown.in();
+            parameter.type = shown.type();
+            parameter.description = shown.description();
+            parameter.example = shown.example();
+            parameter.usual = shown.default_();
+            parameter.is_required = shown.required();
+            parameter.values = shown.values();
         }
     }
     return guides;

@@ -5,10 +5,10 @@
 #include <algorithm>
 #include <utility>
 
+#include "client/api/answers.h"
 #include "client/lib/download_request.h"
 #include "client/lib/key_source.h"
 #include "client/seller/served_files.h"
-#include "client/support/answer.h"
 #include "client/support/open_file.h"
 #include "client/support/reader.h"
 #include "client/support/write_file.h"
@@ -98,26 +98,26 @@ Result<PublishedService> load_published_service(Session& session, const std::str
     SANQUAN_TRY_ASSIGN(const auto* profile, session.profile());
     const std::string seller = profile->organisation_id(as);
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(session, ""));
-    SANQUAN_TRY_ASSIGN(const auto body,
-                       ledger.get("/v1/services/" + client::encode_segment(seller)));
-    const auto& record = member_object(body, is_host ? "hosting.service" : "service");
-    PublishedService service{
-        seller, member_text(record, "address"), member_text(record, "tls_key"), {}};
+    SANQUAN_TRY_ASSIGN(
+        const auto body,
+        api::ServiceAnswer::read(ledger.get("/v1/services/" + client::encode_segment(seller))));
+    const auto record = is_host ? body.hosting().service() : body.service();
+    PublishedService service{seller, record.address(), record.tls_key(), {}};
     if (is_host) {
-        service.offer = {member_text(body, "hosting.sector"), member_text(body, "hosting.portal")};
+        service.offer = {body.hosting().sector(), body.hosting().portal()};
     } else {
-        service.host = member_text(body, "host");
+        service.host = body.host();
     }
-    for (const auto& key : member_objects(body, "delivery_keys")) {
-        service.delivery_keys.push_back(member_text(key, "key_id"));
+    for (const auto& key : body.delivery_keys()) {
+        service.delivery_keys.push_back(key.key_id());
     }
     // SECURITY: these texts come from a node and go into file names.
     const auto is_hex = [](const std::string& text) { return from_hex(text).has_value(); };
     if (!is_hex(service.tls_pin) || !std::ranges::all_of(service.delivery_keys, is_hex)) {
         return fail(Code::kBadAnswer, "a key of the service is not hexadecimal");
     }
-    const bool has_own = !body.contains("host") && !member_object(body, "service").empty();
-    if (is_host ? has_own : !member_object(body, "hosting").empty()) {
+    const bool has_own = !body.has_host() && body.has_service();
+    if (is_host ? has_own : body.has_hosting()) {
         SANQUAN_TRY_ASSIGN(const auto own, service_folder(session, seller));
         leave_out_other_keys(own, service);
     }

@@ -10,7 +10,6 @@
 #include "client/lib/take_text.h"
 #include "client/seller/samples.h"
 #include "client/seller/served_apis.h"
-#include "client/support/answer.h"
 
 namespace sanquan::seller {
 namespace {
@@ -23,20 +22,19 @@ tl::unexpected<Error> routes_not_shown() {
 // On this path a node takes a delivery key for a visitor, so the node itself decides what visitors see.
 Result<std::set<std::string>> load_public_route_names(LedgerLink& ledger, const std::string& asset,
                                                       const std::string& id) {
-    const auto answer = ledger.get_current("/v1/market/listings/" + id);
+    const auto answer = ledger.get_current<api::ListingAnswer>("/v1/market/listings/" + id);
     if (!answer) {
         SANQUAN_TRY(ledger.check_ready());
         return routes_not_shown();
     }
-    const auto& listing = member_object(*answer, "listing");
-    if (member_text(listing, "seller") != ledger.seller() ||
-        member_text(listing, "terms.asset") != asset ||
-        member_text(listing, "effective_status") != "LISTED") {
+    const auto listing = answer->listing();
+    if (listing.seller() != ledger.seller() || listing.terms().asset() != asset ||
+        listing.effective_status() != word_of(api::ListingStatus::kListed)) {
         return routes_not_shown();
     }
     std::set<std::string> names;
-    for (const auto& route : member_objects(listing, "calls.routes")) {
-        names.insert(member_text(route, "name"));
+    for (const auto& route : listing.calls().routes()) {
+        names.insert(route.name());
     }
     return names;
 }
@@ -49,12 +47,12 @@ Status check_ever_listed(LedgerLink& ledger, const std::string& asset) {
     do {
         SANQUAN_TRY_ASSIGN(
             const auto page,
-            ledger.get_current(
+            ledger.get_current<api::ServedAssetPage>(
                 target + (cursor.empty() ? "" : "&cursor=" + client::encode_segment(cursor))));
-        if (!member_list(page, "assets").empty()) {
+        if (!page.assets().empty()) {
             return {};
         }
-        cursor = member_text(page, "next_cursor");
+        cursor = page.next_cursor();
     } while (!cursor.empty());
     return routes_not_shown();
 }

@@ -12,8 +12,8 @@
 #include "client/cli/serve/commands.h"
 #include "client/cli/serve/service_changes.h"
 #include "client/cli/shell/command.h"
-#include "client/support/answer.h"
 #include "client/support/file_digest.h"
+#include "client/support/repeated_command.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/publish/rebuilding.h"
@@ -35,15 +35,18 @@ bool is_missing_stock(const trade::StockFile& file) { return file.is_due && file
 
 // With the listed names and descriptions, `sell` leaves the listing as it is.
 std::string lost_api_command(const trade::StockApi& api, const std::string& as) {
-    std::string command =
-        "sanquan sell" + flag_with("api", api.name) + flag_with("asset", api.asset) + " --url URL";
+    std::vector<std::string> routes;
     for (const auto& route : api.routes) {
-        const std::string about = member_text(route, "about");
-        command += flag_with(
-            "route", fmt::format("{}={} /PATH{}{}", member_text(route, "name"),
-                                 member_text(route, "method"), about.empty() ? "" : " ", about));
+        const std::string about = route.about();
+        routes.push_back(fmt::format("{}={} /PATH{}{}", route.name(), route.method(),
+                                     about.empty() ? "" : " ", about));
     }
-    return command + (api.routes.empty() ? " --route 'NAME=GET /PATH'" : "") + flag_with("as", as);
+    if (routes.empty()) {
+        routes.emplace_back("NAME=GET /PATH");
+    }
+    return repeated_command(
+        {"sell"},
+        {{"api", api.name}, {"asset", api.asset}, {"url", "URL"}, {"route", routes}, {"as", as}});
 }
 
 std::string rebuilt_files_text(const Context& context, const trade::Stock& stock) {

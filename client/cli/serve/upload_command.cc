@@ -4,11 +4,11 @@
 #include <string>
 #include <vector>
 
+#include "client/api/services.h"
 #include "client/cli/serve/commands.h"
 #include "client/seller/fingerprints.h"
 #include "client/seller/kept_editions.h"
 #include "client/seller/samples.h"
-#include "client/support/answer.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/publish/publishing.h"
@@ -39,8 +39,8 @@ Result<std::vector<seller::ServedFile>> load_files_to_upload(const Context& cont
     SANQUAN_TRY_ASSIGN(const auto editions, trade::load_every_edition(*own.ledger, asset, ""));
     std::vector<seller::ServedFile> files;
     for (const auto& edition : editions) {
-        const std::string content = member_text(edition, "content");
-        if (trade::is_barred_edition(member_text(edition, "state"))) {
+        const std::string content = edition.content();
+        if (trade::is_barred_edition(edition.state())) {
             continue;
         }
         if (const auto kept = seller::find_kept_edition(own.folder, asset, content)) {
@@ -49,7 +49,7 @@ Result<std::vector<seller::ServedFile>> load_files_to_upload(const Context& cont
             files.push_back(listed.at(content));
         } else {
             context.warn(context.say("Edition {0} is not on this machine.", "本机没有第 {0} 版。",
-                                     member_number(edition, "number")));
+                                     edition.number()));
         }
     }
     return files;
@@ -84,9 +84,9 @@ Status upload_to_host(Context& context, const UploadFlags& flags) {
         const auto sample = seller::load_sample(own.folder, algorithm, flags.asset, digest);
         SANQUAN_TRY(sample ? link->send_sample(flags.asset, *sample) : Status());
     }
-    SANQUAN_TRY_ASSIGN(const auto account, link->load_account());
-    const std::uint64_t used = member_number(account, "used");
-    const std::uint64_t quota = member_number(account, "quota");
+    SANQUAN_TRY_ASSIGN(const auto account, api::HostAccount::read(link->load_account()));
+    const std::uint64_t used = account.used();
+    const std::uint64_t quota = account.quota();
     show(
         context,
         {{"asset", flags.asset},

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "client/seller/samples.h"
-#include "client/support/answer.h"
 
 namespace sanquan::seller {
 namespace {
@@ -38,11 +37,11 @@ Result<std::vector<HostedOffer>> Host::load_offers(const std::string& asset) {
     }
     const auto stocked = files_.sellers_of(asset);
     std::vector<HostedOffer> offers;
-    SANQUAN_TRY(ledger_.read_assets(asset, [&](const boost::json::object& row) {
-        const std::string seller = member_text(row, "seller");
-        if (member_text(row, "code") == "OK" && is_plain_code(seller)) {
+    SANQUAN_TRY(ledger_.read_assets<api::HostedAssetPage>(asset, [&](const api::HostedAsset& row) {
+        const std::string seller = row.seller();
+        if (row.code() == api::HostedAssetCode::kOk && is_plain_code(seller)) {
             offers.insert(std::ranges::count(stocked, seller) > 0 ? offers.begin() : offers.end(),
-                          {seller, member_text(row, "content")});
+                          {seller, row.content()});
         }
     }));
     if (offers.empty()) {
@@ -86,8 +85,9 @@ boost::json::object Host::list_files(const HostRequest& asked) {
 Status Host::remove(const HostRequest& asked) {
     const bool takes_all = asked.verb == HostRequest::Verb::kRemoveAll;
     if (takes_all) {
-        SANQUAN_TRY_ASSIGN(const auto service, ledger_.get_current("/v1/services/" + asked.seller));
-        if (member_text(service, "host") == ledger_.seller()) {
+        SANQUAN_TRY_ASSIGN(const auto service,
+                           ledger_.get_current<api::ServiceAnswer>("/v1/services/" + asked.seller));
+        if (service.host() == ledger_.seller()) {
             return fail(Code::kForbidden, "leave this host first: `sanquan trade end-hosting`");
         }
     }

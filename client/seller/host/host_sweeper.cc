@@ -7,7 +7,6 @@
 #include <set>
 
 #include "client/seller/kept_editions.h"
-#include "client/support/answer.h"
 #include "client/support/open_file.h"
 
 namespace sanquan::seller {
@@ -48,9 +47,8 @@ void HostSweeper::run(const std::stop_token& stop) {
 
 Status HostSweeper::sweep(const std::stop_token& stop) {
     std::map<std::string, Hosted> hosted;  // by seller
-    SANQUAN_TRY(ledger_.read_assets("", [&](const boost::json::object& row) {
-        hosted[member_text(row, "seller")][member_text(row, "asset")] =
-            member_text(row, "code") == text(Code::kRawDataNotHosted);
+    SANQUAN_TRY(ledger_.read_assets<api::HostedAssetPage>("", [&](const api::HostedAsset& row) {
+        hosted[row.seller()][row.asset()] = row.code() == api::HostedAssetCode::kRawDataNotHosted;
     }));
     for (const std::string& seller : desk_.files().load_sellers()) {
         const Status swept =

@@ -15,18 +15,13 @@ constexpr int kQuietPerLookPause = 32;
 constexpr std::chrono::milliseconds kRootWait{200};
 constexpr std::uint64_t kReleaseValidityMs = 300'000;
 
-std::uint64_t answer_time_ms(const boost::json::object& answer) {
-    return member_number(answer, "stamp.time_ms");
-}
-
 // An objection holds the price back, and a complaint waits for its panel.
-bool is_ripe_for_settling(const boost::json::object& answer, const std::string& status) {
+bool is_ripe_for_settling(const api::OrderAnswer& answer, api::OrderStatus status) {
     const std::uint64_t deadline_ms =
-        std::max(member_number(answer, "complaint_deadline_ms"),
-                 member_number(answer, "order.acceptance_deadline_ms"));
-    return !answer.contains("hold") &&
-           (status == "DELIVERY_ACCEPTED" ||
-            (status == "DELIVERED" && answer_time_ms(answer) > deadline_ms));
+        std::max(answer.complaint_deadline_ms(), answer.order().acceptance_deadline_ms());
+    return !answer.has_hold() &&
+           (status == api::OrderStatus::kDeliveryAccepted ||
+            (status == api::OrderStatus::kDelivered && answer.stamp().time_ms() > deadline_ms));
 }
 
 }  // namespace
@@ -100,13 +95,15 @@ void KeyReleaser::watch_orders(const std::stop_token& stop) {
 
 Status KeyReleaser::look_at(const std::string& order, const std::stop_token& stop) {
     SANQUAN_TRY_ASSIGN(const auto answer,
-                       ledger_.get_current("/v1/market/orders/" + client::encode_segment(order)));
-    const std::string status = member_text(answer, "order.status");
-    if (status == "SETTLED" || status == "REFUNDED") {
+                       ledger_.get_current<api::OrderAnswer>("/v1/market/orders/" +
+                                                             client::encode_segment(order)));
+    const auto status = answer.order().status();
+    if (status == api::OrderStatus::kSettled || status == api::OrderStatus::kRefunded) {
         forget(order);
         return {};
     }
-    if (status == "FUNDED" && member_text(answer, "sealed.step") == "CONFIRMED") {
+    if (status == api::OrderStatus::kFunded &&
+        answer.sealed().step() == api::SealedOrderStep::kConfirmed) {
         return release(order, answer, stop);
     }
     // A settlement gives a right away, so the delivery key cannot sign it.
@@ -130,24 +127,24 @@ Status KeyReleaser::find_root(const OrderKey& key, Work& work, const std::stop_t
 
 // SECURITY: even a refused release shows the key. So it is signed only for the service's own copy, only if the ledger would
 // take it now, and only with a quarter of the period to spare. It expires with the deadline, so it cannot be executed late.
-Status KeyReleaser::sign_release(const OrderKey& key, const boost::json::object& answer,
-                                 Work& work) {
-    const boost::json::object& seal = member_object(answer, "sealed");
+Status KeyReleaser::sign_release(const OrderKey& key, const api::OrderAnswer& answer, Work& work) {
+    const auto seal = answer.sealed();
     const std::string root = work.root.value_or(MerkleRoot()).hex();
-    if (member_text(seal, "root") != root || member_number(seal, "length") != key.layout.length ||
-        member_text(seal, "content") != key.fingerprint) {
+    if (seal.root() != root || seal.length() != key.layout.length ||
+        seal.content() != key.fingerprint) {
         return fail(Code::kCopyMismatch, "the key stays secret");
     }
     // The dry run. It needs no key, which the node would otherwise see.
-    SANQUAN_TRY_ASSIGN(const auto trial, ledger_.get_current("/v1/access?sealed=true&order=" +
-                                                             client::encode_segment(key.order)));
-    if (member_text(trial, "code") != "OK") {
-        return fail(find_code(member_text(trial, "code")).value_or(Code::kRefusedByLedger),
+    SANQUAN_TRY_ASSIGN(const auto trial,
+                       ledger_.get_current<api::AccessAnswer>("/v1/access?sealed=true&order=" +
+                                                              client::encode_segment(key.order)));
+    if (trial.code() != "OK") {
+        return fail(find_code(trial.code()).value_or(Code::kRefusedByLedger),
                     "the key stays secret");
     }
-    const std::uint64_t deadline_ms = member_number(seal, "release_deadline_ms");
-    const std::uint64_t spare_ms = (deadline_ms - member_number(seal, "confirmed_ms")) / 4;
-    const std::uint64_t now_ms = std::max(client::now_ms().value, answer_time_ms(trial));
+    const std::uint64_t deadline_ms = seal.release_deadline_ms();
+    const std::uint64_t spare_ms = (deadline_ms - seal.confirmed_ms()) / 4;
+    const std::uint64_t now_ms = std::max(client::now_ms().value, trial.stamp().time_ms());
     if (now_ms + spare_ms > deadline_ms) {
         return fail(Code::kOrderDeadline, "too little time is left, so the key stays secret");
     }
@@ -163,10 +160,10 @@ Status KeyReleaser::sign_release(const OrderKey& key, const boost::json::object&
     return {};
 }
 
-Status KeyReleaser::release(const std::string& order, const boost::json::object& answer,
+Status KeyReleaser::release(const std::string& order, const api::OrderAnswer& answer,
                             const std::stop_token& stop) {
-    const boost::json::object& seal = member_object(answer, "sealed");
-    if (answer_time_ms(answer) > member_number(seal, "release_deadline_ms")) {
+    const auto seal = answer.sealed();
+    if (answer.stamp().time_ms() > seal.release_deadline_ms()) {
         return fail(Code::kOrderDeadline, "no key was released, and the buyer may cancel");
     }
     Work& work = work_[order];
@@ -181,7 +178,7 @@ Status KeyReleaser::release(const std::string& order, const boost::json::object&
     // A node may have seen the key, so the same bytes are sent until they count or expire.
     Status sent = send(*work.release, order);
     if (sent || sent.error().code != Code::kLedgerUnavailable ||
-        answer_time_ms(answer) > work.release_ends_ms) {
+        answer.stamp().time_ms() > work.release_ends_ms) {
         work.release.reset();
     }
     return sent;

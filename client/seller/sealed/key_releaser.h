@@ -49,8 +49,8 @@ class KeyReleaser {
     std::optional<std::string> await_due_order(const std::stop_token& stop);
     Status look_at(const std::string& order, const std::stop_token& stop);
     Status find_root(const OrderKey& key, Work& work, const std::stop_token& stop);
-    Status sign_release(const OrderKey& key, const boost::json::object& answer, Work& work);
-    Status release(const std::string& order, const boost::json::object& answer,
+    Status sign_release(const OrderKey& key, const api::OrderAnswer& answer, Work& work);
+    Status release(const std::string& order, const api::OrderAnswer& answer,
                    const std::stop_token& stop);
     Status send(const client::SignedTransaction& transaction, const std::string& order);
     void forget(const std::string& order);
