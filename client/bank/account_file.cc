@@ -2,7 +2,7 @@
 
 #include <boost/json/serialize.hpp>
 
-#include "client/support/answer.h"
+#include "client/api/clerk.h"
 #include "ledger/base/text.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/crypto/digest.h"
@@ -48,16 +48,17 @@ Result<AccountFile> parse_account_file(std::string_view text, const Language& la
         text.remove_prefix(3);
     }
     const auto value = parse_strict_json(text, kAccountFileBytesMax);
-    if (!value || !value->is_object() || member_text(value->get_object(), "salt").empty()) {
+    const api::ClerkAccount saved(
+        value && value->is_object() ? api::Part::unchecked(value->get_object()) : api::Part());
+    if (saved.salt().empty()) {
         return fail(
             Code::kBadEncoding,
             language.say(
                 "this is not an account file; a member writes one with `sanquan bank account`",
                 "这不是收款账户文件；该文件由成员机构用 `sanquan bank account` 生成"));
     }
-    const auto part = [&](const char* name) { return member_text(value->get_object(), name); };
-    AccountFile file{part("member"),  part("bank"),   part("currency"), part("holder"),
-                     part("account"), part("branch"), part("salt")};
+    AccountFile file{saved.member(),  saved.bank(),   saved.currency(), saved.holder(),
+                     saved.account(), saved.branch(), saved.salt()};
     SANQUAN_TRY(check_account(file, language));
     return file;
 }

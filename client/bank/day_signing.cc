@@ -6,7 +6,6 @@
 
 #include "client/bank/private_folder.h"
 #include "client/bank/values.h"
-#include "client/support/answer.h"
 #include "client/support/time_source.h"
 
 namespace sanquan::bank {
@@ -33,7 +32,8 @@ std::string import_memo(const wire::CustodyRecord& head) {
     return "import-" + head.terms().currency();
 }
 
-void sign_passed_days(Plan& plan, wire::CustodyRecord head, const Language& language) {
+void sign_passed_days(Plan& plan, boost::json::array& notes, wire::CustodyRecord head,
+                      const Language& language) {
     const std::uint32_t signed_before = head.closed_day();
     if (signed_before == 0) {
         return;
@@ -52,7 +52,7 @@ void sign_passed_days(Plan& plan, wire::CustodyRecord head, const Language& lang
         plan.operations.push_back(std::move(operation));
     }
     if (head.closed_day() != signed_before) {
-        plan.report.at("notes").as_array().emplace_back(
+        notes.emplace_back(
             language.say("This import also signs the unsigned days up to {0}, because they cannot "
                          "be signed afterwards.",
                          "本次导入同时签署截至 {0} 尚未签署的各日对账结果，因为此后无法补签。",
@@ -66,18 +66,18 @@ Result<Plan> plan_reconciliation(const Clerk& clerk, const std::string& day) {
     if (day.empty()) {
         SANQUAN_TRY_ASSIGN(const auto folder,
                            PrivateFolder::open(clerk.folder, clerk.suite, /*is_written=*/false));
-        const boost::json::object memo = folder.load_memo(import_memo(head));
-        if (member_number(memo, "lines") > head.lines()) {
+        const auto memo = folder.load_memo(import_memo(head));
+        if (memo.lines() > head.lines()) {
             return fail(Code::kLineOutOfTurn,
                         clerk.session.say(
                             "the import of the statement up to {0} was not finished; run `sanquan "
                             "bank import` on it again",
                             "截至 {0} 的对账单尚未导入完毕，请对其重新执行 `sanquan bank import`",
-                            member_text(memo, "day")));
+                            memo.day()));
         }
         const std::uint32_t today = day_at(machine_time().wall());
-        last = std::max({head.day(), head.closed_day(),
-                         std::min(today, day_from_text(member_text(memo, "day")))});
+        last =
+            std::max({head.day(), head.closed_day(), std::min(today, day_from_text(memo.day()))});
         last = last == 0 ? today : last;
     }
     Plan plan{{},

@@ -13,7 +13,6 @@
 #include "client/bank/lines.h"
 #include "client/bank/matcher.h"
 #include "client/bank/values.h"
-#include "client/support/answer.h"
 #include "client/support/progress.h"
 #include "ledger/crypto/random.h"
 #include "ledger/model/payment_reference.h"
@@ -49,10 +48,10 @@ std::set<std::size_t> void_lines(const std::vector<StatementLine>& lines) {
     return found;
 }
 
-boost::json::object count_kinds(const boost::json::array& rows) {
+boost::json::object count_kinds(const std::vector<std::string>& kinds) {
     std::map<std::string, std::uint64_t> counts;
-    for (const auto& row : rows) {
-        ++counts[member_text(row.as_object(), "kind")];
+    for (const std::string& kind : kinds) {
+        ++counts[kind];
     }
     return boost::json::object(counts.begin(), counts.end());
 }
@@ -90,17 +89,20 @@ class StatementImport {
                 "Lines left out because they precede the account's opening balance: {0}.",
                 "有 {0} 笔流水早于存管账户的期初余额，未予入账。", place_.before));
         }
-        boost::json::object counts = count_kinds(rows_);
-        plan_.report = {
-            {"currency", currency()},
-            {"already_booked", place_.known},
-            {"booked", plan_.operations.size()},
-            {"skipped", statement_.skipped.size()},
-            {"balance", std::to_string(plan_.operations.empty() ? head_.balance()
-                                                                : statement_.lines.back().balance)},
-            {"counts", std::move(counts)},
-            {"notes", std::move(notes)},
-            {"lines", std::move(rows_)}};
+        for (std::size_t i = 0; i < rows_.size(); ++i) {
+            rows_[i].as_object()["kind"] = kinds_[i];
+        }
+        const std::size_t booked = plan_.operations.size();
+        sign_passed_days(plan_, notes, head_, clerk_.session);
+        plan_.report = {{"currency", currency()},
+                        {"already_booked", place_.known},
+                        {"booked", booked},
+                        {"skipped", statement_.skipped.size()},
+                        {"balance", std::to_string(booked == 0 ? head_.balance()
+                                                               : statement_.lines.back().balance)},
+                        {"counts", count_kinds(kinds_)},
+                        {"notes", std::move(notes)},
+                        {"lines", std::move(rows_)}};
         return std::move(plan_);
     }
 
@@ -121,13 +123,15 @@ class StatementImport {
     void add_row(std::size_t index, const wire::BookLine& entry, const LineNote& note) {
         boost::json::object row = line_report(entry, note, clerk_.session);
         row["row"] = statement_.lines[index].row;
+        std::string& kind = kinds_.emplace_back(word_of_line_kind(entry.meaning().kind()));
         if (index < first_new()) {
-            row["kind"] = "earlier";
+            kind = "earlier";
         } else if (!note.cause.empty()) {
-            row["kind"] = "waiting";  // the ledger makes the reversal of a deposit wait
+            kind = "waiting";  // the ledger makes the reversal of a deposit wait
         } else if (entry.meaning().reverses() > head_.lines()) {
-            auto& undone = rows_[index - (entry.line() - entry.meaning().reverses())].as_object();
-            undone["kind"] = "reversal";
+            const std::size_t earlier = index - (entry.line() - entry.meaning().reverses());
+            kinds_[earlier] = "reversal";
+            auto& undone = rows_[earlier].as_object();
             undone["cause"] = "reversed";
             undone["why"] = waiting_reason("reversed", clerk_.session);
         }
@@ -271,6 +275,7 @@ class StatementImport {
     std::set<std::int64_t> undone_sums_;
     Plan plan_;
     boost::json::array rows_;
+    std::vector<std::string> kinds_;  // of the rows; a later line may change one
 };
 
 }  // namespace
@@ -288,15 +293,16 @@ Result<Plan> plan_import(const Clerk& clerk, const Statement& statement,
     SANQUAN_TRY_ASSIGN(auto folder,
                        PrivateFolder::open(clerk.folder, clerk.suite, !choice.dry_run));
     SANQUAN_TRY_ASSIGN(Plan plan, StatementImport(clerk, statement, head, folder).make_plan());
-    sign_passed_days(plan, head, clerk.session);
+    const std::uint64_t lines =
+        head.lines() + static_cast<std::uint64_t>(
+                           std::ranges::count_if(plan.operations, &wire::Operation::has_book_line));
     if (choice.dry_run) {
         return plan;
     }
     SANQUAN_TRY(folder.save_notes());
     if (day_from_text(statement.last_day) >= head.day()) {
-        SANQUAN_TRY(folder.save_memo(
-            import_memo(head), {{"day", statement.last_day},
-                                {"lines", head.lines() + member_number(plan.report, "booked")}}));
+        SANQUAN_TRY(
+            folder.save_memo(import_memo(head), {{"day", statement.last_day}, {"lines", lines}}));
     }
     return plan;
 }

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "client/bank/values.h"
+#include "client/books/report_tables.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
@@ -27,16 +28,17 @@ Result<std::map<std::string, Record>> load_records(const Clerk& clerk, const std
     do {
         SANQUAN_TRY_ASSIGN(
             const auto page,
-            clerk.ask(target + "&limit=500" +
-                      (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor))));
-        for (const auto& entry : member_objects(page, "records")) {
-            SANQUAN_TRY(read_record(member_object(entry, "record"),
-                                    records[member_text(entry, "key").erase(0, dropped.size())]));
+            api::RecordPage::read(
+                clerk.ask(target + "&limit=500" +
+                          (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor)))));
+        for (const auto& entry : page.records()) {
+            SANQUAN_TRY(
+                read_record(entry.record().json(), records[entry.key().erase(0, dropped.size())]));
         }
-        if (!cursor.empty() && member_text(page, "next_cursor") == cursor) {
+        if (!cursor.empty() && page.next_cursor() == cursor) {
             return fail(Code::kBadAnswer, "the node repeats a page; choose another with --node");
         }
-        cursor = member_text(page, "next_cursor");
+        cursor = page.next_cursor();
         progress.update(std::to_string(records.size()));
     } while (!cursor.empty());
     return records;
@@ -106,17 +108,18 @@ Result<Customers> load_customers(const Clerk& clerk, const std::string& currency
                                  const std::string& member) {
     SANQUAN_TRY_ASSIGN(
         const auto answer,
-        clerk.ask("/v1/reports/custody?top=0&currency=" + client::percent_encode(currency) +
-                  (member.empty() ? "" : "&party=" + client::percent_encode(member))));
+        api::Tables::read(
+            clerk.ask("/v1/reports/custody?top=0&currency=" + client::percent_encode(currency) +
+                      (member.empty() ? "" : "&party=" + client::percent_encode(member)))));
     clerk.session.directory().learn(answer);
+    SANQUAN_TRY_ASSIGN(const auto rows, books::read_table<api::CustomerRow>(answer, "members"));
     Customers customers;
-    for (const auto& row : report_rows(answer, "members")) {
-        const std::string id = member_text(row, "member");
-        Customer& customer = customers[id];
-        SANQUAN_TRY(read_record(member_object(member_object(answer, "names"), id), customer.names));
-        customer.is_frozen = member_text(row, "frozen") == "yes";
-        SANQUAN_TRY_ASSIGN(customer.account, from_hex(member_text(row, "account")));
-        SANQUAN_TRY_ASSIGN(customer.next_account, from_hex(member_text(row, "next_account")));
+    for (const auto& row : rows) {
+        Customer& customer = customers[row.member()];
+        SANQUAN_TRY(read_record(answer.names().of(row.member()).json(), customer.names));
+        customer.is_frozen = row.frozen() == api::CustomerRowFrozen::kYes;
+        SANQUAN_TRY_ASSIGN(customer.account, from_hex(row.account()));
+        SANQUAN_TRY_ASSIGN(customer.next_account, from_hex(row.next_account()));
     }
     return customers;
 }
@@ -206,16 +209,6 @@ Result<PayoutRow> load_payee(const Clerk& clerk, PrivateFolder& folder, const st
         row.bank = file->branch;
     }
     return row;
-}
-
-std::vector<boost::json::object> report_rows(const boost::json::object& answer,
-                                             std::string_view table) {
-    for (const auto& one : member_objects(answer, "tables")) {
-        if (member_text(one, "name") == table) {
-            return member_objects(one, "rows");
-        }
-    }
-    return {};
 }
 
 }  // namespace sanquan::bank

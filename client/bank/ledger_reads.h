@@ -50,8 +50,4 @@ Result<std::map<std::string, wire::CreditRecord>> load_hand_credits(const Clerk&
 Result<PayoutRow> load_payee(const Clerk& clerk, PrivateFolder& folder, const std::string& id,
                              const wire::PayoutRecord& payout);
 
-// The rows of one table in a report.
-std::vector<boost::json::object> report_rows(const boost::json::object& answer,
-                                             std::string_view table);
-
 }  // namespace sanquan::bank

@@ -6,22 +6,10 @@
 #include "client/bank/causes.h"
 #include "client/bank/ledger_reads.h"
 #include "client/bank/values.h"
-#include "client/support/answer.h"
+#include "client/books/report_tables.h"
 
 namespace sanquan::bank {
 namespace {
-
-const char* word_of_line_kind(wire::LineKind kind) {
-    static const std::map<wire::LineKind, const char*> kWords = {
-        {wire::LINE_DEPOSIT, "deposit"},
-        {wire::LINE_PAYOUT, "payout"},
-        {wire::LINE_PAYOUT_RETURNED, "returned"},
-        {wire::LINE_REVERSAL, "reversal"},
-        {wire::LINE_OWN, "own"},
-        {wire::LINE_BY_HAND, "by_hand"},
-        {wire::LINE_SENT_BACK, "sent_back"}};
-    return kWords.contains(kind) ? kWords.at(kind) : "waiting";
-}
 
 Result<boost::json::object> lines_report(const Clerk& clerk, const std::string& currency,
                                          const BookedLines& booked) {
@@ -53,6 +41,18 @@ Result<boost::json::object> lines_report(const Clerk& clerk, const std::string& 
 
 }  // namespace
 
+const char* word_of_line_kind(wire::LineKind kind) {
+    static const std::map<wire::LineKind, const char*> kWords = {
+        {wire::LINE_DEPOSIT, "deposit"},
+        {wire::LINE_PAYOUT, "payout"},
+        {wire::LINE_PAYOUT_RETURNED, "returned"},
+        {wire::LINE_REVERSAL, "reversal"},
+        {wire::LINE_OWN, "own"},
+        {wire::LINE_BY_HAND, "by_hand"},
+        {wire::LINE_SENT_BACK, "sent_back"}};
+    return kWords.contains(kind) ? kWords.at(kind) : "waiting";
+}
+
 boost::json::object line_report(const wire::BookLine& line, const LineNote& note,
                                 const Language& language) {
     const wire::LineMeaning& meaning = line.meaning();
@@ -77,21 +77,24 @@ boost::json::object line_report(const wire::BookLine& line, const LineNote& note
 
 Result<std::map<std::uint64_t, std::string>> load_cautions(const Clerk& clerk,
                                                            const std::string& currency) {
-    SANQUAN_TRY_ASSIGN(const auto answer,
-                       clerk.ask("/v1/reports/custody?top=1000&currency=" + currency));
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        api::Tables::read(clerk.ask("/v1/reports/custody?top=1000&currency=" + currency)));
+    SANQUAN_TRY_ASSIGN(const auto payouts,
+                       books::read_table<api::WithdrawalRow>(answer, "payouts"));
+    SANQUAN_TRY_ASSIGN(const auto corrections,
+                       books::read_table<api::CorrectionRow>(answer, "corrections"));
     std::map<std::uint64_t, std::string> cautions;
-    for (const auto& row : report_rows(answer, "payouts")) {
-        const std::string status = member_text(row, "status");
-        if (member_text(row, "bank") == clerk.bank &&
-            (status == "failed" || status == "returned")) {
-            cautions[member_number(row, "sends_back")] = "sent_back_in_vain";
+    for (const auto& row : payouts) {
+        if (row.bank() == clerk.bank && (row.status() == api::WithdrawalRowStatus::kFailed ||
+                                         row.status() == api::WithdrawalRowStatus::kReturned)) {
+            cautions[row.sends_back()] = "sent_back_in_vain";
         }
     }
-    for (const auto& row : report_rows(answer, "corrections")) {
-        if (member_text(row, "bank") == clerk.bank &&
-            (member_text(row, "status") == "appealed" ||
-             member_number(row, "appeal_before") > member_number(answer, "time_ms"))) {
-            cautions[member_number(row, "line")] = "open_to_appeal";
+    for (const auto& row : corrections) {
+        if (row.bank() == clerk.bank && (row.status() == api::CorrectionRowStatus::kAppealed ||
+                                         row.appeal_before() > answer.time_ms())) {
+            cautions[row.line()] = "open_to_appeal";
         }
     }
     cautions.erase(0);  // rows that concern no line

@@ -11,6 +11,7 @@
 
 namespace sanquan::bank {
 
+const char* word_of_line_kind(wire::LineKind kind);
 boost::json::object line_report(const wire::BookLine& line, const LineNote& note,
                                 const Language& language);
 

@@ -8,7 +8,6 @@
 #include "client/bank/clerk.h"
 #include "client/bank/ledger_reads.h"
 #include "client/bank/values.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "ledger/crypto/random.h"
 #include "ledger/model/bank_keys.h"
@@ -23,23 +22,24 @@ std::string filing_memo(const wire::CustodyRecord& head) {
 // The file that this folder has filed and not yet handed out, or 0.
 Result<std::uint64_t> load_unfinished_file(const Clerk& clerk, const wire::CustodyRecord& head,
                                            const PrivateFolder& folder) {
-    const boost::json::object memo = folder.load_memo(filing_memo(head));
-    const std::uint64_t file = member_number(memo, "file");
+    const auto memo = folder.load_memo(filing_memo(head));
+    const std::uint64_t file = memo.file();
     if (file == 0 || file > head.files()) {
         return 0U;
     }
     SANQUAN_TRY_ASSIGN(const auto record, load_payout_file(clerk, head.terms().currency(), file));
-    return to_hex(record.mark()) == member_text(memo, "mark") ? file : 0;
+    return to_hex(record.mark()) == memo.mark() ? file : 0;
 }
 
 // An earlier attempt at the same file may still be on its way to a block, so its mark is kept.
 Result<Bytes> note_filing(const wire::CustodyRecord& head, const PrivateFolder& folder) {
-    boost::json::object memo = folder.load_memo(filing_memo(head));
-    if (member_number(memo, "file") <= head.files()) {
-        memo = {{"file", head.files() + 1}, {"mark", to_hex(random_bytes(kSaltBytes))}};
-        SANQUAN_TRY(folder.save_memo(filing_memo(head), memo));
+    if (const auto memo = folder.load_memo(filing_memo(head)); memo.file() > head.files()) {
+        return from_hex(memo.mark());
     }
-    return from_hex(member_text(memo, "mark"));
+    Bytes mark = random_bytes(kSaltBytes);
+    SANQUAN_TRY(
+        folder.save_memo(filing_memo(head), {{"file", head.files() + 1}, {"mark", to_hex(mark)}}));
+    return mark;
 }
 
 Result<std::string> payout_content(const Clerk& clerk, const wire::CustodyRecord& head,
@@ -192,7 +192,7 @@ Result<PayoutFile> finish_payouts(const Clerk& clerk, std::uint64_t file, bool a
 Status mark_handed_out(const Clerk& clerk, std::uint64_t file) {
     SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
     SANQUAN_TRY_ASSIGN(const auto folder, PrivateFolder::open(clerk.folder, clerk.suite));
-    return member_number(folder.load_memo(filing_memo(head)), "file") == file
+    return folder.load_memo(filing_memo(head)).file() == file
                ? folder.save_memo(filing_memo(head), {})
                : Status();
 }

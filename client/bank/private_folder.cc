@@ -6,7 +6,6 @@
 #include <fstream>
 
 #include "client/bank/values.h"
-#include "client/support/answer.h"
 #include "client/support/read_file.h"
 #include "client/support/write_file.h"
 #include "ledger/codec/strict_json.h"
@@ -15,9 +14,11 @@
 namespace sanquan::bank {
 namespace {
 
-boost::json::object stored_object(std::string_view text) {
+// A torn or missing entry reads as empty.
+api::Part stored_object(std::string_view text) {
     auto value = parse_strict_json(text);
-    return value && value->is_object() ? std::move(value->get_object()) : boost::json::object();
+    return value && value->is_object() ? api::Part::unchecked(std::move(value->get_object()))
+                                       : api::Part();
 }
 
 Status append_durably(const std::filesystem::path& path, const std::string& text) {
@@ -102,12 +103,11 @@ const LineNote* PrivateFolder::load_note(const wire::BookLine& line) {
     if (is_new) {
         std::ifstream file(file_of_day(line.day()));
         for (std::string text; std::getline(file, text);) {
-            const boost::json::object entry = stored_object(text);
-            const auto part = [&](const char* name) { return member_text(entry, name); };
-            const LineNote note{part("salt"),   part("name"),  part("account"),  part("branch"),
-                                part("remark"), part("cause"), part("suggested")};
-            if (note.salt.empty() || to_hex(digest_of(note)) == part("digest")) {
-                day->second[part("digest")] = note;
+            const api::ClerkNote entry(stored_object(text));
+            const LineNote note{entry.salt(),   entry.name(),  entry.account(),  entry.branch(),
+                                entry.remark(), entry.cause(), entry.suggested()};
+            if (note.salt.empty() || to_hex(digest_of(note)) == entry.digest()) {
+                day->second[entry.digest()] = note;
             }
         }
     }
@@ -141,9 +141,9 @@ Status PrivateFolder::save_notes() {
     return {};
 }
 
-boost::json::object PrivateFolder::load_memo(const std::string& name) const {
-    return stored_object(
-        read_whole_file(path_ / "memos" / name, kAccountFileBytesMax).value_or(""));
+api::ClerkMemo PrivateFolder::load_memo(const std::string& name) const {
+    return api::ClerkMemo(
+        stored_object(read_whole_file(path_ / "memos" / name, kAccountFileBytesMax).value_or("")));
 }
 
 Status PrivateFolder::save_memo(const std::string& name, const boost::json::object& memo) const {

@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 
+#include "client/api/clerk.h"
 #include "client/bank/account_file.h"
 #include "client/support/open_file.h"
 #include "ledger/codec/bank.pb.h"
@@ -48,7 +49,7 @@ class PrivateFolder {
     Status save_notes();
 
     // A memo says how far some work has come. A missing one is empty.
-    [[nodiscard]] boost::json::object load_memo(const std::string& name) const;
+    [[nodiscard]] api::ClerkMemo load_memo(const std::string& name) const;
     Status save_memo(const std::string& name, const boost::json::object& memo) const;
 
   private:

@@ -1,38 +1,34 @@
 #include "client/books/invoice_plan.h"
 
 #include <algorithm>
+#include <deque>
 #include <map>
 #include <set>
 #include <utility>
 
 #include "client/books/report_sheet.h"
+#include "client/books/report_tables.h"
 #include "client/import/sheets/cell_values.h"
-#include "client/support/answer.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
 
 namespace sanquan::books {
 namespace {
 
-namespace json = boost::json;
-
 constexpr std::size_t kFaultsShownMax = 20;
 
 // A row of the node's tables, with what is left of its sum as the plan grows.
-struct InvoiceRow {
-    json::object cells;
-    std::set<std::string> customer;  // all that it may be called
+struct InvoiceRow : api::InvoiceHeading {
+    std::set<std::string> names;  // all that the customer may be called
     Amount left;
-
-    [[nodiscard]] std::string operator[](const char* column) const {
-        return member_text(cells, column);
-    }
+    std::string sale = {};                // of an item
+    std::vector<std::string> sales = {};  // of a recorded invoice
 
     [[nodiscard]] bool fits(const TypedInvoice& typed) const {
-        return (typed.customer.empty() || customer.contains(imports::upper_cell(typed.customer))) &&
-               (typed.month.empty() || typed.month == (*this)["month"]) &&
-               (typed.currency.empty() || typed.currency == (*this)["currency"]) &&
-               typed.is_credit_note == ((*this)["document"] == "credit-note");
+        return (typed.customer.empty() || names.contains(imports::upper_cell(typed.customer))) &&
+               (typed.month.empty() || typed.month == month()) &&
+               (typed.currency.empty() || typed.currency == currency()) &&
+               typed.is_credit_note == (document() == api::InvoiceDocument::kCreditNote);
     }
 };
 
@@ -40,28 +36,41 @@ using RowIndex = std::map<std::string, std::vector<InvoiceRow*>>;
 
 class InvoicePlanner {
   public:
-    InvoicePlanner(const json::object& answer, const std::string& issuer, bool allows_excess,
+    InvoicePlanner(const api::Tables& answer, const std::string& issuer, bool allows_excess,
                    const Language& language)
-        : answer_(answer),
-          issuer_(issuer),
-          allows_excess_(allows_excess),
-          language_(language),
-          sums_(own_rows("to_issue", "missing")),
-          items_(own_rows("items", "missing")),
-          recorded_(own_rows("recorded", "total")) {
-        for (InvoiceRow& row : sums_) {
-            for (const std::string& name : row.customer) {
-                by_customer_[name].push_back(&row);
+        : answer_(answer), issuer_(issuer), allows_excess_(allows_excess), language_(language) {}
+
+    Status read_own_rows() {
+        SANQUAN_TRY_ASSIGN(const auto sums, read_table<api::InvoiceSumRow>(answer_, "to_issue"));
+        SANQUAN_TRY_ASSIGN(const auto items, read_table<api::InvoiceItemRow>(answer_, "items"));
+        SANQUAN_TRY_ASSIGN(const auto recorded,
+                           read_table<api::RecordedInvoiceRow>(answer_, "recorded"));
+        for (const auto& sum : sums) {
+            if (sum.issuer() == issuer_) {
+                InvoiceRow& row = add_row(sum, sum.missing());
+                for (const std::string& name : row.names) {
+                    by_customer_[name].push_back(&row);
+                }
             }
         }
-        for (InvoiceRow& row : items_) {
-            for (const std::string& name : std::set{row["sale"], row["order_reference"]}) {
-                by_sale_[name].push_back(&row);
+        for (const auto& item : items) {
+            if (item.issuer() == issuer_) {
+                InvoiceRow& row = add_row(item, item.missing());
+                row.sale = item.sale();
+                for (const std::string& name : std::set{item.sale(), item.order_reference()}) {
+                    by_sale_[name].push_back(&row);
+                }
             }
         }
-        for (InvoiceRow& row : recorded_) {
-            by_number_[row["number"]].push_back(&row);
+        for (const auto& invoice : recorded) {
+            if (invoice.issuer() == issuer_ &&
+                invoice.status() != api::RecordedInvoiceRowStatus::kVoid) {
+                InvoiceRow& row = add_row(invoice, invoice.total());
+                row.sales = invoice.sales();
+                by_number_[invoice.number()].push_back(&row);
+            }
         }
+        return {};
     }
 
     Status take(const TypedInvoice& typed) {
@@ -70,7 +79,7 @@ class InvoicePlanner {
                                         "该发票应由 {0} 登记；请核对 --as", visible(typed.issuer)));
         }
         for (const InvoiceRow* known : by_number_[typed.number]) {
-            if (typed.month.empty() || typed.month == (*known)["month"]) {
+            if (typed.month.empty() || typed.month == known->month()) {
                 return take_again(typed, *known);
             }
         }
@@ -89,11 +98,9 @@ class InvoicePlanner {
         SANQUAN_TRY(add(typed, *row, total));
         SANQUAN_TRY(use_up(*row, total));
         // A sale's invoice also counts towards its customer's month.
-        for (InvoiceRow* sum : by_customer_[(*row)["customer"]]) {
-            const auto is_same = [&](const char* column) {
-                return (*sum)[column] == (*row)[column];
-            };
-            if (sum != row && is_same("month") && is_same("currency") && is_same("document")) {
+        for (InvoiceRow* sum : by_customer_[row->customer()]) {
+            if (sum != row && sum->month() == row->month() && sum->currency() == row->currency() &&
+                sum->document() == row->document()) {
                 SANQUAN_TRY(use_up(*sum, total));
             }
         }
@@ -113,27 +120,21 @@ class InvoicePlanner {
         return fail(Code::kBadRequest, why);
     }
 
-    [[nodiscard]] std::vector<InvoiceRow> own_rows(const char* table, const char* sum) const {
-        std::vector<InvoiceRow> rows;
-        for (const json::object& cells : table_rows(answer_, table)) {
-            if (member_text(cells, "issuer") == issuer_ && member_text(cells, "status") != "void") {
-                const std::string id = member_text(cells, "customer");
-                rows.push_back(
-                    {cells,
-                     {id, imports::upper_cell(party_name(answer_, id, {.chinese = false})),
-                      imports::upper_cell(party_name(answer_, id, {.chinese = true}))},
-                     Amount::parse(member_text(cells, sum)).value_or(Amount())});
-            }
-        }
-        return rows;
+    InvoiceRow& add_row(const api::InvoiceHeading& heading, const std::string& sum) {
+        const std::string id = heading.customer();
+        return rows_.emplace_back(
+            InvoiceRow{heading,
+                       {id, imports::upper_cell(party_name(answer_, id, {.chinese = false})),
+                        imports::upper_cell(party_name(answer_, id, {.chinese = true}))},
+                       Amount::parse(sum).value_or(Amount())});
     }
 
     [[nodiscard]] unsigned decimals(const InvoiceRow& row) const {
-        return static_cast<std::uint8_t>(member_number(answer_, "currencies." + row["currency"]));
+        return static_cast<std::uint8_t>(answer_.currencies().of(row.currency()));
     }
 
     [[nodiscard]] std::string money(const InvoiceRow& row, Amount amount) const {
-        return visible(row["currency"]) + ' ' + decimal_text(amount.to_string(), decimals(row));
+        return visible(row.currency()) + ' ' + decimal_text(amount.to_string(), decimals(row));
     }
 
     [[nodiscard]] Result<Amount> total_of(const TypedInvoice& typed, const InvoiceRow& row) const {
@@ -142,11 +143,10 @@ class InvoicePlanner {
 
     Status take_again(const TypedInvoice& typed, const InvoiceRow& known) {
         SANQUAN_TRY_ASSIGN(const Amount total, total_of(typed, known));
-        const auto sales = member_texts(known.cells, "sales");
         const auto is_covered = [&](const InvoiceRow* item) {
-            return std::ranges::count(sales, (*item)["sale"]) > 0;
+            return std::ranges::count(known.sales, item->sale) > 0;
         };
-        const bool is_part = !typed.sale.empty() && sales.size() > 1;
+        const bool is_part = !typed.sale.empty() && known.sales.size() > 1;
         if (!known.fits(typed) || (is_part ? total > known.left : total != known.left) ||
             (!typed.sale.empty() && std::ranges::none_of(by_sale_[typed.sale], is_covered))) {
             return refuse(language_.say(
@@ -154,7 +154,7 @@ class InvoicePlanner {
                 "invoices void {0} --as {3}`",
                 "{0} 已按其他内容登记（{2}，{1}）；如需更正，请先执行 `sanquan invoices void {0} "
                 "--as {3}`",
-                typed.number, money(known, known.left), visible(known["customer"]), issuer_));
+                typed.number, money(known, known.left), visible(known.customer()), issuer_));
         }
         known_.insert(&known);
         return {};
@@ -203,11 +203,11 @@ class InvoicePlanner {
     }
 
     Status add(const TypedInvoice& typed, const InvoiceRow& row, Amount total) {
-        const std::string use = row["customer"] + '/' + row["currency"] + '/' + row["document"];
-        wire::RecordInvoice& invoice = fresh_[{typed.number, row["month"]}];
+        const std::string use = row.customer() + '/' + row.currency() + '/' + row.document_text();
+        wire::RecordInvoice& invoice = fresh_[{typed.number, row.month()}];
         const bool is_further_sale =
             !typed.sale.empty() && !invoice.sales().empty() &&
-            std::count(invoice.sales().begin(), invoice.sales().end(), row["sale"]) == 0;
+            std::count(invoice.sales().begin(), invoice.sales().end(), row.sale) == 0;
         if (uses_.emplace(typed.number, use).first->second != use ||
             (invoice.has_total() && !is_further_sale)) {
             return refuse(language_.say("the number {0} stands in an earlier row too",
@@ -216,24 +216,22 @@ class InvoicePlanner {
         SANQUAN_TRY_ASSIGN(const Amount sum,
                            total.plus(Amount::decode(invoice.total().amount()).value_or(Amount())));
         invoice.set_number(typed.number);
-        invoice.set_customer(row["customer"]);
-        invoice.set_month(row["month"]);
+        invoice.set_customer(row.customer());
+        invoice.set_month(row.month());
         invoice.set_credit_note(typed.is_credit_note);
-        invoice.mutable_total()->set_currency(row["currency"]);
+        invoice.mutable_total()->set_currency(row.currency());
         invoice.mutable_total()->set_amount(sum.encode());
         if (!typed.sale.empty()) {
-            invoice.add_sales(row["sale"]);
+            invoice.add_sales(row.sale);
         }
         return {};
     }
 
-    const json::object& answer_;
+    const api::Tables& answer_;
     const std::string& issuer_;
     bool allows_excess_;
     Language language_;
-    std::vector<InvoiceRow> sums_;
-    std::vector<InvoiceRow> items_;
-    std::vector<InvoiceRow> recorded_;
+    std::deque<InvoiceRow> rows_;  // the indexes point into it
     RowIndex by_customer_;
     RowIndex by_sale_;
     RowIndex by_number_;
@@ -265,10 +263,11 @@ Status RowFaults::verdict() const {
                 language_.say("nothing was recorded:", "未登记任何发票：") + text_ + more);
 }
 
-Result<InvoicePlan> plan_invoices(const std::vector<TypedInvoice>& typed,
-                                  const json::object& answer, const std::string& issuer,
-                                  bool allows_excess, const Language& language) {
+Result<InvoicePlan> plan_invoices(const std::vector<TypedInvoice>& typed, const api::Tables& answer,
+                                  const std::string& issuer, bool allows_excess,
+                                  const Language& language) {
     InvoicePlanner planner(answer, issuer, allows_excess, language);
+    SANQUAN_TRY(typed.empty() ? Status() : planner.read_own_rows());
     RowFaults faults(language);
     for (const TypedInvoice& one : typed) {
         faults.note(one.row, planner.take(one));

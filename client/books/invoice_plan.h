@@ -1,11 +1,11 @@
 // Decides what typed invoices add to the ledger, so that a file can be recorded again. No I/O; any thread.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstddef>
 #include <string>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/support/language.h"
 #include "ledger/base/result.h"
 #include "ledger/codec/invoice.pb.h"
@@ -32,9 +32,9 @@ struct InvoicePlan {
 
 // `answer` is that of /v1/books/invoices for the months in question. Rows with one number and different sales are one invoice.
 // kBadRequest names each row that fits nothing, contradicts the ledger, or exceeds what is missing without `allows_excess`.
-Result<InvoicePlan> plan_invoices(const std::vector<TypedInvoice>& typed,
-                                  const boost::json::object& answer, const std::string& issuer,
-                                  bool allows_excess, const Language& language);
+Result<InvoicePlan> plan_invoices(const std::vector<TypedInvoice>& typed, const api::Tables& answer,
+                                  const std::string& issuer, bool allows_excess,
+                                  const Language& language);
 
 // The faults of many rows as one refusal, so that they can be mended at once.
 class RowFaults {

@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/json/array.hpp>
+#include <boost/json/object.hpp>
 
 #include "client/import/trades/cell_words.h"
 #include "client/support/answer.h"
@@ -12,7 +12,7 @@
 namespace sanquan::books {
 namespace {
 
-namespace json = boost::json;
+using ColumnType = api::TableColumnsItemType;
 
 constexpr std::uint64_t kSheetDecimalsMax = 38;
 constexpr std::string_view kTechnicalColumns =
@@ -22,11 +22,10 @@ constexpr std::string_view kTechnicalColumns =
 struct SourceColumn {
     Column column;
     std::string member;  // of the node's rows
-    std::string type;
+    ColumnType type;
 };
 
-std::string sheet_heading(const json::object& named, const Language& language) {
-    std::string heading = member_text(named, language.say("name", "zh"));
+std::string sheet_heading(std::string heading) {
     std::ranges::replace(heading, '_', ' ');
     if (const auto at = (' ' + heading + ' ').find(" vat "); at != std::string::npos) {
         heading.replace(at, 3, "VAT");
@@ -37,23 +36,23 @@ std::string sheet_heading(const json::object& named, const Language& language) {
     return heading;
 }
 
-std::vector<SourceColumn> source_columns(const json::object& table, const Language& language) {
+std::vector<SourceColumn> source_columns(const api::Table& table, const Language& language) {
     std::vector<SourceColumn> columns;
-    for (const auto& source : member_objects(table, "columns")) {
-        const std::string name = member_text(source, "name");
-        const std::string type = member_text(source, "type");
-        const std::string heading = sheet_heading(source, language);
+    for (const auto& source : table.columns()) {
+        const std::string name = source.name();
+        const ColumnType type = source.type();
+        const std::string heading = sheet_heading(language.chinese ? source.zh() : source.name());
         columns.push_back(
             {{name, heading, false, imports::is_one_of(name, kTechnicalColumns)}, name, type});
-        if (type == "party") {
+        if (type == ColumnType::kParty) {
             columns.push_back(
                 {{name + "_id", language.say("{0} id", "{0}编号", heading), false, true},
                  name,
-                 "text"});
+                 ColumnType::kText});
         }
     }
     // The node appends these to a statement's older columns, but a reader wants them first.
-    if (member_text(table, "name") == "statement") {
+    if (table.name() == "statement") {
         std::ranges::stable_partition(columns, [](const SourceColumn& one) {
             return imports::is_one_of(one.column.name,
                                       "time|counterparty|entry|order_reference|title");
@@ -64,32 +63,32 @@ std::vector<SourceColumn> source_columns(const json::object& table, const Langua
     return columns;
 }
 
-Cell sheet_cell(const json::object& answer, const json::object& row, const SourceColumn& source,
-                const Language& language, Zone zone) {
+Cell sheet_cell(const api::Tables& answer, const boost::json::object& row,
+                const SourceColumn& source, const Language& language, Zone zone) {
     const std::string& name = source.member;
     if (!row.contains(name)) {
         const bool is_hidden = std::ranges::count(member_texts(row, "hidden"), name) > 0;
         return {is_hidden ? language.say("(hidden)", "（无权查看）") : ""};
     }
     const std::string value = member_text(row, name);
-    if (source.type == "money") {
-        const auto decimals = std::min(
-            member_number(answer, "currencies." + member_text(row, "currency")), kSheetDecimalsMax);
+    if (source.type == ColumnType::kMoney) {
+        const auto decimals =
+            std::min(answer.currencies().of(member_text(row, "currency")), kSheetDecimalsMax);
         return {decimal_text(value, static_cast<unsigned>(decimals)), CellKind::kMoney};
     }
-    if (source.type == "time") {
+    if (source.type == ColumnType::kTime) {
         const TimeMs time{member_number(row, name)};
         // A licence is amortised by days.
         return name.starts_with("licence_") ? Cell{date_text(time, zone), CellKind::kDay}
                                             : Cell{clamped_clock_text(time, zone), CellKind::kTime};
     }
-    if (source.type == "number") {
+    if (source.type == ColumnType::kNumber) {
         return {value, CellKind::kNumber};
     }
-    if (source.type == "party") {
+    if (source.type == ColumnType::kParty) {
         return {party_name(answer, value, language)};
     }
-    if (source.type == "list") {
+    if (source.type == ColumnType::kList) {
         return {fmt::to_string(fmt::join(member_texts(row, name), " "))};
     }
     return {language.chinese && row.contains(name + "_zh") ? member_text(row, name + "_zh")
@@ -98,68 +97,32 @@ Cell sheet_cell(const json::object& answer, const json::object& row, const Sourc
 
 }  // namespace
 
-std::string party_name(const json::object& answer, const std::string& id,
-                       const Language& language) {
-    const json::object& names = member_object(member_object(answer, "names"), id);
-    for (const char* tongue : {language.say("en", "zh"), language.say("zh", "en")}) {
-        if (std::string name = member_text(names, tongue); !name.empty()) {
-            return name;
-        }
-    }
-    return id;
+std::string party_name(const api::Tables& answer, const std::string& id, const Language& language) {
+    const api::Text names = answer.names().of(id);
+    const std::string name =
+        (language.chinese && !names.zh().empty()) || names.en().empty() ? names.zh() : names.en();
+    return name.empty() ? id : name;
 }
 
-std::vector<ReportSheet> make_sheets(const json::object& answer, const Language& language,
+std::vector<ReportSheet> make_sheets(const api::Tables& answer, const Language& language,
                                      Zone zone) {
     std::vector<ReportSheet> sheets;
-    for (const auto& table : member_objects(answer, "tables")) {
+    for (const auto& table : answer.tables()) {
         ReportSheet& sheet = sheets.emplace_back(
-            ReportSheet{member_text(table, "name"), sheet_heading(table, language)});
+            ReportSheet{table.name(), sheet_heading(language.chinese ? table.zh() : table.name())});
         const auto sources = source_columns(table, language);
         for (const SourceColumn& source : sources) {
             sheet.columns.push_back(source.column);
         }
-        for (const auto& row : member_objects(table, "rows")) {
+        for (const auto& row : table.rows()) {
             Row& made = sheet.rows.emplace_back();
-            made.is_total = imports::is_one_of(member_text(row, "entry"), "opening|closing");
+            made.is_total = imports::is_one_of(member_text(row.json(), "entry"), "opening|closing");
             for (const SourceColumn& source : sources) {
-                made.cells.push_back(sheet_cell(answer, row, source, language, zone));
+                made.cells.push_back(sheet_cell(answer, row.json(), source, language, zone));
             }
         }
     }
     return sheets;
-}
-
-std::vector<json::object> table_rows(const json::object& answer, std::string_view table) {
-    for (const json::value& one : member_list(answer, "tables")) {
-        if (one.is_object() && member_text(one.get_object(), "name") == table) {
-            return member_objects(one.get_object(), "rows");
-        }
-    }
-    return {};
-}
-
-void append_page(json::object& answer, const json::object& page) {
-    if (member_list(answer, "tables").empty()) {
-        answer = page;
-        answer.erase("next_cursor");
-        return;
-    }
-    for (json::value& one : answer["tables"].get_array()) {
-        json::object* table = one.if_object();
-        if (table != nullptr && (*table)["rows"].is_array()) {
-            for (json::object& row : table_rows(page, member_text(*table, "name"))) {
-                (*table)["rows"].get_array().emplace_back(std::move(row));
-            }
-        }
-    }
-    for (const char* legend : {"names", "currencies"}) {
-        json::object joined = member_object(answer, legend);
-        for (const auto& entry : member_object(page, legend)) {
-            joined[entry.key()] = entry.value();
-        }
-        answer[legend] = std::move(joined);
-    }
 }
 
 }  // namespace sanquan::books

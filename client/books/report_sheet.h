@@ -2,12 +2,11 @@
 // Workbooks and printed pages are both written from this. No I/O; any thread.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <string>
-#include <string_view>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/support/language.h"
 #include "ledger/display/time_text.h"
 
@@ -40,18 +39,10 @@ struct ReportSheet {
 };
 
 // A sheet for each table. A party becomes its name, with its id in a column NAME_id. Technical columns go last.
-std::vector<ReportSheet> make_sheets(const boost::json::object& answer, const Language& language,
+std::vector<ReportSheet> make_sheets(const api::Tables& answer, const Language& language,
                                      Zone zone);
 
 // The name that the answer gives an organisation, or else its id.
-std::string party_name(const boost::json::object& answer, const std::string& id,
-                       const Language& language);
-
-// Empty if the answer has no such table.
-std::vector<boost::json::object> table_rows(const boost::json::object& answer,
-                                            std::string_view table);
-
-// Appends the rows of `page` table by table, and takes its names and currencies. `answer` may be empty.
-void append_page(boost::json::object& answer, const boost::json::object& page);
+std::string party_name(const api::Tables& answer, const std::string& id, const Language& language);
 
 }  // namespace sanquan::books

@@ -13,8 +13,10 @@ from typing import Any
 
 from buy_cases import size_of
 from desk_cases import follow_guide
+from journal_cases import Reader
 from kills import kill_when
 from network import Network, expect
+from report_rows import check_report_rows
 from simulated_bank import LAYOUTS, SimulatedBank
 
 BANK, MEMBER = "settlement-bank", "platform-company"
@@ -163,6 +165,8 @@ def bank_days(bin_dir: str) -> None:
         accounts(branch)
         lost_files(branch)
         work_by_hand(branch)
+        for report in ("custody", "reconciliation"):
+            check_report_rows(Reader(network), f"/v1/reports/{report}", "X-SETTLEMENT-BANK")
         expect("the files are private", all(path.stat().st_mode & 0o077 == 0 for path in (branch.payouts, *branch.folder.rglob("*"))))
         network.validators[0].stop()
         stored = b"".join(path.read_bytes() for path in (network.root / "nodes").rglob("*") if path.is_file())

@@ -6,6 +6,7 @@ import pathlib
 from guarantees.play import BANK, EX, Play, cny
 from journal_cases import Reader, trade
 from network import Network, expect
+from report_rows import check_report_rows
 
 
 def table(read: Reader, target: str, who: str, *columns: str) -> list[tuple[object, ...]]:
@@ -33,6 +34,8 @@ def check_invoice(play: Play, read: Reader, maker: str, supplier: str, buyer: st
     expect("a rate can be assumed", ("assumed", "283") in table(read, f"{items}&vat=600", supplier, "vat_basis", "vat"))
     play.do(maker, "record_invoice", number="NO-77", customer=buyer, month=sale["month"], total=cny(10_000))
     month = f"/v1/books/month?month={sale['month']}"
+    for target in (month, "/v1/books/invoices?months=2"):
+        check_report_rows(read, target, maker)
     lines = f"{month}&table=statement&party={buyer}"
     expect("the buyer's month names the invoice", ("licence", ["NO-77"]) in table(read, lines, buyer, "entry", "invoices"))
     expect("pages of CSV join", len({read.file(f"{lines}&limit={limit}").split(b"\r\n\r\n")[1] for limit in (2, 99)}) == 1)

@@ -27,8 +27,8 @@ struct BankAccountFlags : BankFlags {
 };
 
 std::optional<bank::AccountFile> kept_account(const bank::PrivateFolder& folder,
-                                              const OwnCustody& own, const char* column) {
-    return folder.load_account(from_hex(member_text(own.registered, column)).value_or(""));
+                                              const std::string& digest) {
+    return folder.load_account(from_hex(digest).value_or(""));
 }
 
 std::string hand_over_text(const Context& context, const std::filesystem::path& file) {
@@ -40,31 +40,33 @@ Status show_bank_account(const Context& context, const BankAccountFlags& flags,
                          const bank::PrivateFolder& folder, const OwnCustody& own) {
     const std::string as =
         flag_with("as", flags.sending.as) + flag_with("currency", flags.currency);
-    const auto words = [&](const char* column) -> std::string {
-        const auto file = kept_account(folder, own, column);
+    const auto words = [&](const std::string& digest) -> std::string {
+        const auto file = kept_account(folder, digest);
         return file ? visible(context.say("{0} ({1}, {2})", "{0}（{1}，{2}）", file->account,
                                           file->holder, file->branch))
                     : context.say("an account that was not registered from this folder",
                                   "在别处登记的账户");
     };
-    boost::json::object shown = own.registered;
+    boost::json::object shown = own.registered.json();
     std::string text =
-        shown.contains("account")
-            ? context.say("Payouts go to {0}.\n", "出金转入：{0}。\n", words("account"))
+        own.registered.has_account()
+            ? context.say("Payouts go to {0}.\n", "出金转入：{0}。\n",
+                          words(own.registered.account()))
             : context.say(
                   "You have no account yet: sanquan bank account --number NUMBER --branch "
                   "BRANCH{0}\n",
                   "尚未登记收款账户：sanquan bank account --number 账号 --branch 开户行{0}\n", as);
-    const bool is_changing = shown.contains("next_account");
+    const bool is_changing = own.registered.has_next_account();
     if (is_changing) {
         text += context.say(
             "From {0} they go to {1}.\nTo stop that: sanquan bank account --cancel-change{2}\n",
             "自 {0} 起改为：{1}。\n撤销变更：sanquan bank account --cancel-change{2}\n",
-            time_text({member_number(shown, "next_from")}, context.zone), words("next_account"),
-            as);
+            time_text({own.registered.next_from()}, context.zone),
+            words(own.registered.next_account()), as);
     }
     if (!flags.output.empty()) {
-        const auto file = kept_account(folder, own, is_changing ? "next_account" : "account");
+        const auto file = kept_account(
+            folder, is_changing ? own.registered.next_account() : own.registered.account());
         if (!file) {
             return fail(
                 Code::kAccountUnregistered,
@@ -83,11 +85,11 @@ Status show_bank_account(const Context& context, const BankAccountFlags& flags,
 Result<bank::AccountFile> typed_account(Context& context, const BankAccountFlags& flags,
                                         const OwnCustody& own) {
     wire::Text names;
-    SANQUAN_TRY(read_record(own.names, names));
+    SANQUAN_TRY(read_record(own.names.json(), names));
     const std::string& name = names.zh().empty() ? names.en() : names.zh();
-    bank::AccountFile file{member_text(own.registered, "member"),
-                           member_text(own.accounts.front(), "bank"),
-                           member_text(own.registered, "currency"),
+    bank::AccountFile file{own.registered.member(),
+                           own.accounts.front().bank(),
+                           own.registered.currency(),
                            flags.holder.empty() ? name : flags.holder,
                            bank::plain_account(flags.number),
                            flags.branch,
@@ -131,10 +133,10 @@ Status run_bank_account(Context& context, const BankAccountFlags& flags) {
     SANQUAN_TRY_ASSIGN(bank::AccountFile file, typed_account(context, flags, own));
     file.salt = to_hex(random_bytes(bank::kSaltBytes));
     // The same account keeps its salt, so that repeating the command starts no waiting period.
-    for (const char* column : {"next_account", "account"}) {
-        if (const auto kept = kept_account(folder, own, column);
-            kept && kept->account == file.account && kept->holder == file.holder &&
-            kept->branch == file.branch) {
+    for (const std::string& digest : {own.registered.next_account(), own.registered.account()}) {
+        if (const auto kept = kept_account(folder, digest); kept && kept->account == file.account &&
+                                                            kept->holder == file.holder &&
+                                                            kept->branch == file.branch) {
             file.salt = kept->salt;
         }
     }
@@ -145,8 +147,8 @@ Status run_bank_account(Context& context, const BankAccountFlags& flags) {
     SANQUAN_TRY(bank::replace_private_file(output, bank::account_file_text(file)));
     terms.set_bank(file.bank);
     terms.set_account(bank::account_digest(file, member.suite));
-    const bool is_change = own.registered.contains("account") &&
-                           member_text(own.registered, "account") != to_hex(terms.account());
+    const bool is_change =
+        own.registered.has_account() && own.registered.account() != to_hex(terms.account());
     SendOptions sending = flags.sending;
     sending.remark = [&](const std::string& /*subject*/) {
         const std::string effect =

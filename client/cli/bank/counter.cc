@@ -43,12 +43,15 @@ constexpr auto kBankKindWords = std::to_array<BankKindWord>({
 
 // Of a thousand results, only the refused one is worth showing.
 tl::unexpected<Error> batch_refusal(const Context& context, const client::SubmitAnswer& answer) {
+    const auto receipt = api::Outcome::read(answer.body).value_or(api::Outcome()).receipt();
     boost::json::object shown = answer.body;
-    std::string code = member_text(shown, "receipt.code");
-    for (const auto& result : member_objects(shown, "receipt.results")) {
-        if (member_text(result, "code") != "OK") {
-            code = member_text(result, "code");
-            shown["receipt"].as_object()["results"].emplace_array().push_back(result);
+    std::string code = receipt.code();
+    for (const auto& result : receipt.results()) {
+        if (result.code() != "OK") {
+            code = result.code();
+            boost::json::object shortened = receipt.json();
+            shortened["results"].emplace_array().push_back(result.json());
+            shown["receipt"] = std::move(shortened);
             break;
         }
     }
@@ -178,30 +181,26 @@ const char* bank_kind_text(const Context& context, std::string_view kind) {
     return found == kBankKindWords.end() ? "" : context.say(found->english, found->chinese);
 }
 
-std::string bank_lines_text(const Context& context, const boost::json::object& report) {
+std::string bank_lines_text(const Context& context, const api::ClerkLines& report) {
     std::vector<std::vector<std::string>> rows = {
         {context.say("line", "序号"), context.say("day", "日期"), context.say("amount", "金额"),
          context.say("name", "对方户名"), context.say("account", "对方账号"),
          context.say("remark", "附言"), context.say("result", "处理结果"),
          context.say("concerns", "涉及")}};
-    for (const auto& value : member_list(report, "lines")) {
-        const boost::json::object& line = value.as_object();
-        const auto cell = [&](const char* name) { return visible(member_text(line, name)); };
-        const auto number = [&](const char* name) {
-            return member_number(line, name) == 0 ? "" : std::to_string(member_number(line, name));
-        };
+    for (const auto& line : report.lines()) {
         const std::string concerns =
-            !number("reverses").empty() ? context.say("line {0}", "第 {0} 笔", number("reverses"))
-            : !cell("suggested").empty()
-                ? context.say("perhaps {0}", "可能是 {0}", cell("suggested"))
-                : cell("member") + cell("payout");
-        const std::string kind = bank_kind_text(context, cell("kind"));
-        rows.push_back(
-            {number("number"), cell("day"),
-             context.directory().money(cell("amount"), member_text(report, "currency")),
-             cell("name"), cell("account"), cell("text"),
-             cell("why").empty() ? kind : context.say("{0}: {1}", "{0}：{1}", kind, cell("why")),
-             concerns});
+            line.has_reverses() ? context.say("line {0}", "第 {0} 笔", line.reverses())
+            : !line.suggested().empty()
+                ? context.say("perhaps {0}", "可能是 {0}", visible(line.suggested()))
+                : visible(line.member()) + visible(line.payout());
+        const std::string kind = bank_kind_text(context, line.kind());
+        rows.push_back({std::to_string(line.number()), line.day(),
+                        context.directory().money(line.amount(), report.currency()),
+                        visible(line.name()), visible(line.account()), visible(line.text()),
+                        line.why().empty()
+                            ? kind
+                            : context.say("{0}: {1}", "{0}：{1}", kind, visible(line.why())),
+                        concerns});
     }
     return rows.size() == 1 ? "" : table(context, rows);
 }

@@ -6,6 +6,7 @@
 #include <functional>
 #include <string>
 
+#include "client/api/clerk.h"
 #include "client/bank/clerk.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/shell/command.h"
@@ -37,7 +38,7 @@ Result<wire::Money> typed_bank_money(const Context& context, const std::string& 
 Result<std::uint32_t> typed_bank_day(Context& context, const std::string& text);
 
 // The report's `lines`, one row each.
-std::string bank_lines_text(const Context& context, const boost::json::object& report);
+std::string bank_lines_text(const Context& context, const api::ClerkLines& report);
 const char* bank_kind_text(const Context& context, std::string_view kind);
 
 }  // namespace sanquan::cli

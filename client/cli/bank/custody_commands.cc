@@ -2,13 +2,12 @@
 #include <array>
 #include <memory>
 
-#include "client/bank/ledger_reads.h"
 #include "client/bank/values.h"
+#include "client/books/report_tables.h"
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/cli/desk/table_screen.h"
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 
 namespace sanquan::cli {
@@ -42,15 +41,14 @@ constexpr auto kBankLists = std::to_array<BankList>({
      "监管方：查看每日对账结果及缺漏", "sanquan bank days --as regulator"},
 });
 
-Result<boost::json::object> load_bank_report(const bank::Clerk& clerk, const char* name,
-                                             const std::string& currency, std::uint32_t top) {
-    return clerk.ask(
+Result<api::Tables> load_bank_report(const bank::Clerk& clerk, const char* name,
+                                     const std::string& currency, std::uint32_t top) {
+    return api::Tables::read(clerk.ask(
         fmt::format("/v1/reports/{}?top={}&lang={}{}{}", name, top, clerk.session.say("en", "zh"),
-                    currency.empty() ? "" : "&currency=", client::percent_encode(currency)));
+                    currency.empty() ? "" : "&currency=", client::percent_encode(currency))));
 }
 
-std::string bank_table_text(const Context& context, const boost::json::object& answer,
-                            const char* table) {
+std::string bank_table_text(const Context& context, const api::Tables& answer, const char* table) {
     ScreenLayout layout;
     layout.only_table = table;
     return tables_screen(context, answer, layout);
@@ -60,8 +58,8 @@ Status run_bank_list(Context& context, const CustodyFlags& flags, const BankList
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const auto answer,
                        load_bank_report(clerk, list.report, flags.currency, flags.top));
-    const auto rows = bank::report_rows(answer, list.table);
-    show(context, {{list.table, boost::json::array(rows.begin(), rows.end())}},
+    SANQUAN_TRY_ASSIGN(const auto rows, books::table_rows(answer, list.table));
+    show(context, {{list.table, rows.json()}},
          rows.empty() ? context.say("There are none.\n", "暂无记录。\n")
                       : bank_table_text(context, answer, list.table));
     if (rows.size() >= flags.top) {
@@ -124,32 +122,37 @@ Status run_bank_open(Context& context, const CustodyFlags& flags) {
 Status run_bank_reconcile(Context& context, const CustodyFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const std::uint32_t day, typed_bank_day(context, flags.day));
-    boost::json::object signing{{"currency", flags.currency}};
+    api::ClerkSigning signing;
     if (!flags.dry_run) {
-        SANQUAN_TRY_ASSIGN(signing, carry_out_plan(context, clerk, [&] {
+        SANQUAN_TRY_ASSIGN(signing, api::ClerkSigning::read(carry_out_plan(context, clerk, [&] {
                                return bank::plan_reconciliation(
                                    clerk, day == 0 ? "" : bank::text_of_day(day));
-                           }));
+                           })));
     }
-    SANQUAN_TRY_ASSIGN(auto answer, load_bank_report(clerk, "reconciliation",
-                                                     member_text(signing, "currency"), flags.top));
-    if (bank::report_rows(answer, "accounts").empty()) {
+    SANQUAN_TRY_ASSIGN(
+        const auto answer,
+        load_bank_report(clerk, "reconciliation",
+                         flags.dry_run ? flags.currency : signing.currency(), flags.top));
+    SANQUAN_TRY_ASSIGN(const auto sums,
+                       books::read_table<api::ReconciliationRow>(answer, "reconciliation"));
+    SANQUAN_TRY_ASSIGN(const auto accounts, books::table_rows(answer, "accounts"));
+    if (accounts.empty()) {
         SANQUAN_TRY(bank::load_custody(clerk));  // refuses, and says how to open one
     }
     std::string text;
     for (const char* name : {"reconciliation", "difference", "open_items"}) {
         text += bank_table_text(context, answer, name);
     }
-    answer["covered"] = true;
-    for (const auto& row : bank::report_rows(answer, "reconciliation")) {
-        const std::string sum =
-            context.directory().money(member_text(row, "amount"), member_text(row, "currency"));
-        if (member_text(row, "item") == "shortfall") {
-            answer["covered"] = false;
+    boost::json::object shown = answer.json();
+    shown["covered"] = true;
+    for (const auto& row : sums) {
+        const std::string sum = context.directory().money(row.amount(), row.currency());
+        if (row.item() == api::ReconciliationRowItem::kShortfall) {
+            shown["covered"] = false;
             text +=
                 paint(context, 'r',
                       context.say("The account is short of {0}.\n", "存管资金缺口 {0}。\n", sum));
-        } else if (member_text(row, "item") == "surplus") {
+        } else if (row.item() == api::ReconciliationRowItem::kSurplus) {
             text += context.say("The account covers the ledger, with {0} to spare.\n",
                                 "存管资金足额，结余 {0}。\n", sum);
         }
@@ -157,19 +160,17 @@ Status run_bank_reconcile(Context& context, const CustodyFlags& flags) {
     if (flags.dry_run) {
         text += context.say("Nothing was signed.\n", "未作任何签名。\n");
     } else {
-        answer["signed"] = signing;
-        text +=
-            context.say("Signed the result of {0}, which the regulator can now see.\n",
-                        "已签署 {0} 的对账结果，监管方可随时查看。\n", member_text(signing, "day"));
-        if (bank::day_from_text(member_text(signing, "day")) + 1 <
-            bank::day_at(context.ledger_time())) {
+        shown["signed"] = signing.json();
+        text += context.say("Signed the result of {0}, which the regulator can now see.\n",
+                            "已签署 {0} 的对账结果，监管方可随时查看。\n", signing.day());
+        if (bank::day_from_text(signing.day()) + 1 < bank::day_at(context.ledger_time())) {
             text += context.say(
                 "Import the later statements. If nothing has moved since, repeat this command with "
                 "--day yesterday.\n",
                 "请导入此后的对账单。如此后没有流水，请加上 --day 昨天 再执行本命令。\n");
         }
     }
-    show(context, answer, text);
+    show(context, shown, text);
     return {};
 }
 

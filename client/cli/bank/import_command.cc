@@ -5,7 +5,6 @@
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/import/sheets/sheet.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
 #include "client/support/shell_word.h"
@@ -51,24 +50,24 @@ std::string bank_sentences(const std::vector<std::string>& sentences) {
 
 // `report` is empty if no ledger was asked.
 void show_bank_dry_run(const Context& context, const bank::Statement& statement,
-                       const std::string& currency, boost::json::object report) {
+                       const std::string& currency, const api::ClerkImport& report) {
     const Wait wait("listing the lines", "正在列出流水");
     if (context.json) {
-        report["dry_run"] = true;
-        report["statement"] = bank::statement_json(statement);
-        show(context, report, "");
+        boost::json::object shown = report.json();
+        shown["dry_run"] = true;
+        shown["statement"] = bank::statement_json(statement);
+        show(context, shown, "");
         return;
     }
     auto preview = bank::preview_statement(
         statement, context.directory().exponent(currency).value_or(2), context);
-    const boost::json::array& lines = member_list(report, "lines");
+    const auto lines = report.lines();
     if (!lines.empty()) {
         preview.headings.emplace_back(context.say("result", "处理结果"));
     }
     for (std::size_t i = 0; i < lines.size(); ++i) {
-        const auto part = [&](const char* name) { return member_text(lines[i].as_object(), name); };
-        const std::string kind = bank_kind_text(context, part("kind"));
-        const std::string detail = part("member") + part("payout") + part("why");
+        const std::string kind = bank_kind_text(context, lines[i].kind());
+        const std::string detail = lines[i].member() + lines[i].payout() + lines[i].why();
         preview.rows.at(i).push_back(
             detail.empty() ? kind : context.say("{0}: {1}", "{0}：{1}", kind, detail));
     }
@@ -98,16 +97,15 @@ Status preview_without_ledger(const Context& context, const BankImportFlags& fla
 }
 
 std::string bank_import_text(const Context& context, const BankImportFlags& flags,
-                             const boost::json::object& report) {
-    std::string text = bank_sentences(member_texts(report, "notes"));
-    text += context.say(
-        "New lines booked: {0}. The account's balance is {1}.\n",
-        "新入账 {0} 笔，存管账户余额 {1}。\n", member_number(report, "booked"),
-        context.directory().money(member_text(report, "balance"), member_text(report, "currency")));
-    const boost::json::object& counts = member_object(report, "counts");
-    for (const auto& count : counts) {
-        text += context.say("  {0}: {1}\n", "  {0}：{1} 笔\n", bank_kind_text(context, count.key()),
-                            member_number(counts, count.key()));
+                             const api::ClerkImport& report) {
+    std::string text = bank_sentences(report.notes());
+    text += context.say("New lines booked: {0}. The account's balance is {1}.\n",
+                        "新入账 {0} 笔，存管账户余额 {1}。\n", report.booked(),
+                        context.directory().money(report.balance(), report.currency()));
+    const auto counts = report.counts();
+    for (const std::string& kind : counts.keys()) {
+        text += context.say("  {0}: {1}\n", "  {0}：{1} 笔\n", bank_kind_text(context, kind),
+                            counts.of(kind));
     }
     if (counts.contains("waiting")) {
         text +=
@@ -137,16 +135,17 @@ Status run_bank_import(Context& context, const BankImportFlags& flags) {
                             bank::options_for_account(*clerk, *head, flags.reading)));
     if (flags.dry_run) {
         auto plan = bank::plan_import(*clerk, statement, {.dry_run = true});
-        if (plan || !context.json) {
-            show_bank_dry_run(context, statement, currency,
-                              plan ? std::move(plan->report) : boost::json::object());
+        const auto report =
+            plan ? api::ClerkImport::read(std::move(plan->report)) : tl::unexpected(plan.error());
+        if (report || !context.json) {
+            show_bank_dry_run(context, statement, currency, report.value_or(api::ClerkImport()));
         }
-        return plan ? Status() : tl::unexpected(plan.error());
+        return report ? Status() : tl::unexpected(report.error());
     }
-    SANQUAN_TRY_ASSIGN(const auto report, carry_out_plan(context, *clerk, [&] {
-                           return bank::plan_import(*clerk, statement);
-                       }));
-    show(context, report, bank_import_text(context, flags, report));
+    SANQUAN_TRY_ASSIGN(const auto report,
+                       api::ClerkImport::read(carry_out_plan(
+                           context, *clerk, [&] { return bank::plan_import(*clerk, statement); })));
+    show(context, report.json(), bank_import_text(context, flags, report));
     return {};
 }
 

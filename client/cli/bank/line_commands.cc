@@ -10,7 +10,6 @@
 #include "client/cli/bank/counter.h"
 #include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/model/payment_reference.h"
@@ -35,24 +34,24 @@ struct BankLineFlags : BankFlags {
 
 // Only the commands that fit some line of the report.
 std::string waiting_advice(const Context& context, const BankLineFlags& flags,
-                           const boost::json::object& report) {
+                           const api::ClerkLines& report) {
     const std::string options = flag_with("as", flags.sending.as) +
                                 flag_with("currency", flags.currency) +
                                 flag_with("folder", flags.folder.string());
     std::set<std::string> advice;
-    for (const auto& line : member_objects(report, "lines")) {
-        if (member_text(line, "cause") == "reversed_deposit") {
+    for (const auto& line : report.lines()) {
+        if (line.cause() == "reversed_deposit") {
             advice.insert(context.say(
                 "To settle line {0}: sanquan bank correct {1} --reason reversed --also OFFICE{2}\n",
                 "处理第 {0} 笔：sanquan bank correct {1} --reason 冲正 --also 复核机构{2}\n",
-                member_number(line, "number"), member_number(line, "reverses"), options));
-        } else if (const auto named = payout_ids_in(member_text(line, "text"));
-                   named.size() == 1 && member_text(line, "cause") == "payout_differs") {
+                line.number(), line.reverses(), options));
+        } else if (const auto named = payout_ids_in(line.text());
+                   named.size() == 1 && line.cause() == "payout_differs") {
             advice.insert(context.say(
                 "If line {0} does belong to that payout: sanquan bank assign {0} --payout {1}{2}\n",
-                "如第 {0} 笔确属该笔出金：sanquan bank assign {0} --payout {1}{2}\n",
-                member_number(line, "number"), named.front(), options));
-        } else if (member_text(line, "amount").starts_with('-')) {
+                "如第 {0} 笔确属该笔出金：sanquan bank assign {0} --payout {1}{2}\n", line.number(),
+                named.front(), options));
+        } else if (line.amount().starts_with('-')) {
             advice.insert(context.say("To explain a debit: sanquan bank assign --help\n",
                                       "认定支出：sanquan bank assign --help\n"));
         } else {
@@ -70,8 +69,8 @@ std::string waiting_advice(const Context& context, const BankLineFlags& flags,
 
 Status run_bank_waiting(Context& context, const BankLineFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
-    SANQUAN_TRY_ASSIGN(const auto report, bank::load_waiting(clerk));
-    show(context, report,
+    SANQUAN_TRY_ASSIGN(const auto report, api::ClerkLines::read(bank::load_waiting(clerk)));
+    show(context, report.json(),
          bank_lines_text(context, report) + waiting_advice(context, flags, report));
     return {};
 }
@@ -79,13 +78,13 @@ Status run_bank_waiting(Context& context, const BankLineFlags& flags) {
 Status run_bank_lines(Context& context, const BankLineFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const std::uint32_t day, typed_bank_day(context, flags.from));
-    SANQUAN_TRY_ASSIGN(const auto report, bank::load_booked(clerk, day));
+    SANQUAN_TRY_ASSIGN(const auto report, api::ClerkLines::read(bank::load_booked(clerk, day)));
     std::string lines = bank_lines_text(context, report);
     if (!lines.empty() && flags.from.empty()) {
         lines += context.say("This is the last day with lines. For earlier days, add --from DAY.\n",
                              "以上为最近一天的流水；查看更早的流水请加上 --from 日期。\n");
     }
-    show(context, report,
+    show(context, report.json(),
          lines.empty()
              ? context.say("No lines are booked for that period.\n", "该时段没有已入账的流水。\n")
              : lines);
@@ -174,13 +173,13 @@ Status run_bank_assign(Context& context, const BankLineFlags& flags) {
 Status run_bank_return(Context& context, const BankLineFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const auto plan, bank::plan_return(clerk, flags.line));
+    SANQUAN_TRY_ASSIGN(const auto line, api::ClerkLine::read(plan.report));
     SendOptions sending = flags.sending;
     sending.remark = [&](const std::string& /*subject*/) {
         return Remark{{},
                       context.say("The next payout file sends it back to {0}, account {1}.\n",
                                   "该笔款项将随下一个付款文件退回{0}（账号 {1}）。\n",
-                                  visible(member_text(plan.report, "name")),
-                                  visible(member_text(plan.report, "account")))};
+                                  visible(line.name()), visible(line.account()))};
     };
     return send_resolution(context, clerk, plan.operations.front(), sending);
 }

@@ -5,7 +5,6 @@
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/cli/bank/own_custody.h"
-#include "client/support/answer.h"
 #include "client/support/read_file.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -30,21 +29,21 @@ Status run_bank_deposit(Context& context, const BankMemberFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto own, load_own_custody(member));
     std::string text;
     for (const auto& account : own.accounts) {
-        const auto part = [&](const char* name) { return visible(member_text(account, name)); };
         text += context.say(
             "Transfer {0} to this account:\n  name       {1}\n  number     {2}\n  branch     {3}\n "
             " reference  {4}\n",
             "请将 {0} 款项转入以下账户：\n  户名        {1}\n  账号        {2}\n  开户行      "
             "{3}\n  转账附言    {4}\n",
-            part("currency"), part("account_name"), part("account_number"), part("branch"),
-            paint(context, 'b', part("reference")));
+            visible(account.currency()), visible(account.account_name()),
+            visible(account.account_number()), visible(account.branch()),
+            paint(context, 'b', visible(account.reference())));
     }
     text += context.say(
         "Pay from an account in your registered name, and write the reference in the remark.\nYou "
         "are credited when the bank imports its statement.\n",
         "请使用与登记名称同名的账户付款，并填写上述转账附言。\n银行导入对账单后即可到账。\n");
-    boost::json::object shown = own.accounts.front();
-    shown["accounts"] = boost::json::array(own.accounts.begin(), own.accounts.end());
+    boost::json::object shown = own.accounts.front().json();
+    shown["accounts"] = own.accounts.json();
     show(context, shown, text);
     return {};
 }
@@ -60,7 +59,7 @@ Status run_bank_withdraw(Context& context, const BankMemberFlags& flags) {
     wire::RequestPayout& request = *operation.mutable_request_payout();
     SANQUAN_TRY_ASSIGN(*request.mutable_money(), typed_bank_money(context, flags.money, currency));
     const std::string as = flag_with("as", flags.sending.as);
-    if (member_text(own.registered, "account").empty()) {
+    if (own.registered.account().empty()) {
         return fail(
             Code::kAccountUnregistered,
             context.say("first register your account: sanquan bank account --number NUMBER "
@@ -68,7 +67,7 @@ Status run_bank_withdraw(Context& context, const BankMemberFlags& flags) {
                         "请先登记收款账户：sanquan bank account --number 账号 --branch 开户行{0}",
                         as));
     }
-    if (own.registered.contains("next_account")) {
+    if (own.registered.has_next_account()) {
         context.warn(context.say(
             "Your change of account still waits, so this payout goes to the old account.",
             "账户变更尚未生效，本笔出金将转入原账户。"));

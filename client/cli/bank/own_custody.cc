@@ -2,16 +2,14 @@
 
 #include <algorithm>
 
-#include "client/bank/ledger_reads.h"
+#include "client/books/report_tables.h"
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
 
 namespace sanquan::cli {
 
 Result<std::string> OwnCustody::only_currency(const Language& language) const {
-    std::string first = member_text(accounts.front(), "currency");
-    if (std::ranges::any_of(
-            accounts, [&](const auto& row) { return member_text(row, "currency") != first; })) {
+    std::string first = accounts.front().currency();
+    if (std::ranges::any_of(accounts, [&](const auto& row) { return row.currency() != first; })) {
         return fail(Code::kBadRequest, language.say("choose a currency, as with --currency {0}",
                                                     "请指定币种，如 --currency {0}", first));
     }
@@ -21,13 +19,13 @@ Result<std::string> OwnCustody::only_currency(const Language& language) const {
 Result<OwnCustody> load_own_custody(const bank::Clerk& member) {
     SANQUAN_TRY_ASSIGN(
         const auto answer,
-        member.ask("/v1/reports/custody?top=0&party=" + client::percent_encode(member.bank) +
-                   (member.currency.empty()
-                        ? ""
-                        : "&currency=" + client::percent_encode(member.currency))));
-    OwnCustody own{bank::report_rows(answer, "accounts"),
-                   {},
-                   member_object(member_object(answer, "names"), member.bank)};
+        api::Tables::read(member.ask(
+            "/v1/reports/custody?top=0&party=" + client::percent_encode(member.bank) +
+            (member.currency.empty() ? ""
+                                     : "&currency=" + client::percent_encode(member.currency)))));
+    SANQUAN_TRY_ASSIGN(const auto accounts, books::read_table<api::PayInRow>(answer, "accounts"));
+    SANQUAN_TRY_ASSIGN(const auto members, books::read_table<api::CustomerRow>(answer, "members"));
+    OwnCustody own{accounts, {}, answer.names().of(member.bank)};
     if (own.accounts.empty()) {
         return fail(
             Code::kCustodyUnknown,
@@ -35,8 +33,8 @@ Result<OwnCustody> load_own_custody(const bank::Clerk& member) {
                                "bank, which books by hand until then",
                                "尚无银行登记该存管账户；请联系结算银行，登记之前由其手工记账"));
     }
-    for (const auto& row : bank::report_rows(answer, "members")) {
-        if (member_text(row, "currency") == member_text(own.accounts.front(), "currency")) {
+    for (const auto& row : members) {
+        if (row.currency() == own.accounts.front().currency()) {
             own.registered = row;
         }
     }

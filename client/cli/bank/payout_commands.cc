@@ -9,7 +9,6 @@
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/import/sheets/sheet.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
@@ -48,22 +47,22 @@ Status check_payout_output(const Context& context, const BankPayoutFlags& flags)
 }
 
 // The output never keeps an earlier run's payouts, which would be paid again. If they are still open, they may not have
-// been sent yet either, so that file moves aside.
-Status save_payout_file(const bank::Clerk& clerk, const std::filesystem::path& output,
-                        const bank::PayoutFile& file, boost::json::object& report) {
+// been sent yet either, so that file moves aside, to the path that is returned.
+Result<std::string> save_payout_file(const bank::Clerk& clerk, const std::filesystem::path& output,
+                                     const std::string& content, const api::ClerkFiling& filing,
+                                     const api::ClerkPayoutFile& file) {
     SANQUAN_TRY_ASSIGN(const auto folder, bank::PrivateFolder::open(clerk.folder, clerk.suite));
     const auto earlier = folder.load_memo(
         written_memo(read_whole_file(output, imports::kSheetFileBytesMax).value_or("")));
-    const std::uint64_t number = member_number(earlier, "file");
-    const std::string currency = member_text(earlier, "currency");
+    const std::uint64_t number = earlier.file();
+    const std::string currency = earlier.currency();
     const bool may_be_open =
-        currency != member_text(file.report, "currency") ||
-        (!report.contains("open_files") && number != member_number(file.report, "file")) ||
-        std::ranges::any_of(member_objects(report, "open_files"), [&](const auto& open) {
-            return member_number(open, "file") == number;
-        });
+        currency != file.currency() || (filing.empty() && number != file.file()) ||
+        std::ranges::any_of(filing.open_files(),
+                            [&](const auto& open) { return open.file() == number; });
+    std::filesystem::path aside;
     if (number != 0 && may_be_open) {
-        std::filesystem::path aside = output;
+        aside = output;
         aside.replace_extension(
             fmt::format("earlier-{}-{}{}", currency, number, output.extension().string()));
         std::error_code error;
@@ -71,58 +70,54 @@ Status save_payout_file(const bank::Clerk& clerk, const std::filesystem::path& o
         if (error) {
             return fail(Code::kIo, aside.string() + ": " + error.message());
         }
-        report["moved_to"] = aside.string();
     }
-    if (member_number(file.report, "count") > 0) {
-        SANQUAN_TRY(folder.save_memo(
-            written_memo(file.content),
-            {{"file", file.report.at("file")}, {"currency", file.report.at("currency")}}));
+    if (file.count() > 0) {
+        SANQUAN_TRY(folder.save_memo(written_memo(content),
+                                     {{"file", file.file()}, {"currency", file.currency()}}));
     }
-    return bank::replace_private_file(output, file.content);
+    SANQUAN_TRY(bank::replace_private_file(output, content));
+    return aside.string();
 }
 
-std::string bank_payouts_text(const Context& context, const boost::json::object& report) {
+std::string bank_payouts_text(const Context& context, const api::ClerkFiling& filing,
+                              const api::ClerkPayoutFile& file, const std::string& path,
+                              const std::string& moved_to) {
     const auto sum = [&](const std::string& amount) {
-        return context.directory().money(amount, member_text(report, "currency"));
+        return context.directory().money(amount, file.currency());
     };
-    const std::uint64_t file = member_number(report, "file");
-    const std::string path = visible(member_text(report, "path"));
     std::string text =
-        member_number(report, "count") == 0
+        file.count() == 0
             ? context.say("No payout was filed, so {0} has only headings.\n",
-                          "本次未编入任何出金，{0} 中只有表头。\n", path)
+                          "本次未编入任何出金，{0} 中只有表头。\n", visible(path))
             : context.say("Wrote file {0} to {1}. Payouts: {2}, in all {3}.\n",
-                          "第 {0} 号付款文件已写入 {1}，共 {2} 笔，合计 {3}。\n", file, path,
-                          member_number(report, "count"), sum(member_text(report, "total")));
-    if (member_is_true(report, "unfinished")) {
+                          "第 {0} 号付款文件已写入 {1}，共 {2} 笔，合计 {3}。\n", file.file(),
+                          visible(path), file.count(), sum(file.total()));
+    if (filing.unfinished()) {
         text += context.say(
             "An interrupted command had filed these payouts. If it left a file too, send only one "
             "of the two.\n",
             "这些出金由此前中断的命令编入。如该命令也留下了文件，两份只能提交一份。\n");
-    } else if (member_is_true(report, "is_copy")) {
+    } else if (file.is_copy()) {
         text += context.say(
             "This is a copy with the payouts that are still open. Destroy the original if it turns "
             "up.\n",
             "这是副本，仅含尚未结清的出金。如找回原件，请将其销毁。\n");
     }
-    for (const auto& left : member_objects(report, "left_out")) {
-        text += context.say("Left out: {0}, {1}. {2}\n", "未编入：{0}，{1}。{2}\n",
-                            member_text(left, "payout"), sum(member_text(left, "amount")),
-                            visible(member_text(left, "why")));
+    for (const auto& left : filing.left_out()) {
+        text += context.say("Left out: {0}, {1}. {2}\n", "未编入：{0}，{1}。{2}\n", left.payout(),
+                            sum(left.amount()), visible(left.why()));
     }
-    for (const auto& open : member_objects(report, "open_files")) {
-        text +=
-            context.say("Payouts of the earlier file {0} that no statement has confirmed: {1}.\n",
-                        "此前的第 {0} 号文件尚有 {1} 笔未经对账单确认。\n",
-                        member_number(open, "file"), member_number(open, "count"));
+    for (const auto& open : filing.open_files()) {
+        text += context.say(
+            "Payouts of the earlier file {0} that no statement has confirmed: {1}.\n",
+            "此前的第 {0} 号文件尚有 {1} 笔未经对账单确认。\n", open.file(), open.count());
     }
-    if (report.contains("moved_to")) {
+    if (!moved_to.empty()) {
         text += context.say(
             "The earlier file of this name is now {0}. If you have not sent it yet, send it too.\n",
-            "原同名文件已改名为 {0}；如尚未提交，请一并提交。\n",
-            visible(member_text(report, "moved_to")));
+            "原同名文件已改名为 {0}；如尚未提交，请一并提交。\n", visible(moved_to));
     }
-    if (const std::uint64_t more = member_number(report, "more"); more > 0) {
+    if (const std::uint64_t more = filing.more(); more > 0) {
         text += context.say(
             "Payouts that wait for the next file: {0}. Repeat the command with another -o.\n",
             "另有 {0} 笔等待编入下一个文件，请换一个 -o 再执行一次。\n", more);
@@ -144,22 +139,29 @@ Status run_bank_payouts(Context& context, const BankPayoutFlags& flags) {
     SANQUAN_TRY(bank::PrivateFolder::open(clerk.folder, clerk.suite));
     SANQUAN_TRY_ASSIGN(const OpenFile lock,
                        lock_file(clerk.folder / "payouts.lock", /*wait=*/true));
-    boost::json::object report;
+    api::ClerkFiling filing;  // empty with --again
     if (!flags.again) {
-        SANQUAN_TRY_ASSIGN(report, carry_out_plan(context, clerk, [&] {
+        SANQUAN_TRY_ASSIGN(filing, api::ClerkFiling::read(carry_out_plan(context, clerk, [&] {
                                return bank::plan_payouts(clerk, options);
-                           }));
+                           })));
     }
-    const std::uint64_t number = flags.again.value_or(member_number(report, "file"));
-    SANQUAN_TRY_ASSIGN(const auto file,
+    const std::uint64_t number = flags.again.value_or(filing.file());
+    SANQUAN_TRY_ASSIGN(const auto made,
                        bank::finish_payouts(clerk, number, flags.not_sent, options));
-    SANQUAN_TRY(save_payout_file(clerk, flags.output, file, report));
+    SANQUAN_TRY_ASSIGN(const auto file, api::ClerkPayoutFile::read(made.report));
+    SANQUAN_TRY_ASSIGN(const auto moved_to,
+                       save_payout_file(clerk, flags.output, made.content, filing, file));
     SANQUAN_TRY(bank::mark_handed_out(clerk, number));
-    for (const auto& member : file.report) {
+    boost::json::object report = filing.json();
+    if (!moved_to.empty()) {
+        report["moved_to"] = moved_to;
+    }
+    for (const auto& member : made.report) {
         report[member.key()] = member.value();
     }
     report["path"] = flags.output.string();
-    show(context, report, bank_payouts_text(context, report));
+    show(context, report,
+         bank_payouts_text(context, filing, file, flags.output.string(), moved_to));
     return {};
 }
 
@@ -167,13 +169,12 @@ Status run_bank_accounts(Context& context, const BankPayoutFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
     for (const std::filesystem::path& path : flags.account_files) {
         const auto content = read_whole_file(path, bank::kAccountFileBytesMax);
-        const auto taken =
-            content ? bank::take_account_file(clerk, *content) : tl::unexpected(content.error());
+        const auto taken = api::ClerkAccount::read(
+            content ? bank::take_account_file(clerk, *content) : tl::unexpected(content.error()));
         if (taken) {
-            show(context, *taken,
+            show(context, taken->json(),
                  context.say("Kept the account {0} of {1}.\n", "已保存{1}的收款账户 {0}。\n",
-                             member_text(*taken, "account"),
-                             context.directory().organisation(member_text(*taken, "member"))));
+                             taken->account(), context.directory().organisation(taken->member())));
         } else {
             report(context, {taken.error().code, path.string() + ": " + taken.error().context});
         }

@@ -4,9 +4,7 @@
 #include <utility>
 
 #include "client/books/invoice_values.h"
-#include "client/books/report_sheet.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/trade/sell/listing_vat.h"
 
@@ -67,13 +65,13 @@ Result<std::string> month_named(Context& context, const std::string& typed) {
     return month;
 }
 
-Result<boost::json::object> load_books(Context& context, client::LedgerClient& ledger,
-                                       const char* route, const BooksQuery& query) {
+Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, const char* route,
+                               const BooksQuery& query) {
     SANQUAN_TRY_ASSIGN(const std::string target, books_target(context, route, query));
     Progress progress(context, context.say("reading the books", "正在读取账目"));
-    boost::json::object answer;
+    std::vector<api::Tables> pages;
     std::string asked = target;
-    for (int pages = 1; pages <= kBooksPagesMax; ++pages) {
+    while (std::ssize(pages) < kBooksPagesMax) {
         auto loaded =
             ask_patiently([&] { return ledger.get(asked); }, Patience(progress, kBooksStalledMax));
         if (!loaded && loaded.error().code == Code::kNoSuchResource) {
@@ -84,17 +82,17 @@ Result<boost::json::object> load_books(Context& context, client::LedgerClient& l
                     "`sanquan statement`",
                     "该节点的程序版本过旧；请用 --node 改问其他节点，或使用 `sanquan statement`"));
         }
-        SANQUAN_TRY_ASSIGN(const auto page, std::move(loaded));
-        if (member_list(page, "tables").empty()) {
+        SANQUAN_TRY_ASSIGN(const auto page, api::Tables::read(std::move(loaded)));
+        if (page.tables().empty()) {
             return fail(Code::kBadAnswer, "the answer holds no table");
         }
-        books::append_page(answer, page);
-        const std::string cursor = member_text(page, "next_cursor");
+        pages.push_back(page);
+        const std::string cursor = page.next_cursor();
         if (cursor.empty()) {
-            return answer;
+            return books::join_pages(pages);
         }
         asked = target + "&cursor=" + client::percent_encode(cursor);
-        progress.update(context.say("page {0}", "第 {0} 页", pages));
+        progress.update(context.say("page {0}", "第 {0} 页", pages.size()));
     }
     return fail(Code::kTooLong,
                 context.say("the books have too many rows; use `sanquan statement --csv`",

@@ -1,10 +1,10 @@
 // Asks a node for a company's books.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <cstdint>
 #include <string>
 
+#include "client/books/report_tables.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 
@@ -29,7 +29,7 @@ void add_books_options(Subcommand& command, BooksQuery& query);
 Result<std::string> month_named(Context& context, const std::string& typed);
 
 // All pages of /v1/books/`route`, as one answer.
-Result<boost::json::object> load_books(Context& context, client::LedgerClient& ledger,
-                                       const char* route, const BooksQuery& query);
+Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, const char* route,
+                               const BooksQuery& query);
 
 }  // namespace sanquan::cli

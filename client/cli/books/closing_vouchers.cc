@@ -4,7 +4,6 @@
 #include <chrono>
 #include <utility>
 
-#include "client/support/answer.h"
 #include "client/support/patience.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
@@ -36,9 +35,9 @@ bool proves_closing(const VerifiedFact& fact, const std::string& closing) {
 
 // Only a later block proves a block's state, and none follows an empty one. The block before then shows the same balance.
 Result<Enclosure> load_closing_voucher(const Context& context, client::LedgerClient& ledger,
-                                       const Bytes& key, const boost::json::object& row) {
-    const std::uint64_t last = member_number(row, "closing_height");
-    const std::string closing = member_text(row, "closing");
+                                       const Bytes& key, const api::MonthBalanceRow& row) {
+    const std::uint64_t last = row.closing_height();
+    const std::string closing = row.closing();
     const auto load_at = [&](std::uint64_t at) -> Result<Enclosure> {
         SANQUAN_TRY_ASSIGN(Enclosure found,
                            load_enclosure(context, ledger,
@@ -55,9 +54,10 @@ Result<Enclosure> load_closing_voucher(const Context& context, client::LedgerCli
     };
     const Wait wait("waiting for the voucher of the closing balance", "正在等待期末余额的凭证");
     for (const Poll poll(kClosingSealPatience);;) {
-        SANQUAN_TRY_ASSIGN(const auto status,
-                           ask_patiently([&] { return ledger.get("/v1/status"); }));
-        const bool is_sealed = member_number(status, "height") > last;
+        SANQUAN_TRY_ASSIGN(
+            const auto status,
+            api::NodeStatus::read(ask_patiently([&] { return ledger.get("/v1/status"); })));
+        const bool is_sealed = status.height() > last;
         auto found = load_at(is_sealed ? last : last - 1);
         const Code code = found ? Code::kOk : found.error().code;
         const bool is_early = code == Code::kNotSealed ||
@@ -73,20 +73,20 @@ Result<Enclosure> load_closing_voucher(const Context& context, client::LedgerCli
 
 Result<ClosingVouchers> load_closing_vouchers(Context& context, client::LedgerClient& ledger,
                                               const std::string& party,
-                                              const std::vector<boost::json::object>& balances) {
+                                              const api::ListOfMonthBalanceRow& balances) {
     ClosingVouchers made;
     for (const auto& row : balances) {
-        const Bytes key = keys::balance(party, member_text(row, "currency"));
+        const Bytes key = keys::balance(party, row.currency());
         auto found = load_closing_voucher(context, ledger, key, row);
         if (found) {
             made.enclosures.push_back(*std::move(found));
-        } else if (found.error().code == Code::kForbidden && member_text(row, "closing") == "0") {
+        } else if (found.error().code == Code::kForbidden && row.closing() == "0") {
             made.gaps.push_back(context.say(
                 "The {0} balance is zero, and its voucher would expose another member's account. "
                 "An auditor can fetch it: sanquan month {1} --party {2} --as AUDITOR",
                 "{0} 余额为零，其凭证会泄露其他成员的账户，故未附上。可请审计方获取：sanquan month "
                 "{1} --party {2} --as 审计方",
-                visible(member_text(row, "currency")), visible(member_text(row, "month")), party));
+                visible(row.currency()), visible(row.month()), party));
         } else {
             return tl::unexpected(found.error());
         }

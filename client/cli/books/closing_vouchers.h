@@ -1,10 +1,10 @@
 // The vouchers of a month's closing balances, checked against the figures that the node reported.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <string>
 #include <vector>
 
+#include "client/api/reports.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/lib/ledger_client.h"
 
@@ -16,9 +16,9 @@ struct ClosingVouchers {
     std::vector<std::string> gaps;  // a sentence for each balance without a voucher
 };
 
-// `balances` are the rows of the month's table of that name. kProofInvalid if the ledger holds another sum.
+// kProofInvalid if the ledger holds another sum.
 Result<ClosingVouchers> load_closing_vouchers(Context& context, client::LedgerClient& ledger,
                                               const std::string& party,
-                                              const std::vector<boost::json::object>& balances);
+                                              const api::ListOfMonthBalanceRow& balances);
 
 }  // namespace sanquan::cli

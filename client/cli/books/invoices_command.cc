@@ -1,6 +1,5 @@
 // `sanquan invoices`: what a company must invoice, and which invoices it waits for.
 #include <algorithm>
-#include <boost/json/array.hpp>
 #include <filesystem>
 #include <memory>
 
@@ -9,7 +8,6 @@
 #include "client/cli/books/books_query.h"
 #include "client/cli/books/commands.h"
 #include "client/cli/desk/table_screen.h"
-#include "client/support/answer.h"
 #include "client/support/read_file.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
@@ -26,7 +24,7 @@ struct InvoicesFlags {
     bool has_run = false;
 };
 
-std::string invoices_screen(const Context& context, const boost::json::object& answer,
+std::string invoices_screen(const Context& context, const api::Tables& answer,
                             const InvoicesFlags& flags) {
     const std::vector<std::string> sums{"vat_rate",    "before_vat", "vat",
                                         "vat_outside", "total",      "missing",
@@ -48,18 +46,19 @@ std::string invoices_screen(const Context& context, const boost::json::object& a
            screen("to_receive", {"month", "document", "issuer"});
 }
 
-std::string invoices_advice(const Context& context, const boost::json::object& answer,
+std::string invoices_advice(const Context& context, const api::ListOfInvoiceSumRow& to_issue,
                             const InvoicesFlags& flags) {
-    auto open = books::table_rows(answer, "to_issue");
+    std::vector<api::InvoiceSumRow> open(to_issue.begin(), to_issue.end());
     std::erase_if(open, [](const auto& row) {
-        return member_text(row, "status") == "invoiced" || member_text(row, "status") == "excess";
+        return row.status() == api::InvoiceSumRowStatus::kInvoiced ||
+               row.status() == api::InvoiceSumRowStatus::kExcess;
     });
     if (open.empty() || !flags.query.party.empty()) {
         return {};
     }
     const std::string as = flag_with("as", flags.query.as);
     std::string text;
-    if (std::ranges::any_of(open, [](const auto& row) { return !row.contains("vat"); })) {
+    if (std::ranges::any_of(open, [](const auto& row) { return !row.has_vat(); })) {
         text = context.say(
             "Some income had no VAT rate; assume one with --vat 6%. For the future: sanquan "
             "invoices vat 6%{0}\n",
@@ -112,6 +111,8 @@ Status list_invoices(Context& context, InvoicesFlags flags) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.as));
     SANQUAN_TRY_ASSIGN(query.month, month_named(context, query.month));
     SANQUAN_TRY_ASSIGN(const auto answer, load_books(context, ledger, "invoices", query));
+    SANQUAN_TRY_ASSIGN(const auto to_issue,
+                       books::read_table<api::InvoiceSumRow>(answer, "to_issue"));
     std::string text = context.json ? "" : invoices_screen(context, answer, flags);
     if (text.empty()) {
         text = context.say("There are no invoices to issue or to receive.\n",
@@ -130,7 +131,7 @@ Status list_invoices(Context& context, InvoicesFlags flags) {
         SANQUAN_TRY(replace_file(flags.out, workbook));
         text += context.say("Saved {0}\n", "已保存 {0}\n", flags.out);
     }
-    show(context, answer, text + invoices_advice(context, answer, flags));
+    show(context, answer.json(), text + invoices_advice(context, to_issue, flags));
     return {};
 }
 

@@ -1,5 +1,4 @@
 // `sanquan month`: a company's month as a workbook, and as a printable page that encloses the voucher of its closing balance.
-#include <boost/json/array.hpp>
 #include <filesystem>
 #include <memory>
 
@@ -10,7 +9,6 @@
 #include "client/cli/books/month_page.h"
 #include "client/cli/desk/table_screen.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -43,12 +41,13 @@ Status save_month(Context& context, MonthFlags flags) {
     SANQUAN_TRY_ASSIGN(const std::string party,
                        organisation_named(context, query.party.empty() ? query.as : query.party));
     SANQUAN_TRY_ASSIGN(const auto answer, load_books(context, ledger, "month", query));
-    if (member_number(answer, "height") == 0) {
+    if (answer.height() == 0) {
         return fail(Code::kBadRequest,
                     context.say("the ledger has no block up to {0}; name a later month",
                                 "截至 {0} 账本尚无区块；请指定更晚的月份", query.month));
     }
-    const auto balances = books::table_rows(answer, "balances");
+    SANQUAN_TRY_ASSIGN(const auto balances,
+                       books::read_table<api::MonthBalanceRow>(answer, "balances"));
     SANQUAN_TRY_ASSIGN(const auto vouchers,
                        load_closing_vouchers(context, ledger, party, balances));
 
@@ -58,11 +57,10 @@ Status save_month(Context& context, MonthFlags flags) {
     if (balances.empty()) {
         page.notes.emplace_back(
             context.say("The account held no money in this month.", "该账户当月没有资金。"));
-    } else if (member_text(balances.front(), "state") == "running") {
+    } else if (balances.front().state() == api::MonthBalanceRowState::kRunning) {
         page.notes.push_back(context.say(
             "The ledger has no block after this month yet. These figures are as of {0}.",
-            "账本尚无该月之后的区块，数据截至 {0}。",
-            time_text({member_number(answer, "time_ms")}, Zone())));
+            "账本尚无该月之后的区块，数据截至 {0}。", time_text({answer.time_ms()}, Zone())));
     }
     std::string text = tables_screen(context, answer,
                                      {.columns = {"month", "opening", "credit", "debit", "closing"},
@@ -91,7 +89,7 @@ Status save_month(Context& context, MonthFlags flags) {
          {{"workbook", stem + ".xlsx"},
           {"page", stem + ".html"},
           {"proven", !balances.empty() && vouchers.gaps.empty()},
-          {"balances", boost::json::array(balances.begin(), balances.end())}},
+          {"balances", balances.json()}},
          text);
     return {};
 }

@@ -14,7 +14,6 @@
 #include "client/cli/queries/vat_text.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/support/aliases.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/money_text.h"
 #include "client/support/progress.h"
@@ -85,8 +84,8 @@ Result<std::vector<books::TypedInvoice>> read_one_invoice(Context& context,
 }
 
 // Gives --month to the invoices that name none, and loads the months that they may belong to.
-Result<boost::json::object> load_invoiced_months(Context& context, const RecordingFlags& flags,
-                                                 std::vector<books::TypedInvoice>& invoices) {
+Result<api::Tables> load_invoiced_months(Context& context, const RecordingFlags& flags,
+                                         std::vector<books::TypedInvoice>& invoices) {
     SANQUAN_TRY_ASSIGN(std::string usual, month_named(context, flags.invoice.month));
     std::set<std::string> months;
     for (books::TypedInvoice& invoice : invoices) {
@@ -99,13 +98,12 @@ Result<boost::json::object> load_invoiced_months(Context& context, const Recordi
         months.insert(std::exchange(usual, books::month_before(usual)));
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
-    boost::json::object answer;
+    std::vector<api::Tables> parts;
     for (const std::string& month : months) {
-        SANQUAN_TRY_ASSIGN(const auto part, load_books(context, ledger, "invoices",
-                                                       {.as = flags.as, .month = month}));
-        books::append_page(answer, part);
+        SANQUAN_TRY_ASSIGN(parts.emplace_back(), load_books(context, ledger, "invoices",
+                                                            {.as = flags.as, .month = month}));
     }
-    return answer;
+    return books::join_pages(parts);
 }
 
 Status send_invoices(Context& context, trade::Ledger& ledger,
@@ -124,9 +122,10 @@ Status send_invoices(Context& context, trade::Ledger& ledger,
         }
         SANQUAN_TRY_ASSIGN(const trade::Sent sent, ledger.send(batch));
         if (sent.refusal != Code::kOk) {
+            SANQUAN_TRY_ASSIGN(const auto outcome, api::Outcome::read(sent.answer));
             // The results end with the refused operation.
-            const auto count = std::clamp<std::size_t>(
-                member_list(sent.answer, "receipt.results").size(), 1, batch.operations.size());
+            const auto count = std::clamp<std::size_t>(outcome.receipt().results().size(), 1,
+                                                       batch.operations.size());
             return fail(
                 sent.refusal,
                 context.say("invoice {0} was refused, and {1} of {2} were recorded; mend it, and "
@@ -163,8 +162,9 @@ void show_invoice_plan(Context& context, const books::InvoicePlan& plan, bool is
                                               : context.say("invoice", "发票"),
                         visible(invoice.month()),
                         context.directory().organisation(invoice.customer()),
-                        context.directory().money(member_text(to_json(invoice.total()), "amount"),
-                                                  invoice.total().currency())});
+                        context.directory().money(
+                            Amount::decode(invoice.total().amount()).value_or(Amount()).to_string(),
+                            invoice.total().currency())});
     }
     show(
         context,

@@ -5,14 +5,16 @@
 #include <boost/json/parse.hpp>
 
 #include "client/books/invoice_values.h"
+#include "client/books/report_tables.h"
 #include "client/books/workbook_writer.h"
 #include "ledger/base/amount.h"
 #include "tests/support/catch.h"
+#include "tests/support/fake_answer.h"
 
 namespace sanquan::books {
 namespace {
 
-boost::json::object invoices_answer() {
+api::Tables invoices_answer() {
     auto answer = boost::json::parse(
         R"({"currencies": {"CNY": 2}, "names": {"X-A": {"zh": "轮渡（大理）"}}, "tables": [
         {"name": "to_issue", "zh": "应开发票", "columns": [{"name": "month", "zh": "所属月份"},
@@ -20,17 +22,18 @@ boost::json::object invoices_answer() {
          "rows": [{"missing": "150000"}, {"missing": "5300", "document": "credit-note"},
                   {"missing": "100", "customer": "X-B"}, {"missing": "200", "customer": "X-B", "month": "2026-11"}]},
         {"name": "items", "rows": [{"sale": "O-1", "missing": "50000"}, {"sale": "O-2", "missing": "100000"}]},
-        {"name": "recorded", "rows": [{"number": "77", "total": "900"}, {"number": "88", "status": "void"}]}]})");
+        {"name": "recorded", "rows": [{"number": "77", "total": "900", "status": "valid"}, {"number": "88", "total": "1", "status": "void"}]}]})");
     for (auto& table : answer.at("tables").as_array()) {
         for (auto& row : table.at("rows").as_array()) {
             row.as_object().insert({{"issuer", "X-ME"},
                                     {"customer", "X-A"},
                                     {"month", "2026-12"},
                                     {"currency", "CNY"},
+                                    {"status", "missing"},
                                     {"document", "invoice"}});
         }
     }
-    return answer.as_object();
+    return api::fake<api::Tables>(answer.as_object());
 }
 
 // The new invoices in short, or the refusal.
@@ -181,11 +184,22 @@ TEST_CASE("a workbook changes no text and rounds no sum", "[workbook]") {
 }
 
 TEST_CASE("pages join table by table", "[workbook]") {
-    boost::json::object answer;
-    append_page(answer, invoices_answer());
-    append_page(answer, invoices_answer());
-    CHECK(table_rows(answer, "to_issue").size() == 8);
-    CHECK(table_rows(answer, "items").size() == 4);
+    const auto answer = join_pages({invoices_answer(), invoices_answer()});
+    CHECK(table_rows(answer, "to_issue").value().size() == 8);
+    CHECK(table_rows(answer, "items").value().size() == 4);
+}
+
+TEST_CASE("nothing is planned from an answer that lacks a table or a sum", "[invoices]") {
+    const std::vector<TypedInvoice> typed{{.number = "1", .customer = "X-A"}};
+    boost::json::object answer = invoices_answer().json();
+    REQUIRE(plan_invoices(typed, invoices_answer(), "X-ME", false, {}));
+    SECTION("the recorded invoices") { answer.at("tables").as_array().pop_back(); }
+    SECTION("the missing sum") {
+        answer.at("tables").at(0).at("rows").at(0).as_object().erase("missing");
+    }
+    const auto plan = plan_invoices(typed, api::fake<api::Tables>(answer), "X-ME", false, {});
+    REQUIRE_FALSE(plan);
+    CHECK(plan.error().code == Code::kBadAnswer);
 }
 
 }  // namespace

@@ -1,0 +1,104 @@
+openapi: 3.1.0
+info:
+  title: The rows of the reports that banks and bookkeepers act on
+  description: Only the cells that the C++ client reads. tests/e2e/report_rows.py holds each row against the tables in its `x-tables`.
+  version: "1"
+components:
+  schemas:
+    PayInRow:
+      x-row: true
+      x-tables: {custody: [accounts]}
+      required: [currency, bank, account_name, account_number, reference]
+      properties:
+        currency: {type: string}
+        bank: {type: string}
+        account_name: {type: string}
+        account_number: {type: string}
+        branch: {type: string}
+        reference: {type: string}
+    CustomerRow:
+      x-row: true
+      x-tables: {custody: [members]}
+      required: [currency, member, frozen]
+      properties:
+        currency: {type: string}
+        member: {type: string}
+        frozen: {type: string, enum: ["yes", "no"]}
+        account: {type: string, description: The digest in force}
+        next_account: {type: string, description: While a change waits}
+        next_from: {type: integer}
+    WithdrawalRow:
+      x-row: true
+      x-tables: {custody: [payouts]}
+      required: [bank, status]
+      properties:
+        bank: {type: string}
+        status: {type: string, enum: [requested, filed, confirmed, cancelled, failed, returned]}
+        sends_back: {type: integer}
+    CorrectionRow:
+      x-row: true
+      x-tables: {custody: [corrections]}
+      required: [bank, status]
+      properties:
+        bank: {type: string}
+        status: {type: string, enum: [in-force, appealed, overruled]}
+        line: {type: integer}
+        appeal_before: {type: integer}
+    ReconciliationRow:
+      x-row: true
+      x-tables: {reconciliation: [reconciliation]}
+      required: [currency, item, amount]
+      properties:
+        currency: {type: string}
+        item: {type: string, enum: [balances, escrows, deposits, meters, unlocated, payouts, waiting_in, owed, funds, surplus, shortfall]}
+        amount: {type: string}
+    MonthBalanceRow:
+      x-row: true
+      x-tables: {month: [balances]}
+      required: [month, state, currency, closing, closing_height]
+      properties:
+        month: {type: string}
+        state: {type: string, enum: [running, closed]}
+        currency: {type: string}
+        closing: {type: string}
+        closing_height: {type: integer}
+    InvoiceHeading:
+      x-tables: {invoices: [to_issue, items, recorded]}
+      required: [month, document, issuer, customer, currency]
+      properties:
+        month: {type: string}
+        document: {title: InvoiceDocument, type: string, enum: [invoice, credit-note]}
+        issuer: {type: string}
+        customer: {type: string}
+        currency: {type: string}
+    InvoiceSumRow:
+      x-row: true
+      x-tables: {invoices: [to_issue]}
+      allOf:
+        - {$ref: "#/components/schemas/InvoiceHeading"}
+        - required: [missing, status]
+          properties:
+            missing: {type: string}
+            status: {type: string, enum: [missing, partial, invoiced, excess]}
+            vat: {type: string, description: Absent if some income had no rate}
+    InvoiceItemRow:
+      x-row: true
+      x-tables: {invoices: [items]}
+      allOf:
+        - {$ref: "#/components/schemas/InvoiceHeading"}
+        - required: [sale, missing]
+          properties:
+            sale: {type: string}
+            order_reference: {type: string}
+            missing: {type: string}
+    RecordedInvoiceRow:
+      x-row: true
+      x-tables: {invoices: [recorded]}
+      allOf:
+        - {$ref: "#/components/schemas/InvoiceHeading"}
+        - required: [number, total, status]
+          properties:
+            number: {type: string}
+            total: {type: string}
+            status: {type: string, enum: [valid, void]}
+            sales: {type: array, items: {type: string}}
