@@ -64,7 +64,8 @@ components:
         closing_height: {type: integer}
     InvoiceHeading:
       x-tables: {invoices: [to_issue, items, recorded]}
-      required: [month, document, issuer, customer, currency]
+      description: The journal hides a deal's parties from its other payees, so a row may lack one
+      required: [month, document, currency]
       properties:
         month: {type: string}
         document: {title: InvoiceDocument, type: string, enum: [invoice, credit-note]}
