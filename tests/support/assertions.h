@@ -62,6 +62,9 @@ struct Left {
     Outcome operator==(const char* right) {
         return {left == right, {&left, show<Value>}, "==", {right, show_characters}};
     }
+    Outcome operator!=(const char* right) {
+        return {left != right, {&left, show<Value>}, "!=", {right, show_characters}};
+    }
 
     operator Outcome() { return {static_cast<bool>(left), {&left, show<Value>}, nullptr, {}}; }
 };
