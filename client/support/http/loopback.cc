@@ -1,14 +1,15 @@
 #include "client/support/http/loopback.h"
 
+#include <boost/asio/post.hpp>
+#include <boost/asio/thread_pool.hpp>
 #include <chrono>
 #include <memory>
-#include <mutex>
 #include <thread>
 #include <utility>
-#include <vector>
 
 #include "client/support/http/blocking_connection.h"
 #include "client/support/http/local_user.h"
+#include "client/support/http/server_loop.h"
 
 namespace sanquan::inline support {
 namespace {
@@ -30,6 +31,34 @@ class LoopbackConnection final : public BlockingConnection {
     SocketEnds ends_;
 };
 
+// Its threads last as long as the process, because a child that a handler starts may end with its thread.
+class LoopbackLoop final : public ServerLoop {
+  public:
+    LoopbackLoop(TcpAcceptor acceptor, std::size_t threads, std::function<void(Arrival&)> serve)
+        : ServerLoop(std::move(acceptor), Threads::kOwn),
+          serve_(std::move(serve)),
+          free_threads_(threads),
+          pool_(threads) {}
+
+  private:
+    [[nodiscard]] bool is_full() const override { return free_threads_ == 0; }
+
+    void admit(std::unique_ptr<Arrival> arrival) override {
+        --free_threads_;
+        boost::asio::post(pool_, [this, own = std::move(arrival)] {
+            serve_(*own);
+            boost::asio::post(context(), [this] {
+                ++free_threads_;
+                accept();
+            });
+        });
+    }
+
+    std::function<void(Arrival&)> serve_;
+    std::size_t free_threads_;
+    boost::asio::thread_pool pool_;
+};
+
 }  // namespace
 
 bool names_this_machine(const ServerRequest& request) {
@@ -47,28 +76,17 @@ Status serve_loopback(std::uint16_t port, const std::function<void(std::uint16_t
     SANQUAN_TRY_ASSIGN(TcpAcceptor acceptor, open_acceptor(listening, {"127.0.0.1", port}));
     const auto local = acceptor.local_endpoint();
     on_listening(local.port());
-    std::mutex turn;
-    const auto work = [&] {
-        while (true) {
-            try {
-                std::unique_lock lock(turn);
-                boost::asio::io_context context(1);
-                TcpSocket socket(context.get_executor());
-                boost::asio::ip::tcp::endpoint remote;
-                acceptor.accept(socket, remote);
-                lock.unlock();
-                on_connection(*std::make_shared<LoopbackConnection>(
-                    std::move(socket), remote, end_of(local), blocking_limits(streamed_prefix)));
-            } catch (const boost::system::system_error&) {
-                // The process is out of descriptors until another connection ends.
-                std::this_thread::sleep_for(std::chrono::seconds(1));
-            }
+    const auto serve = [&](Arrival& arrival) {
+        try {
+            on_connection(*std::make_shared<LoopbackConnection>(std::move(arrival.socket),
+                                                                arrival.remote, end_of(local),
+                                                                blocking_limits(streamed_prefix)));
+        } catch (const boost::system::system_error&) {
+            // The process is out of descriptors until another connection ends.
+            std::this_thread::sleep_for(std::chrono::seconds(1));
         }
     };
-    std::vector<std::jthread> workers(connections_max);
-    for (auto& worker : workers) {
-        worker = std::jthread(work);
-    }
+    LoopbackLoop(std::move(acceptor), connections_max, serve).run();
     return {};
 }
 

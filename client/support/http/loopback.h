@@ -1,6 +1,6 @@
 // The server for programs on this machine: plain HTTP on 127.0.0.1, for `sanquan console` and `sanquan proxy`.
 //
-// Their handlers block on every request, so each connection has a thread of a fixed pool and nothing is handed over.
+// Their handlers block on every request, so each connection has a thread of a fixed pool and no request is handed over.
 #pragma once
 
 #include <cstddef>

@@ -1,6 +1,5 @@
 #include "client/support/http/plain_server.h"
 
-#include <boost/asio/executor_work_guard.hpp>
 #include <chrono>
 #include <cstddef>
 #include <deque>
@@ -9,7 +8,7 @@
 #include <string>
 #include <utility>
 
-#include "client/support/http/connection.h"
+#include "client/support/http/server_loop.h"
 
 namespace sanquan::inline support {
 namespace {
@@ -19,7 +18,6 @@ using PlainHandler = std::function<ServerResponse(const ServerRequest&)>;
 // BOUND: the oldest connection makes room, so idlers cannot lock a monitor out.
 constexpr std::size_t kPlainConnectionsMax = 64;
 constexpr RequestLimits kPlainLimits{.head_bytes = 8U << 10U, .timeout = std::chrono::seconds(10)};
-constexpr std::chrono::milliseconds kPlainTick{100};
 
 class PlainConnection final : public HttpConnection {
   public:
@@ -51,64 +49,49 @@ class PlainConnection final : public HttpConnection {
     std::string answer_;
 };
 
-class PlainServer {
+class PlainServer final : public ServerLoop {
   public:
-    explicit PlainServer(PlainHandler handler) : handler_(std::move(handler)) {}
-
-    Status listen(const client::HostPort& place) {
-        SANQUAN_TRY_ASSIGN(acceptor_, open_acceptor(context_, place));
-        return {};
-    }
-
-    void run(const std::stop_token& stop) {
-        const auto busy = boost::asio::make_work_guard(context_);
-        while (!stop.stop_requested()) {
-            if (!is_accepting_) {
-                accept();
-            }
-            context_.run_for(kPlainTick);
-            for (const auto& connection : connections_) {
-                connection->tick(std::chrono::steady_clock::now());
-            }
-        }
-    }
+    PlainServer(TcpAcceptor acceptor, PlainHandler handler, std::stop_token stop)
+        : ServerLoop(std::move(acceptor), Threads::kShared),
+          handler_(std::move(handler)),
+          stop_(std::move(stop)) {}
 
   private:
-    void accept() {
-        is_accepting_ = true;
-        acceptor_.async_accept([this](const boost::system::error_code& error, TcpSocket socket) {
-            // After an error, such as a lack of descriptors, the next tick tries again.
-            is_accepting_ = false;
-            if (!error) {
-                admit(std::move(socket));
-                accept();
-            }
-        });
+    bool tick(SteadyTime now) override {
+        for (const auto& connection : connections_) {
+            connection->tick(now);
+        }
+        return !stop_.stop_requested();
     }
 
-    void admit(TcpSocket socket) {
+    void admit(std::unique_ptr<Arrival> arrival) override {
         std::erase_if(connections_, [](const auto& connection) { return connection->is_closed(); });
         if (connections_.size() >= kPlainConnectionsMax) {
             connections_.front()->close({});
         }
-        connections_.push_back(std::make_shared<PlainConnection>(std::move(socket), handler_));
+        connections_.push_back(
+            std::make_shared<PlainConnection>(std::move(arrival->socket), handler_));
         connections_.back()->await_request();
     }
 
     PlainHandler handler_;
-    boost::asio::io_context context_{1};
-    TcpAcceptor acceptor_{context_.get_executor()};
+    std::stop_token stop_;
     std::deque<std::shared_ptr<PlainConnection>> connections_;  // oldest first
-    bool is_accepting_ = false;
 };
 
 }  // namespace
 
 Result<std::jthread> start_plain_server(
     const client::HostPort& place, std::function<ServerResponse(const ServerRequest&)> handler) {
-    const auto server = std::make_shared<PlainServer>(std::move(handler));
-    SANQUAN_TRY(server->listen(place));
-    return std::jthread([server](const std::stop_token& stop) { server->run(stop); });
+    const auto context = std::make_shared<boost::asio::io_context>(1);
+    SANQUAN_TRY_ASSIGN(TcpAcceptor acceptor, open_acceptor(*context, place));
+    // ORDER: even an acceptor that was moved from must end before its context, so the thread takes it by pointer.
+    const auto serve = [context](std::stop_token stop, std::unique_ptr<TcpAcceptor> own,
+                                 PlainHandler answer) {
+        PlainServer(std::move(*own), std::move(answer), std::move(stop)).run();
+    };
+    return std::jthread(serve, std::make_unique<TcpAcceptor>(std::move(acceptor)),
+                        std::move(handler));
 }
 
 }  // namespace sanquan::inline support

@@ -1,20 +1,16 @@
 #include "client/support/http/public_server.h"
 
-#include <poll.h>
-
 #include <future>
 #include <list>
-#include <stdexcept>
-#include <thread>
 #include <utility>
 
 #include "client/support/http/blocking_connection.h"
 #include "client/support/http/seats.h"
+#include "client/support/http/server_loop.h"
 
 namespace sanquan::inline support {
 namespace {
 
-constexpr int kAcceptWaitMs = 100;
 constexpr std::chrono::seconds kLastRequests{2};
 
 Status load_public_certificate(boost::asio::ssl::context& tls, const PublicServer& server) {
@@ -102,24 +98,44 @@ class PublicConnection final : public BlockingConnection {
 
 // ORDER: a connection ends before its context.
 struct PublicVisit {
-    boost::asio::io_context context{1};
+    std::unique_ptr<Arrival> arrival;
     std::shared_ptr<PublicConnection> connection;
 };
 
-// Null if there is no room.
-std::unique_ptr<PublicVisit> accept_visit(TcpAcceptor& acceptor, PublicParts& parts) {
-    auto visit = std::make_unique<PublicVisit>();
-    TcpSocket socket(visit->context.get_executor());
-    boost::asio::ip::tcp::endpoint remote;
-    acceptor.accept(socket, remote);
-    const std::string peer = remote.address().to_string();
-    const auto seat = parts.seats.take(visitor_address(peer, {}, {}), socket.native_handle());
-    if (!seat) {
-        return nullptr;
+class PublicLoop final : public ServerLoop {
+  public:
+    PublicLoop(TcpAcceptor acceptor, PublicParts& parts)
+        : ServerLoop(std::move(acceptor), Threads::kOwn), parts_(parts) {}
+
+  private:
+    bool tick(std::chrono::steady_clock::time_point /*now*/) override {
+        forget_ended();
+        return !parts_.hooks.must_stop();
     }
-    visit->connection = std::make_shared<PublicConnection>(std::move(socket), peer, parts, *seat);
-    return visit;
-}
+
+    void admit(std::unique_ptr<Arrival> arrival) override {
+        forget_ended();
+        const std::string peer = arrival->remote.address().to_string();
+        TcpSocket& socket = arrival->socket;
+        if (const auto seat =
+                parts_.seats.take(visitor_address(peer, {}, {}), socket.native_handle())) {
+            PublicVisit visit{std::move(arrival), std::make_shared<PublicConnection>(
+                                                      std::move(socket), peer, parts_, *seat)};
+            visits_.push_back(std::async(
+                std::launch::async, [](PublicVisit own) { own.connection->run(); },
+                std::move(visit)));
+        }
+    }
+
+    void forget_ended() {
+        std::erase_if(visits_, [](const std::future<void>& visit) {
+            return visit.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
+        });
+    }
+
+    PublicParts& parts_;
+    std::list<std::future<void>> visits_;
+};
 
 }  // namespace
 
@@ -129,28 +145,9 @@ Status serve_public(const PublicServer& server, const PublicHooks& hooks) {
     SANQUAN_TRY(server.certificate.empty() ? Status() : load_public_certificate(parts.tls, server));
     boost::asio::io_context listening;
     SANQUAN_TRY_ASSIGN(TcpAcceptor acceptor, open_acceptor(listening, server.listen));
-    acceptor.non_blocking(true);
     SANQUAN_TRY(hooks.on_listening(acceptor.local_endpoint().port()));
-    std::list<std::future<void>> threads;
-    while (!hooks.must_stop()) {
-        std::erase_if(threads, [](const std::future<void>& thread) {
-            return thread.wait_for(std::chrono::seconds(0)) == std::future_status::ready;
-        });
-        pollfd watched{acceptor.native_handle(), POLLIN, 0};
-        try {
-            if (auto visit = ::poll(&watched, 1, kAcceptWaitMs) > 0 ? accept_visit(acceptor, parts)
-                                                                    : nullptr) {
-                threads.push_back(std::async(
-                    std::launch::async,
-                    [](std::unique_ptr<PublicVisit> own) { own->connection->run(); },
-                    std::move(visit)));
-            }
-        } catch (const std::runtime_error&) {
-            // The process is out of descriptors or threads until another connection ends.
-            std::this_thread::sleep_for(std::chrono::milliseconds(kAcceptWaitMs));
-        }
-    }
-    acceptor.close();
+    PublicLoop loop(std::move(acceptor), parts);
+    loop.run();
     parts.seats.clear(kLastRequests);
     return {};
 }

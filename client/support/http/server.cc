@@ -2,10 +2,10 @@
 
 #include <algorithm>
 #include <boost/asio/ip/v6_only.hpp>
-#include <boost/asio/steady_timer.hpp>
 #include <csignal>
 #include <map>
 
+#include "client/support/http/server_loop.h"
 #include "client/support/http/tls_connection.h"
 #include "ledger/crypto/tls_certificate.h"
 
@@ -20,7 +20,6 @@ constexpr std::size_t kConnectionsMax = 1'024;
 constexpr std::size_t kIdlePerAddressMax = 256;
 // BOUND: the uploads in memory. Anybody can begin one, because its signature is checked only at its end.
 constexpr std::size_t kHeldBodyBytesMax = 128U << 20U;
-constexpr std::chrono::milliseconds kTickInterval{100};
 constexpr std::chrono::seconds kLastDownloads{2};
 
 Status configure_tls(boost::asio::ssl::context& tls, const ServerSettings& settings) {
@@ -55,40 +54,19 @@ Result<TcpAcceptor> open_for_both_families(boost::asio::io_context& context, std
     }
 }
 
-class Listener {
+class Listener final : public ServerLoop {
   public:
-    explicit Listener(ServerParts& parts)
-        : parts_(parts), acceptor_(parts.network.get_executor()), timer_(parts.network) {}
-
-    Status listen(const client::HostPort& place) {
-        SANQUAN_TRY_ASSIGN(acceptor_, place.host.empty()
-                                          ? open_for_both_families(parts_.network, place.port)
-                                          : open_acceptor(parts_.network, place));
-        tick();
-        return {};
-    }
+    Listener(TcpAcceptor acceptor, ServerParts& parts)
+        : ServerLoop(std::move(acceptor), Threads::kShared), parts_(parts) {}
 
   private:
-    void accept() {
-        accepting_ = true;
-        acceptor_.async_accept(remote_,
-                               [this](const boost::system::error_code& error, TcpSocket socket) {
-                                   // After an error, such as a lack of descriptors, the next tick tries again.
-                                   accepting_ = false;
-                                   if (!error && !stop_at_) {
-                                       admit(std::move(socket));
-                                       accept();
-                                   }
-                               });
-    }
-
-    void admit(TcpSocket socket) {
+    void admit(std::unique_ptr<Arrival> arrival) override {
         constexpr std::string_view kMapped = "::ffff:";
-        std::string peer = remote_.address().to_string();
+        std::string peer = arrival->remote.address().to_string();
         peer.erase(0, peer.starts_with(kMapped) ? kMapped.size() : 0);
         if (make_room(peer)) {
-            connections_.push_back(
-                std::make_shared<TlsConnection>(parts_, std::move(socket), std::move(peer)));
+            connections_.push_back(std::make_shared<TlsConnection>(
+                parts_, std::move(arrival->socket), std::move(peer)));
             connections_.back()->start();
         }
     }
@@ -146,11 +124,10 @@ class Listener {
         std::erase_if(connections_, [](const auto& connection) { return connection->is_closed(); });
     }
 
-    void tick() {
-        const auto now = std::chrono::steady_clock::now();
+    bool tick(SteadyTime now) override {
         if (!stop_at_ && parts_.settings.must_stop()) {
             stop_at_ = now + kLastDownloads;
-            acceptor_.close();
+            stop_accepting();
         }
         for (const auto& connection : connections_) {
             if (stop_at_ && (connection->is_idle() || now > *stop_at_)) {
@@ -166,24 +143,12 @@ class Listener {
         if (parts_.async_handler) {
             parts_.async_handler->tick(now);
         }
-        if (stop_at_ && connections_.empty()) {
-            parts_.network.stop();
-            return;
-        }
-        if (!accepting_ && !stop_at_) {
-            accept();
-        }
-        timer_.expires_after(kTickInterval);
-        timer_.async_wait([this](const boost::system::error_code&) { tick(); });
+        return !stop_at_ || !connections_.empty();
     }
 
     ServerParts& parts_;
-    TcpAcceptor acceptor_;
-    boost::asio::steady_timer timer_;
-    tcp::endpoint remote_;
     std::vector<std::shared_ptr<TlsConnection>> connections_;  // oldest first
     std::optional<SteadyTime> stop_at_;
-    bool accepting_ = false;
 };
 
 }  // namespace
@@ -194,11 +159,14 @@ Status run_https_server(const ServerSettings& settings) {
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     ServerParts parts(settings);
     SANQUAN_TRY(configure_tls(parts.tls, settings));
-    Listener listener(parts);
-    SANQUAN_TRY(listener.listen(settings.listen));
+    SANQUAN_TRY_ASSIGN(TcpAcceptor acceptor,
+                       settings.listen.host.empty()
+                           ? open_for_both_families(parts.network, settings.listen.port)
+                           : open_acceptor(parts.network, settings.listen));
+    Listener listener(std::move(acceptor), parts);
     settings.on_listening();
     parts.async_handler = settings.async.make_handler(parts);
-    parts.network.run();
+    listener.run();
     // Requests and renewals that have not begun are dropped. The readers still have to end the bodies.
     parts.handlers.stop();
     parts.renewals.stop();

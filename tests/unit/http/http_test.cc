@@ -6,10 +6,12 @@
 #include <future>
 #include <string>
 #include <thread>
+#include <vector>
 
 #include "client/support/free_ports.h"
 #include "client/support/http/curl.h"
 #include "client/support/http/loopback.h"
+#include "client/support/http/plain_server.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan {
@@ -75,6 +77,27 @@ TEST_CASE("requests share a connection and nothing else", "[http]") {
     CHECK(curl.header("Number") == "4");
     CHECK_FALSE(curl.header("Note"));
     CHECK(curl.sendings() == 1);
+}
+
+TEST_CASE("a connection beyond the limit waits until another ends", "[http]") {
+    std::vector<Curl> seated(2);
+    for (Curl& curl : seated) {
+        CHECK(body_of(curl, {url("/")}) == "GET / ");
+    }
+    CHECK_FALSE(Curl().perform({.url = url("/"), .timeout = std::chrono::milliseconds(250)}));
+    seated.pop_back();
+    CHECK(Curl().perform({url("/")}).value() == 200);
+}
+
+TEST_CASE("the plain server answers, and ends while a client is connected", "[http]") {
+    const std::uint16_t port = free_ports("127.0.0.1", 1).value().front();
+    Curl curl;
+    const auto server = start_plain_server({"127.0.0.1", port}, [](const ServerRequest& request) {
+        return ServerResponse{.text = request.target};
+    });
+    REQUIRE(server);
+    CHECK(body_of(curl, {"http://127.0.0.1:" + std::to_string(port) + "/metrics"}) == "/metrics");
+    CHECK(start_plain_server({"127.0.0.1", port}, {}).error().code == Code::kAddressInUse);
 }
 
 TEST_CASE("the server refuses malformed and oversized requests", "[http]") {
