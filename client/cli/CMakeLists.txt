@@ -8,14 +8,6 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS
              ${PROJECT_SOURCE_DIR}/network-config/codes/currencies.csv)
 configure_file(founding/embedded_codes.cc.in ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc @ONLY)
 
-file(GLOB migration_files CONFIGURE_DEPENDS mirror/sql/*.sql)
-set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${migration_files})
-foreach(file ${migration_files})
-  file(READ ${file} sql)
-  string(APPEND MIGRATIONS "R\"migration(${sql})migration\",\n")
-endforeach()
-configure_file(mirror/embedded_migrations.cc.in ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc @ONLY)
-
 execute_process(COMMAND git -C ${PROJECT_SOURCE_DIR} describe --always --dirty --abbrev=12
                 OUTPUT_VARIABLE SANQUAN_COMMIT OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
 if(NOT SANQUAN_COMMIT)
@@ -25,18 +17,17 @@ configure_file(build_id.cc.in ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc @ONLY)
 # It changes with every commit, so it stands alone.
 set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/build_id.cc PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON SKIP_PRECOMPILE_HEADERS ON)
 
-set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc PROPERTIES UNITY_GROUP sell)
+set_source_files_properties(${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc PROPERTIES UNITY_GROUP sell)
 
 # Every run declares 200 commands before it does anything, so this file is always optimised.
 sanquan_library(subcommand SOURCES shell/subcommand.cc PRIVATE_DEPENDS CLI11::CLI11)
 sanquan_library(
   cli
-  FOLDERS shell+policy+bench+mirror+books+bank queries+operations+operations/table+desk founding+processes+health+proofs network+watch+import+console
+  FOLDERS shell+policy+bench+mirror+books+bank+health queries+operations+operations/table+desk founding+processes+proofs+network+watch+import+console
           sell+serve+approve+buy+call+.
   EXCEPT main.cc shell/subcommand.cc
   SOURCES ${CMAKE_CURRENT_BINARY_DIR}/build_id.cc ${CMAKE_CURRENT_BINARY_DIR}/embedded_codes.cc
-          ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
-  DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_bank sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt
-  PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads
+  DEPENDS sanquan_support sanquan_seller sanquan_sealing sanquan_trade sanquan_bank sanquan_services sanquan_fact_money sanquan_import sanquan_subcommand fmt::fmt
+  PRIVATE_DEPENDS sanquan_console_files sanquan_http CLI11::CLI11 OpenSSL::Crypto Threads::Threads
   HEADERS commands)
 sanquan_program(sanquan SOURCES main.cc DEPENDS sanquan_cli)

@@ -19,7 +19,7 @@
 #include "client/cli/serve/commands.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/program.h"
-#include "client/cli/watch/watcher.h"
+#include "client/cli/watch/commands.h"
 
 namespace sanquan::cli {
 

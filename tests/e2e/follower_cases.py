@@ -14,7 +14,7 @@ from mirror_cases import command, cursor, same_journal, same_table, trade
 from network import Network, expect, pause, wait_for
 from postgres import Postgres, program
 
-SCHEMA = pathlib.Path(__file__).resolve().parents[2] / "client/cli/mirror/sql"
+SCHEMA = pathlib.Path(__file__).resolve().parents[2] / "client/mirror/sql"
 
 
 class Background:

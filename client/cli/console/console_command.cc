@@ -3,23 +3,23 @@
 #include <fmt/core.h>
 
 #include <algorithm>
+#include <atomic>
 #include <csignal>
+#include <iostream>
 #include <tuple>
 #include <utility>
 
-#include "client/cli/console/local_bank.h"
-#include "client/cli/console/local_delivery.h"
-#include "client/cli/console/portal_command.h"
-#include "client/cli/console/seller_forwarder.h"
-#include "client/cli/console/site.h"
+#include "client/cli/approve/application.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/host_port.h"
+#include "client/portal/local/local_console.h"
+#include "client/portal/service.h"
+#include "client/portal/site.h"
+#include "client/support/visible.h"
+#include "ledger/model/wire_keys.h"
 
 namespace sanquan::cli {
 namespace {
-
-// BOUND: a browser opens six.
-constexpr std::size_t kBrowserConnectionsMax = 64;
 
 struct ConsoleFlags {
     std::uint16_t port = 7380;
@@ -28,68 +28,62 @@ struct ConsoleFlags {
     std::filesystem::path bank_folder;
 };
 
-bool is_for_nodes(const ServerRequest& request) {
-    const std::string path = request.path();
-    return (path.starts_with("/v1/") || path == "/healthz" || path == "/readyz" ||
-            path == "/metrics") &&
-           (request.method == "GET" || request.method == "HEAD" || request.method == "POST");
+std::atomic<bool> portal_must_stop = false;
+
+// A second signal ends the process at once.
+void stop_portal(int number) {
+    portal_must_stop = true;
+    std::ignore = std::signal(number, SIG_DFL);
 }
 
-// SECURITY: these requests use private files and open a port. Host and Origin, which the caller has checked, keep other
-// web pages out. A browser sends Origin with every POST, so we insist on it. Other users' programs could forge both.
-bool is_from_own_browser(const ServerRequest& request, const LocalConnection& browser) {
-    return request.method == "POST" && !request.header("origin").empty() && browser.is_own_user();
+void announce_site(const Context& context, const std::string& url, boost::json::object facts = {}) {
+    facts["url"] = url;
+    show(context, facts,
+         context.say("Open the console at {0}\nPress Ctrl-C to stop it.",
+                     "请在浏览器中打开控制台：{0}\n按 Ctrl-C 停止。", url));
 }
 
-void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDelivery& delivery,
-                    LocalBank& local_bank, LocalConnection& browser) {
-    SellerForwarder sellers;
-    while (const auto request = browser.read()) {
-        const std::string path = request->path();
-        if (!names_this_machine(*request) ||
-            !is_from_site(*request, "http://" + request->header("host"), files.contains(path))) {
-            browser.refuse(403,
-                           {Code::kForbidden, "open the address that `sanquan console` printed"});
-        } else if ((path.starts_with(kDeliveryPath) || path.starts_with(kBankPath)) &&
-                   !is_from_own_browser(*request, browser)) {
-            browser.refuse(403,
-                           {Code::kForbidden,
-                            "only the browser of the user who runs `sanquan console` may do this"});
-        } else if (path.starts_with(kBankPath)) {
-            local_bank.answer(*request, browser);
-        } else if (path.starts_with(kDeliveryPath)) {
-            delivery.answer(*request, browser);
-        } else if (is_for_nodes(*request)) {
-            nodes.forward(*request, browser);
-        } else if (path.starts_with(kSellersPath)) {
-            sellers.forward(*request, nodes, browser);
-        } else {
-            answer_from_site(*request, files, browser);
-        }
-    }
+portal::PortalHooks make_portal_hooks(const Context& context) {
+    portal::PortalHooks hooks;
+    hooks.on_listening = [&context](const std::string& url, std::uint16_t port) {
+        std::ignore = std::signal(SIGTERM, stop_portal);
+        std::ignore = std::signal(SIGINT, stop_portal);
+        announce_site(context, url, {{"port", port}});
+    };
+    hooks.on_log = [&context](const std::string& line) { context.warn(line); };
+    hooks.must_stop = [] { return portal_must_stop.load(); };
+    hooks.verify_application = [&context](const Chain& chain,
+                                          const Bytes& file) -> Result<PublicKey> {
+        SANQUAN_TRY_ASSIGN(const auto application, parse_application(context, chain, file));
+        return from_wire(application.organisation.keys(0).key());
+    };
+    return hooks;
 }
 
 Status run_console(Context& context, const ConsoleFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
-    SANQUAN_TRY_ASSIGN(auto files, load_site(context, flags.files));
+    SANQUAN_TRY(context.all_nodes());
+    SANQUAN_TRY_ASSIGN(auto files, portal::load_site(context, flags.files));
     // A peer or a reader of the output that goes away must not end the console.
     std::ignore = std::signal(SIGPIPE, SIG_IGN);
     if (!flags.portal.empty()) {
-        return run_portal(context, flags.portal, std::move(files));
+        return portal::run_portal(context, flags.portal, std::move(files),
+                                  make_portal_hooks(context));
     }
-    describe_site(files, nodes);
-    LocalDelivery delivery(context);
-    LocalBank local_bank(context, flags.bank_folder);
     const auto announce = [&](std::uint16_t port) {
         announce_site(context, fmt::format("http://127.0.0.1:{}/", port));
-        delivery.resume();
     };
-    std::atomic<std::size_t> preferred = 0;
-    const auto serve_browser = [&](LocalConnection& browser) {
-        answer_browser(files, {nodes, preferred}, delivery, local_bank, browser);
+    const auto tell_resumed = [&](const std::string& seller, const Status& outcome) {
+        if (!outcome) {
+            context.warn(context.say("The files of {0} are not delivered: {1}",
+                                     "{0} 的文件目前无法交付：{1}", visible(seller),
+                                     visible(outcome.error().context)));
+        } else if (!context.json) {
+            context.warn(context.say("Delivering the files of {0} while the console runs.",
+                                     "控制台运行期间，将交付 {0} 的文件。", visible(seller)));
+        }
     };
-    Status served =
-        serve_loopback(flags.port, announce, serve_browser, kBrowserConnectionsMax, kSellersPath);
+    Status served = portal::run_local_console(
+        context, {flags.port, flags.bank_folder, announce, tell_resumed}, std::move(files));
     if (!served) {
         std::string& why = served.error().context;
         why = context.say("{0}; `sanquan console --port 0` picks a free port",

@@ -3,7 +3,7 @@
 
 #include "client/cli/queries/root_comparison.h"
 #include "client/cli/shell/command.h"
-#include "client/cli/watch/sources.h"
+#include "client/cli/watch/commands.h"
 #include "client/support/answer.h"
 #include "client/support/visible.h"
 
@@ -72,7 +72,7 @@ std::vector<NodeState> load_health(const std::vector<client::NodeAddress>& addre
 }
 
 void note_health(const Context& context, const std::vector<NodeState>& nodes, TimeMs now,
-                 WatchState& state) {
+                 notices::WatchState& state) {
     for (const NodeState& node : nodes) {
         auto& entry = state.nodes[node.address.name];
         if (!entry.is_object()) {

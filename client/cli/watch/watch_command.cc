@@ -1,11 +1,31 @@
-// The flags and help of `sanquan watch`.
+// The flags, help and output of `sanquan watch`.
 
-#include "client/cli/watch/watcher.h"
+#include <iostream>
+
+#include "client/cli/watch/commands.h"
+#include "client/notices/watcher.h"
+#include "client/support/answer.h"
+#include "client/support/time_source.h"
+#include "client/support/visible.h"
 
 namespace sanquan::cli {
 namespace {
 
-void add_destination_options(Subcommand& watch, DestinationFlags& flags) {
+Status run_watch(Context& context, const notices::WatchFlags& flags) {
+    const auto print = [&](const boost::json::object& event) {
+        show(context, event,
+             paint(context, 'b', visible(member_text(event, "id"))) + "  " +
+                 member_text(event, "text"));
+        return std::cout.flush() ? Status() : fail(Code::kIo, "cannot write to standard output");
+    };
+    const auto look = [&](const std::vector<client::NodeAddress>& nodes,
+                          notices::WatchState& state) {
+        note_health(context, load_health(nodes), machine_time().wall(), state);
+    };
+    return notices::run_watcher(context, flags, {print, look});
+}
+
+void add_destination_options(Subcommand& watch, notices::DestinationFlags& flags) {
     watch.add_options({
         {"--webhook", &flags.webhook, "POST each event to this URL", "将每个事件 POST 到该地址"},
         {"--format", &flags.format,
@@ -37,7 +57,7 @@ void add_destination_options(Subcommand& watch, DestinationFlags& flags) {
 }  // namespace
 
 void add_watch_command(Subcommand& app, Context& context) {
-    const auto flags = std::make_shared<WatchFlags>();
+    const auto flags = std::make_shared<notices::WatchFlags>();
     auto* watch = app.add_command(
         "watch", "Send payments, orders, tasks, alerts and node failures to people or programs",
         "将收付款、订单、待办事项、交易预警和节点故障通知到人员或程序",
@@ -79,7 +99,7 @@ void add_watch_command(Subcommand& app, Context& context) {
         {"--timeout", &flags->timeout_seconds, "Seconds that one delivery may take",
          "单次推送的时限（秒）", from_to(1U, kDaySeconds)},
     });
-    on_call(watch, context, [&context, flags] { return run_watcher(context, *flags); });
+    on_call(watch, context, [&context, flags] { return run_watch(context, *flags); });
 }
 
 }  // namespace sanquan::cli

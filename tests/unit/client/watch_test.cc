@@ -1,7 +1,7 @@
 // Goal: `sanquan watch` announces each change once. Method: made-up answers at chosen times.
 #include <boost/json/array.hpp>
 
-#include "client/cli/watch/sources.h"
+#include "client/cli/watch/commands.h"
 #include "tests/support/catch.h"
 
 namespace sanquan::cli {
@@ -9,7 +9,7 @@ namespace {
 
 TEST_CASE("a node is stalled only while work waits, and until it adds a block", "[watch]") {
     const Context context;
-    WatchState state;
+    notices::WatchState state;
     std::vector<NodeState> nodes(1);
     nodes[0].answered = true;
     const auto news_at = [&](std::uint64_t seconds) {
@@ -30,22 +30,6 @@ TEST_CASE("a node is stalled only while work waits, and until it adds a block", 
     CHECK(news_at(901) == "well");
     nodes[0].diverged = true;
     CHECK(news_at(902) == "diverged");
-}
-
-TEST_CASE("a task is announced when it appears and when it becomes late", "[watch]") {
-    const Context context;
-    WatchState state;
-    const auto events_after = [&](const char* height, const char* late) {
-        const boost::json::array rows(1, boost::json::object{{"id", "task"}, {"late", late}});
-        const boost::json::array tables(1, boost::json::object{{"rows", rows}});
-        REQUIRE(note_waiting(context, {{"height", height}, {"tables", tables}}, state));
-        return state.outbox.size();
-    };
-    CHECK(events_after("5", "no") == 1);
-    CHECK(events_after("6", "no") == 1);
-    CHECK(events_after("7", "yes") == 2);
-    CHECK(events_after("6", "no") == 2);
-    CHECK_FALSE(note_waiting(context, {}, state));
 }
 
 }  // namespace

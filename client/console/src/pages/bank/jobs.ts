@@ -1,4 +1,4 @@
-// The clerk's jobs, which `sanquan console` runs on the bank's own computer (client/cli/console/local_bank.h).
+// The clerk's jobs, which `sanquan console` runs on the bank's own computer (client/portal/local/local_bank.h).
 import type { wire } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import { count, explain, language, portal, Problem, request, t, transact, visible } from '../../frame';

@@ -1,8 +1,8 @@
 // What waits for the reader, with the tasks first that its silence would decide.
-import { get, link } from '../../frame';
+import { get, link, type TablesOf } from '../../frame';
 
 const LISTED_MAX = 6;
-/** client/cli/watch/reminders.cc reminds of the same kinds. */
+/** client/notices/reminders.cc reminds of the same kinds. */
 const DECIDED_BY_SILENCE = [
   'accept',
   'check-copy',
@@ -43,7 +43,7 @@ const sum = (piles: Pile[]) => piles.reduce((total, { items }) => total + Number
 async function loadPage(kind?: string) {
   // A Chinese answer has the English texts too, so it outlasts a change of language.
   const query = { kind, limit: LISTED_MAX, lang: 'zh' };
-  const { tables } = await get<{ tables: [{ rows: WaitingTask[] }, { rows: Pile[] }] }>('/v1/waiting', query);
+  const { tables } = await get<TablesOf<[WaitingTask, Pile]>>('/v1/waiting', query);
   return { tasks: tables[0].rows, piles: tables[1].rows };
 }
 

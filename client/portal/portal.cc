@@ -1,0 +1,225 @@
+#include "client/portal/portal.h"
+
+#include <algorithm>
+#include <boost/json/value_from.hpp>
+#include <condition_variable>
+#include <utility>
+
+#include "client/lib/transaction_builder.h"
+#include "client/portal/mail_notices.h"
+#include "client/portal/site.h"
+#include "ledger/base/limits.h"
+
+namespace sanquan::portal {
+namespace {
+
+constexpr std::size_t kPortalPieceBytes = 64U << 10U;
+
+unsigned portal_status(Code code) {
+    static const std::map<Code, unsigned> kStatuses{{Code::kAuthenticationRequired, 401},
+                                                    {Code::kAuthenticationFailed, 401},
+                                                    {Code::kForbidden, 403},
+                                                    {Code::kNotFound, 404},
+                                                    {Code::kNoSuchResource, 404},
+                                                    {Code::kMethodNotAllowed, 405},
+                                                    {Code::kTooLong, 413},
+                                                    {Code::kRateLimited, 429}};
+    if (const auto found = kStatuses.find(code); found != kStatuses.end()) {
+        return found->second;
+    }
+    return info(code).group == CodeGroup::kOperating || code == Code::kWrongServer ? 503 : 400;
+}
+
+// A node decodes the path, so an encoded name may mean the stream too.
+bool may_mean_events(std::string_view path) {
+    const std::string_view list = path.substr(0, path.find('/', std::string_view("/v1/").size()));
+    return list == "/v1/events" || list == "/v1/" || list.find('%') != std::string_view::npos;
+}
+
+void sweep_applications(const std::stop_token& stop, ApplicationStore& store) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any never;
+    while (!never.wait_for(lock, stop, std::chrono::minutes(1),
+                           [&] { return stop.stop_requested(); })) {
+        store.erase_expired(client::now_ms());
+    }
+}
+
+}  // namespace
+
+Portal::Portal(Session& session, const PortalHooks& hooks, const Chain& chain,
+               const PortalSettings& settings, std::vector<client::NodeAddress> nodes)
+    : session_(session),
+      settings_(settings),
+      links_(std::move(nodes), settings.private_services),
+      limits_(settings.limits),
+      log_(hooks.on_log),
+      members_(chain),
+      applications_(hooks, chain, settings, members_) {}
+
+Status Portal::open(ConsoleFiles files, const std::filesystem::path& settings_folder) {
+    SANQUAN_TRY(applications_.store().load());
+    applications_.store().erase_expired(client::now_ms());
+    const PortalPlace place{settings_.url, settings_.state, settings_folder, settings_.mail,
+                            [this](boost::json::object line) { log_.write(std::move(line)); }};
+    SANQUAN_TRY_ASSIGN(notices_, make_portal_notices(session_, place));
+    files_ = std::move(files);
+    describe_site(files_, links_.nodes(), {{"portal", description()}});
+    background_.emplace_back(sweep_applications, std::ref(applications_.store()));
+    if (notices_) {
+        background_.emplace_back([this](const std::stop_token& stop) { notices_->run(stop); });
+    }
+    return {};
+}
+
+boost::json::object Portal::description() const {
+    return {{"url", settings_.url},
+            {"operator", settings_.run_by},
+            {"host", settings_.host},
+            {"email", notices_ != nullptr},
+            {"contact", boost::json::value_from(settings_.contact)},
+            {"deposit", boost::json::value_from(settings_.deposit)},
+            {"licence_bytes_max", kBusinessLicenceBytesMax},
+            {"application_days", settings_.limits.application_days}};
+}
+
+std::string Portal::metrics() {
+    return log_.metrics(
+        {connections_, limits_.transfers(), applications_.store().waiting().size()});
+}
+
+void Portal::serve(LocalConnection& browser) {
+    ++connections_;
+    while (const auto request = browser.read()) {
+        const auto began = std::chrono::steady_clock::now();
+        Visit visit{*request, {request->peer}, browser};
+        if (Status answered = answer(visit); !answered) {
+            Error& error = answered.error();
+            const unsigned status = portal_status(error.code);
+            // SECURITY: such a text names the operator's files or the nodes' inner addresses.
+            if (status == 503) {
+                log_.record_failure(error);
+                error.context = "the portal's log has the details";
+            }
+            browser.refuse(status, error);
+        }
+        log_.record(visit.request, visit.caller, browser.tally(),
+                    std::chrono::steady_clock::now() - began);
+    }
+    --connections_;
+}
+
+Status Portal::answer(Visit& visit) {
+    const ServerRequest& request = visit.request;
+    const std::string path = request.path();
+    // A load balancer probes by IP address.
+    const bool is_probe = path == "/healthz" || path == "/readyz";
+    if ((!is_probe && host_name_in(request.header("host")) != host_name_in(settings_.url)) ||
+        !is_from_site(request, settings_.url, files_.contains(path))) {
+        return fail(Code::kForbidden,
+                    "open " + settings_.url + "/; a web server must pass the header Host on");
+    }
+    if (request.method != "GET" && request.method != "HEAD" && request.method != "POST") {
+        return fail(Code::kMethodNotAllowed, "use GET or POST");
+    }
+    if (const auto status = links_.recent_status(request)) {
+        SANQUAN_TRY(limits_.take_page(visit.caller));
+        relay_answer(*status, visit.browser);
+        return {};
+    }
+    if (is_probe || path.starts_with("/v1/")) {
+        return ask_nodes(visit);
+    }
+    if (path.starts_with(kSellersPath)) {
+        return ask_service(visit);
+    }
+    if (path.starts_with("/portal/")) {
+        return answer_own(visit);
+    }
+    SANQUAN_TRY(limits_.take_page(visit.caller));
+    answer_from_site(request, files_, visit.browser);
+    return {};
+}
+
+// A member that has proved itself has its own budget, so strangers at its address cannot lock it out.
+Status Portal::admit(Visit& visit) {
+    const ServerRequest& request = visit.request;
+    // A signature for a node covers the body, which is read only after this.
+    const bool can_prove =
+        request.has_header("authorization") &&
+        (visit.browser.body_left() == 0 || request.target.starts_with(kSellersPath));
+    visit.caller.member = can_prove ? members_.recognise(request) : "";
+    SANQUAN_TRY(limits_.take_request(visit.caller));
+    SANQUAN_TRY(limits_.hold_thread(visit.caller));
+    visit.link = links_.borrow(request.peer);
+    if (can_prove && visit.caller.member.empty()) {
+        visit.caller.member =
+            members_.identify(request, visit.link->nodes).value_or(PortalMember()).organisation;
+    }
+    return {};
+}
+
+Status Portal::read_body(Visit& visit, std::size_t bytes_max) {
+    if (visit.browser.body_left() > bytes_max) {
+        return fail(Code::kTooLong, fmt::format("this path takes at most {} bytes", bytes_max));
+    }
+    SANQUAN_TRY(limits_.hold_memory(visit.caller, visit.browser.body_left()));
+    std::string& body = visit.request.body;
+    body.reserve(visit.browser.body_left());
+    while (const std::size_t count = std::min(visit.browser.body_left(), kPortalPieceBytes)) {
+        body.resize(body.size() + count);
+        SANQUAN_TRY(visit.browser.read_body(std::span(body).last(count)));
+    }
+    return {};
+}
+
+Status Portal::ask_nodes(Visit& visit) {
+    // A node allows one address few streams, and the pages need none.
+    if (may_mean_events(visit.request.path())) {
+        return fail(Code::kNoSuchResource, "a portal forwards no events; use `sanquan watch`");
+    }
+    SANQUAN_TRY(admit(visit));
+    SANQUAN_TRY(read_body(visit, limits::kHttpBodyBytesMax));
+    SANQUAN_TRY_ASSIGN(const auto response, visit.link->nodes.ask(visit.request));
+    visit.link.reset();
+    // The outcome of a transaction is always told, because who does not hear of it may pay twice.
+    if (visit.request.method != "POST") {
+        SANQUAN_TRY(limits_.hold_memory(visit.caller, response.body.size()));
+    }
+    links_.note_status(visit.request, response);
+    relay_answer(response, visit.browser);
+    return {};
+}
+
+Status Portal::ask_service(Visit& visit) {
+    SANQUAN_TRY(admit(visit));
+    const bool moves_file = SellerTarget(visit.request).moves_file();
+    if (!moves_file || visit.caller.member.empty()) {
+        SANQUAN_TRY(limits_.take_stranger_request(visit.caller));
+    }
+    SANQUAN_TRY(moves_file ? limits_.hold_transfer(visit.caller) : Status());
+    visit.link->sellers.forward(visit.request, visit.link->nodes, visit.browser);
+    return {};
+}
+
+Status Portal::answer_own(Visit& visit) {
+    const ServerRequest& request = visit.request;
+    SANQUAN_TRY(admit(visit));
+    SANQUAN_TRY(read_body(
+        visit, request.path() == kApplicationsPath ? kApplicationBodyBytesMax : kPortalPieceBytes));
+    if (request.target.starts_with(kApplicationsPath)) {
+        return applications_.answer(request, visit.caller, visit.link->nodes, visit.browser);
+    }
+    if (!notices_ || !request.target.starts_with("/portal/notices")) {
+        return fail(Code::kNotFound, "/console/nodes.json says what this portal offers");
+    }
+    std::optional<PortalMember> member;
+    if (request.has_header("authorization")) {
+        SANQUAN_TRY_ASSIGN(member, members_.identify(request, visit.link->nodes));
+        visit.caller.member = member->organisation;
+    }
+    return answer_json(notices_->answer(request, member), visit.browser);
+}
+
+}  // namespace sanquan::portal
