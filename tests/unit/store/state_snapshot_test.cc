@@ -233,8 +233,9 @@ TEST_CASE("no flipped bit of a snapshot passes", "[store][snapshot]") {
 }
 
 TEST_CASE("an import goes on after a crash at any step", "[store][snapshot][crash]") {
-    using Loss = VirtualDisk::Loss;
-    const Loss loss = GENERATE(Loss::kNothing, Loss::kUnsynced, Loss::kTorn, Loss::kReordered);
+    const tests::VirtualDisk::Loss loss =
+        GENERATE(tests::VirtualDisk::Loss::kNothing, tests::VirtualDisk::Loss::kUnsynced,
+                 tests::VirtualDisk::Loss::kTorn, tests::VirtualDisk::Loss::kReordered);
     VirtualDisk source;
     const auto store = open_folder(source, "/state");
     for (std::uint64_t height = 1; height <= 60; ++height) {
