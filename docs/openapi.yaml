@@ -3572,7 +3572,7 @@ components:
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
     ServedAsset:
       type: object
-      required: [asset, listed, sold, content, edition]
+      required: [asset, listing, listed, sold, content, edition]
       properties:
         asset: {type: string}
         listing: {type: string}
@@ -3712,10 +3712,10 @@ components:
         since_ms: {$ref: "#/components/schemas/Number64"}
         reason: {type: string}
         evidence: {type: string}
-        appeal: {type: object, title: PendingAppeal, additionalProperties: true, description: "`decide_by_ms`; for the parties and those who decide also `by`, `stop`, `reason`, `evidence` and `time_ms`"}
+        appeal: {type: object, title: PendingAppeal, properties: {decide_by_ms: {$ref: "#/components/schemas/Number64"}, by: {type: string}, reason: {type: string}}, additionalProperties: true, description: "`decide_by_ms`; for the parties and those who decide also `by`, `stop`, `reason`, `evidence` and `time_ms`"}
         appeals: {type: array, items: {$ref: "#/components/schemas/StopAppeal"}, description: "In /v1/stops, for the owners and the offices: all open appeals"}
         more_appeals_key: {type: string, description: "After 100 appellants, /v1/records lists them all under this key"}
-        decision: {type: object, title: UpholdingDecision, additionalProperties: true, description: "Of an upheld stop: `by`, `upheld`, `reason` and `time_ms`"}
+        decision: {type: object, title: UpholdingDecision, properties: {by: {type: string}, reason: {type: string}}, additionalProperties: true, description: "Of an upheld stop: `by`, `upheld`, `reason` and `time_ms`"}
     ActiveFreeze:
       type: object
       description: "Shown to those who may read the freeze"

@@ -158,6 +158,8 @@ def check_references(root, tree, problems):
         for match in _REFERENCE.finditer(text):
             target = match.group(1)
             known = target.replace(".pb.h", ".proto") if target.endswith(".pb.h") else target
+            if target.startswith("client/api/") and target.endswith(".h") and target not in tree.files:  # generated views
+                known = API if target == "client/api/answers.h" else target.removesuffix(".h") + ".yaml"
             if not tree.has_path(known, ""):
                 problems.append(f"{name}:{line_of(text, match.start())}: names {target}, which does not exist")
 

@@ -107,7 +107,9 @@ std::uint8_t Part::get_choice(const char* name, const char* const* words) const 
 std::vector<std::string> Part::get_texts(const char* name) const {
     std::vector<std::string> texts;
     for (const auto& item : items_in(get_member(name))) {
-        texts.emplace_back(text_in(item));
+        if (item.is_string()) {
+            texts.emplace_back(text_in(item));
+        }
     }
     return texts;
 }

@@ -78,6 +78,12 @@ TEST_CASE("a view's lists and maps outlive the view", "[cli]") {
     CHECK_FALSE(balances.contains("USD"));
 }
 
+TEST_CASE("an unchecked view passes over what has another type", "[cli]") {
+    const Dataset dataset(Part::unchecked(written(R"({"title": 1, "keywords": [1, "rain"]})")));
+    CHECK(dataset.title().en().empty());
+    CHECK(dataset.keywords() == std::vector<std::string>{"rain"});
+}
+
 TEST_CASE("a view of a report checks every row", "[cli]") {
     boost::json::array rows;
     rows.push_back(completed(SaleRow::kShape, {{"time", "9"}}));
