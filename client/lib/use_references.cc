@@ -4,6 +4,7 @@
 
 #include "ledger/base/bytes.h"
 #include "ledger/crypto/random.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::client {
 
@@ -15,7 +16,8 @@ void add_use_reference(wire::Operation& operation, RulesVersion rules) {
     constexpr std::size_t kRandomBytes = 12;
     const wire::RecordUse& use = operation.record_use();
     if (rules >= kUseReferenceRules && use.has_paid() && use.reference().empty()) {
-        operation.mutable_record_use()->set_reference("use-" + to_hex(random_bytes(kRandomBytes)));
+        operation.mutable_record_use()->set_reference(
+            references::paid_use(to_hex(random_bytes(kRandomBytes))));
     }
 }
 

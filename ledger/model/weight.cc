@@ -124,7 +124,7 @@ std::size_t weight_of(const wire::Operation& operation) {
 }
 #pragma GCC diagnostic pop
 
-// bench_blocks measures the costliest of each, and compares a block of those with a block of the costliest sales.
+// `sanquan_measure blocks` times the costliest of each, and compares a block of those with a block of the costliest sales.
 std::size_t relief_of(const wire::Operation& operation) {
     constexpr std::size_t kOrderOrDelivery = 6;
     constexpr std::size_t kSettlement = 3;

@@ -9,6 +9,7 @@
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/crypto/random.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::cli {
 namespace {
@@ -72,7 +73,7 @@ Status run_bank_withdraw(Context& context, const BankMemberFlags& flags) {
             "Your change of account still waits, so this payout goes to the old account.",
             "账户变更尚未生效，本笔出金将转入原账户。"));
     }
-    request.set_reference(flags.reference.empty() ? "payout-" + to_hex(random_bytes(8))
+    request.set_reference(flags.reference.empty() ? references::payout(to_hex(random_bytes(8)))
                                                   : flags.reference);
     SendOptions sending = flags.sending;
     sending.remark = [&](const std::string& id) {

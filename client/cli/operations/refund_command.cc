@@ -12,12 +12,13 @@
 #include "client/cli/operations/used_reference.h"
 #include "client/cli/shell/confirm.h"
 #include "client/cli/shell/record_text.h"
-#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/pages.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
+#include "client/trade/buy/buyer.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::cli {
 namespace {
@@ -56,17 +57,14 @@ Status check_refundable(const Context& context, const RefundFlags& flags, const 
     return {};
 }
 
-// Every program writes the first spelling. An earlier release of this command wrote the second.
 std::vector<std::string> refund_references(const RefundFlags& flags, const wire::Money& money) {
     if (!flags.reference.empty()) {
         return {flags.reference};
     }
-    const std::string stem = "refund-" + flags.order + '-';
     if (flags.money.empty()) {
-        return {stem + "rest"};
+        return {references::refund_of_rest(flags.order)};
     }
-    const std::string usual = stem + member_text(to_json(money), "amount");
-    return {usual, usual + money.currency()};
+    return references::refund(flags.order, trade::amount_of(money).to_string(), money.currency());
 }
 
 Result<bool> was_refunded_before(client::LedgerClient& ledger, const RefundFlags& flags,

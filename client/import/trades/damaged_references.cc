@@ -15,6 +15,7 @@
 #include "ledger/base/limits.h"
 #include "ledger/base/number.h"
 #include "ledger/crypto/digest.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::imports {
 namespace {
@@ -143,7 +144,7 @@ std::string reference_digest(const std::string& content) {
 std::string ledger_reference(const std::string& text) {
     const bool fits = text.size() <= limits::kReferenceBytesMax &&
                       std::ranges::all_of(text, [](char c) { return c > ' ' && c <= '~'; });
-    return fits ? text : std::string("ref-").append(reference_digest(text));
+    return fits ? text : references::imported_sale(reference_digest(text));
 }
 
 ReferenceForms reference_forms(const std::string& reference) {

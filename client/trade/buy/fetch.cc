@@ -11,6 +11,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/crypto/random.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::trade {
 namespace {
@@ -185,7 +186,7 @@ Status spend_use(Buyer& buyer, const FetchOptions& options, IncomingFile& file, 
     SANQUAN_TRY(check_seller(buyer, what, access.content));
     SANQUAN_TRY(listener.confirm_use(use));
     if (what.use.empty()) {
-        what.use = "fetch-" + to_hex(random_bytes(kUseReferenceBytes));
+        what.use = references::paid_fetch(to_hex(random_bytes(kUseReferenceBytes)));
         SANQUAN_TRY(file.note_use(what.grant, what.use));
     }
     use.set_reference(what.use);

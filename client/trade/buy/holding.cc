@@ -6,6 +6,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/trade/buy/all_pages.h"
 #include "client/trade/buy/order.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::trade {
 namespace {
@@ -49,10 +50,7 @@ Result<std::vector<Holding>> load_holdings(Buyer& buyer) {
 Result<RenewalOrder> find_renewal(Buyer& buyer, const std::string& order) {
     for (std::size_t attempt = 1; attempt <= kRenewalAttemptsMax; ++attempt) {
         RenewalOrder renewal;
-        renewal.reference.append(kRenewalPrefix).append(order);
-        if (attempt > 1) {
-            renewal.reference.append("-").append(std::to_string(attempt));
-        }
+        renewal.reference = references::renewal(order, attempt);
         SANQUAN_TRY_ASSIGN(renewal.order, find_order(buyer, renewal.reference));
         if (renewal.order.empty()) {
             return renewal;

@@ -6,11 +6,13 @@
 #include <vector>
 
 #include "client/trade/buy/buyer.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::trade {
 
-// Every program names a renewal by this and the order that it renews, so two programs never renew twice.
-constexpr std::string_view kRenewalPrefix = "renew-";
+inline bool names_renewal(std::string_view reference) {
+    return reference.starts_with(references::renewal("", 1));
+}
 
 // Its licences are listed oldest first.
 struct Holding : api::Holding {

@@ -82,7 +82,7 @@ class Purchase {
     // A renewal on this plan is the same purchase, and a trial does not stand in the way of a paid plan.
     Result<bool> look_past_holding(const api::OwnPurchase& own) {
         if (own.grant().empty() || own.order().empty()) {
-            return own.reference().starts_with(kRenewalPrefix);
+            return names_renewal(own.reference());
         }
         SANQUAN_TRY_ASSIGN(const Holding holding, load_holding(buyer_, offer_.terms.asset()));
         const auto latest = holding.licence_of(holding.renews());
@@ -94,7 +94,7 @@ class Purchase {
             report_.reference = renewal.reference;
             return true;
         }
-        if (own.reference().starts_with(kRenewalPrefix)) {
+        if (names_renewal(own.reference())) {
             SANQUAN_TRY_ASSIGN(const Offer bought, load_offer(buyer_, own.listing()));
             return bought.latest_id() == offer_.latest_id();
         }

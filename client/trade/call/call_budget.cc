@@ -14,6 +14,7 @@
 #include "ledger/crypto/derived_key.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
+#include "ledger/model/references.h"
 #include "ledger/model/suite.h"
 
 namespace sanquan::trade {
@@ -70,8 +71,9 @@ Amount CallBudget::left_after(Amount more) const {
 }
 
 std::string CallBudget::reference_of_meter(std::uint64_t which) const {
-    return "call-" + to_hex(derive(HashAlgorithm::kSha256, *this, "reference", which))
-                         .substr(0, kReferenceDigits);
+    return references::budget_meter(
+        to_hex(derive(HashAlgorithm::kSha256, *this, "reference", which))
+            .substr(0, kReferenceDigits));
 }
 
 Result<SigningKey> CallBudget::key_of_meter(const Chain& chain, std::uint64_t which) const {

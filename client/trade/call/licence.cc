@@ -4,6 +4,7 @@
 #include "client/support/progress.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/receive.h"
+#include "ledger/model/references.h"
 
 namespace sanquan::trade {
 namespace {
@@ -58,7 +59,8 @@ Result<std::string> choose_reference(Buyer& buyer, const std::string& listing) {
     SANQUAN_TRY_ASSIGN(const auto own, load_own_purchase(buyer, listing));
     const bool is_first = own.order().empty() && !own.already_bought();
     // A licence from another listing of the asset has other routes and prices, or is for its file.
-    return is_first || own.listing() == listing ? own.reference() : "call-" + listing;
+    return is_first || own.listing() == listing ? own.reference()
+                                                : references::call_licence(listing);
 }
 
 Status check_call_service(Buyer& buyer, const Offer& offer) {

@@ -63,7 +63,7 @@ std::uint64_t MeterSupply::calls_for(Amount money) const {
 
 // A renewal has had its own limit, so its price does not count against this one.
 Status MeterSupply::adopt_renewal(const std::string& reference) {
-    if (!reference.starts_with(kRenewalPrefix) || budget_.licences.contains(reference)) {
+    if (!names_renewal(reference) || budget_.licences.contains(reference)) {
         return {};
     }
     SANQUAN_TRY_ASSIGN(const std::string id, find_order(buyer_, reference));
@@ -78,8 +78,7 @@ Status MeterSupply::take_limit(const std::string& reference) {
         budget_.limit = options_.limit->amount;
         budget_.currency = options_.limit->currency;
     }
-    const bool is_prepaid =
-        reference.starts_with(kRenewalPrefix) && budget_.licences.contains(reference);
+    const bool is_prepaid = names_renewal(reference) && budget_.licences.contains(reference);
     for (const wire::Money& price :
          {is_prepaid ? wire::Money() : offer_.terms.price(), calls_.price()}) {
         if (!amount_of(price).is_zero() && price.currency() != budget_.currency) {

@@ -12,6 +12,7 @@
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/model/references.h"
 #include "ledger/model/state_keys.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/views/agreed_price.h"
@@ -39,7 +40,7 @@ class Holdings {
           block_(contracts::block_on(view_, chain, state.height.next(), state.time)),
           listing_(listing.id()),
           asset_(listing.terms().asset()),
-          stem_("buy-" + asset_ + '-') {}
+          stem_(references::purchase(asset_, "")) {}
 
     void add_order(const std::string& reference, const std::string& id) {
         auto order = contracts::load<wire::OrderRecord>(view_, keys::order(id));
