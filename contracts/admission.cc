@@ -80,15 +80,19 @@ Status check_window(const Transaction& transaction, const BlockContext& block,
     return {};
 }
 
-// Whether the body only publishes editions, of series whose owners have allowed that to the organisation's server.
+// Whether the body only publishes editions or says "no data", for series whose owners have allowed that to the organisation's server.
 bool may_server_publish(const wire::TransactionBody& body, ByteView organisation,
                         const ReadView& view) {
     const auto is_allowed = [&](const wire::Operation& operation) {
-        const std::string& code = operation.record_collection().asset();
+        // The date is required because no transaction before rules version 5 has one.
+        const wire::ChangeSeries& change = operation.change_series();
+        const bool says_no_data = change.change() == wire::SAY_NO_DATA && !change.date().empty();
+        const std::string& code =
+            says_no_data ? change.asset() : operation.record_collection().asset();
         const auto series = series_of(view, code);
         const wire::Publisher* publisher = find_publisher(view, code, *series, organisation);
-        return operation.record_collection().has_edition() && publisher != nullptr &&
-               publisher->by_server();
+        return (says_no_data || operation.record_collection().has_edition()) &&
+               publisher != nullptr && publisher->by_server();
     };
     return body.cosigners().empty() && body.sender() == organisation &&
            std::ranges::all_of(body.operations(), is_allowed);

@@ -57,7 +57,7 @@ Verdict apply_common_rules(const wire::Operation& operation, const Outcome& outc
     return track_open_items(operation, outcome.subject, context, overlay);
 }
 
-Verdict pass_doors(Passage passage) {
+Verdict pass_doors(Passage& passage) {
     SANQUAN_TRY_PASS(pass_office_door(passage));
     SANQUAN_TRY_PASS(pass_substance_door(passage));
     SANQUAN_TRY_PASS(pass_content_door(passage));
@@ -117,10 +117,10 @@ Execution execute(const wire::Operation& operation, const Context& context, Over
     const Overlay::Position start = overlay.position();
     Execution execution = run_contract(operation, context, overlay);
     if (auto* outcome = std::get_if<Outcome>(&execution.result)) {
-        Verdict verdict = pass_doors({operation, context, overlay, start, *outcome});
-        if (verdict.passed() && !context.team_keys.empty()) {
-            note_team_signers(operation, *outcome, context, overlay);
-            verdict = charge_team_keys(context, overlay, start);
+        Passage passage{operation, context, overlay, start, *outcome};
+        Verdict verdict = pass_doors(passage);
+        if (verdict.passed()) {
+            verdict = pass_team_guard(passage, start);
         }
         if (verdict.refused()) {
             execution.result = std::move(verdict.refusal());

@@ -362,6 +362,7 @@ paths:
                       seller: {type: string, description: "Whom to ask, and whose service has the sample and the file"}
                       sample: {$ref: "#/components/schemas/Hex", description: "Its digest; empty if the owners have consented to none"}
                       file: {type: string, enum: [NOT_ASKED, ASKED, REFUSED, AGREED], description: "Where the office's `file-request` stands"}
+                      supervises: {type: boolean, description: "The office may stop this asset, so it can ask for any edition at any time"}
                   channel: {type: string, enum: [CHANNEL_EXCHANGE, CHANNEL_SHARE, CHANNEL_OPEN], description: "Absent for an asset that may be traded"}
                   bodies: {type: array, items: {type: string}, description: "The authorised bodies of a shared asset; for them, its owners and its supervisors"}
                   freeze: {$ref: "#/components/schemas/ActiveFreeze"}
@@ -643,6 +644,7 @@ paths:
                   exclusive_until_ms: {$ref: "#/components/schemas/Number64"}
                   sold_until_ms: {$ref: "#/components/schemas/Number64"}
                   grants_ending: {$ref: "#/components/schemas/Number64"}
+                  subscribers_follow: {type: boolean, description: "The asset is a series. Whoever takes control of it serves the seller's subscribers, and earns their later periods"}
                   open_deliveries: {type: boolean}
                   open_exclusive_deliveries: {type: boolean}
                   irrevocable_until_ms: {$ref: "#/components/schemas/Number64"}
@@ -1683,6 +1685,7 @@ paths:
                   holding: {$ref: "#/components/schemas/HoldingRecord", description: "Of a renewal, a renewed order and an order of a series"}
                   refund: {$ref: "#/components/schemas/RefundRecord", description: "What the seller has given back of its own accord"}
                   refundable: {$ref: "#/components/schemas/Money", description: "Of a settled order, from rules version 4: what the seller can still give back"}
+                  account: {$ref: "#/components/schemas/OrderAccount"}
                   host: {type: string, description: "Its exchange, if that has hosted the order and so may not judge it; otherwise the present host, if any"}
                   licence:
                     title: OrderedLicence
@@ -2149,6 +2152,46 @@ paths:
                         spent_today: {type: array, items: {$ref: "#/components/schemas/Money"}}
                         added_ms: {$ref: "#/components/schemas/Number64"}
                         valid_until_ms: {$ref: "#/components/schemas/Number64"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/organisations/{id}/commitments:
+    get:
+      operationId: getCommitments
+      tags: [organisations]
+      summary: What team keys began that still acts, and what has ended with a key but can be kept
+      parameters:
+        - {name: id, in: path, required: true, schema: {type: string}}
+        - {name: key, in: query, schema: {type: string}, description: Only what the key with this id began}
+      responses:
+        "200":
+          description: The commitments, for the organisation and its supervisors
+          content:
+            application/json:
+              schema:
+                title: Commitments
+                type: object
+                required: [organisation, complete, commitments, stamp]
+                properties:
+                  organisation: {type: string}
+                  complete: {type: boolean, description: False if a limit cut the list short}
+                  commitments:
+                    type: array
+                    items:
+                      title: Commitment
+                      type: object
+                      required: [commitment, kind, asset, party, labels, ended]
+                      properties:
+                        commitment: {type: string, description: Its name in keep_commitments}
+                        kind: {type: string, examples: [listing, negotiation, meter, draft, mandate, agreement, bank-account]}
+                        asset: {type: string, description: Empty if it concerns none}
+                        party: {type: string, description: "The other side, or empty"}
+                        price: {$ref: "#/components/schemas/Money"}
+                        labels: {type: array, items: {type: string}, description: Of the keys that began it}
+                        ended: {type: boolean}
                   stamp: {$ref: "#/components/schemas/Stamp"}
         "400": {$ref: "#/components/responses/Problem"}
         "401": {$ref: "#/components/responses/Problem"}
@@ -3462,6 +3505,7 @@ components:
             holding: {$ref: "#/components/schemas/HoldingRecord"}
             refund: {$ref: "#/components/schemas/RefundRecord"}
             refundable: {$ref: "#/components/schemas/Money"}
+            account: {$ref: "#/components/schemas/OrderAccount"}
             host: {type: string}
     Deposit:
       description: "The price of an order for calls, which claims draw down, or of a subscription, which is released month by month. A time is absent while it depends on a decision"
@@ -3480,6 +3524,24 @@ components:
             settle_after_ms: {$ref: "#/components/schemas/Number64"}
             refund_basis_points: {type: integer, description: "The part of the rest that then goes back, unless somebody acts first"}
             ripe: {type: boolean, description: "`settle_deposit` would settle the rest now"}
+            returning: {$ref: "#/components/schemas/Money", description: "What goes back to the buyer at the end, for the periods that a subscription has missed"}
+    OrderAccount:
+      description: "Where an order's price stands (docs/SUBSCRIPTIONS.md). `paid_out`, `returned` and `held` sum to `price`"
+      type: object
+      required: [price, earned, paid_out, returned, held, returning]
+      properties:
+        price: {$ref: "#/components/schemas/Money", description: "As it was ordered"}
+        earned: {$ref: "#/components/schemas/Money", description: "The price of what the buyer could obtain so far, at most what was not returned"}
+        paid_out: {$ref: "#/components/schemas/Money", description: "What the payees have received and not refunded"}
+        returned: {$ref: "#/components/schemas/Money", description: "What the buyer has got back"}
+        held: {$ref: "#/components/schemas/Money", description: "What is neither paid out nor returned"}
+        returning: {$ref: "#/components/schemas/Money", description: "The part of that which goes back at the end, unless the missed periods still come"}
+        from_ms: {$ref: "#/components/schemas/Number64", description: "A subscription includes the editions that appear from then on"}
+        until_ms: {$ref: "#/components/schemas/Number64", description: "The end of that span"}
+        periods_owed: {type: integer, description: "Of a subscription whose series promises a frequency"}
+        periods_obtained: {type: integer, description: "Those with an edition that the buyer could obtain"}
+        periods_missed: {type: integer, description: "Those that are overdue without one"}
+        vat: {$ref: "#/components/schemas/VatRate"}
     Series:
       description: An asset's editions as a whole (docs/QUERIES.md)
       type: object
@@ -3489,10 +3551,12 @@ components:
         approved: {type: boolean, description: "It is live, graded and reviewed"}
         graded: {type: boolean, description: "Since its description last changed"}
         reviewed: {type: boolean, description: "By the secrecy authority, since its description last changed"}
+        calendar: {$ref: "#/components/schemas/Calendar"}
+        no_data_ms: {type: array, items: {$ref: "#/components/schemas/Number64"}, description: The beginnings of the recent periods that have no data}
         frequency: {type: string, description: "As described now; empty if none is", examples: [R/P1D]}
         period_ms: {$ref: "#/components/schemas/Number64", description: "The approved time between editions; 0 without a promise"}
         editions: {type: integer, description: "The highest number"}
-        newest: {type: integer, description: "The highest published edition that corrects none"}
+        newest: {type: integer, description: "The published edition with the latest date that corrects none; before rules version 5, the highest"}
         on_sale: {type: integer, description: "What a new order is delivered; 0 if nothing is on sale"}
         last_ms: {$ref: "#/components/schemas/Number64", description: "When the latest edition that corrects none came, or the series was approved"}
         due_ms: {$ref: "#/components/schemas/Number64", description: "The next edition is late after this time; 0 without a promise"}
@@ -3510,12 +3574,14 @@ components:
           required: [state]
           properties:
             state: {type: string, description: "OK, or the code that keeps everybody from downloading it", examples: [OK, EDITION_WAITING, EDITION_STOPPED, CONTENT_WITHDRAWN]}
+            dated_ms: {$ref: "#/components/schemas/Number64", description: "From rules version 5: the moment by which editions are ordered"}
             included: {type: string, description: "With `grant` or `order`: OK, or the code that says why the licence does not include it. Only /v1/access says whether the licence is in force"}
     Holding:
       description: "One customer's licences and packages for one asset. An end that waits for an office's decision is 18446744073709551615"
       type: object
       required: [asset, title, until_ms, running, renews, listing, subscription, licences]
       properties:
+        editions_until_ms: {$ref: "#/components/schemas/Number64", description: "When the last subscription stops bringing new editions; the licence can last longer"}
         asset: {type: string}
         title: {$ref: "#/components/schemas/Text"}
         until_ms: {$ref: "#/components/schemas/Number64", description: "When the last licence ends"}
@@ -3702,7 +3768,7 @@ components:
       required: [stop, kind]
       properties:
         stop: {type: string, description: "The subject of appeal_stop and decide_stop"}
-        kind: {type: string, enum: [FREEZE, SUSPENSION, NEGATIVE_REVIEW, CORE_GRADING, PROHIBITION, ADVERSE_FINDING, CLOSURE_AWAITED, CONSENT_WITHDRAWN, REVOCATION]}
+        kind: {type: string, enum: [FREEZE, SUSPENSION, NEGATIVE_REVIEW, CORE_GRADING, PROHIBITION, ADVERSE_FINDING, CLOSURE_AWAITED, CONSENT_WITHDRAWN, REVOCATION, STOPPED_EDITION]}
         form: {type: string}
         may_appeal: {type: boolean, description: "The caller can appeal now; from rules version 4"}
         own_appeal: {$ref: "#/components/schemas/StopAppeal", description: "The caller's open appeal"}
@@ -4121,6 +4187,23 @@ components:
         reason: {type: string}
         evidence: {$ref: "#/components/schemas/Hex"}
         claimed_ms: {$ref: "#/components/schemas/Number64"}
+    Calendar:
+      type: object
+      description: "How a series divides time into periods (contracts/rights/calendar.h). An irregular series has neither length nor months."
+      required: [length_ms, months, working_days]
+      properties:
+        length_ms: {$ref: "#/components/schemas/Number64"}
+        months: {type: integer, format: int64, minimum: 0}
+        working_days: {type: boolean, description: "its periods are days, and only the working days are promised"}
+    CalendarRecord:
+      type: object
+      description: "\"calendar/<asset>\""
+      required: [working_days, former, newest, reaches_ms]
+      properties:
+        working_days: {type: boolean, description: "as the offices last approved"}
+        former: {type: array, items: {$ref: "#/components/schemas/Calendar"}, description: "earlier calendars, which running orders may still have"}
+        newest: {type: array, items: {$ref: "#/components/schemas/DatedEdition"}, description: "the originals with the latest dates, latest first"}
+        reaches_ms: {$ref: "#/components/schemas/Number64", description: "the latest date in any period's entry"}
     CallOffer:
       type: object
       description: "In CreateListing, and as the record \"call-offer/<listing>\"."
@@ -4201,8 +4284,9 @@ components:
       properties:
         asset: {type: string}
         change: {$ref: "#/components/schemas/SeriesChange"}
-        publisher: {type: string, description: "with the last two changes"}
+        publisher: {type: string, description: "with ALLOW_PUBLISHER and FORBID_PUBLISHER"}
         by_server: {type: boolean, description: "with ALLOW_PUBLISHER: its delivery keys may publish too"}
+        date: {type: string, description: "with SAY_NO_DATA: a date in that period; empty: now"}
     ChangeTeamKey:
       type: object
       description: "Replaces a team key's label, powers and daily sums. What it has spent today still counts."
@@ -4279,6 +4363,13 @@ components:
       required: [contents]
       properties:
         contents: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "the latest batches of live data, newest last"}
+    CommitmentRecord:
+      type: object
+      description: "\"commitment/<organisation>/<commitment>\": who began something that acts later. Without this record, ordinary keys began it before any recovery."
+      required: [keys, recoveries]
+      properties:
+        keys: {type: array, items: {$ref: "#/components/schemas/Hex"}, description: "the team keys that signed"}
+        recoveries: {$ref: "#/components/schemas/Number64", description: "RecoveryRecord.recoveries at that time"}
     Complain:
       type: object
       properties:
@@ -4384,13 +4475,14 @@ components:
       enum: [COPY_TITLE_UNSPECIFIED, COPY_TWIN, COPY_CONSENTED, COPY_DECIDED, COPY_SUCCESSOR, COPY_PART]
     CorrectCredit:
       type: object
-      description: "Takes back a mistaken credit, as far as the member still has the money. A second office signs too."
+      description: "Takes back a mistaken credit. What the member no longer has becomes its debt. A second office signs too."
       properties:
         money: {$ref: "#/components/schemas/Money", description: "at most the credit"}
         line: {$ref: "#/components/schemas/Number64", description: "a deposit or a returned payout, which then waits again; or"}
         reference: {type: string, description: "that of the sender's IssueMoney; or"}
         payout: {type: string, description: "a filed one that was ended as failed, and then counts as paid"}
         reason: {type: string}
+        bank: {type: string, description: "a dismissed bank that made the credit; empty: the sender"}
     CorrectionRecord:
       type: object
       description: "\"correction/<id>\". The member appeals against the stop \"revocation/correction/<id>\"."
@@ -4570,6 +4662,20 @@ components:
         source_class_before: {$ref: "#/components/schemas/SourceClass"}
         owner_before: {type: string}
         evidence: {$ref: "#/components/schemas/Hex", description: "for a change of owner"}
+    DatedEdition:
+      type: object
+      required: [edition, dated_ms]
+      properties:
+        edition: {type: integer, format: int64, minimum: 0}
+        dated_ms: {$ref: "#/components/schemas/Number64"}
+    DebtRecord:
+      type: object
+      description: "\"bank-debt/<member>/<currency>\": what corrections could not take. It exists until it is paid or overruled."
+      required: [member, corrections]
+      properties:
+        member: {type: string}
+        owed: {$ref: "#/components/schemas/Money"}
+        corrections: {type: array, items: {type: string}, description: "oldest first; each is owed its sum, less what it has taken"}
     DecideStop:
       type: object
       description: "Ends a stop or upholds it. For an incident or finding that was answered, it accepts or rejects the answer."
@@ -5044,6 +5150,7 @@ components:
         price_min: {$ref: "#/components/schemas/Money", description: "least price of a licence, a paid use or a product"}
         call_price_min: {$ref: "#/components/schemas/Money", description: "least price of `per_calls` calls"}
         per_calls: {type: integer, format: int64, minimum: 0, description: "0 counts as 1"}
+        lowers_terms: {type: boolean, description: "the owners accept less than a running grant to the same holder gives them"}
     GrantRole:
       type: object
       properties:
@@ -5152,6 +5259,11 @@ components:
       type: object
       properties:
         order: {type: string}
+    KeepCommitments:
+      type: object
+      description: "An administrator takes over what a key began, so that it does not end with that key, or counts again after its end."
+      properties:
+        commitments: {type: array, items: {type: string}, description: "at most 64, as in \"listing/<id>\""}
     KeyAlgorithm:
       type: string
       description: "ED25519: RFC 8032, raw 32-byte key · SM2: GB/T 32918, uncompressed SEC1 point · ECDSA_P256: FIPS 186-5, uncompressed SEC1 point"
@@ -5612,6 +5724,8 @@ components:
         end_hosting: {$ref: "#/components/schemas/EndHosting"}
         add_team_key: {$ref: "#/components/schemas/AddTeamKey"}
         change_team_key: {$ref: "#/components/schemas/ChangeTeamKey"}
+        keep_commitments: {$ref: "#/components/schemas/KeepCommitments"}
+        rename_organisation: {$ref: "#/components/schemas/RenameOrganisation"}
         confirm_copy: {$ref: "#/components/schemas/ConfirmCopy"}
         release_key: {$ref: "#/components/schemas/ReleaseKey"}
         prove_bad_chunk: {$ref: "#/components/schemas/ProveBadChunk"}
@@ -5635,9 +5749,29 @@ components:
         end_payout: {$ref: "#/components/schemas/EndPayout"}
         close_bank_day: {$ref: "#/components/schemas/CloseBankDay"}
         correct_credit: {$ref: "#/components/schemas/CorrectCredit"}
+        settle_debt: {$ref: "#/components/schemas/SettleDebt"}
         set_vat: {$ref: "#/components/schemas/SetVat"}
         record_invoice: {$ref: "#/components/schemas/RecordInvoice"}
         void_invoice: {$ref: "#/components/schemas/VoidInvoice"}
+    OrderAccountRecord:
+      type: object
+      description: "\"order-account/<order>\": what the order has fixed, and what is decided about its price (contracts/market/deposits/account.h). Exists for a subscription, prepaid calls, a renewal and an agreed price. Any other order says all this itself."
+      required: [buyer, seller, exchange, priced_ms, from_ms, until_ms, dated_from_ms, first_period, repeats_edition, called_ms]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        exchange: {type: string}
+        priced_ms: {$ref: "#/components/schemas/Number64", description: "the VAT of this moment holds"}
+        from_ms: {$ref: "#/components/schemas/Number64", description: "a subscription's span, in which its editions appear"}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        calendar: {$ref: "#/components/schemas/Calendar"}
+        dated_from_ms: {$ref: "#/components/schemas/Number64", description: "the periods that it is owed begin here, and last as long as the span"}
+        first_period: {$ref: "#/components/schemas/Number64", description: "that of the edition with which the holding began; no earlier one earns anything"}
+        repeats_edition: {type: boolean, description: "a renewal's buyer already has the edition that is delivered"}
+        released: {$ref: "#/components/schemas/Money", description: "to the payees, and beyond complaint"}
+        awarded: {$ref: "#/components/schemas/Money", description: "to the buyer, by rulings"}
+        prepaid: {$ref: "#/components/schemas/Money", description: "of calls: refunds from the payees' balances that no return has counted yet"}
+        called_ms: {$ref: "#/components/schemas/Number64", description: "of calls: when the earliest meter with a claim was opened"}
     OrderOwnership:
       type: object
       description: "The owners sell a whole asset with its data. The sellers and the buyer sign. The price waits in the escrow of an order without a listing, whose settlement passes the ownership."
@@ -5803,6 +5937,21 @@ components:
         question: {type: string, description: "statement id"}
         until_ms: {$ref: "#/components/schemas/Number64", description: "from here on, the offices' silence counts as acceptance"}
         rejected: {type: boolean}
+    PeriodEntry:
+      type: object
+      required: [period, edition, since_ms, others, no_data]
+      properties:
+        period: {$ref: "#/components/schemas/Number64"}
+        edition: {type: integer, format: int64, minimum: 0, description: "the one that fills it; 0 while none is out, or all are stopped"}
+        since_ms: {$ref: "#/components/schemas/Number64", description: "when that edition appeared"}
+        others: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "further files and corrections that are out, which take its place if it is stopped"}
+        no_data: {type: boolean, description: "as its publisher said"}
+    PeriodsRecord:
+      type: object
+      description: "\"periods/<asset>/<calendar>/<page>\": the entries of consecutive periods, ascending."
+      required: [entries]
+      properties:
+        entries: {type: array, items: {$ref: "#/components/schemas/PeriodEntry"}}
     PilotRecord:
       type: object
       description: "pilot/<sector>: the application that the approval of a pilot sector cited."
@@ -5863,6 +6012,14 @@ components:
       type: string
       description: "POWER_READ: every team key has it · POWER_SPEND: buy, download and call · POWER_SELL: register, list and deliver · POWER_PUBLISH: add and withdraw editions · POWER_PAYOUT: ask the bank for a payout, and sign it · POWER_DECIDE: decide an office's cases · POWER_ADMINISTER: all powers without a daily sum, as one signature toward the threshold"
       enum: [POWER_UNSPECIFIED, POWER_READ, POWER_SPEND, POWER_SELL, POWER_PUBLISH, POWER_PAYOUT, POWER_DECIDE, POWER_ADMINISTER]
+    PricedRecord:
+      type: object
+      description: "\"priced/<negotiation>\": when its price was last named."
+      required: [buyer, seller, priced_ms]
+      properties:
+        buyer: {type: string}
+        seller: {type: string}
+        priced_ms: {$ref: "#/components/schemas/Number64"}
     PrivateOfferRecord:
       type: object
       description: "\"private-offer/<negotiation>\""
@@ -6032,6 +6189,14 @@ components:
         count: {$ref: "#/components/schemas/Number64"}
         paid: {$ref: "#/components/schemas/Money"}
         reference: {type: string, description: "optional, unique per sender: a repeated use is refused and pays nothing"}
+    RecoveryRecord:
+      type: object
+      description: "\"recovery/<organisation>\": how often offices have replaced all of its keys, from rules version 5 on."
+      required: [recoveries, recovered_ms, objected_ms]
+      properties:
+        recoveries: {$ref: "#/components/schemas/Number64"}
+        recovered_ms: {$ref: "#/components/schemas/Number64", description: "the latest"}
+        objected_ms: {$ref: "#/components/schemas/Number64", description: "when its present keys last objected to a recovery; 0: never"}
     RedeemMoney:
       type: object
       properties:
@@ -6125,6 +6290,13 @@ components:
       properties:
         name: {type: string}
         reason: {type: string}
+    RenameOrganisation:
+      type: object
+      description: "The informatisation authority enters an organisation's new name. The organisation signs too, unless it has no keys."
+      properties:
+        id: {type: string}
+        name: {$ref: "#/components/schemas/Text"}
+        evidence: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the documents shown"}
     ReplaceVoteKey:
       type: object
       description: "A fresh vote key of one's own node: after a theft or a lost vote log. It counts from the next epoch on."
@@ -6179,6 +6351,7 @@ components:
         currency: {type: string}
         line: {$ref: "#/components/schemas/Number64"}
         meaning: {$ref: "#/components/schemas/LineMeaning"}
+        bank: {type: string, description: "a dismissed bank, whose line the sender resolves with a second office; empty: the sender"}
     ResolveObjection:
       type: object
       properties:
@@ -6419,8 +6592,19 @@ components:
         former_owners: {type: array, items: {type: string}, description: "oldest first"}
     SeriesChange:
       type: string
-      description: "REVIEW_EACH_EDITION: an office demands to see each edition first · REVIEW_NO_EDITION: it gives that up · ALLOW_PUBLISHER: the owners let an organisation publish alone"
-      enum: [SERIES_CHANGE_UNSPECIFIED, REVIEW_EACH_EDITION, REVIEW_NO_EDITION, ALLOW_PUBLISHER, FORBID_PUBLISHER]
+      description: "REVIEW_EACH_EDITION: an office demands to see each edition first · REVIEW_NO_EDITION: it gives that up · ALLOW_PUBLISHER: the owners let an organisation publish alone · SAY_NO_DATA: a publisher says that a period has no data"
+      enum: [SERIES_CHANGE_UNSPECIFIED, REVIEW_EACH_EDITION, REVIEW_NO_EDITION, ALLOW_PUBLISHER, FORBID_PUBLISHER, SAY_NO_DATA]
+    SeriesHandover:
+      type: object
+      description: "A change of the owners who control a series."
+      required: [time_ms, heir, left, before, editions]
+      properties:
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        heir: {type: string, description: "the largest owner, who serves the subscribers of those who left"}
+        left: {type: array, items: {type: string}, description: "the sellers that gave up their rights; ascending"}
+        before: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}, description: "the owners until then"}
+        split: {$ref: "#/components/schemas/Split", description: "of a sale by the new owners, without tax and fees"}
+        editions: {type: integer, format: int64, minimum: 0, description: "recorded until then"}
     SeriesRecord:
       type: object
       description: "\"series/<asset>\": exists once the asset has an edition's record, or an office has reviewed it as live data."
@@ -6456,6 +6640,12 @@ components:
         asset: {type: string}
         channel: {$ref: "#/components/schemas/Channel"}
         bodies: {type: array, items: {type: string}, description: "CHANNEL_SHARE: the authorised bodies besides the owners"}
+    SetHolidays:
+      type: object
+      description: "Adds a year's entries to the code lists `holiday` and `workday`. Each is a day or a span, such as \"2027-10-01..2027-10-07\"."
+      properties:
+        holidays: {type: array, items: {type: string}}
+        workdays: {type: array, items: {type: string}}
     SetRuleParameter:
       type: object
       properties:
@@ -6487,6 +6677,12 @@ components:
         listing_reference: {type: string, description: "instead of the id, so that one transaction can create a listing and state its VAT"}
         rate_basis_points: {type: integer, format: int64, minimum: 0, description: "600 is 6 %"}
         not_included: {type: boolean, description: "the buyer owes the VAT on top of the price, outside the ledger; only for a listing"}
+    SettleDebt:
+      type: object
+      description: "Pays a member's debt from its free balance, as far as that reaches. The member or a settlement bank sends it."
+      properties:
+        member: {type: string}
+        currency: {type: string}
     SettleDeposit:
       type: object
       description: "Carries out the result of a complaint about a deposit, releases the months that a subscription has run, or pays out the rest after the term. The rules say who gets what."
@@ -6693,6 +6889,13 @@ components:
         set_validators: {$ref: "#/components/schemas/SetValidators"}
         upgrade_rules: {$ref: "#/components/schemas/UpgradeRules"}
         set_rule_row: {$ref: "#/components/schemas/SetRuleRow"}
+        set_holidays: {$ref: "#/components/schemas/SetHolidays"}
+    SuccessionRecord:
+      type: object
+      description: "succession/<asset>"
+      required: [handovers]
+      properties:
+        handovers: {type: array, items: {$ref: "#/components/schemas/SeriesHandover"}, description: "oldest first"}
     SupplyRecord:
       type: object
       description: "\"supply/<currency>\""
@@ -6929,6 +7132,8 @@ components:
         end_hosting: {oneOf: [{$ref: "#/components/schemas/EndHosting"}, {type: "null"}]}
         add_team_key: {oneOf: [{$ref: "#/components/schemas/AddTeamKey"}, {type: "null"}]}
         change_team_key: {oneOf: [{$ref: "#/components/schemas/ChangeTeamKey"}, {type: "null"}]}
+        keep_commitments: {oneOf: [{$ref: "#/components/schemas/KeepCommitments"}, {type: "null"}]}
+        rename_organisation: {oneOf: [{$ref: "#/components/schemas/RenameOrganisation"}, {type: "null"}]}
         confirm_copy: {oneOf: [{$ref: "#/components/schemas/ConfirmCopy"}, {type: "null"}]}
         release_key: {oneOf: [{$ref: "#/components/schemas/ReleaseKey"}, {type: "null"}]}
         prove_bad_chunk: {oneOf: [{$ref: "#/components/schemas/ProveBadChunk"}, {type: "null"}]}
@@ -6952,6 +7157,7 @@ components:
         end_payout: {oneOf: [{$ref: "#/components/schemas/EndPayout"}, {type: "null"}]}
         close_bank_day: {oneOf: [{$ref: "#/components/schemas/CloseBankDay"}, {type: "null"}]}
         correct_credit: {oneOf: [{$ref: "#/components/schemas/CorrectCredit"}, {type: "null"}]}
+        settle_debt: {oneOf: [{$ref: "#/components/schemas/SettleDebt"}, {type: "null"}]}
         set_vat: {oneOf: [{$ref: "#/components/schemas/SetVat"}, {type: "null"}]}
         record_invoice: {oneOf: [{$ref: "#/components/schemas/RecordInvoice"}, {type: "null"}]}
         void_invoice: {oneOf: [{$ref: "#/components/schemas/VoidInvoice"}, {type: "null"}]}
@@ -6975,6 +7181,12 @@ components:
         settled_ms: {$ref: "#/components/schemas/Number64"}
         issued_ms: {$ref: "#/components/schemas/Number64"}
         profile: {type: string, description: "\"demo\" or \"production\""}
+    WaiverRecord:
+      type: object
+      description: "price-waiver/<asset>/<sample's digest, or \"open\">: the sources' grants whose owners let this out for nothing."
+      required: [grants]
+      properties:
+        grants: {type: array, items: {type: string}, description: "ascending"}
     WasPublicRecord:
       type: object
       description: "was-public/<asset>: exists once a revision has withdrawn the asset from the public."

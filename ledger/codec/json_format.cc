@@ -32,6 +32,8 @@ constexpr std::string_view kShownOnlyWhenSet[] = {
     "sanquan.wire.AppealObjection.product", "sanquan.wire.CreateListing.sealed_only",
     "sanquan.wire.GrantRight.per_calls",    "sanquan.wire.PlaceOrder.renews",
     "sanquan.wire.RevokeRight.evidence",    "sanquan.wire.ReportDelivery.seller",
+    "sanquan.wire.ChangeSeries.date",       "sanquan.wire.ResolveLine.bank",
+    "sanquan.wire.CorrectCredit.bank",      "sanquan.wire.GrantRight.lowers_terms",
 };
 
 bool is_always_shown(const FieldDescriptor& field) {

@@ -57,5 +57,8 @@ inline Bytes payout_file(ByteView currency, ByteView bank, std::uint64_t file) {
 inline Bytes credit(ByteView bank, ByteView reference) { return join({"credit", bank, reference}); }
 inline Bytes correction(ByteView id) { return join({"correction", id}); }
 inline Bytes last_correction(ByteView member) { return join({"correction-last", member}); }
+inline Bytes bank_debt(ByteView member, ByteView currency) {
+    return join({"bank-debt", member, currency});
+}
 
 }  // namespace sanquan::keys

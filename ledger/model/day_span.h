@@ -11,6 +11,8 @@ namespace sanquan {
 // The calendar's two code lists. In genesis, an entry is the parameter LIST.SPAN with the value 1.
 inline constexpr std::string_view kHolidayList = "holiday";
 inline constexpr std::string_view kWorkdayList = "workday";  // weekend days that are worked
+// The frequency of a series that promises an edition for each working day. ISO 8601 has no period for that.
+inline constexpr std::string_view kWorkingDaysFrequency = "working-days";
 
 inline constexpr const char* kDaySpanShape =
     "use a date such as 2027-01-01, or up to 31 days such as 2027-10-01..2027-10-07";

@@ -19,5 +19,12 @@ inline Bytes content_stopped(ByteView content) { return join({"digest-stopped", 
 inline Bytes undeliverable(ByteView asset, ByteView seller) {
     return join({"undeliverable", asset, seller});
 }
+inline Bytes calendar(ByteView asset) { return join({"calendar", asset}); }
+inline Bytes periods(ByteView asset, ByteView calendar_name, std::uint64_t page) {
+    return join({"periods", asset, calendar_name, std::to_string(page)});
+}
+inline Bytes raw_edition(ByteView asset, ByteView content) {
+    return join({"raw-edition", asset, to_hex(content)});
+}
 
 }  // namespace sanquan::keys

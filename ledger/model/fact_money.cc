@@ -12,8 +12,8 @@ namespace {
 
 // How the names of facts that hold a bare amount begin.
 constexpr auto kMoneyFacts = std::to_array<std::string_view>(
-    {"amount", "balance", "escrow", "funds", "issued", "paid", "price", "refund", "shortfall",
-     "surplus", "total", "unrecovered"});
+    {"amount", "balance", "call_price", "debt", "escrow", "funds", "issued", "paid", "price",
+     "refund", "shortfall", "surplus", "total", "unrecovered"});
 constexpr auto kVerbatimFacts =
     std::to_array<std::string_view>({"catalogue", "field", "form", "list", "requirement",
                                      "identifier", "name", "purpose", "reason", "reference"});

@@ -14,5 +14,10 @@ inline Bytes order_sale(ByteView order) { return join({"order-sale", order}); }
 inline Bytes order_reserve(ByteView content, ByteView first_owner) {
     return join({"order-reserve", to_hex(content), first_owner});
 }
+inline Bytes succession(ByteView asset) { return join({"succession", asset}); }
+// An empty `sample` stands for the open channel.
+inline Bytes price_waiver(ByteView asset, ByteView sample) {
+    return join({"price-waiver", asset, sample.empty() ? std::string("open") : to_hex(sample)});
+}
 
 }  // namespace sanquan::keys

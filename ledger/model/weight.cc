@@ -22,11 +22,11 @@ int per_node_key(const wire::Operation& operation) {
     return (admission.has_tls_key() ? 1 : 0) + (admission.has_vote_key() ? 1 : 0);
 }
 
-// if it removes a node, sets the validators or sets a rule row
+// if it removes a node, or sets the validators, a rule row or holidays
 bool if_wide_proposal(const wire::Operation& operation) {
     const wire::SubmitProposal& proposal = operation.submit_proposal();
     return proposal.has_remove_node() || proposal.has_set_rule_row() ||
-           proposal.has_set_validators();
+           proposal.has_set_validators() || proposal.has_set_holidays();
 }
 
 // An exclusive grant is held against up to kExclusiveScanGrantsMax grants and what they rest on.

@@ -58,29 +58,28 @@ std::string total_line(const Context& context, const wire::Money& money,
 }
 
 // The signer of these reads only their fields. Any other operation needs sum_lines, or SigningTerms::text_of to ask a node.
-using WithoutTerms =
-    Messages<wire::RegisterOrganisation, wire::ClaimOrganisation, wire::ConfirmOrganisation,
-             wire::AddKey, wire::RevokeKey, wire::AddDeliveryKey, wire::AddTeamKey,
-             wire::ChangeTeamKey, wire::SetThreshold, wire::GrantRole, wire::RevokeRole,
-             wire::ApprovePilotSector, wire::RevokeMandate, wire::BookLine, wire::ResolveLine,
-             wire::RegisterAccount, wire::FilePayouts, wire::EndPayout, wire::CloseBankDay,
-             wire::SetVat, wire::RecordInvoice, wire::VoidInvoice, wire::OpenTender,
-             wire::SubmitBid, wire::AwardTender, wire::CancelTender, wire::SubmitProposal,
-             wire::AddNodeKey, wire::RevokeNodeKey, wire::ReplaceVoteKey, wire::RestartLedger,
-             wire::ReportReadiness, wire::ChangeNodeAddress, wire::RevokeRight, wire::RegisterAsset,
-             wire::ObjectToAsset, wire::ResolveObjection, wire::AppealObjection, wire::CertifyAsset,
-             wire::ReviewGrading, wire::ChangeAssetStatus, wire::AmendAsset, wire::ReviseDataset,
-             wire::SeparateAsset, wire::RecordReview, wire::Freeze, wire::RatifyFreeze,
-             wire::AppealStop, wire::DecideStop, wire::LicenseAsset, wire::AggregateAssets,
-             wire::ProcessAsset, wire::DeclareStageNotNeeded, wire::ChangeListing,
-             wire::RecordCollection, wire::PublishService, wire::Deliver, wire::AcceptDelivery,
-             wire::Complain, wire::ResolveComplaint, wire::WithdrawComplaint, wire::ReferComplaint,
-             wire::SettleDeposit, wire::CancelOrder, wire::SettleOrder, wire::RecordApplication,
-             wire::IssueVoucher, wire::SetChannel, wire::OfferHosting, wire::HostAsset,
-             wire::EndHosting, wire::ChangeEdition, wire::ChangeSeries, wire::ReportDelivery,
-             wire::OpenMeter, wire::ClaimMeter, wire::CloseMeter, wire::ConfirmCopy,
-             wire::ReleaseKey, wire::ProveBadChunk, wire::MakeStatement, wire::EndStatement,
-             wire::ProposeAgreement, wire::ChangeAgreement, wire::ShareRevenue, wire::CancelDraft>;
+using WithoutTerms = Messages<
+    wire::RegisterOrganisation, wire::ClaimOrganisation, wire::ConfirmOrganisation, wire::AddKey,
+    wire::RevokeKey, wire::AddDeliveryKey, wire::AddTeamKey, wire::ChangeTeamKey,
+    wire::SetThreshold, wire::GrantRole, wire::RevokeRole, wire::ApprovePilotSector,
+    wire::RevokeMandate, wire::BookLine, wire::ResolveLine, wire::RegisterAccount,
+    wire::FilePayouts, wire::EndPayout, wire::CloseBankDay, wire::SetVat, wire::RecordInvoice,
+    wire::VoidInvoice, wire::OpenTender, wire::SubmitBid, wire::AwardTender, wire::CancelTender,
+    wire::SubmitProposal, wire::AddNodeKey, wire::RevokeNodeKey, wire::ReplaceVoteKey,
+    wire::RestartLedger, wire::ReportReadiness, wire::ChangeNodeAddress, wire::RevokeRight,
+    wire::RegisterAsset, wire::ObjectToAsset, wire::ResolveObjection, wire::AppealObjection,
+    wire::CertifyAsset, wire::ReviewGrading, wire::ChangeAssetStatus, wire::AmendAsset,
+    wire::ReviseDataset, wire::SeparateAsset, wire::RecordReview, wire::Freeze, wire::RatifyFreeze,
+    wire::AppealStop, wire::DecideStop, wire::LicenseAsset, wire::AggregateAssets,
+    wire::ProcessAsset, wire::DeclareStageNotNeeded, wire::ChangeListing, wire::RecordCollection,
+    wire::PublishService, wire::Deliver, wire::AcceptDelivery, wire::Complain,
+    wire::ResolveComplaint, wire::WithdrawComplaint, wire::ReferComplaint, wire::SettleDeposit,
+    wire::CancelOrder, wire::SettleOrder, wire::RecordApplication, wire::IssueVoucher,
+    wire::SetChannel, wire::OfferHosting, wire::HostAsset, wire::EndHosting, wire::ChangeEdition,
+    wire::ChangeSeries, wire::ReportDelivery, wire::OpenMeter, wire::ClaimMeter, wire::CloseMeter,
+    wire::ConfirmCopy, wire::ReleaseKey, wire::ProveBadChunk, wire::MakeStatement,
+    wire::EndStatement, wire::ProposeAgreement, wire::ChangeAgreement, wire::ShareRevenue,
+    wire::CancelDraft, wire::KeepCommitments, wire::RenameOrganisation, wire::SettleDebt>;
 
 template <typename Message>
     requires requires(const Message& message) { message.money(); }
@@ -405,6 +404,14 @@ std::string SigningTerms::text_of(const wire::LiftFreeze& lifting) {
 
 std::string SigningTerms::text_of(const wire::GrantRight& grant) {
     std::string text = least_price_lines(context_, grant);
+    if (grant.lowers_terms()) {
+        text += term_line(
+            paint(context_, 'y',
+                  context_.say("warning: this lowers the share or least price of an earlier grant, "
+                               "and the holder can make every sale on the lower terms",
+                               "警告：本授权降低了先前授权的分成或最低价，获得方此后的每笔销售均可"
+                               "按较低条件进行")));
+    }
     if (leaves_price_open(grant, body_.sender())) {
         text += term_line(
             paint(context_, 'y',

@@ -11,6 +11,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/model/state_record.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/bank_records.h"
 #include "node/gateway/views/statement_access.h"
 #include "node/index/subjects.h"
 
@@ -25,8 +26,8 @@ constexpr std::string_view kPublic[] = {
     "rule-index",   "delivery-key", "delivery-keys",  "service",    "sealing",       "host-service",
     "custodians",   "vat"};
 
-constexpr std::string_view kBesideOrder[] = {"order-sale", "deposit", "first-fee", "holding",
-                                             "refund"};
+constexpr std::string_view kBesideOrder[] = {"order-sale", "deposit", "first-fee",
+                                             "holding",    "refund",  "order-account"};
 
 // As for reading it: an open asset's record is everybody's, another one any registered organisation's. That a code is
 // not in use is no secret.
@@ -100,7 +101,7 @@ Bytes main_record_of(const Bytes& key, const KeyShape& shape) {
     if (shape.type == "revenue-promise") {
         return keys::revenue(shape.id);
     }
-    if (shape.type == "private-offer") {
+    if (shape.type == "private-offer" || shape.type == "priced") {
         return keys::negotiation(shape.id);
     }
     return std::ranges::find(kBesideOrder, shape.type) != std::end(kBesideOrder)
@@ -111,7 +112,7 @@ Bytes main_record_of(const Bytes& key, const KeyShape& shape) {
 }  // namespace
 
 bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& viewer) {
-    if (viewer.sees_everything) {
+    if (viewer.sees_everything || is_inherited_record(state, shape, viewer)) {
         return true;
     }
     const bool is_about_appeal = shape.type == "stop-case" || shape.type == "stop-appeal" ||
@@ -123,7 +124,7 @@ bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& v
     if (shape.type == "collected") {
         return has_role(state, viewer.organisation, wire::SECRECY_AUTHORITY);
     }
-    if (shape.type == "balance") {
+    if (shape.type == "balance" || shape.type == "bank-debt") {
         return has_role(state, viewer.organisation, wire::SETTLEMENT_BANK);
     }
     if (shape.type == "bid") {
@@ -134,7 +135,8 @@ bool oversees(const StateSnapshot& state, const KeyShape& shape, const Viewer& v
 
 bool is_catalogue_entry(const KeyShape& shape) {
     return shape.type == "asset" || shape.type == "dataset" || shape.type == "dataset-details" ||
-           shape.type == "edition" || shape.type == "series";
+           shape.type == "edition" || shape.type == "series" || shape.type == "calendar" ||
+           shape.type == "periods";
 }
 
 bool reads_any_value(const StateSnapshot& state, const KeyShape& shape, const MaybeViewer& viewer) {

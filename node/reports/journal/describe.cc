@@ -182,7 +182,7 @@ using WithoutParticulars = Messages<
     wire::CloseMeter, wire::ConfirmCopy, wire::ReleaseKey, wire::ProveBadChunk, wire::MakeStatement,
     wire::EndStatement, wire::ProposeAgreement, wire::SignAgreement, wire::ChangeAgreement,
     wire::ShareRevenue, wire::MakeCounterEntry, wire::SubmitDraft, wire::SignDraft,
-    wire::CancelDraft>;
+    wire::CancelDraft, wire::KeepCommitments, wire::RenameOrganisation, wire::SettleDebt>;
 
 void read_particulars(const wire::RefundOrder& refund, Row& row) {
     set_money(row, refund.money());

@@ -342,7 +342,7 @@ TEST_CASE("operations without a command in the table have a document", "[cli][ex
               "make_statement", "process_asset",      "restart_ledger",   "open_custody",
               "book_line",      "resolve_line",       "register_account", "request_payout",
               "file_payouts",   "end_payout",         "close_bank_day",   "correct_credit",
-              "set_vat",        "record_invoice",     "void_invoice"});
+              "set_vat",        "record_invoice",     "void_invoice",     "keep_commitments"});
     CHECK_FALSE(example_document("no_such_operation"));
 }
 

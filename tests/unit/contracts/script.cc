@@ -2,6 +2,7 @@
 
 #include <google/protobuf/text_format.h>
 
+#include <cstdlib>
 #include <fstream>
 #include <sstream>
 
@@ -316,7 +317,11 @@ std::string escaped(ByteView bytes) {
 
 std::set<std::string> run_script(const std::string& path, const Vocabulary& vocabulary) {
     std::set<std::string> seen;
+    const char* const only = std::getenv("SANQUAN_TABLE_RULES");
     for (RulesVersion rules = kFirstRules; rules <= kNewestRules; ++rules) {
+        if (only != nullptr && std::to_string(rules) != only) {
+            continue;
+        }
         INFO("worlds start under rules version " << rules);
         std::ifstream file(path);
         seen.merge(Runner(path, vocabulary, rules).run(file));

@@ -79,6 +79,30 @@ OperationEntry confirm_organisation() {
                     "所示材料的 SHA-256（国密套件为 SM3），十六进制"}}};
 }
 
+OperationEntry rename_organisation() {
+    constexpr auto kExample = R"({
+        "id": "X-CITY-BUREAU", "name": {"zh": "市数据局", "en": "City data bureau"},
+        "evidence": "9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a08"})";
+    return {
+        .sample = {"rename_organisation", kInformatisation, "", kExample},
+        .command = "rename",
+        .about = "Enter an organisation's new name; it signs too, unless it has no keys",
+        .about_zh = "变更机构名称；机构已有密钥的，须由其共同签名",
+        .fields = {{"id", "id", K::kRegisteredId, kMust, "The organisation (alias or id)",
+                    "机构（别名或编号）"},
+                   {"name-zh", "name.zh", K::kText, kMay, "New name in Chinese", "新的中文名称"},
+                   {"name-en", "name.en", K::kText, kMay, "New name in English", "新的英文名称"},
+                   {"evidence", "evidence", K::kText, kMust,
+                    "SHA-256 (SM suite: SM3) of the supporting documents, hexadecimal",
+                    "所示材料的 SHA-256（国密套件为 SM3），十六进制"}}};
+}
+
+// Its command is `sanquan team keep`.
+OperationEntry keep_commitments() {
+    return {
+        .sample = {"keep_commitments", kPlatform, "", R"({"commitments": ["listing/LISTING"]})"}};
+}
+
 OperationEntry add_key() {
     constexpr auto kExample = R"({
         "key": {
@@ -234,6 +258,18 @@ OperationEntry redeem_money() {
                         "The bank's unique booking reference", "银行记账编号，唯一"}}};
 }
 
+OperationEntry settle_debt() {
+    constexpr auto kExample = R"({"member": "X-PLATFORM-COMPANY", "currency": "CNY"})";
+    return {
+        .sample = {"settle_debt", kPlatform, "", kExample},
+        .command = "settle-debt",
+        .about = "Member or bank: repay a corrected credit from the member's free balance",
+        .about_zh = "会员或结算银行：以会员的可用余额清偿入金更正后的欠款",
+        .fields = {
+            {"member", "member", K::kOrganisation, kMust, "Who owes the money", "欠款方"},
+            {"currency", "currency", K::kText, kMust, "Currency, such as CNY", "币种，如 CNY"}}};
+}
+
 OperationEntry grant_mandate() {
     constexpr auto kExample = R"({
         "reference": "mandate-1", "broker": "X-DATA-EXCHANGE", "may_buy": true,
@@ -278,10 +314,11 @@ OperationGroup org() {
     return {"org",
             "Organisations, roles, money and mandates",
             "机构、角色、资金与委托",
-            {register_organisation(), claim_organisation(), confirm_organisation(), add_key(),
-             add_delivery_key(), add_team_key(), change_team_key(), publish_service(), revoke_key(),
+            {register_organisation(), claim_organisation(), confirm_organisation(),
+             rename_organisation(), add_key(), add_delivery_key(), add_team_key(),
+             change_team_key(), keep_commitments(), publish_service(), revoke_key(),
              set_threshold(), grant_role(), revoke_role(), issue_money(), redeem_money(),
-             grant_mandate(), revoke_mandate()}};
+             settle_debt(), grant_mandate(), revoke_mandate()}};
 }
 
 }  // namespace sanquan::cli::groups

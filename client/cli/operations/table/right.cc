@@ -10,46 +10,50 @@ OperationEntry grant_right() {
         "right": "OPERATION_MANAGEMENT",
         "actions": ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"],
         "valid_from_ms": "+0s", "valid_until_ms": "+365d"})";
-    return {.sample = {"grant_right", kSector, "", kExample},
-            .command = "grant",
-            .about = "Grant an operation-management or usage right",
-            .about_zh = "授予经营管理权或使用权",
-            .fields = {
-                kAsset,
-                {"holder", "holder", K::kOrganisation, kMust, "Receiving organisation", "获得方"},
-                {"right", "right", K::kText, kMust, "OPERATION_MANAGEMENT or USAGE",
-                 "权利：OPERATION_MANAGEMENT（经营管理权）或 USAGE（使用权）"},
-                {"action", "actions", K::kTexts, kMust, "What the holder may do, in this order",
-                 "允许的行为，按此顺序"},
-                {"exclusive", "exclusive", K::kFlag, kMay, "Make the grant exclusive", "独家"},
-                {"from", "valid_from_ms", K::kTime, kMay, "Start time (default: now)",
-                 "生效时间（默认现在）", "+0s"},
-                {"until", "valid_until_ms", K::kTime, kMust, "End, such as +365d",
-                 "截止时间，如 +365d"},
-                {"constraint", "constraints", K::kConstraints, kMay,
-                 "ODRL constraint as OPERAND:OPERATOR:VALUE, such as count:lteq:5, "
-                 "purpose:isAnyOf:research,health, dateTime:lteq:2027-12-31, "
-                 "payAmount:lteq:5.00:CNY; also recipient and spatial",
-                 "限制条件（ODRL）：操作数:运算符:值，如 "
-                 "count:lteq:5、purpose:isAnyOf:research,health、dateTime:lteq:2027-12-"
-                 "31、payAmount:lteq:5.00:CNY；另有 recipient、spatial"},
-                {"owners-share", "owners_basis_points", K::kText, kMay,
-                 "The owners' share of every price, in basis points (default: the network's least "
-                 "share)",
-                 "所有权人在每笔价款中的分成，万分比（默认为全网最低分成）"},
-                {"price-min", "price_min", K::kMoney, kMay,
-                 "Least price of a licence or product; without it, the "
-                 "holder sets any price",
-                 "许可或衍生产品的最低价；不填则由获得方任意定价"},
-                {"call-price-min", "call_price_min", K::kMoney, kMay,
-                 "Least price of --per-calls calls, in packages too",
-                 "每 --per-calls 次调用的最低价，对套餐同样适用"},
-                {"per-calls", "per_calls", K::kText, kMay,
-                 "The calls that this price buys (default: 1)", "该价格对应的调用次数（默认 1）"},
-                {"parent", "parent", K::kText, kMay, "Parent grant, when delegating",
-                 "转授权所依据的上级授权"},
-                {"depth", "delegation_depth", K::kText, kMay,
-                 "Number of further delegation levels allowed", "可再转授的层数"}}};
+    return {
+        .sample = {"grant_right", kSector, "", kExample},
+        .command = "grant",
+        .about = "Grant an operation-management or usage right",
+        .about_zh = "授予经营管理权或使用权",
+        .fields = {
+            kAsset,
+            {"holder", "holder", K::kOrganisation, kMust, "Receiving organisation", "获得方"},
+            {"right", "right", K::kText, kMust, "OPERATION_MANAGEMENT or USAGE",
+             "权利：OPERATION_MANAGEMENT（经营管理权）或 USAGE（使用权）"},
+            {"action", "actions", K::kTexts, kMust, "What the holder may do, in this order",
+             "允许的行为，按此顺序"},
+            {"exclusive", "exclusive", K::kFlag, kMay, "Make the grant exclusive", "独家"},
+            {"from", "valid_from_ms", K::kTime, kMay, "Start time (default: now)",
+             "生效时间（默认现在）", "+0s"},
+            {"until", "valid_until_ms", K::kTime, kMust, "End, such as +365d",
+             "截止时间，如 +365d"},
+            {"constraint", "constraints", K::kConstraints, kMay,
+             "ODRL constraint as OPERAND:OPERATOR:VALUE, such as count:lteq:5, "
+             "purpose:isAnyOf:research,health, dateTime:lteq:2027-12-31, "
+             "payAmount:lteq:5.00:CNY; also recipient and spatial",
+             "限制条件（ODRL）：操作数:运算符:值，如 "
+             "count:lteq:5、purpose:isAnyOf:research,health、dateTime:lteq:2027-12-"
+             "31、payAmount:lteq:5.00:CNY；另有 recipient、spatial"},
+            {"owners-share", "owners_basis_points", K::kText, kMay,
+             "The owners' share of every price, in basis points (default: the network's least "
+             "share)",
+             "所有权人在每笔价款中的分成，万分比（默认为全网最低分成）"},
+            {"price-min", "price_min", K::kMoney, kMay,
+             "Least price of a licence or product; without it, the "
+             "holder sets any price",
+             "许可或衍生产品的最低价；不填则由获得方任意定价"},
+            {"call-price-min", "call_price_min", K::kMoney, kMay,
+             "Least price of --per-calls calls, in packages too",
+             "每 --per-calls 次调用的最低价，对套餐同样适用"},
+            {"per-calls", "per_calls", K::kText, kMay,
+             "The calls that this price buys (default: 1)", "该价格对应的调用次数（默认 1）"},
+            {"lowers-terms", "lowers_terms", K::kFlag, kMay,
+             "Accept a lower share or least price than a running grant to this holder gives you",
+             "接受低于该获得方现有授权的分成或最低价"},
+            {"parent", "parent", K::kText, kMay, "Parent grant, when delegating",
+             "转授权所依据的上级授权"},
+            {"depth", "delegation_depth", K::kText, kMay,
+             "Number of further delegation levels allowed", "可再转授的层数"}}};
 }
 
 OperationEntry revoke_right() {

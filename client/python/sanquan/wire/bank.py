@@ -50,6 +50,7 @@ class ResolveLine(typing.TypedDict, total=False):
     currency: str
     line: int | str
     meaning: LineMeaning
+    bank: str
 
 
 class RegisterAccount(typing.TypedDict, total=False):
@@ -89,6 +90,7 @@ class CorrectCredit(typing.TypedDict, total=False):
     reference: str
     payout: str
     reason: str
+    bank: str
 
 
 class CustodyRecord(typing.TypedDict, total=False):
@@ -198,3 +200,14 @@ class CorrectionRecord(typing.TypedDict, total=False):
     time_ms: int | str
     overruled_ms: int | str
     previous: str
+
+
+class SettleDebt(typing.TypedDict, total=False):
+    member: str
+    currency: str
+
+
+class DebtRecord(typing.TypedDict, total=False):
+    member: str
+    owed: Money
+    corrections: list[str]

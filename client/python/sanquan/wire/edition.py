@@ -30,6 +30,7 @@ SeriesChange = typing.Literal[
     "REVIEW_NO_EDITION",
     "ALLOW_PUBLISHER",
     "FORBID_PUBLISHER",
+    "SAY_NO_DATA",
 ]
 
 
@@ -38,6 +39,7 @@ class ChangeSeries(typing.TypedDict, total=False):
     change: SeriesChange
     publisher: str
     by_server: bool
+    date: str
 
 
 class ReportDelivery(typing.TypedDict, total=False):
@@ -120,3 +122,33 @@ class EditionLinkRecord(typing.TypedDict, total=False):
 class UndeliverableRecord(typing.TypedDict, total=False):
     since_ms: int | str
     edition: int
+
+
+class Calendar(typing.TypedDict, total=False):
+    length_ms: int | str
+    months: int
+    working_days: bool
+
+
+class DatedEdition(typing.TypedDict, total=False):
+    edition: int
+    dated_ms: int | str
+
+
+class CalendarRecord(typing.TypedDict, total=False):
+    working_days: bool
+    former: list[Calendar]
+    newest: list[DatedEdition]
+    reaches_ms: int | str
+
+
+class PeriodEntry(typing.TypedDict, total=False):
+    period: int | str
+    edition: int
+    since_ms: int | str
+    others: list[int]
+    no_data: bool
+
+
+class PeriodsRecord(typing.TypedDict, total=False):
+    entries: list[PeriodEntry]

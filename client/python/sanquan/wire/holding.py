@@ -5,6 +5,7 @@ from __future__ import annotations
 import typing
 
 from .common import Money
+from .edition import Calendar
 from .operations_market import Plan
 
 
@@ -42,3 +43,26 @@ class HoldingRecord(typing.TypedDict, total=False):
     renews: str
     begins_ms: int | str
     renewed_by: str
+
+
+class OrderAccountRecord(typing.TypedDict, total=False):
+    buyer: str
+    seller: str
+    exchange: str
+    priced_ms: int | str
+    from_ms: int | str
+    until_ms: int | str
+    calendar: Calendar
+    dated_from_ms: int | str
+    first_period: int | str
+    repeats_edition: bool
+    released: Money
+    awarded: Money
+    prepaid: Money
+    called_ms: int | str
+
+
+class PricedRecord(typing.TypedDict, total=False):
+    buyer: str
+    seller: str
+    priced_ms: int | str

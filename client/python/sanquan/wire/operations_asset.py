@@ -228,6 +228,7 @@ class GrantRight(typing.TypedDict, total=False):
     price_min: Money
     call_price_min: Money
     per_calls: int
+    lowers_terms: bool
 
 
 class RevokeRight(typing.TypedDict, total=False):

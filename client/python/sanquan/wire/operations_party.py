@@ -8,6 +8,7 @@ from .common import PublicKey
 from .common import Money
 from .common import Text
 from .operations_policy import SetRuleRow
+from .operations_policy import SetHolidays
 
 
 OrganisationKind = typing.Literal[
@@ -200,6 +201,7 @@ class SubmitProposal(typing.TypedDict, total=False):
     set_validators: SetValidators
     upgrade_rules: UpgradeRules
     set_rule_row: SetRuleRow
+    set_holidays: SetHolidays
 
 
 class UpgradeRules(typing.TypedDict, total=False):

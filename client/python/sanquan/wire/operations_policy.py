@@ -136,3 +136,8 @@ class DecideStop(typing.TypedDict, total=False):
     uphold: bool
     reason: str
     until_ms: int | str
+
+
+class SetHolidays(typing.TypedDict, total=False):
+    holidays: list[str]
+    workdays: list[str]

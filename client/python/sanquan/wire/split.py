@@ -66,3 +66,20 @@ class OwnershipOrderRecord(typing.TypedDict, total=False):
     content: bytes | str
     sources: bytes | str
     signers: list[str]
+
+
+class SeriesHandover(typing.TypedDict, total=False):
+    time_ms: int | str
+    heir: str
+    left: list[str]
+    before: list[OwnershipShare]
+    split: Split
+    editions: int
+
+
+class SuccessionRecord(typing.TypedDict, total=False):
+    handovers: list[SeriesHandover]
+
+
+class WaiverRecord(typing.TypedDict, total=False):
+    grants: list[str]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import typing
 
 from .common import Money
+from .common import Text
 from .operations_party import KeyRegistration
 
 
@@ -42,3 +43,24 @@ class TeamKeyRecord(typing.TypedDict, total=False):
     since_ms: int | str
     day: int | str
     spent: list[Money]
+
+
+class KeepCommitments(typing.TypedDict, total=False):
+    commitments: list[str]
+
+
+class CommitmentRecord(typing.TypedDict, total=False):
+    keys: list[bytes | str]
+    recoveries: int | str
+
+
+class RecoveryRecord(typing.TypedDict, total=False):
+    recoveries: int | str
+    recovered_ms: int | str
+    objected_ms: int | str
+
+
+class RenameOrganisation(typing.TypedDict, total=False):
+    id: str
+    name: Text
+    evidence: bytes | str

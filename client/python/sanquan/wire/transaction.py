@@ -18,6 +18,7 @@ from .bank import FilePayouts
 from .bank import EndPayout
 from .bank import CloseBankDay
 from .bank import CorrectCredit
+from .bank import SettleDebt
 from .calls import OpenMeter
 from .calls import ClaimMeter
 from .calls import CloseMeter
@@ -111,6 +112,8 @@ from .sealed import ProveBadChunk
 from .split import OrderOwnership
 from .team import AddTeamKey
 from .team import ChangeTeamKey
+from .team import KeepCommitments
+from .team import RenameOrganisation
 
 
 Mode = typing.Literal[
@@ -221,6 +224,8 @@ class Operation(typing.TypedDict, total=False):
     end_hosting: EndHosting
     add_team_key: AddTeamKey
     change_team_key: ChangeTeamKey
+    keep_commitments: KeepCommitments
+    rename_organisation: RenameOrganisation
     confirm_copy: ConfirmCopy
     release_key: ReleaseKey
     prove_bad_chunk: ProveBadChunk
@@ -244,6 +249,7 @@ class Operation(typing.TypedDict, total=False):
     end_payout: EndPayout
     close_bank_day: CloseBankDay
     correct_credit: CorrectCredit
+    settle_debt: SettleDebt
     set_vat: SetVat
     record_invoice: RecordInvoice
     void_invoice: VoidInvoice
