@@ -1,4 +1,4 @@
-// Mistakes that tsc must find in a caller's program. It refuses an expectation that is not met, so the lint gate tests each line.
+// Mistakes that tsc must find in a caller's program. It refuses an expectation that is not met, so the lint check tests each line.
 import type { Client, SanquanError } from "./src/index.js";
 import type { NodeClient } from "./src/node.js";
 

@@ -5,6 +5,7 @@ import { fileURLToPath } from "node:url";
 import { createFileRegistry, fromBinary, ScalarType } from "@bufbuild/protobuf";
 import { FileDescriptorSetSchema } from "@bufbuild/protobuf/wkt";
 import openapiTypescript, { astToString } from "openapi-typescript";
+import { answerTypes } from "./answer_types.mjs";
 
 /** @typedef {import("@bufbuild/protobuf").DescField} Field */
 
@@ -113,5 +114,16 @@ write("tables.ts", [
   "export const CODES: Record<number, string> =",
   loadTable(filesIn("ledger/base/codes/", ".def"), /^SANQUAN_CODE\(\w+, (\d+), "(\w+)"/gm),
 ]);
-const api = await openapiTypescript(new URL("docs/openapi.yaml", root), { emptyObjectsUnknown: true, silent: true });
+const document = { paths: {}, components: { schemas: {} } };
+const api = await openapiTypescript(new URL("docs/openapi.yaml", root), {
+  emptyObjectsUnknown: true,
+  silent: true,
+  // Only its hooks get to see the parsed document.
+  transform: (_, { ctx }) =>
+    void Object.assign(document, { paths: ctx.resolve("#/paths"), components: ctx.resolve("#/components") }),
+});
 write("api.ts", [astToString(api)]);
+const written = messages.flatMap(({ name, fields }) =>
+  fields.filter((field) => !describe(field).optional).map((field) => `${name}.${field.name}`),
+);
+write("answers.ts", answerTypes(document, new Set(written)));

@@ -4,8 +4,8 @@ import { ledgerTime } from "./clock.js";
 import type { Chain } from "./crypto/digest.js";
 import { authorization, type Signer } from "./crypto/signer.js";
 import { check, SanquanError } from "./error.js";
-import type { KeyRecord } from "./generated/decoded.js";
-import type { DryRun, LedgerEvent, Outcome, Prepared, Row, Status, Tables } from "./http/answers.js";
+import type * as api from "./generated/answers.js";
+import type { DryRun, LedgerEvent, Outcome, Prepared, RecordsOf, Row, Status, Tables } from "./http/answers.js";
 import { follow } from "./http/events.js";
 import { type Call, type Fetch, Nodes, parseJson, type Query } from "./http/nodes.js";
 import { submit, type SubmitOptions } from "./http/submit.js";
@@ -172,14 +172,14 @@ export class Client implements LedgerClient {
   async organisationOf(signer: Signer): Promise<string> {
     const asker = this.as("", signer);
     try {
-      const { records } = await asker.get<{ records: { record: KeyRecord }[] }>("/v1/records", {
+      const { records } = await asker.get<RecordsOf<api.KeyRecord>>("/v1/records", {
         key: `key/${signer.id}`,
       });
       return records[0].record.organisation;
     } catch (error) {
       // An employee's key has no such record, and older nodes lack the route that knows all keys.
       if (!(error instanceof SanquanError && ["NOT_FOUND", "FORBIDDEN"].includes(error.code))) throw error;
-      return (await asker.get<{ organisation: string }>(`/v1/keys/${signer.id}`)).organisation;
+      return (await asker.get<api.KeyAnswer>(`/v1/keys/${signer.id}`)).organisation;
     }
   }
 

@@ -18,6 +18,7 @@ export {
   walletKey,
 } from "./crypto/signer.js";
 export { codeName, SanquanError, WrongContent } from "./error.js";
+export type * as api from "./generated/answers.js";
 export type * as decoded from "./generated/decoded.js";
 export type * as wire from "./generated/wire.js";
 export type * from "./http/answers.js";
@@ -32,17 +33,11 @@ export type { RawSale, Sale, Step } from "./trade/assets.js";
 export { type Book, type BookTable, type Invoice, joinPages } from "./trade/books.js";
 export type { CallOffer } from "./trade/call_offer.js";
 export { type Approval, assetAsSeen, type Case } from "./trade/cases.js";
-export {
-  type EditionFile,
-  editionOperation,
-  type EditionOptions,
-  type EditionQuery,
-  type RawEditionPage,
-} from "./trade/editions.js";
-export type { Complaint, Deposit, RawDeposit } from "./trade/escrow.js";
-export type { Customer, HeldLicence, Holding, RawHolding } from "./trade/holdings.js";
+export { type EditionFile, editionOperation, type EditionOptions, type EditionQuery } from "./trade/editions.js";
+export type { Complaint, Deposit } from "./trade/escrow.js";
+export type { Customer, HeldLicence, Holding } from "./trade/holdings.js";
 export type { Listing, ListingOptions, PlanChange, Share } from "./trade/listings.js";
-export type { Meter, RawMeter } from "./trade/meters.js";
+export type { Meter } from "./trade/meters.js";
 export { Money, type Price } from "./trade/money.js";
 export type { Offer, OfferOptions } from "./trade/offers.js";
 export type { Order, OrderOptions, OrderStatus, RefundOptions } from "./trade/orders.js";
@@ -67,19 +62,10 @@ export {
   type SellerWay,
   type Source,
 } from "./trade/seller_requests.js";
-export {
-  type Edition,
-  type Frequency,
-  type RawEdition,
-  type RawSeries,
-  readEdition,
-  readSeries,
-  type Series,
-} from "./trade/series.js";
+export { type Edition, type Frequency, readEdition, readSeries, type Series } from "./trade/series.js";
 export {
   askedFee,
   feeOf,
-  type RawTariff,
   readTariffs,
   type Tariff,
   TARIFF_QUERY,

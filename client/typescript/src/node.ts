@@ -8,6 +8,7 @@ import { type Signer, walletKey } from "./crypto/signer.js";
 import { check, withCode } from "./error.js";
 import { hiddenCause, parseConfig } from "./files/config_file.js";
 import { NodeClient } from "./files/node_client.js";
+import type * as api from "./generated/answers.js";
 import { pinnedFetch } from "./http/pinned_fetch.js";
 
 export type { Api, CallAnswer, CallOptions } from "./calls/api.js";
@@ -35,13 +36,7 @@ type Profile = {
   organisations?: { alias: string; id: string }[];
 };
 
-type RegisteredKey = {
-  key_id: string;
-  valid_from_ms: string;
-  valid_until_ms: string;
-  signs_alone?: boolean;
-  powers?: string[];
-};
+type RegisteredKey = api.HeldKey & Partial<api.TeamKey>;
 
 function loadText(file: string): string {
   return withCode("IO", `cannot read ${file}`, () => readFileSync(file, "utf8"));
@@ -85,10 +80,9 @@ async function loadKeys(chain: Chain, folder: string, passphraseFile: string, id
 
 /** A revoked key's file stays in the folder, and its signature would make every transaction inadmissible. */
 async function keysInForce(client: Client, id: string, signers: Signer[]): Promise<Signer[]> {
-  type Entry = { keys: RegisteredKey[]; team_keys?: RegisteredKey[] };
-  const { keys, team_keys = [] } = await client.get<Entry>(`/v1/organisations/${id}`);
+  const { keys, team_keys = [] } = await client.get<api.Organisation>(`/v1/organisations/${id}`);
   const now = await client.ledgerTime();
-  const live = [...keys, ...team_keys].filter(
+  const live: RegisteredKey[] = [...keys, ...team_keys].filter(
     (key) => Number(key.valid_from_ms) <= now && now < (Number(key.valid_until_ms) || Infinity),
   );
   const held = (alone: boolean) =>

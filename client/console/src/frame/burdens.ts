@@ -1,22 +1,12 @@
 // What a buyer gets with an asset, whether it wants to or not.
+import type { api } from '@sanquan/client';
 import { date, percent } from './format';
 import { t } from './language';
 
 type End = `${'operation' | 'usage' | 'exclusive' | 'agreements' | 'offered'}_until_ms`;
 
 /** The answer of /v1/assets/CODE/sale. */
-export type SaleTerms = Partial<Record<End, string>> & {
-  content: string;
-  grants: string;
-  binding: boolean;
-  reserved?: boolean;
-  delivery_possible?: boolean;
-  open_deliveries?: boolean;
-  sources_basis_points?: number;
-  sources?: { revocable?: boolean }[];
-  shares_content?: boolean;
-  former_owner_may_object?: boolean;
-};
+export type SaleTerms = api.SaleTerms;
 
 export function burdensOf(terms: SaleTerms): string[] {
   const stays = (end: End, chinese: string, english: string) =>

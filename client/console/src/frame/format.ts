@@ -1,4 +1,5 @@
 // Money, numbers and times for people. Amounts never pass through floating point.
+import type { api } from '@sanquan/client';
 import { exponents, mediaTypes } from 'virtual:vocabulary';
 import { computed } from 'vue';
 import { locale, t, visible } from './language';
@@ -6,10 +7,7 @@ import { setting } from './setting';
 import { genesis } from './state';
 
 type Whole = string | number | bigint;
-export interface Money {
-  currency: string;
-  amount: string;
-}
+export type Money = api.Money;
 
 // ISO 4217 comes first: a lying node could otherwise move the decimal point of what the user signs.
 function exponent(currency: string): number {

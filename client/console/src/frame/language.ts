@@ -1,13 +1,11 @@
 // Chinese and English. Both texts stand side by side at each use, so neither can be forgotten.
+import type { api } from '@sanquan/client';
 import { codes, words } from 'virtual:vocabulary';
 import { watchEffect } from 'vue';
 import { forPeople, PLAIN_SENTENCES } from './prose';
 import { setting } from './setting';
 
-export interface Text {
-  zh?: string;
-  en?: string;
-}
+export type Text = Partial<api.Text>;
 
 export const language = setting('language', ['zh', 'en']);
 export const t = (chinese: string, english: string): string => (language.value === 'zh' ? chinese : english);

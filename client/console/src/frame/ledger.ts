@@ -1,4 +1,5 @@
 // Reads from the server of this page, as the signed-in party if there is one.
+import type { api, Retyped } from '@sanquan/client';
 import { isCatchingUp } from './agreement';
 import { noteBlock } from './clock';
 import { download } from './download';
@@ -29,10 +30,14 @@ export class Problem extends Error {
 export const lacksHistory = (error: unknown) =>
   error instanceof Problem && ['HISTORY_PRUNED', 'HISTORY_LOST'].includes(error.code);
 
-export interface Loss {
-  first_block: string;
-  time_ms: string;
-}
+/** A report with one type of row for each of its tables. The API document leaves rows open. */
+export type TablesOf<Rows extends object[]> = Retyped<
+  api.Tables,
+  'tables',
+  { [N in keyof Rows]: Retyped<api.Table, 'rows', Rows[N][]> }
+>;
+
+export type Loss = api.HistoryLost;
 
 export function lossText(loss: Loss): string {
   const [last, time] = [count(Number(loss.first_block) - 1), dateTime(loss.time_ms)];
@@ -68,7 +73,11 @@ export async function request(
     );
   });
   if (answer.ok) return answer;
-  const { code = `HTTP ${answer.status}`, detail, history_lost } = await answer.json().catch(() => ({}));
+  const {
+    code = `HTTP ${answer.status}`,
+    detail,
+    history_lost,
+  }: Partial<api.Problem> = await answer.json().catch(() => ({}));
   if (code === 'AUTHENTICATION_FAILED') rebuffs.value++;
   // A node answers so while it builds an index, and until the next block makes a result provable.
   if (['TIMEOUT', 'NOT_SEALED'].includes(code) && method === 'GET' && Date.now() < deadline) {
@@ -100,13 +109,18 @@ export const getBytes = async (path: string, query?: Query) =>
 export const post = async <T>(path: string, json: unknown): Promise<T> =>
   (await request('POST', path, JSON.stringify(json))).json();
 
-/** Follows the cursor until the list `member` ends or has at least `max` items. */
-export async function getAll<T>(path: string, member: string, query?: Query, max = 2000): Promise<T[]> {
+/** Follows the cursor until the list ends or has at least `max` items. */
+export async function getAll<Page extends { next_cursor?: string }, T>(
+  path: string,
+  itemsOf: (page: Page) => T[],
+  query?: Query,
+  max = 2000,
+): Promise<T[]> {
   const items: T[] = [];
   let cursor: string | undefined;
   do {
-    const page = await get<Record<string, T[]> & { next_cursor?: string }>(path, { limit: 500, ...query, cursor });
-    items.push(...page[member]);
+    const page = await get<Page>(path, { limit: 500, ...query, cursor });
+    items.push(...itemsOf(page));
     cursor = page.next_cursor;
   } while (cursor && items.length < max);
   return items;

@@ -1,4 +1,5 @@
 // Names for ids. Each function answers with the id at first, and updates its callers when the name arrives.
+import type { api, RecordsOf } from '@sanquan/client';
 import { shallowReactive, watch } from 'vue';
 import { text, word, type Text } from './language';
 import { get } from './ledger';
@@ -18,7 +19,7 @@ function forget(paths: string[]) {
 watch(me, () => forget([...asked])); // Not every title is public.
 watch(revision, () => forget([...asked].filter((path) => !known.get(path))));
 
-function lookUp<T>(prefix: string, id: string, pick: (answer: T) => Text): string {
+function lookUp<T>(prefix: string, id: string, pick: (answer: T) => Text | undefined): string {
   const path = prefix + encodeURIComponent(id);
   if (id && !asked.has(path)) {
     const lane = asked.add(path).size % LANES;
@@ -34,13 +35,12 @@ function lookUp<T>(prefix: string, id: string, pick: (answer: T) => Text): strin
 }
 
 export const partyName = (id = '') =>
-  lookUp<{ organisation: { name: Text } }>('/v1/organisations/', id, (found) => found.organisation.name);
-export const assetTitle = (code = '') =>
-  lookUp<{ dataset: { dataset: { title: Text } } }>('/v1/assets/', code, (found) => found.dataset.dataset.title);
+  lookUp<api.Organisation>('/v1/organisations/', id, (found) => found.organisation.name);
+export const assetTitle = (code = '') => lookUp<api.Asset>('/v1/assets/', code, (found) => found.dataset.dataset.title);
 
 /** Pilot sectors are approved after genesis, so their names come from their records. */
 export function sectorName(code = ''): string {
-  type Found = { records: { record: { name: Text } }[] };
+  type Found = RecordsOf<api.SectorRecord>;
   const founding = genesis.value?.sectors.find((sector) => sector.code === code);
   if (founding || !genesis.value) return text(founding?.name) || code;
   return lookUp<Found>('/v1/records?key=sector%2F', code, ({ records }) => records[0].record.name);

@@ -1,5 +1,5 @@
 // The rule parameters of ledger/model/parameters.def in words, and their values in force.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded, RecordsOf } from '@sanquan/client';
 import { count, duration, money, percent } from './format';
 import { t, visible, word } from './language';
 import { get } from './ledger';
@@ -41,7 +41,7 @@ export function parameterValue(name: string, value: string | number): string {
 
 /** The value that the next block applies. */
 export async function loadParameter(name: string) {
-  type Answer = { records: [{ record: decoded.ParameterRecord }]; stamp: { height: string } };
+  type Answer = RecordsOf<api.ParameterRecord>;
   const { records, stamp } = await get<Answer>('/v1/records', { key: `parameter/${name}` });
   const hasBegun = (version: decoded.ParameterVersion) => Number(version.activation_height) <= Number(stamp.height) + 1;
   return Number(records[0].record.versions.findLast(hasBegun)?.value);

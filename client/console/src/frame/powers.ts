@@ -1,21 +1,13 @@
 // What an employee's key may do. The ledger enforces it, and pages ask only in order to offer the right things.
+import type { api } from '@sanquan/client';
 import { shallowRef } from 'vue';
-import type { Money } from './format';
 import { t } from './language';
 
 export const POWERS = ['read', 'spend', 'sell', 'publish', 'payout', 'decide', 'administer'] as const;
 export type Power = (typeof POWERS)[number];
 
 /** One key of an organisation, as its own people see it. */
-export interface Person {
-  key_id: string;
-  kind: 'ORDINARY' | 'TEAM' | 'DELIVERY';
-  label: string;
-  live: boolean;
-  powers: string[];
-  daily: Money[];
-  spent_today: Money[];
-}
+export type Person = api.TeamMember;
 
 /** Absent unless the reader signed in with an employee's key. */
 export const myKey = shallowRef<Person>();

@@ -1,8 +1,9 @@
 // Asks how the ledger and its nodes are, while somebody looks at the page. A hidden tab sends nothing.
+import type { api } from '@sanquan/client';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { isCatchingUp, judge, type Report } from './agreement';
 import { portal, type Portal } from './portal';
-import { genesis, revision, status, type Genesis, type NodeStatus } from './state';
+import { genesis, revision, status, type NodeStatus } from './state';
 
 const PERIOD_MS = 4000;
 const reports = shallowRef<Report[]>([]);
@@ -41,7 +42,7 @@ export async function describeServer(): Promise<void> {
 async function poll() {
   const [own, first] = await Promise.all([
     read<NodeStatus>('/v1/status'),
-    genesis.value ? undefined : read<{ genesis: Genesis }>('/v1/genesis'),
+    genesis.value ? undefined : read<api.GenesisAnswer>('/v1/genesis'),
     describeServer(),
   ]);
   genesis.value ??= first?.genesis;

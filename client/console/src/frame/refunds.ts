@@ -1,39 +1,13 @@
 // How a ruling divides an order's price. Pages and the signing dialogue must name the same sums.
-import type { decoded, RawDeposit } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import type { Money } from './format';
 
 export const WHOLE = 10_000;
 
-export type Stage = 'OPENED' | 'PANEL' | 'DECIDED' | 'APPEALED' | 'FINAL' | 'CLOSED';
+export type Stage = NonNullable<Case['dispute_status']>;
 
 /** The node's answer for one order. A ledger with rules version 1 keeps no record of the dispute. */
-export interface Case {
-  order: decoded.OrderRecord;
-  ordered_content?: string;
-  /** Who delivers, or delivered, for the seller. */
-  host?: string;
-  sealed?: decoded.SealedOrderRecord;
-  dispute?: decoded.DisputeRecord;
-  dispute_status?: Stage;
-  ruling?: { refund_basis_points: number; appeal_ends_ms?: string };
-  hearing?: {
-    needs_panel: boolean;
-    may_convene: boolean;
-    may_resolve: boolean;
-    decision_deadline_ms?: string;
-    may_refer?: boolean;
-    may_withdraw?: boolean;
-    referred?: boolean;
-  };
-  hearing_record?: decoded.HearingRecord;
-  deposit?: RawDeposit;
-  holding?: decoded.HoldingRecord;
-  /** What the seller has given back of its own accord, and what it still can. */
-  refund?: decoded.RefundRecord;
-  refundable?: Money;
-  /** What the reader can do now, from rules version 4. */
-  remedies?: { kind: string }[];
-}
+export type Case = Omit<api.OrderAnswer, 'stamp'>;
 
 export const sellsOwnership = ({ order }: Case) => !order.listing;
 /** An order stays settled during a complaint about its deposit. */

@@ -1,14 +1,11 @@
 // Rule rows: forms, requirements and code lists. The console knows none of them in advance.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { actors } from 'virtual:vocabulary';
 import { shallowReactive } from 'vue';
 import { locale, t, text, visible, word } from './language';
 import { get, Problem } from './ledger';
 
-export interface Rule {
-  row: decoded.RuleRow;
-  status: 'in-force' | 'retired' | 'off' | 'pending';
-}
+export type Rule = api.RuleRowEntry;
 
 const tables = shallowReactive(new Map<string, Rule[]>());
 const asked = new Set<string>();
@@ -16,7 +13,7 @@ const asked = new Set<string>();
 /** A ledger with rules version 1 has no rows. */
 export async function loadRules(table: string): Promise<Rule[]> {
   asked.add(table);
-  const { rows } = await get<{ rows: Rule[] }>(`/v1/rules/${encodeURIComponent(table)}`).catch((error) =>
+  const { rows } = await get<api.RuleRows>(`/v1/rules/${encodeURIComponent(table)}`).catch((error) =>
     error instanceof Problem && error.status === 404 ? { rows: [] } : Promise.reject(error),
   );
   tables.set(table, rows);

@@ -1,42 +1,10 @@
 // What all pages know about the ledger and the reader.
+import type { api } from '@sanquan/client';
 import { ref, shallowRef } from 'vue';
-import type { Text } from './language';
 
-export interface NodeStatus {
-  chain_id: string;
-  hash: 'sha256' | 'sm3';
-  suite?: 'standard' | 'sm';
-  profile: 'demo' | 'production';
-  name: string;
-  role: 'validator' | 'audit';
-  build: string;
-  height: string;
-  epoch: string;
-  time_ms: string;
-  state_root: string;
-  peers_connected: number;
-  diverged: boolean;
-  divergence: string;
-  halted: string;
-  abstaining: string;
-  rules?: number;
-  device_fault?: string;
-  health?: { table_alarm?: string; blocks_behind?: string };
-  /** A `reason` says why the node cannot repair the file, and is empty while it tries. */
-  data_check?: { damaged: { file: string; reason: string }[] };
-  history?: { first_height: string; archive: boolean; lost_before?: string };
-}
+export type NodeStatus = api.NodeStatus;
 
-export interface Genesis {
-  network: string;
-  time_ms: string;
-  heartbeat_ms: string;
-  organisations: { id: string; name: Text; region?: string }[];
-  roles: { organisation: string; role: string; sector?: string }[];
-  sectors: { code: string; name: Text }[];
-  regions: { code: string; level: string; name_zh: string }[];
-  currencies: { code: string; exponent?: number; name: string }[];
-}
+export type Genesis = api.Genesis;
 
 export const status = shallowRef<NodeStatus>();
 export const genesis = shallowRef<Genesis>();

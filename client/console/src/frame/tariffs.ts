@@ -1,12 +1,14 @@
 // The exchanges' tariffs, and how a listing's fee compares with them.
-import { askedFee, feeOf, readTariffs, TARIFF_QUERY, type RawTariff, type Tariffs, type wire } from '@sanquan/client';
+import { type api, askedFee, feeOf, readTariffs, TARIFF_QUERY, type Tariffs, type wire } from '@sanquan/client';
 import { percent } from './format';
 import { t } from './language';
 import { getAll } from './ledger';
 import { hasRules4 } from './state';
 
 export const loadTariffs = async (): Promise<Tariffs> =>
-  hasRules4() ? readTariffs(await getAll<RawTariff>('/v1/statements', 'statements', TARIFF_QUERY)) : {};
+  hasRules4()
+    ? readTariffs(await getAll('/v1/statements', (page: api.StatementPage) => page.statements, TARIFF_QUERY))
+    : {};
 
 /** Without a full stop. Empty unless the listing pays less than its exchange asks. */
 export function lowFeeText(tariffs: Tariffs, terms: wire.CreateListing): string {

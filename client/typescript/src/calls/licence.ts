@@ -4,6 +4,7 @@ import { generateKey, keyAlgorithm, type Signer } from "../crypto/signer.js";
 import { check } from "../error.js";
 import { awaitedDelivery, stillRunning } from "../files/purchase.js";
 import { PinnedRequests } from "../files/service.js";
+import type * as api from "../generated/answers.js";
 import { Balances } from "../trade/balances.js";
 import { type CallOffer, costOf } from "../trade/call_offer.js";
 import { runningLicences } from "../trade/holdings.js";
@@ -50,7 +51,7 @@ async function callsWithinLimit(session: Session, offer: CallOffer, price?: Mone
 }
 
 async function callsLeft(session: Session, grant: string): Promise<number | undefined> {
-  const { uses_left } = await session.get<{ uses_left?: string }>("/v1/access", { grant, calls: 1 });
+  const { uses_left } = await session.get<api.AccessAnswer>("/v1/access", { grant, calls: 1 });
   return uses_left === undefined ? undefined : Number(uses_left);
 }
 

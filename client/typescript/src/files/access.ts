@@ -1,24 +1,16 @@
 // Finds what entitles us to a file. /v1/access says who serves it, and whether a use must be spent first.
 import { check } from "../error.js";
+import type * as api from "../generated/answers.js";
+import type { Having } from "../http/answers.js";
 import type { Query } from "../http/nodes.js";
 import { Listings } from "../trade/listings.js";
 import { ownPurchase } from "../trade/quotes.js";
 import { Rights } from "../trade/rights.js";
 import type { Session } from "../trade/session.js";
 
-export type Access = {
-  code: string;
-  basis?: string;
-  seller: string;
-  asset: string;
-  fingerprint: string;
-  edition?: number;
-  order?: string;
-  grant?: string;
-  use?: string;
-};
+export type Access = Having<api.AccessAnswer, "seller" | "asset" | "fingerprint"> & { use?: string };
 
-type Ownership = { state: string; owners: { organisation: string }[] };
+type Ownership = Having<api.RightsPage, "state" | "owners">;
 
 export const USE_NEEDED = "ACCESS_USE_NEEDED";
 /** A new owner and a reviewing office need neither an order nor a licence, only their signature. */

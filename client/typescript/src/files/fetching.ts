@@ -1,7 +1,7 @@
 // Downloading again: the file of a licence, or one of its editions.
 import { randomBytes } from "node:crypto";
 import { check } from "../error.js";
-import type { GrantRecord } from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import { checkEditionNumber, Editions } from "../trade/editions.js";
 import type { Price } from "../trade/money.js";
 import { checkPrice, Orders } from "../trade/orders.js";
@@ -121,7 +121,7 @@ export class Fetcher {
   }
 
   private async spendUse(source: Source, grant: string): Promise<string> {
-    const { order = "", constraints = [] } = (await this.session.record<GrantRecord>(`grant/${grant}`)) ?? {};
+    const { order = "", constraints = [] } = (await this.session.record<api.GrantRecord>(`grant/${grant}`)) ?? {};
     const purpose = this.options.purpose || (order && (await new Orders(this.session).get(order)).purpose);
     const reference = source.use ?? `fetch-${randomBytes(12).toString("hex")}`;
     const use = useOperation(grant, { constraints }, { purpose, reference });

@@ -2,7 +2,7 @@
 import { stat } from "node:fs/promises";
 import { basename, parse } from "node:path";
 import { check, SanquanError } from "../error.js";
-import type { AssetRecord } from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import { type EditionOptions, Editions } from "../trade/editions.js";
 import type { Edition } from "../trade/series.js";
 import type { Session } from "../trade/session.js";
@@ -24,7 +24,7 @@ export function dateInName(file: string): string | undefined {
 
 /** SECURITY: without a salt, anybody could test guesses about people against the public fingerprint. */
 async function checkNeedsNoSalt(session: Session, asset: string): Promise<void> {
-  const { source_class } = (await session.get<{ asset: AssetRecord }>(`/v1/assets/${segment(asset)}`)).asset;
+  const { source_class } = (await session.get<api.Asset>(`/v1/assets/${segment(asset)}`)).asset;
   const advice = `personal data needs a salt, and this profile has none; run \`sanquan publish ${asset} FILE\` once`;
   check(source_class !== "PERSONAL_DATA", "BAD_REQUEST", advice);
 }

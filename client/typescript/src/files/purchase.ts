@@ -1,7 +1,7 @@
 // A whole purchase. The order's status says what is left to do, so a program can continue where another one stopped.
 import { existsSync, readFileSync } from "node:fs";
 import { attempt, check, SanquanError, WrongContent } from "../error.js";
-import type { OrderRecord } from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import { type Trade, verifyTrade } from "../proof/trade.js";
 import { Editions } from "../trade/editions.js";
 import { type Listing, Listings } from "../trade/listings.js";
@@ -105,16 +105,13 @@ export async function stillRunning(session: Session, placed: Order): Promise<Ord
 }
 
 export async function awaitedDelivery(session: Session, id: string): Promise<Order> {
-  await session.getWhen<{ order: OrderRecord }>(
-    ({ order }) => order.status !== "FUNDED",
-    `/v1/market/orders/${segment(id)}`,
-  );
+  await session.getWhen<api.OrderAnswer>(({ order }) => order.status !== "FUNDED", `/v1/market/orders/${segment(id)}`);
   return new Orders(session).get(id);
 }
 
 /** After a withdrawal of consent, a licence covers the cleaned content instead of the delivered one. */
 async function cleanedContent(session: Session, { grant, delivered }: Order): Promise<string | undefined> {
-  const content = grant && (await session.get<{ fingerprint?: string }>("/v1/access", { grant })).fingerprint;
+  const content = grant && (await session.get<api.AccessAnswer>("/v1/access", { grant })).fingerprint;
   return content && content !== delivered ? content : undefined;
 }
 

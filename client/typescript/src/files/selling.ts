@@ -2,7 +2,7 @@
 import { stat } from "node:fs/promises";
 import { basename, extname } from "node:path";
 import { check, SanquanError } from "../error.js";
-import type { OrganisationRecord } from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { AccessLevel, Level, RegisterAsset, Text } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type RawSale, readSale, type Sale } from "../trade/assets.js";
@@ -147,7 +147,7 @@ export class Seller {
     const { organisation } = this.session;
     const { title, description, source, level = "GENERAL", access = "PUBLIC", identifier, updates } = this.options;
     const path = `/v1/organisations/${segment(organisation)}`;
-    const { name, kind, region } = (await this.session.get<{ organisation: OrganisationRecord }>(path)).organisation;
+    const { name, kind, region } = (await this.session.get<api.Organisation>(path)).organisation;
     check(source || kind !== "GOVERNMENT_BODY", "BAD_REQUEST", "a government body must name the data's `source`");
     return {
       dataset: {

@@ -2,6 +2,7 @@
 import { fstatSync, writeSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
 import { check, proxyNoteOf, SanquanError } from "../error.js";
+import type * as api from "../generated/answers.js";
 import { type Call, Nodes } from "../http/nodes.js";
 import { pinnedFetch } from "../http/pinned_fetch.js";
 import { type PartFile, SellerRequests, type SellerWay, type Source } from "../trade/seller_requests.js";
@@ -26,7 +27,7 @@ export class Service {
 
   static async find(session: Session, seller: string): Promise<Service> {
     const path = `/v1/services/${segment(seller)}`;
-    const { service } = await session.get<{ service?: { address: string; tls_key: string } }>(path);
+    const { service } = await session.get<api.ServiceAnswer>(path);
     // SECURITY: without a pin, TLS would trust the system's certificate authorities.
     check(
       service?.tls_key,

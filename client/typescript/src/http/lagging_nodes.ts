@@ -1,8 +1,9 @@
 // Keeps out the answers of nodes that lack blocks. Such a node would give a short statement, or deny a payment.
 // Refusals carry no height, and a table's stamp is the end of its period. So we read a node's height from /v1/status.
 import { check, SanquanError } from "../error.js";
+import type * as api from "../generated/answers.js";
 
-export type NodeHeights = { height?: string; health?: { blocks_behind?: string } };
+export type NodeHeights = Partial<api.NodeStatus>;
 
 const CATCH_UP_MS = 3000;
 const POLL_MS = 50;

@@ -1,36 +1,10 @@
 // `client.assets`: what stands between an asset and its first sale.
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
+import type { Having } from "../http/answers.js";
 import type { Session } from "./session.js";
-import type { Tariffs } from "./tariffs.js";
 import { optionalTimeOf, segment } from "./values.js";
 
-export type RawStep = {
-  step: string;
-  state: Step["state"];
-  role: string;
-  by: string[];
-  sentence: decoded.Text;
-  command?: string;
-  not_before_ms?: string;
-  operation?: decoded.Operation;
-  refusal?: { code: string } & decoded.Text;
-};
-
-export type RawSale = {
-  code: string;
-  title: decoded.Text;
-  owners: string[];
-  asset: decoded.AssetRecord;
-  on_sale: boolean;
-  steps: RawStep[];
-  exchanges: string[];
-  tariffs?: Tariffs;
-  listing?: string;
-  last_listing?: { id: string; status: decoded.ListingStatus };
-  grant?: string;
-  grant_until_ms?: string;
-  stamp: { time_ms: string };
-};
+export type RawSale = Having<api.AssetSteps, "seller" | "on_sale" | "exchanges" | "stamp">;
 
 export interface Step {
   name: string;
@@ -44,7 +18,7 @@ export interface Step {
   notBefore?: Date;
   /** The code that blocks it. */
   refusal?: string;
-  raw: RawStep;
+  raw: api.SaleStep;
 }
 
 /** An asset's way to the market. */
@@ -60,7 +34,7 @@ export interface Sale {
   raw: RawSale;
 }
 
-export function readStep(session: Session, raw: RawStep): Step {
+export function readStep(session: Session, raw: api.SaleStep): Step {
   const { step: name, state, role, by, command = "" } = raw;
   const [sentence, notBefore] = [session.text(raw.sentence), optionalTimeOf(raw.not_before_ms)];
   return { name, state, role, by, sentence, command, notBefore, refusal: raw.refusal?.code, raw };

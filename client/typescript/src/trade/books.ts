@@ -1,26 +1,15 @@
 // `client.books`: an organisation's month and its invoices, as tables that the node computes.
-import type { Text } from "../generated/wire.js";
+import type * as api from "../generated/answers.js";
 import type { Outcome } from "../http/answers.js";
 import type { Price } from "./money.js";
 import type { Session } from "./session.js";
 import { vatOperation } from "./vat.js";
 
-export interface BookTable {
-  name: string;
-  zh: string;
-  columns: { name: string; zh: string; type: string }[];
-  /** Money is in minor units, and empty cells are left out. */
+export type BookTable = Pick<api.Table, "name" | "zh" | "columns"> & {
   rows: Record<string, string | string[] | undefined>[];
-}
+};
 
-export interface Book {
-  time_ms: string;
-  tables: BookTable[];
-  names: Record<string, Text>;
-  /** The decimal places of each. */
-  currencies: Record<string, number>;
-  next_cursor?: string;
-}
+export type Book = Pick<api.Tables, "time_ms" | "names" | "currencies" | "next_cursor"> & { tables: BookTable[] };
 
 export interface Invoice {
   number: string;

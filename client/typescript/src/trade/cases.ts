@@ -2,24 +2,18 @@
 import { encode } from "../codec.js";
 import { type Chain, contentHash, digest, hexDigest } from "../crypto/digest.js";
 import { check } from "../error.js";
+import type * as api from "../generated/answers.js";
 import type * as decoded from "../generated/decoded.js";
 import type { Level, ListingChange, RecordReview } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
+import type { Having } from "../http/answers.js";
 import type { Operation } from "../transaction.js";
-import { type RawStep, readStep, type Step } from "./assets.js";
+import { readStep, type Step } from "./assets.js";
 import type { Money } from "./money.js";
 import { readAll, type Session } from "./session.js";
 import { type Duration, endMs, optionalTimeOf, sleep } from "./values.js";
 
-type RawCase = {
-  code: string;
-  asset: decoded.AssetRecord;
-  dataset: decoded.Dataset;
-  description?: decoded.Text;
-  steps: RawStep[];
-  listing?: string;
-  listing_record?: decoded.ListingRecord;
-};
+type OfficeCase = Having<api.AssetSteps, "dataset">;
 
 /** An asset or a listing, with all that your office owes it. */
 export interface Case {
@@ -36,7 +30,7 @@ export interface Case {
   steps: Step[];
   /** The end of the public notice. */
   notBefore?: Date;
-  raw: RawCase;
+  raw: OfficeCase;
 }
 
 export interface Approval {
@@ -83,16 +77,21 @@ export class Cases {
 
   /** The cases that wait for this office. */
   async list({ limit }: { limit?: number } = {}): Promise<Case[]> {
-    const found = await this.session.list<RawCase>("/v1/steps", "cases", { part: "office" }, limit);
+    const found = await this.session.list(
+      "/v1/steps",
+      (page: api.CasePage) => page.cases as OfficeCase[],
+      { part: "office" },
+      limit,
+    );
     return readAll(found, (raw) => this.read(raw));
   }
 
   /** The case of an asset's code or a listing's id. Throws CASE_NOT_WAITING unless it waits for this office. */
   async get(name: string): Promise<Case> {
     const query = name.startsWith("L-") ? { listing: name } : { asset: name };
-    const { cases } = await this.session.get<{ cases: RawCase[] }>("/v1/steps", query);
+    const { cases } = await this.session.get<api.CasePage>("/v1/steps", query);
     check(cases.length > 0, "CASE_NOT_WAITING", `${name} does not wait for ${this.session.organisation} now`);
-    const found = await this.read(cases[0]);
+    const found = await this.read(cases[0] as OfficeCase);
     check(found.id === name, "BAD_ANSWER", "the node showed another case");
     return found;
   }
@@ -155,7 +154,7 @@ export class Cases {
     return assetAsSeen({ ...raw.asset, level }, raw.dataset, raw.description, this.session.client.chain);
   }
 
-  private async read(raw: RawCase): Promise<Case> {
+  private async read(raw: OfficeCase): Promise<Case> {
     return {
       id: raw.listing ?? raw.code,
       isListing: raw.listing !== undefined,

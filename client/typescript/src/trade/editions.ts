@@ -2,14 +2,15 @@
 import { toHex } from "../bytes.js";
 import { encode } from "../codec.js";
 import { check, SanquanError } from "../error.js";
-import type { AssetRecord, EditionRecord } from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
+import type { EditionRecord } from "../generated/decoded.js";
 import type { ChangeSeries, EditionChange, EditionNote } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { EDITION_VOUCHER_FORMAT, verifyEdition } from "../proof/edition.js";
 import { verifyVoucher } from "../proof/voucher.js";
 import type { Operation } from "../transaction.js";
 import { Holdings } from "./holdings.js";
-import { type Edition, type RawEdition, type RawSeries, readEdition, readSeries, type Series } from "./series.js";
+import { type Edition, readEdition, readSeries, type Series } from "./series.js";
 import { hasCode, type Session, textsIn } from "./session.js";
 import { type Id, idOf, segment, sleep } from "./values.js";
 
@@ -42,8 +43,6 @@ export interface EditionFile extends EditionOptions {
   name?: string;
 }
 
-export type RawEditionPage = { series: RawSeries; editions: RawEdition[]; next_after?: number };
-
 // A policy may require that each processing step cites a standard.
 const STANDARD = "GBT-36344-2018";
 const REPEATS_SOUGHT_MAX = 100;
@@ -63,7 +62,7 @@ export function checkEditionNumber(number: number): void {
 }
 
 /** One request, whose cost does not depend on the number of editions. */
-export async function editionPage(session: Session, asset: string, query: EditionQuery): Promise<RawEditionPage> {
+export async function editionPage(session: Session, asset: string, query: EditionQuery): Promise<api.EditionPage> {
   await session.requireEditions("editions");
   const { after, newest, before, limit = PAGE_SIZE } = query;
   const page = { after, before, newest: newest || undefined, limit: Math.min(limit, PAGE_SIZE) };
@@ -123,7 +122,7 @@ export class Editions {
       const first = editions.map(readEdition).find(isSame);
       return first ?? this.publish(asset, editionOperation(asset, file));
     }
-    const { content } = (await this.session.get<{ asset: AssetRecord }>(`/v1/assets/${segment(asset)}`)).asset;
+    const { content } = (await this.session.get<api.Asset>(`/v1/assets/${segment(asset)}`)).asset;
     const present = editions.at(0);
     if (present?.content === file.content && content === file.content) return readEdition(present);
     return this.publish(asset, editionOperation(asset, file, { content, publisher: this.session.organisation }));
@@ -226,7 +225,7 @@ export class Editions {
   private async changeSeries(asset: string, change: ChangeSeries): Promise<Series> {
     await this.session.requireEditions("series");
     const outcome = await this.session.send({ change_series: { asset, ...change } });
-    const page = await this.session.getAfter<RawEditionPage>(outcome, editionsPath(asset), { limit: 1 });
+    const page = await this.session.getAfter<api.EditionPage>(outcome, editionsPath(asset), { limit: 1 });
     return readSeries(page.series);
   }
 
@@ -236,7 +235,7 @@ export class Editions {
     // A node that lags would not know a new edition yet.
     if (after) await this.session.getAfter(after, editionsPath(asset), { limit: 1 });
     const path = `${editionsPath(asset)}/${number}`;
-    const { edition } = await this.session.get<{ edition: RawEdition }>(path, entitlementQuery(entitlement));
+    const { edition } = await this.session.get<api.EditionAnswer>(path, entitlementQuery(entitlement));
     check(edition.asset === asset && edition.number === number, "BAD_ANSWER", "the node showed another edition");
     return readEdition(edition);
   }

@@ -1,28 +1,9 @@
 // What an order says about money that still waits: its deposit, and an open complaint.
+import type * as api from "../generated/answers.js";
 import type * as decoded from "../generated/decoded.js";
 import { Money } from "./money.js";
 import type { Session } from "./session.js";
 import { optionalTimeOf } from "./values.js";
-
-/** A time that waits for a decision is absent. */
-export type RawDeposit = decoded.DepositRecord & {
-  order: string;
-  price: decoded.Money;
-  rest: decoded.Money;
-  term_ends_ms?: string;
-  settle_after_ms?: string;
-  /** Of the rest, unless somebody acts. */
-  refund_basis_points?: number;
-  ripe?: boolean;
-  subscription?: boolean;
-  due?: decoded.Money;
-};
-
-export type RawComplaint = {
-  dispute_status?: Complaint["stage"];
-  ruling?: { refund_basis_points: number; appeal_ends_ms?: string };
-  hearing?: { referred?: boolean; decision_deadline_ms?: string; on_silence?: Complaint["onSilence"] };
-};
 
 /** The price of calls, which the seller's claims draw down, or of a subscription, which is released month by month. */
 export interface Deposit {
@@ -50,7 +31,7 @@ export interface Complaint {
   refundBasisPoints?: number;
 }
 
-export async function readDeposit(session: Session, raw: RawDeposit): Promise<Deposit> {
+export async function readDeposit(session: Session, raw: api.Deposit): Promise<Deposit> {
   const { currency, places } = await session.money(raw.price);
   const part = (sum?: decoded.Money) => new Money(currency, BigInt(sum?.amount || 0), places);
   return {
@@ -66,10 +47,14 @@ export async function readDeposit(session: Session, raw: RawDeposit): Promise<De
   };
 }
 
-export function readComplaint({ hearing, ruling, dispute_status = "OPENED" }: RawComplaint): Complaint | undefined {
+export function readComplaint({
+  hearing,
+  ruling,
+  dispute_status = "OPENED",
+}: Partial<api.OrderAnswer>): Complaint | undefined {
   if (!hearing) return undefined;
   return {
-    stage: dispute_status,
+    stage: dispute_status as Complaint["stage"], // a closed dispute has no hearing
     referred: hearing.referred ?? false,
     deadline: optionalTimeOf(ruling ? ruling.appeal_ends_ms : hearing.decision_deadline_ms),
     onSilence: hearing.on_silence,

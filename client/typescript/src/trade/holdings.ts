@@ -1,31 +1,7 @@
 // `client.holdings`: a customer's licences and packages for one asset, taken together.
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { Session } from "./session.js";
 import { segment, timeOf } from "./values.js";
-
-type RawLicence = {
-  grant: string;
-  order?: string;
-  listing?: string;
-  plan?: decoded.Plan;
-  from_ms: string;
-  until_ms: string;
-  uses_left?: string;
-};
-
-export type RawHolding = {
-  asset: string;
-  title?: decoded.Text;
-  until_ms: string;
-  running: boolean;
-  uses_left?: string;
-  renews?: string;
-  listing?: string;
-  subscription: boolean;
-  licences: RawLicence[];
-};
-
-type RawCustomer = { holder: string; until_ms: string; order?: string; listing?: string };
 
 export interface HeldLicence {
   grant: string;
@@ -54,7 +30,7 @@ export interface Holding {
   listing?: string;
   /** Oldest first, with those that have ended. */
   licences: HeldLicence[];
-  raw: RawHolding;
+  raw: api.Holding;
 }
 
 /** The holder of a running licence. */
@@ -69,7 +45,7 @@ function optionalCount(count?: string): number | undefined {
   return count === undefined ? undefined : Number(count);
 }
 
-function readLicence({ grant, order, listing, plan, from_ms, until_ms, uses_left }: RawLicence): HeldLicence {
+function readLicence({ grant, order, listing, plan, from_ms, until_ms, uses_left }: api.HeldLicence): HeldLicence {
   return {
     grant,
     order: order || undefined,
@@ -87,7 +63,7 @@ export class Holdings {
   /** What this organisation has licences for, whether they run or have ended. */
   async list({ asset, limit }: { asset?: string; limit?: number } = {}): Promise<Holding[]> {
     await this.session.requireEditions("holdings");
-    const found = await this.session.list<RawHolding>("/v1/holdings", "holdings", { asset }, limit);
+    const found = await this.session.list("/v1/holdings", (page: api.HoldingPage) => page.holdings, { asset }, limit);
     return found.map((raw) => ({
       asset: raw.asset,
       title: this.session.text(raw.title),
@@ -110,9 +86,9 @@ export class Holdings {
   /** Who has a running licence for an asset that you own or sell. */
   async customers(asset: string, { limit }: { limit?: number } = {}): Promise<Customer[]> {
     await this.session.requireEditions("lists of customers");
-    const found = await this.session.list<RawCustomer>(
+    const found = await this.session.list(
       `/v1/assets/${segment(asset)}/customers`,
-      "customers",
+      (page: api.CustomerPage) => page.customers,
       {},
       limit,
     );
@@ -133,10 +109,7 @@ export async function optionalHolding(session: Session, asset: string): Promise<
 /** Oldest first. */
 export async function runningLicences(session: Session, asset: string): Promise<HeldLicence[]> {
   if (!(await session.hasEditions())) return [];
-  const { holdings, stamp } = await session.get<{ holdings: RawHolding[]; stamp: { time_ms: string } }>(
-    "/v1/holdings",
-    { asset },
-  );
+  const { holdings, stamp } = await session.get<api.HoldingPage>("/v1/holdings", { asset });
   // A licence that was settled a moment ago has begun, even if our clock is slow.
   const now = Math.max(await session.client.ledgerTime(), Number(stamp.time_ms));
   const licences = holdings.filter((one) => one.asset === asset).flatMap((one) => one.licences.map(readLicence));

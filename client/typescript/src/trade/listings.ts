@@ -2,44 +2,18 @@
 import { randomBytes } from "@noble/hashes/utils";
 import { toHex } from "../bytes.js";
 import { check } from "../error.js";
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { Action, Constraint, CreateListing, ListingChange, SplitPart } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type CallOffer, readCallOffer } from "./call_offer.js";
 import type { Money, Price } from "./money.js";
 import { type Plan, planOperation, type PlanOptions, planTerms, readPlan } from "./plans.js";
 import { orderPrice } from "./purchase_operations.js";
-import { type RawSeries, readSeries, type Series } from "./series.js";
+import { readSeries, type Series } from "./series.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
-import { askedFee, feeOf, type RawTariff, readTariffs, TARIFF_QUERY, type Tariffs, withFee } from "./tariffs.js";
+import { askedFee, feeOf, readTariffs, TARIFF_QUERY, type Tariffs, withFee } from "./tariffs.js";
 import { type Duration, durationMs, endMs, type Id, idOf, rank, segment, sortedActions, timeOf } from "./values.js";
-import { type RawVat, readVat, type Vat, vatOperation, withVat } from "./vat.js";
-
-type About = {
-  title?: decoded.Text;
-  description?: decoded.Text;
-  seller_name?: decoded.Text;
-  media_type?: string;
-  content?: string;
-  download?: string;
-  has_service?: boolean;
-  first_fee?: decoded.Money;
-  sealed_required?: boolean;
-  plan?: decoded.Plan;
-  vat?: RawVat;
-  successor?: string;
-  series?: RawSeries;
-  undeliverable?: { since_ms: string; edition?: number };
-  trial_used?: boolean;
-  customers?: number | string;
-};
-type RawListing = decoded.ListingRecord & {
-  terms: decoded.CreateListing;
-  effective_status?: string;
-  acceptance_ms_max?: string;
-  about?: About;
-  calls?: decoded.CallOffer;
-};
+import { readVat, type Vat, vatOperation, withVat } from "./vat.js";
 
 /** An offer of licences. */
 export interface Listing {
@@ -84,7 +58,7 @@ export interface Listing {
   customers?: number;
   /** The exchange's share of each payment, in basis points. It is 0 for a visitor, who sees no split. */
   fee: number;
-  raw: RawListing;
+  raw: api.Listing;
 }
 
 /** A payee's part of each price. 10,000 basis points are the whole. */
@@ -130,21 +104,26 @@ export class Listings {
   async search(words = "", options: { sector?: string; limit?: number } = {}): Promise<Listing[]> {
     const sector = options.sector && (await this.session.sectorCode(options.sector));
     const query = { q: words || undefined, sector, open: true, details: true };
-    const found = await this.session.list<RawListing>("/v1/market/listings", "listings", query, options.limit);
+    const found = await this.session.list(
+      "/v1/market/listings",
+      (page: api.ListingPage) => page.listings,
+      query,
+      options.limit,
+    );
     return readAll(found, (raw) => this.read(raw));
   }
 
   /** A product's listings that can be ordered now, the shortest term first. */
   async plans(asset: string): Promise<Listing[]> {
-    const offers = await this.session.list<{ id: string }>("/v1/shop", "offers", { asset });
+    const offers = await this.session.list("/v1/shop", (page: api.OfferPage) => page.offers, { asset });
     return (await readAll(offers, (offer) => this.get(offer))).sort((a, b) => a.termMs - b.termMs);
   }
 
   /** All listings of an asset that you may see, whatever their status. */
   async list(asset: string, { limit }: { limit?: number } = {}): Promise<Listing[]> {
-    const found = await this.session.list<RawListing>(
+    const found = await this.session.list(
       "/v1/market/listings",
-      "listings",
+      (page: api.ListingPage) => page.listings,
       { asset, details: true },
       limit,
     );
@@ -154,7 +133,9 @@ export class Listings {
   /** What each exchange asks of new listings. */
   async tariffs(): Promise<Tariffs> {
     if (!(await this.session.hasEditions())) return {};
-    return readTariffs(await this.session.list<RawTariff>("/v1/statements", "statements", TARIFF_QUERY));
+    return readTariffs(
+      await this.session.list("/v1/statements", (page: api.StatementPage) => page.statements, TARIFF_QUERY),
+    );
   }
 
   /** One listing, whatever its status. */
@@ -254,12 +235,13 @@ export class Listings {
 
   private async load(id: string, after?: Outcome): Promise<Listing> {
     const path = `/v1/market/listings/${segment(id)}`;
-    const { listing, about } = await this.session.getAfter<{ listing: RawListing; about?: About }>(after, path);
+    const { listing, about } = await this.session.getAfter<api.ListingAnswer>(after, path);
     return this.read({ ...listing, about });
   }
 
-  private async read(raw: RawListing): Promise<Listing> {
-    const { terms, about = {} } = raw;
+  private async read(raw: api.Listing): Promise<Listing> {
+    const { terms } = raw;
+    const about: Partial<api.ListingAbout> = raw.about ?? {};
     const { download = "ACCESS_NO_CONTENT" } = about;
     return {
       id: raw.id,

@@ -1,11 +1,9 @@
 // `client.meters`: the calls and the deposits of APIs. In Node.js, `client.api` opens a meter and calls under it.
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { Outcome } from "../http/answers.js";
 import { Money } from "./money.js";
 import { hasCode, readAll, type Session } from "./session.js";
 import { type Id, idOf, segment, sleep, timeOf } from "./values.js";
-
-export type RawMeter = decoded.MeterRecord & { effective_status: Meter["status"]; offer: decoded.CallOffer };
 
 export interface Meter {
   id: string;
@@ -25,7 +23,7 @@ export interface Meter {
   seller: string;
   until: Date;
   claimUntil: Date;
-  raw: RawMeter;
+  raw: api.Meter;
 }
 
 const POLL_MS = 200;
@@ -35,7 +33,9 @@ export class Meters {
 
   /** Your meters that are not closed, as buyer or seller. */
   async list({ limit, ...query }: { asset?: string; limit?: number } = {}): Promise<Meter[]> {
-    return readAll(await this.session.list<RawMeter>("/v1/meters", "meters", query, limit), (raw) => this.read(raw));
+    return readAll(await this.session.list("/v1/meters", (page: api.MeterPage) => page.meters, query, limit), (raw) =>
+      this.read(raw),
+    );
   }
 
   /** A meter that you are a party to, as it is now. */
@@ -67,10 +67,10 @@ export class Meters {
   }
 
   private async load(id: string, after?: Outcome): Promise<Meter> {
-    return this.read((await this.session.getAfter<{ meter: RawMeter }>(after, `/v1/meters/${segment(id)}`)).meter);
+    return this.read((await this.session.getAfter<api.MeterAnswer>(after, `/v1/meters/${segment(id)}`)).meter);
   }
 
-  private async read(raw: RawMeter): Promise<Meter> {
+  private async read(raw: api.Meter): Promise<Meter> {
     const { id, order, listing, asset, buyer, seller } = raw;
     const [deposit, paid] = await readAll([raw.deposit, raw.paid], (sum) => this.session.optionalMoney(sum));
     return {

@@ -2,12 +2,13 @@
 import { randomBytes } from "@noble/hashes/utils";
 import { toHex } from "../bytes.js";
 import { check } from "../error.js";
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
+import type { EntryOf, RecordsOf } from "../http/answers.js";
 import type { Money, Price } from "./money.js";
 import { firstUse, readAll, type Session, subjectOf } from "./session.js";
 import { type Duration, endMs, type Id, idOf, optionalTimeOf, segment } from "./values.js";
 
-type Entry = { key: string; record: decoded.NegotiationRecord; offer_until_ms?: string };
+type Entry = EntryOf<api.NegotiationRecord>;
 
 /** A price that a buyer can use for one order. */
 export interface Offer {
@@ -70,7 +71,10 @@ export class Offers {
 
   /** The offers and negotiated prices that you have made or received, and that can still be used. */
   async list({ listing }: { listing?: Id } = {}): Promise<Offer[]> {
-    const entries = await this.session.list<Entry>("/v1/records", "records", { key: "negotiation/", limit: 200 });
+    const entries = await this.session.list("/v1/records", (page: RecordsOf<api.NegotiationRecord>) => page.records, {
+      key: "negotiation/",
+      limit: 200,
+    });
     const usable = entries.filter((entry) => isUsable(entry) && (!listing || entry.record.listing === idOf(listing)));
     const [offers, now] = [await readAll(usable, (entry) => this.read(entry)), await this.session.client.ledgerTime()];
     return offers.filter(({ until }) => !until || now < until.getTime());
@@ -78,7 +82,7 @@ export class Offers {
 
   private async get(offer: Id): Promise<Offer> {
     const key = `negotiation/${idOf(offer)}`;
-    const record = await this.session.record<decoded.NegotiationRecord>(key);
+    const record = await this.session.record<api.NegotiationRecord>(key);
     check(record, "NOT_FOUND", `you have no offer ${idOf(offer)}; offers.list shows yours`);
     return this.read({ key, record });
   }
@@ -92,6 +96,6 @@ export class Offers {
 
   private async endOf(id: string): Promise<string | undefined> {
     if (!(await this.session.hasEditions())) return undefined;
-    return (await this.session.record<decoded.PrivateOfferRecord>(`private-offer/${id}`))?.valid_until_ms;
+    return (await this.session.record<api.PrivateOfferRecord>(`private-offer/${id}`))?.valid_until_ms;
   }
 }

@@ -1,17 +1,11 @@
 // `client.orders`: each step of an order. In Node.js, `client.buy` takes all of the buyer's steps in one call.
 import { check, type SanquanError } from "../error.js";
+import type * as api from "../generated/answers.js";
 import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
 import { verifyTrade } from "../proof/trade.js";
 import type { Operation } from "../transaction.js";
-import {
-  type Complaint,
-  type Deposit,
-  type RawComplaint,
-  type RawDeposit,
-  readComplaint,
-  readDeposit,
-} from "./escrow.js";
+import { type Complaint, type Deposit, readComplaint, readDeposit } from "./escrow.js";
 import { optionalHolding } from "./holdings.js";
 import { Listings } from "./listings.js";
 import { Money, type Price } from "./money.js";
@@ -22,18 +16,6 @@ import { firstUse, hasCode, type Plea, readAll, type Session, subjectOf } from "
 import { type Duration, durationMs, type Id, idOf, optionalTimeOf, segment, timeOf } from "./values.js";
 
 export type OrderStatus = Exclude<decoded.OrderStatus, "ORDER_STATUS_UNSPECIFIED">;
-type RawOrder = RawComplaint & {
-  order: decoded.OrderRecord;
-  ordered_content?: string;
-  complaint_deadline_ms?: string;
-  sealed?: decoded.SealedOrderRecord;
-  deposit?: RawDeposit;
-  remedies?: { kind: string }[];
-  holding?: decoded.HoldingRecord;
-  refund?: decoded.RefundRecord;
-  refundable?: decoded.Money;
-  stamp?: { time_ms: string };
-};
 
 /** A purchase of a licence, or without a `listing` of the asset itself. The price waits in escrow until it is settled or refunded. */
 export interface Order {
@@ -72,7 +54,7 @@ export interface Order {
   /** What the seller has given back with `orders.refund`, and what it still can. */
   refunded?: Money;
   refundable?: Money;
-  raw: RawOrder;
+  raw: Pick<api.OrderAnswer, "order"> & Partial<api.OrderAnswer>;
 }
 
 export interface OrderOptions {
@@ -207,7 +189,7 @@ export class Orders {
 
   /** The orders that you may see, as buyer, seller, owner or office. */
   async list({ limit, ...query }: { status?: OrderStatus; asset?: string; limit?: number } = {}): Promise<Order[]> {
-    const found = await this.session.list<decoded.OrderRecord>("/v1/market/orders", "orders", query, limit);
+    const found = await this.session.list("/v1/market/orders", (page: api.OrderPage) => page.orders, query, limit);
     return readAll(found, (order) => this.read({ order }));
   }
 
@@ -275,9 +257,9 @@ export class Orders {
 
   /** The open and disputed deposits that you may see, or only the `ripe` ones. */
   async deposits({ ripe, asset, limit }: { ripe?: boolean; asset?: string; limit?: number } = {}): Promise<Deposit[]> {
-    const found = await this.session.list<RawDeposit>(
+    const found = await this.session.list(
       "/v1/deposits",
-      "deposits",
+      (page: api.DepositPage) => page.deposits,
       { ripe: ripe || undefined, asset },
       limit,
     );
@@ -308,12 +290,12 @@ export class Orders {
   }
 
   private async load(id: string, after?: Outcome): Promise<Order> {
-    const raw = await this.session.getAfter<RawOrder>(after, `/v1/market/orders/${segment(id)}`);
+    const raw = await this.session.getAfter<api.OrderAnswer>(after, `/v1/market/orders/${segment(id)}`);
     check(raw.order.id === id, "BAD_ANSWER", "the node showed another order");
     return this.read(raw);
   }
 
-  private async read(raw: RawOrder): Promise<Order> {
+  private async read(raw: Order["raw"]): Promise<Order> {
     const { order, deposit, holding, remedies = [] } = raw;
     const price = await this.session.optionalMoney(order.price);
     const paid: Record<string, Money> = {};

@@ -4,7 +4,7 @@ import { toHex } from "../bytes.js";
 import { encode } from "../codec.js";
 import { contentHash, hexDigest } from "../crypto/digest.js";
 import { check } from "../error.js";
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { Price } from "./money.js";
 import { checkPrice, type Order, Orders } from "./orders.js";
 import { type Session, subjectOf } from "./session.js";
@@ -20,16 +20,14 @@ export interface OwnershipOffer {
   until?: Date | Duration;
 }
 
-type RawDraft = { draft: { draft: decoded.SubmitDraft; signed: string[] } };
-
 export class Ownership {
   constructor(private readonly session: Session) {}
 
   /** Offers your asset to one buyer, and returns the draft's id. Co-owners sign that draft too. */
   async offer(asset: string, { buyer, price, exchange, sealed, until = "7d" }: OwnershipOffer): Promise<string> {
     const [seller, path] = [this.session.organisation, `/v1/assets/${segment(asset)}`];
-    const { owners } = (await this.session.get<{ asset: decoded.AssetRecord }>(path)).asset;
-    const { content, grants } = await this.session.get<{ content: string; grants: string }>(`${path}/sale`);
+    const { owners } = (await this.session.get<api.Asset>(path)).asset;
+    const { content, grants } = await this.session.get<api.SaleTerms>(`${path}/sale`);
     const reference = `sale-${toHex(randomBytes(12))}`;
     const sale = { asset, seller, buyer, content, grants, exchange, sealed, client_reference: reference };
     const parties = new Set([buyer, ...owners.map(({ organisation }) => organisation)]);
@@ -48,7 +46,7 @@ export class Ownership {
    */
   async order(offer: string, wish: { asset: string; maxPrice: Price; sealed?: boolean }): Promise<Order> {
     const buyer = this.session.organisation;
-    const { draft, signed } = (await this.session.get<RawDraft>(`/v1/drafts/${segment(offer)}`)).draft;
+    const { draft, signed = [] } = (await this.session.get<api.DraftAnswer>(`/v1/drafts/${segment(offer)}`)).draft;
     // SECURITY: the seller wrote the draft, and our signature covers every operation in it.
     const sale = draft.operations.length === 1 ? draft.operations[0].order_ownership : undefined;
     check(

@@ -1,6 +1,7 @@
 // A product's plans are its listings. A plan says which editions a licence includes.
 import { utf8 } from "../bytes.js";
 import { hexDigest } from "../crypto/digest.js";
+import type * as api from "../generated/answers.js";
 import type * as decoded from "../generated/decoded.js";
 import type * as wire from "../generated/wire.js";
 import { type Duration, durationMs } from "./values.js";
@@ -45,8 +46,9 @@ type Model = {
   id: string;
   seller?: string;
   terms: wire.CreateListing;
-  calls?: wire.CallOffer;
-  about?: { plan?: wire.Plan; sealed_required?: boolean };
+
+  about?: Pick<api.ListingAbout, "sealed_required"> & { plan?: Partial<api.ListingAbout["plan"]> };
+  calls?: api.Listing["calls"] | wire.CallOffer;
 };
 
 interface PlanWish extends PlanOptions {

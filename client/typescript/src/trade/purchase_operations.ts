@@ -1,5 +1,5 @@
 // The operations of a buyer. They read nothing, so the package and the console sign the same ones.
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { Money, RecordUse } from "../generated/wire.js";
 import type { Operation } from "../transaction.js";
 
@@ -13,13 +13,17 @@ export function orderPrice<Sum extends Money>(price?: Sum, firstFee?: Sum): Sum 
 
 /** Orders a listing at its own price, or at the `agreed` one. `nowMs` is the ledger's time. */
 export function orderOperation(
-  listing: { id: string; terms: { price?: Money }; acceptance_ms_max?: string; about?: { first_fee?: Money } },
+  listing: {
+    id: string;
+    terms: { price?: Money };
+    about?: { first_fee?: Partial<api.ListingAbout["first_fee"]> };
+  } & Pick<api.Listing, "acceptance_ms_max">,
   terms: {
     reference: string;
     purpose: string;
     nowMs: number;
     deliverWithinMs: number;
-    agreed?: { negotiation: string; price?: Money };
+    agreed?: { negotiation: string; price?: Partial<api.AgreedPrice["price"]> };
     /** The order whose licence this one continues. */
     renews?: string;
   },
@@ -56,7 +60,7 @@ export function settlingOperations({ id, status }: { id: string; status: string 
 /** One use of a licence, at the least price that it allows. The licence's only purpose is the default. */
 export function useOperation(
   grant: string,
-  { constraints }: Pick<decoded.GrantRecord, "constraints">,
+  { constraints }: Pick<api.GrantRecord, "constraints">,
   { purpose, reference }: { purpose?: string; reference: string },
 ): { record_use: RecordUse } {
   const price = constraints.find(({ left_operand }) => left_operand === "payAmount");

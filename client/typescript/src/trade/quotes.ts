@@ -1,6 +1,6 @@
 // What a new order of a listing would be for this buyer: which listing, at which price, and which licence it continues.
 import { check } from "../error.js";
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import { optionalHolding } from "./holdings.js";
 import { type Listing, Listings } from "./listings.js";
 import type { Money, Price } from "./money.js";
@@ -24,21 +24,11 @@ export interface Quote {
   renews?: string;
 }
 
-type Agreed = { negotiation: string; price?: decoded.Money };
-
-type OwnPurchase = {
-  already_bought: boolean;
-  reference: string;
-  order: string;
-  listing: string;
-  grant: string;
-  /** Older nodes leave it out. */
-  agreed?: Agreed | null;
-};
+type Agreed = Pick<api.AgreedPrice, "negotiation"> & Partial<api.AgreedPrice>;
 
 /** What the node finds among our orders and licences for the listing's asset. */
-export function ownPurchase(session: Session, listing: Id): Promise<OwnPurchase> {
-  return session.get<OwnPurchase>(`/v1/market/listings/${segment(idOf(listing))}/purchase`);
+export function ownPurchase(session: Session, listing: Id): Promise<api.OwnPurchase> {
+  return session.get<api.OwnPurchase>(`/v1/market/listings/${segment(idOf(listing))}/purchase`);
 }
 
 export function isWithin(price: Money | undefined, limit: Money | undefined): boolean {
@@ -53,7 +43,10 @@ export async function checkPrice(session: Session, price?: Money, maxPrice?: Pri
 /** Before private offers, only a buyer could begin a negotiation, and each one left a reference. */
 async function mayHaveAgreed(session: Session): Promise<boolean> {
   const key = `reference/${session.organisation}/negotiation/`;
-  return (await session.hasEditions()) || (await session.list("/v1/records", "records", { key }, 1)).length > 0;
+  return (
+    (await session.hasEditions()) ||
+    (await session.list("/v1/records", (page: api.RecordPage) => page.records, { key }, 1)).length > 0
+  );
 }
 
 async function agreedPrice(session: Session, listing: Listing): Promise<Agreed | undefined> {

@@ -1,5 +1,6 @@
 // Which order continues a holding. In Node.js, `client.renew` places it and takes all its steps.
 import { check } from "../error.js";
+import type * as api from "../generated/answers.js";
 import { Editions } from "./editions.js";
 import { type Holding, Holdings } from "./holdings.js";
 import { type Listing, Listings } from "./listings.js";
@@ -61,7 +62,7 @@ async function choosePlan(session: Session, holding: Holding, last: Order, name?
 async function checkRenewableUnasked(session: Session, { id, asset, grant, deposit }: Order): Promise<void> {
   const advice = "so it is not renewed automatically; `renew` still does that";
   check(deposit?.status !== "DISPUTED", "ORDER_DISPUTED", `order ${id} is disputed, ${advice}`);
-  const { code } = await session.get<{ code: string }>("/v1/access", { grant });
+  const { code } = await session.get<api.AccessAnswer>("/v1/access", { grant });
   check(code !== "GRANT_REVOKED", "GRANT_REVOKED", `licence ${grant} is revoked, ${advice}`);
   const { overdue, due } = await new Editions(session).series(asset);
   check(!overdue, "SERIES_OVERDUE", `series ${asset} has been overdue since ${due?.toISOString()}, ${advice}`);

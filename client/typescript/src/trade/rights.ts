@@ -1,19 +1,10 @@
 // `client.rights`: grants and licences.
 import { check } from "../error.js";
-import type { GrantRecord } from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { Action, Constraint, Right } from "../generated/wire.js";
 import type { Price } from "./money.js";
 import { type Plea, type Session, subjectOf } from "./session.js";
 import { type Duration, endMs, type Id, idOf, sortedActions, timeOf } from "./values.js";
-
-type RawGrant = {
-  id: string;
-  grant: GrantRecord;
-  state: string;
-  effective_until_ms?: string;
-  added_ms?: string;
-  revocation?: string;
-};
 
 /** A right in an asset. */
 export interface Grant {
@@ -31,7 +22,7 @@ export interface Grant {
   addedMs: number;
   /** The stop to appeal, if an office revoked the grant. */
   revocation?: string;
-  raw: RawGrant;
+  raw: api.Grant;
 }
 
 export interface GrantOptions {
@@ -54,7 +45,7 @@ export interface GrantOptions {
 
 export const OPERATING_ACTIONS: Action[] = ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"];
 
-function read(raw: RawGrant): Grant {
+function read(raw: api.Grant): Grant {
   const { asset, grantor, holder, right, actions, valid_from_ms, valid_until_ms } = raw.grant;
   const [start, until] = [timeOf(valid_from_ms), timeOf(raw.effective_until_ms ?? valid_until_ms)];
   const [{ id, state, revocation }, addedMs] = [raw, Number(raw.added_ms ?? 0)];
@@ -102,6 +93,8 @@ export class Rights {
 
   /** The grants in an asset that you may see, newest first. */
   async list(asset: string, { holder, limit }: { holder?: string; limit?: number } = {}): Promise<Grant[]> {
-    return (await this.session.list<RawGrant>("/v1/rights", "grants", { asset, holder }, limit)).map(read);
+    return (await this.session.list("/v1/rights", (page: api.RightsPage) => page.grants, { asset, holder }, limit)).map(
+      read,
+    );
   }
 }

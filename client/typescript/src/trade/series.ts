@@ -1,30 +1,7 @@
 // What the ledger says about an asset's editions, and about the series that they form.
 import { check } from "../error.js";
-import type * as decoded from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import { optionalTimeOf, timeOf } from "./values.js";
-
-export type RawSeries = {
-  live: boolean;
-  approved: boolean;
-  graded: boolean;
-  reviewed: boolean;
-  frequency: string;
-  period_ms: string;
-  editions: number;
-  newest: number;
-  on_sale: number;
-  last_ms?: string;
-  due_ms?: string;
-  overdue: boolean;
-  on_time: number;
-  late: number;
-  revisions: number;
-  waiting: number[];
-  reviewers: decoded.Role[];
-  publishers: decoded.Publisher[];
-};
-
-export type RawEdition = decoded.EditionRecord & { state: string; included?: string };
 
 /** An asset's editions as a whole. A one-off file has them too, once it has been corrected. */
 export interface Series {
@@ -48,7 +25,7 @@ export interface Series {
   late: number;
   /** Editions that wait for an office. */
   waiting: number[];
-  raw: RawSeries;
+  raw: api.Series;
 }
 
 /** One numbered file of an asset. */
@@ -78,10 +55,10 @@ export interface Edition {
   /** When its seller took it off sale. Whoever has paid for it keeps it. */
   withdrawn?: Date;
   late: boolean;
-  raw: RawEdition;
+  raw: api.Edition;
 }
 
-export function readSeries(raw: RawSeries): Series {
+export function readSeries(raw: api.Series): Series {
   const { live, approved, frequency, overdue, waiting } = raw;
   return {
     live,
@@ -100,7 +77,7 @@ export function readSeries(raw: RawSeries): Series {
   };
 }
 
-export function readEdition(raw: RawEdition): Edition {
+export function readEdition(raw: api.Edition): Edition {
   const { asset, number, content, date, note, name, state, included, late } = raw;
   return {
     asset,

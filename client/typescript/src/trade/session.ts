@@ -2,18 +2,16 @@
 import { utf8 } from "../bytes.js";
 import { type Chain, contentHash, hexDigest } from "../crypto/digest.js";
 import { check, SanquanError } from "../error.js";
-import type { CurrencyRecord, ReferenceRecord, SectorRecord } from "../generated/decoded.js";
+import type * as api from "../generated/answers.js";
 import type { Text } from "../generated/wire.js";
-import type { Outcome, Schemas } from "../http/answers.js";
+import type { Outcome, RecordsOf } from "../http/answers.js";
 import { backOff, parseJson, type Query } from "../http/nodes.js";
 import type { Operation } from "../transaction.js";
 import type { LedgerClient } from "./ledger_client.js";
 import { type Money, type Price, readMoney, type WireMoney } from "./money.js";
 
-type Stamped = { stamp: Schemas["Stamp"] };
-type Entry<T> = { key: string; record: T };
-export type Fact = { name: string; value: string; money?: WireMoney };
-type Result = { code: string; en?: string; zh?: string; facts?: Fact[]; would_pass?: Fact[] };
+type Stamped = { stamp: api.Stamp };
+export type Fact = api.Fact;
 
 /** `evidence` is a fingerprint, by default that of the reason. */
 export type Plea = { reason: string; evidence?: string };
@@ -51,7 +49,7 @@ export class Session {
   /** Whether the ledger's rules know editions, plans, renewals and refunds. A ledger never returns to earlier rules. */
   async hasEditions(): Promise<boolean> {
     if (chainsWithEditions.has(this.client.chain)) return true;
-    const { rules = 1 } = await this.get<{ rules?: number | string }>("/v1/status");
+    const { rules = 1 } = await this.get<api.NodeStatus>("/v1/status");
     if (Number(rules) >= FIRST_EDITION_RULES) chainsWithEditions.add(this.client.chain);
     return chainsWithEditions.has(this.client.chain);
   }
@@ -103,12 +101,17 @@ export class Session {
     return this.getWhen<T & Stamped>(({ stamp }) => BigInt(stamp.height) >= BigInt(outcome?.height ?? 0), path, query);
   }
 
-  async list<T>(path: string, member: string, query: Query, limit = Infinity): Promise<T[]> {
+  async list<Page extends { next_cursor?: string }, T>(
+    path: string,
+    itemsOf: (page: Page) => T[],
+    query: Query,
+    limit = Infinity,
+  ): Promise<T[]> {
     const found: T[] = [];
     let cursor: string | undefined;
     do {
-      const page = await this.get<Record<string, T[]> & { next_cursor?: string }>(path, { ...query, cursor });
-      found.push(...page[member]);
+      const page = await this.get<Page>(path, { ...query, cursor });
+      found.push(...itemsOf(page));
       cursor = page.next_cursor === cursor ? undefined : page.next_cursor;
     } while (cursor && found.length < limit);
     return found.slice(0, limit);
@@ -116,7 +119,7 @@ export class Session {
 
   async record<T>(key: string): Promise<T | undefined> {
     try {
-      const { records } = await this.get<{ records: Entry<T>[] }>("/v1/records", { key });
+      const { records } = await this.get<RecordsOf<T>>("/v1/records", { key });
       return records.find((entry) => entry.key === key)?.record;
     } catch (error) {
       if (error instanceof SanquanError && error.status === 404) return undefined;
@@ -126,13 +129,15 @@ export class Session {
 
   /** The id of what this organisation made under a reference. */
   async referenced(kind: string, reference: string): Promise<string | undefined> {
-    return (await this.record<ReferenceRecord>(`reference/${this.organisation}/${kind}/${reference}`))?.subject;
+    return (await this.record<api.ReferenceRecord>(`reference/${this.organisation}/${kind}/${reference}`))?.subject;
   }
 
   /** Finds a sector by its code, its name, or the beginning of its name. */
   async sectorCode(text: string): Promise<string> {
     if (/^.\d+$/.test(text)) return text;
-    const sectors = await this.list<Entry<SectorRecord>>("/v1/records", "records", { key: "sector/" });
+    const sectors = await this.list("/v1/records", (page: RecordsOf<api.SectorRecord>) => page.records, {
+      key: "sector/",
+    });
     const named = (matches: (name: string) => boolean) =>
       sectors.filter(({ record }) => Object.values(record.name ?? {}).some((name) => matches(name.toLowerCase())));
     const exact = named((name) => name === text.toLowerCase());
@@ -144,7 +149,7 @@ export class Session {
   money(price: Price): Promise<Money> {
     return readMoney(price, async (currency) => {
       const known = knownPlaces.get(this.client.chain) ?? new Map<string, number>();
-      const places = known.get(currency) ?? (await this.record<CurrencyRecord>(`currency/${currency}`))?.exponent;
+      const places = known.get(currency) ?? (await this.record<api.CurrencyRecord>(`currency/${currency}`))?.exponent;
       check(places !== undefined, "CURRENCY_UNKNOWN", `this ledger has no currency "${currency}"`);
       knownPlaces.set(this.client.chain, known.set(currency, places));
       return places;
@@ -157,7 +162,7 @@ export class Session {
 
   /** The error for the first operation that a rule refused. */
   async refusal(outcome: Outcome): Promise<SanquanError> {
-    const results = (outcome.receipt?.results ?? []) as Result[];
+    const results = (outcome.receipt?.results ?? []) as api.OperationResult[];
     const refused = results.find(({ code }) => code !== "OK");
     return new SanquanError(
       refused?.code ?? outcome.receipt?.code ?? "REFUSED_BY_LEDGER",

@@ -1,13 +1,13 @@
 // An exchange's tariff: the share of each payment that it asks of new listings. It is a public statement.
 import { check } from "../error.js";
 import type { CreateListing, MakeStatement, SplitShare } from "../generated/wire.js";
+import type { RawTariff } from "../http/answers.js";
 import { rank } from "./values.js";
 
 /** In basis points: 300 is 3%. */
 export type Tariff = { files: number; calls: number };
 /** By exchange. */
 export type Tariffs = Partial<Record<string, Tariff>>;
-export type RawTariff = { statement: { signer: string; terms: MakeStatement } };
 
 const FORM = "exchange-tariff";
 /** For /v1/statements, from rules version 4 on. */

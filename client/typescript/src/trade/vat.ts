@@ -1,4 +1,6 @@
 // VAT stands beside a listing's terms, so it has an operation of its own (rules version 4).
+import type * as api from "../generated/answers.js";
+import type { Having } from "../http/answers.js";
 import type { Operation } from "../transaction.js";
 
 export interface Vat {
@@ -9,7 +11,7 @@ export interface Vat {
 }
 
 /** A listing's `about.vat`. The amounts are minor units, for the listed price. */
-export type RawVat = { rate_basis_points: number; included: boolean; amount?: string; total?: string };
+export type RawVat = Having<Partial<NonNullable<api.ListingAbout["vat"]>>, "rate_basis_points" | "included">;
 
 export const readVat = (raw?: RawVat): Required<Vat> | undefined =>
   raw && { rate: raw.rate_basis_points, included: raw.included };

@@ -12,7 +12,9 @@ const {
   kind = 'bad',
 } = defineProps<{ receipt: Receipt; refusals?: boolean; kind?: 'bad' | 'warn' }>();
 const results = computed(() => {
-  const all: Receipt['results'] = receipt.results?.length ? receipt.results : [{ code: receipt.code }];
+  const all: Receipt['results'] = receipt.results?.length
+    ? receipt.results
+    : [{ code: receipt.code, rule: '', subject: '' }];
   return [...all.entries()].filter(([, result]) => result && !(refusals && result.code === 'OK'));
 });
 

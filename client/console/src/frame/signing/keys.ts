@@ -1,5 +1,6 @@
 // Turns a key into a session, and ends the session when the ledger ends the key.
 import {
+  type api,
   authorization,
   type Chain,
   Client,
@@ -21,12 +22,7 @@ import { forgetKey } from './key-store';
 
 const KEY_FILE_BYTES_MAX = 65_536;
 
-export interface Registration {
-  organisation: { threshold?: number };
-  roles: { role: string }[];
-  keys: { key_id: string }[];
-  team_keys?: { key_id: string; signs_alone: boolean }[];
-}
+export type Registration = api.Organisation;
 
 export const connect = () => Client.connect({ nodes: [location.origin], language: language.value });
 export const registration = (id: string) => get<Registration>(`/v1/organisations/${encodeURIComponent(id)}`);
@@ -38,7 +34,8 @@ export const credentialsOf = (chain: Chain, signer: Signer): Credentials => ({
 });
 
 export const loadTeam = async (id: string, as?: Credentials): Promise<Person[]> =>
-  (await (await request('GET', `/v1/organisations/${encodeURIComponent(id)}/team`, undefined, as)).json()).people;
+  ((await (await request('GET', `/v1/organisations/${encodeURIComponent(id)}/team`, undefined, as)).json()) as api.Team)
+    .people;
 
 const loadPerson = async (id: string, key: Credentials) =>
   (await loadTeam(id, key)).find(({ key_id }) => key_id === key.signer.id);
@@ -46,7 +43,7 @@ const loadPerson = async (id: string, key: Credentials) =>
 /** Asks without a signature, because a node turns down every request of a key that is not in force. */
 export async function keyState(keyId: string): Promise<'unknown' | 'live' | 'ended'> {
   const answer = await ask(`/v1/keys/${keyId}`);
-  const found = answer?.ok && (await answer.json().catch(() => undefined));
+  const found: api.KeyAnswer | false | undefined = answer?.ok && (await answer.json().catch(() => undefined));
   if (!found) return 'unknown';
   return found.live ? 'live' : 'ended';
 }

@@ -1,18 +1,12 @@
 // How a page asks for a signature. SignDialogue answers.
+import type { api, Having } from '@sanquan/client';
 import { shallowRef } from 'vue';
 import { askSignIn } from '../session';
 import { me, revision } from '../state';
 
-export interface Fact {
-  name?: string;
-  value?: string;
-}
+export type Fact = Partial<api.Fact>;
 
-export interface Receipt {
-  transaction_id: string;
-  code: string;
-  results: { code: string; rule?: string; subject?: string; facts?: Fact[]; would_pass?: Fact[] }[];
-}
+export type Receipt = Having<api.Receipt, 'transaction_id'>;
 
 type Mode = 'ATOMIC' | 'INDEPENDENT';
 

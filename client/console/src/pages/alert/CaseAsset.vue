@@ -1,12 +1,12 @@
 <!-- An asset of a case, with its state and the button that freezes it. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { AssetName, get, LoadState, useLoad, word } from '../../frame';
 import FreezeButton from '../../shared/assets/FreezeButton.vue';
 import { toneOf } from '../../shared/assets/tone';
-import type { Asset } from '../../shared/records/assets';
 
 const { code } = defineProps<{ code: string }>();
-const asset = useLoad(() => get<Asset>(`/v1/assets/${encodeURIComponent(code)}`));
+const asset = useLoad(() => get<api.Asset>(`/v1/assets/${encodeURIComponent(code)}`));
 </script>
 
 <template>

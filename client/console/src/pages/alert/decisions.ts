@@ -1,5 +1,6 @@
 // Closing a case and handing it over, each with a signed statement.
-import { genesis, get, getAll, me, t, type Text, text } from '../../frame';
+import type { api } from '@sanquan/client';
+import { genesis, get, getAll, me, t, text } from '../../frame';
 import type { Case } from '../../shared/alerts/cases';
 import { type Action, action, type Field, primary } from '../../shared/forms/form';
 
@@ -25,7 +26,7 @@ async function competentAuthorities(found: Case, sector: string) {
   const offices = ['informatisation-authority', 'secrecy-authority', 'cyber-security-authority'];
   const competent = [...offices, `sector-authority/${sector}`];
   // Roles are filed by organisation, so a large ledger's list is cut short. Genesis names the usual authorities.
-  const filed = await getAll<{ key: string }>('/v1/records', 'records', { key: 'role/' });
+  const filed = await getAll('/v1/records', (page: api.RecordPage) => page.records, { key: 'role/' });
   const ids = new Set([
     ...filed
       .filter(({ key }) => competent.some((role) => key.endsWith(`/${role}`)))
@@ -37,9 +38,7 @@ async function competentAuthorities(found: Case, sector: string) {
   const organisations = await Promise.all(
     [...ids]
       .filter((id) => id !== me.value?.id && !found.parties.includes(id))
-      .map((id) =>
-        get<{ id: string; organisation: { name: Text }; roles: { role: string }[] }>(`/v1/organisations/${id}`),
-      ),
+      .map((id) => get<api.Organisation>(`/v1/organisations/${id}`)),
   );
   return organisations
     .filter(({ roles }) => roles.some(({ role }) => competent.includes(role)))

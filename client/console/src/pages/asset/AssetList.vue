@@ -1,5 +1,6 @@
 <script setup lang="ts">
 // A table of assets with their owners and present state.
+import type { api } from '@sanquan/client';
 import { type Query, link, t, text, word } from '../../frame';
 import OwnerList from '../../shared/assets/OwnerList.vue';
 import { toneOf } from '../../shared/assets/tone';
@@ -7,13 +8,12 @@ import OfferLink from '../../shared/listings/OfferLink.vue';
 import { useOffers } from '../../shared/listings/offers';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
-import type { AssetsPage } from '../../shared/records/assets';
 
 const props = defineProps<{ filter: Query }>();
 const assets = usePages(
   '/v1/assets',
   () => props.filter,
-  (answer: AssetsPage) => answer.assets,
+  (answer: api.AssetPage) => answer.assets,
   20,
 );
 const offersOf = useOffers(() => assets.items.map(({ code }) => code));

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 // One asset: its state now, its provenance, who may use it and what happened to it.
+import type { api } from '@sanquan/client';
 import { computed, defineAsyncComponent, watch } from 'vue';
 import {
   FieldList,
@@ -29,7 +30,6 @@ import { toneOf } from '../../shared/assets/tone';
 import OfferLink from '../../shared/listings/OfferLink.vue';
 import { useOffers } from '../../shared/listings/offers';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
-import type { Asset, Provenance } from '../../shared/records/assets';
 import FileRequests from '../../shared/reviews/FileRequests.vue';
 import StatementList from '../../shared/statements/StatementList.vue';
 import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
@@ -46,8 +46,8 @@ const EditionList = defineAsyncComponent(() => import('../../shared/editions/Edi
 const ReviewCard = defineAsyncComponent(() => import('./ReviewCard.vue'));
 const props = defineProps<{ code: string }>();
 const path = `/v1/assets/${encodeURIComponent(props.code)}`;
-const loaded = useLoad(() => get<Asset>(path), { live: true });
-const provenance = useLoad(() => get<Provenance>(`${path}/provenance`));
+const loaded = useLoad(() => get<api.Asset>(path), { live: true });
+const provenance = useLoad(() => get<api.Provenance>(`${path}/provenance`));
 const shown = computed(() => loaded.data);
 const offersOf = useOffers(() => [props.code]);
 const licence = computed(() => shown.value?.details?.license_name || shown.value?.dataset.dataset?.license);

@@ -1,14 +1,14 @@
 <!-- The data for an office that has to judge it: the sample, and the whole file once the seller agrees. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { editionText, LoadState, NoticeBar, PartyName, t, useLoad, visible } from '../../frame';
 import FileCard from '../../shared/downloads/FileCard.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
-import type { Asset } from '../../shared/records/assets';
 import { askForFile } from '../../shared/reviews/file-requests';
 import SampleView from '../../shared/samples/SampleView.vue';
 import { loadReview } from './review';
 
-const { shown } = defineProps<{ shown: Asset }>();
+const { shown } = defineProps<{ shown: api.Asset }>();
 const review = useLoad(() => loadReview(shown));
 </script>
 

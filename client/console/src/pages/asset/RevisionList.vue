@@ -1,23 +1,15 @@
 <script setup lang="ts">
 // Who revised a dataset's entry, when and why, and what it said before.
+import type { api } from '@sanquan/client';
 import { FieldList, PartyName, dateTime, t, word } from '../../frame';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
-
-interface Revision {
-  revision: number;
-  time_ms: string;
-  revised_by?: string;
-  reason?: string;
-  fields: string[];
-  earlier?: object;
-}
 
 const props = defineProps<{ path: string }>();
 const revisions = usePages(
   props.path,
   () => ({}),
-  (answer: { revisions: Revision[] }) => answer.revisions,
+  (answer: api.RevisionPage) => answer.revisions,
   10,
 );
 

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 // Answers "who could use it on 3 May?", with a voucher for each record that the answer rests on.
+import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import {
   LoadState,
@@ -18,7 +19,6 @@ import {
   zone,
 } from '../../frame';
 import { ElButton } from '../../frame/widgets';
-import type { Grant } from '../../shared/records/assets';
 import VoucherButton from '../../shared/vouchers/VoucherButton.vue';
 import { changeSince, endOf, loadRights } from './rights';
 
@@ -36,7 +36,7 @@ const answer = useLoad(async () => {
 });
 const rights = computed(() => answer.data?.rights);
 
-function verdictOf(held: Grant): { tone: string; label: string; why?: string } {
+function verdictOf(held: api.Grant): { tone: string; label: string; why?: string } {
   const change = changeSince(held, Number(rights.value?.stamp.time_ms), answer.data?.askedMs ?? 0);
   if (change === 'began') return { tone: 'warn', label: t('期限已开始', 'Term has begun') };
   if (change === 'ended') return { tone: 'bad', label: t('期限已届满', 'Term has ended') };

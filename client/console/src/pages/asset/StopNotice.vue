@@ -1,11 +1,11 @@
 <script setup lang="ts">
 // The red bar of an asset that is frozen or otherwise stopped, with as much of the reason as the reader may see.
+import type { api } from '@sanquan/client';
 import { NoticeBar, PartyName, dateTime, explain, t, word } from '../../frame';
 import StopList from '../../shared/assets/StopList.vue';
 import { toneOf } from '../../shared/assets/tone';
-import type { Asset } from '../../shared/records/assets';
 
-defineProps<{ shown: Asset }>();
+defineProps<{ shown: api.Asset }>();
 </script>
 
 <template>

@@ -1,18 +1,18 @@
 <script setup lang="ts">
 // What happened to an asset, oldest first. Anybody can add refusals to a history, so they appear only on request.
+import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
-import { type Loss, PartyName, dateTime, explain, link, lossText, t } from '../../frame';
+import { PartyName, dateTime, explain, link, lossText, t } from '../../frame';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
-import type { HistoryEntry, Trade } from '../../shared/records/assets';
-import { isDone, sentenceOf } from './sentences';
+import { isDone, sentenceOf, termsOf } from './sentences';
 
-const props = defineProps<{ path: string; trades: Trade[] }>();
+const props = defineProps<{ path: string; trades: api.Trade[] }>();
 const withRefusals = ref(false);
 const history = usePages(
   props.path,
   () => ({ only: withRefusals.value ? '' : 'done' }),
-  (answer: { entries: HistoryEntry[]; history_from?: string; history_lost?: Loss }) => answer.entries,
+  (answer: api.HistoryPage) => answer.entries,
   40,
 );
 const gap = computed(() => {
@@ -27,7 +27,7 @@ const events = computed(() =>
       entry,
       props.trades.find((trade) => trade.id === id),
     );
-    return { id, entry, sentence, reason: entry.details?.[entry.kind]?.reason };
+    return { id, entry, sentence, reason: termsOf(entry).reason };
   }),
 );
 </script>

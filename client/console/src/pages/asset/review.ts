@@ -1,21 +1,21 @@
 // What the reader's office may see of an asset that it has to judge.
+import type { api } from '@sanquan/client';
 import { get, me } from '../../frame';
 import { credentials } from '../../frame/session';
 import type { NamedSource } from '../../shared/downloads/arrival';
-import type { Asset } from '../../shared/records/assets';
-import { editionsPath, type EditionPage } from '../../shared/records/editions';
-import { loadList, myId, type Listing } from '../../shared/records/records';
+import { editionsPath } from '../../shared/records/editions';
+import { loadList, myId } from '../../shared/records/records';
 import { CONSENT_FORM, loadFileStatements, reasonOf } from '../../shared/reviews/file-requests';
 
 const EDITIONS_LOOKED_AT = 50;
 
 /** The registered file and the editions that wait, as far as the ledger gives them to the reader. */
 async function loadSources(asset: string): Promise<NamedSource[]> {
-  const { editions } = await get<EditionPage>(editionsPath(asset), { limit: EDITIONS_LOOKED_AT, newest: true });
+  const { editions } = await get<api.EditionPage>(editionsPath(asset), { limit: EDITIONS_LOOKED_AT, newest: true });
   const sources = new Map<string, NamedSource>();
   for (const named of [undefined, ...editions.filter(({ status }) => status === 'EDITION_WAITING')]) {
     const query = { asset, key: credentials.value?.signer?.id, edition: named?.number };
-    const { code, seller, fingerprint: content } = await get<Record<string, string>>('/v1/access', query);
+    const { code, seller, fingerprint: content } = await get<Required<api.AccessAnswer>>('/v1/access', query);
     if (code === 'OK') sources.set(content, { seller, asset, content, isOwner: true, edition: query.edition, named });
   }
   return [...sources.values()];
@@ -27,11 +27,13 @@ async function loadRefusal(asset: string): Promise<string | undefined> {
 }
 
 /** Nothing unless a review or a listing waits for the reader. */
-export async function loadReview({ code, sector, review }: Asset) {
+export async function loadReview({ code, sector, review }: api.Asset) {
   if (!review || !me.value) return undefined;
   const isExchange = me.value.roles.includes('exchange');
   const sectors = me.value.roles.flatMap((role) => /^sector-authority\/(.+)/.exec(role)?.[1] ?? []);
-  const listings = isExchange ? await loadList<Listing>('/v1/market/listings', 'listings', { asset: code }) : [];
+  const listings = isExchange
+    ? await loadList('/v1/market/listings', (page: api.ListingPage) => page.listings, { asset: code })
+    : [];
   const listing = listings.find(({ status, terms }) => status === 'COMPLIANCE_CHECK' && terms.exchange === myId());
   if (isExchange && !listing) return undefined;
   return {

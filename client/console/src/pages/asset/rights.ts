@@ -1,10 +1,11 @@
 // Reads who could use an asset at a moment.
+import type { api } from '@sanquan/client';
 import { Problem, get } from '../../frame';
-import type { Grant, Rights } from '../../shared/records/assets';
+import type { Rights } from '../../shared/records/assets';
 
 /** Reads up to `pages` pages from one height. `when` is an RFC 3339 time, or '' for now. */
 export async function loadRights(asset: string, when: string, pages: number): Promise<Rights | undefined> {
-  const at = when && (await get<{ height: string }>(`/v1/time/${encodeURIComponent(when)}`)).height;
+  const at = when && (await get<api.BlockAtTime>(`/v1/time/${encodeURIComponent(when)}`)).height;
   let rights: Rights;
   try {
     rights = await get<Rights>('/v1/rights', { asset, at });
@@ -21,12 +22,12 @@ export async function loadRights(asset: string, when: string, pages: number): Pr
   return { ...rights, proof_keys: [...new Set(rights.proof_keys)] };
 }
 
-export function endOf({ grant, effective_until_ms }: Grant): number {
+export function endOf({ grant, effective_until_ms }: api.Grant): number {
   return Number(effective_until_ms ?? grant.valid_until_ms);
 }
 
 /** The node judges at the time of a block. A term may have begun or ended between that block and the moment asked for. */
-export function changeSince(held: Grant, blockMs: number, askedMs: number): 'ended' | 'began' | undefined {
+export function changeSince(held: api.Grant, blockMs: number, askedMs: number): 'ended' | 'began' | undefined {
   const isBetween = (ms: number): boolean => blockMs < ms && ms <= askedMs;
   if (Number(held.grant.revoked_ms)) return undefined;
   if (isBetween(endOf(held))) return 'ended';

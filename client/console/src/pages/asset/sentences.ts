@@ -1,7 +1,6 @@
 // Turns an entry of an asset's history into a sentence.
-import type { wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { type Money, type Text, callCount, date, money, planName, t, text, visible, word } from '../../frame';
-import type { HistoryEntry, Trade } from '../../shared/records/assets';
 
 // {name} is a field of the operation. A [part] is left out when the reader may not see its fields.
 // A key with a second word applies when the operation has that verdict or change.
@@ -173,7 +172,7 @@ function fill(template: string, fields: Record<string, unknown>): Part[] {
   });
 }
 
-export function isDone(entry: HistoryEntry): boolean {
+export function isDone(entry: api.HistoryEntry): boolean {
   return entry.done ?? entry.code === 'OK';
 }
 
@@ -188,11 +187,11 @@ function variantOf(kind: string, terms: Record<string, unknown>): string | undef
 }
 
 /** `trade` supplies the buyer and price of a settlement, whose operation names only the order. */
-export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
+export function sentenceOf(entry: api.HistoryEntry, trade?: api.Trade): Part[] {
   const actor = entry.sender ? { party: entry.sender } : t('某机构', 'An organisation');
   const name = word(entry.kind);
   if (!isDone(entry)) return [actor, t(`提交的“${name}”未生效。`, ` attempted “${name}”, which did not take effect.`)];
-  const terms = entry.details?.[entry.kind] ?? {};
+  const terms = termsOf(entry);
   const output = terms.output as { dataset?: { title?: Text } } | undefined;
   const fields = {
     buyer: trade?.buyer,
@@ -217,4 +216,9 @@ export function sentenceOf(entry: HistoryEntry, trade?: Trade): Part[] {
   const exact = entry.details || verdict ? SENTENCES[`${entry.kind} ${String(verdict)}`] : undefined;
   const [zh, en] = exact ?? SENTENCES[entry.kind] ?? [`执行了“${name}”`, `carried out “${name}”`];
   return [actor, ...fill(t(`${zh}[。]`, ` ${en}[.]`), fields)];
+}
+
+/** The fields of the entry's operation, if the reader may see them. */
+export function termsOf({ details, kind }: api.HistoryEntry): Record<string, unknown> {
+  return details?.[kind as keyof api.Operation] ?? {};
 }

@@ -1,6 +1,6 @@
 <!-- The custody accounts of one currency: the bank's day, or what a supervisor sees of it. -->
 <script setup lang="ts">
-import type { decoded } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { hasRules4, link, LoadState, may, me, revision, route, SignInPrompt, t, useLoad, visible } from '../../frame';
 import { isOffice } from '../../frame/offices';
@@ -19,7 +19,7 @@ import WaitingLines from './WaitingLines.vue';
 
 const isBank = isOffice('SETTLEMENT_BANK');
 const heads = useLoad(async () => {
-  const all = me.value && hasRules4() ? await loadRecords<Required<decoded.CustodyRecord>>('custody/') : [];
+  const all = me.value && hasRules4() ? await loadRecords<Required<api.CustodyRecord>>('custody/') : [];
   return all.map(({ record }) => record).filter(({ bank }) => !isBank || bank === myId());
 });
 const currencies = computed(() => [...new Set(heads.data?.map(({ terms }) => terms.currency))]);

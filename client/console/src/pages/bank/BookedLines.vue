@@ -1,6 +1,6 @@
 <!-- A bank's lines as the ledger has them, from a chosen day on. -->
 <script setup lang="ts">
-import type { decoded } from '@sanquan/client';
+import type { api, decoded, RecordsOf } from '@sanquan/client';
 import { ref } from 'vue';
 import { may, money, PartyName, t } from '../../frame';
 import { dayText, lineKindName } from '../../frame/custody';
@@ -10,14 +10,14 @@ import { usePages } from '../../shared/lists/paging';
 import { myId } from '../../shared/records/records';
 import { assignLine, correctByHand, correctLine } from './lines';
 
-type Booked = decoded.BankLineRecord & { entry: Required<decoded.BookLine> };
+type Booked = api.BankLineRecord & { entry: Required<decoded.BookLine> };
 
 const { currency, lastDay } = defineProps<{ currency: string; lastDay: number }>();
 const from = ref(lastDay ? dayText(lastDay) : '');
 const lines = usePages(
   '/v1/records',
   () => ({ key: `bank-line/${currency}/${myId()}/`, from_day: from.value }),
-  ({ records }: { records: { record: Booked }[] }) => records.map(({ record }) => record),
+  ({ records }: RecordsOf<Booked>) => records.map(({ record }) => record),
   50,
 );
 

@@ -1,6 +1,6 @@
 <!-- Takes a statement, shows how each line was read, and books the new ones. -->
 <script setup lang="ts">
-import type { decoded } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { computed, ref, shallowRef, watch } from 'vue';
 import { count, FileDrop, language, link, money, NoticeBar, t, useAttempt, visible } from '../../frame';
 import { dayText } from '../../frame/custody';
@@ -13,7 +13,7 @@ import ReadLines, { type ReadLine } from './ReadLines.vue';
 
 type Report = Plan & { lines: ReadLine[]; summary: string[]; notes: string[]; skipped_rows: string[][] };
 
-const { head } = defineProps<{ head: Required<decoded.CustodyRecord> }>();
+const { head } = defineProps<{ head: Required<api.CustodyRecord> }>();
 const { currency } = head.terms;
 const { busy, failure, attempt } = useAttempt();
 const options = ref<Record<string, string>>({});

@@ -1,5 +1,5 @@
 // Opening a custody account, and changing what members are told about it.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { genesis, ledgerTime, parseMoney, t } from '../../frame';
 import { dayInChina, dayNumber, dayText } from '../../frame/custody';
 import { numberAndBranch, plainAccount } from '../../shared/accounts/custody';
@@ -25,7 +25,7 @@ function startFields(terms?: decoded.OpenCustody): Field[] {
   ];
 }
 
-function custodyForm(head: decoded.CustodyRecord | undefined, first: Field[] = []): Form {
+function custodyForm(head: api.CustodyRecord | undefined, first: Field[] = []): Form {
   const terms = head?.terms;
   return {
     note: t('这些信息将在账本上向全体会员公布。', 'The ledger shows these details to every member.'),
@@ -58,5 +58,5 @@ export function openCustody(taken: string[]) {
   return { ...action(label, () => custodyForm(undefined, [currency])), primary: taken.length === 0 };
 }
 
-export const changeCustody = (head: decoded.CustodyRecord) =>
+export const changeCustody = (head: api.CustodyRecord) =>
   action(t('修改账户信息', 'Change the details'), () => custodyForm(head));

@@ -1,5 +1,6 @@
 <!-- The assets that the organisation owns. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import { date, explain, link, LoadState, percent, t, text, useLoad, word } from '../../frame';
 import { mandateToSell } from '../../shared/accounts/mandates';
@@ -10,7 +11,7 @@ import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ItemList from '../../shared/lists/ItemList.vue';
 import { loadList, myId, type Asset } from '../../shared/records/records';
 
-const assets = useLoad(() => loadList<Asset>('/v1/assets', 'assets', { owner: myId() }));
+const assets = useLoad(() => loadList('/v1/assets', (page: api.AssetPage) => page.assets, { owner: myId() }));
 const filter = ref('');
 const shown = computed(() =>
   (assets.data ?? []).filter(({ code, title }) =>

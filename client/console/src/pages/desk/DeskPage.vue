@@ -1,5 +1,6 @@
 <!-- My desk: the work of the signed-in organisation, by its roles. Only the open tab asks the node. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { computed, watchEffect } from 'vue';
 import { get, link, me, money, revision, route, SignInPrompt, t, useLoad, word } from '../../frame';
 import { ElButton } from '../../frame/widgets';
@@ -14,7 +15,7 @@ watchEffect(() => {
 // An office that owns data also has a trader's work.
 const ownsData = useLoad(async () => {
   if (!me.value || seats.value.includes('trader')) return false;
-  return (await get<{ assets: unknown[] }>('/v1/assets', { owner: me.value.id, limit: 1 })).assets.length > 0;
+  return (await get<api.AssetPage>('/v1/assets', { owner: me.value.id, limit: 1 })).assets.length > 0;
 });
 const mySeats = computed((): Seat[] => (ownsData.data ? [...seats.value, 'trader'] : seats.value));
 const current = computed(() => tabs.value.find((tab) => tab.id === route.id) ?? tabs.value[0]);
@@ -23,9 +24,7 @@ const shown = computed(() =>
 );
 const hasAccount = computed(() => shown.value.some((tab) => tab.id === 'statement'));
 const balances = useLoad(async () =>
-  me.value && hasAccount.value
-    ? (await get<{ balances: Record<string, string> }>(`/v1/balances/${me.value.id}`)).balances
-    : undefined,
+  me.value && hasAccount.value ? (await get<api.Balances>(`/v1/balances/${me.value.id}`)).balances : undefined,
 );
 const refresh = () => revision.value++;
 const roles = computed(() => [...new Set(me.value?.roles.map((role) => word(role.split('/')[0])))].join(' · '));

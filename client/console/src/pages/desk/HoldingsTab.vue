@@ -1,6 +1,6 @@
 <!-- What the organisation has bought, one entry for each asset, with the way to its editions and to a renewal. -->
 <script setup lang="ts">
-import type { RawHolding, wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { AssetName, count, date, link, LoadState, planName, t, useLoad } from '../../frame';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { openPlans } from '../../shared/listings/renewal';
@@ -9,13 +9,13 @@ import { loadList } from '../../shared/records/records';
 
 // What ends next comes first, and what has ended comes last.
 const holdings = useLoad(async () =>
-  (await loadList<RawHolding>('/v1/holdings', 'holdings')).sort(
+  (await loadList('/v1/holdings', (page: api.HoldingPage) => page.holdings)).sort(
     (a, b) => Number(b.running) - Number(a.running) || (Number(a.until_ms) - Number(b.until_ms)) * (a.running ? 1 : -1),
   ),
 );
-const planOf = ({ licences, renews }: RawHolding) =>
+const planOf = ({ licences, renews }: api.Holding) =>
   licences.find(({ order }) => order === renews)?.plan as wire.Plan | undefined;
-const renewal = ({ asset, renews, running }: RawHolding) =>
+const renewal = ({ asset, renews, running }: api.Holding) =>
   renews ? [openPlans(asset, running ? t('续订', 'Renew') : t('再次购买', 'Buy again'))] : [];
 </script>
 

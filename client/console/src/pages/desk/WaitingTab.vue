@@ -1,7 +1,7 @@
 <!-- What waits for the signed-in organisation. The node searches, counts and pages, so no task is out of reach. -->
 <script setup lang="ts">
 import { computed, ref, watch } from 'vue';
-import { count, hasRules4, language, me, t } from '../../frame';
+import { count, hasRules4, language, me, t, type TablesOf } from '../../frame';
 import ApplicationList from '../../shared/accounts/ApplicationList.vue';
 import OfficeWork from '../../shared/accounts/OfficeWork.vue';
 import RequestTask from '../../shared/accounts/RequestTask.vue';
@@ -20,7 +20,7 @@ const filter = ref<TaskFilter>({ q: '', kind: '', sector: '', late: false, order
 const tasks = usePages(
   '/v1/waiting',
   () => ({ ...filter.value, lang: language.value }),
-  (answer: { tables: [{ rows: Task[] }, { rows: KindCount[] }] }) => answer.tables[0].rows,
+  (answer: TablesOf<[Task, KindCount]>) => answer.tables[0].rows,
   PAGE_TASKS,
 );
 const counts = computed(() => tasks.load.data?.answer?.tables[1].rows ?? []);

@@ -1,5 +1,6 @@
 <!-- A dispute about an order, for its parties and for everybody who must decide it. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import {
   AssetName,
@@ -18,12 +19,12 @@ import {
 import { outcomeOf, wasDisputed } from '../../frame/refunds';
 import { caseActions } from '../../shared/disputes/actions';
 import { loadCase, outcomeText, stageName, stageOf } from '../../shared/disputes/dispute';
-import { nextBeats, pastBeats, type CaseBeat, type Filing } from '../../shared/disputes/story';
+import { nextBeats, pastBeats, type CaseBeat } from '../../shared/disputes/story';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
 import DepositCard from '../../shared/orders/DepositCard.vue';
-import { myId, type Asset } from '../../shared/records/records';
+import { myId } from '../../shared/records/records';
 import DisputeMoney from './DisputeMoney.vue';
 
 const { id } = route;
@@ -31,8 +32,10 @@ const loaded = useLoad(
   async () => {
     const found = await loadCase(id);
     const [{ asset }, statements] = await Promise.all([
-      get<Asset>(`/v1/assets/${found.order.asset}`),
-      found.dispute ? getAll<{ statement: Filing }>('/v1/statements', 'statements', { subject: `order/${id}` }) : [],
+      get<api.Asset>(`/v1/assets/${found.order.asset}`),
+      found.dispute
+        ? getAll('/v1/statements', (page: api.StatementPage) => page.statements, { subject: `order/${id}` })
+        : [],
     ]);
     const filings = statements.map(({ statement }) => statement).sort((a, b) => Number(a.made_ms) - Number(b.made_ms));
     return { found, filings, isOwner: asset.owners.some(({ organisation }) => organisation === myId()) };

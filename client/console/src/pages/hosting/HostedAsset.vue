@@ -1,10 +1,10 @@
 <!-- The files that a host keeps of one asset. The host knows only their fingerprints, so the ledger names them. -->
 <script setup lang="ts">
-import type { RawEdition } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import { AssetName, get, link, may, sizeText, t, useLoad, visible } from '../../frame';
 import DownloadButton from '../../shared/downloads/DownloadButton.vue';
-import { editionsPath, type EditionPage } from '../../shared/records/editions';
+import { editionsPath } from '../../shared/records/editions';
 import { RECORDS_MAX } from '../../shared/records/records';
 import { removeHosted, shelfPath, type HostedFile } from '../../shared/selling/host';
 import DeleteButton from './DeleteButton.vue';
@@ -21,9 +21,9 @@ const { host, asset, files } = defineProps<{
 const shown = ref(STEP);
 
 const editions = useLoad(async () => {
-  const all: RawEdition[] = [];
+  const all: api.Edition[] = [];
   for (let before: number | undefined; before !== 1 && all.length < RECORDS_MAX; ) {
-    const page = await get<EditionPage>(editionsPath(asset), { newest: true, before, limit: EDITIONS_PER_READ });
+    const page = await get<api.EditionPage>(editionsPath(asset), { newest: true, before, limit: EDITIONS_PER_READ });
     all.push(...page.editions);
     before = page.editions.at(-1)?.number ?? 1;
   }
@@ -36,13 +36,13 @@ const rows = computed(() =>
     .sort((a, b) => (b.edition?.number ?? 0) - (a.edition?.number ?? 0)),
 );
 
-function titleOf({ kind }: HostedFile, edition?: RawEdition): string {
+function titleOf({ kind }: HostedFile, edition?: api.Edition): string {
   if (kind === 'sample') return t('样例', 'Sample');
   if (kind === 'unfinished') return t('未传完的文件', 'Unfinished upload');
   return edition ? t(`第 ${edition.number} 版`, `Edition ${edition.number}`) : t('文件', 'File');
 }
 
-const sourceOf = ({ content }: HostedFile, named?: RawEdition) => ({
+const sourceOf = ({ content }: HostedFile, named?: api.Edition) => ({
   ...{ seller: host, asset, content, named },
   target: shelfPath('files', asset, content),
 });

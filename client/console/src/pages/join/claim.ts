@@ -1,5 +1,5 @@
 // How the authority replaces an organisation's lost keys: on evidence, and never without a member of the leading group.
-import type { wire } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { hasPassed, t } from '../../frame';
 import { officesWith } from '../../frame/offices';
 import type { Checked } from '../../shared/accounts/application';
@@ -33,7 +33,7 @@ export const replaceKeys = ({ application: { organisation }, keyId }: Checked) =
 /** Whether the reader's draft for this key waits for its second signature. */
 export async function isDrafted({ application: { organisation } }: Checked): Promise<boolean> {
   const proof = organisation.keys?.[0].possession;
-  return (await loadList<{ draft: Required<wire.SubmitDraft> }>('/v1/drafts', 'drafts')).some(
+  return (await loadList('/v1/drafts', (page: api.DraftPage) => page.drafts)).some(
     ({ draft }) =>
       !hasPassed(draft.expires_ms) &&
       draft.operations.some((one) => one.claim_organisation?.keys?.[0]?.possession === proof),

@@ -1,4 +1,5 @@
 // A member's payouts from a custody account, and the account that they go to.
+import type { api } from '@sanquan/client';
 import { download, get, money, parseMoney, partyName, t, type Text } from '../../frame';
 import { loadBalances } from '../../shared/accounts/banking';
 import { numberAndBranch, type CustodyAccount, type Registration } from '../../shared/accounts/custody';
@@ -37,7 +38,7 @@ function accountFields(name: Text, banks: string[]): Field[] {
 
 async function accountForm({ member, currency }: Registration, accounts: CustodyAccount[]): Promise<Form> {
   const banks = accounts.filter((one) => one.currency === currency).map(({ bank }) => bank);
-  const { organisation } = await get<{ organisation: { name: Text } }>(`/v1/organisations/${member}`);
+  const { organisation } = await get<api.Organisation>(`/v1/organisations/${member}`);
   const makeFile = accountFileMaker(member, currency, banks[0]);
   return {
     note: t(

@@ -1,20 +1,8 @@
 // The register of nodes joined with what each reports, and what to do about it.
+import type { api } from '@sanquan/client';
 import { count, getAll, t, type NodeStatus } from '../../frame';
 import type { Verdict } from '../../frame/agreement';
 import { ask } from '../../frame/pulse';
-
-interface RegisteredNode {
-  name: string;
-  node: { organisation: string; removed_ms?: string };
-  validator_now: boolean;
-}
-
-interface Epoch {
-  number: string;
-  first_height: string;
-  decided_by: string;
-  validators: { name: string }[];
-}
 
 export type Condition = Verdict | 'abstaining' | 'keyless' | 'unseen';
 
@@ -29,8 +17,8 @@ export interface Finding {
 
 export async function loadRegister() {
   const [members, epochs] = await Promise.all([
-    getAll<RegisteredNode>('/v1/nodes', 'nodes'),
-    getAll<Epoch>('/v1/epochs', 'epochs'),
+    getAll('/v1/nodes', (page: api.NodePage) => page.nodes),
+    getAll('/v1/epochs', (page: api.EpochPage) => page.epochs),
   ]);
   return { members: members.filter(({ node, validator_now }) => validator_now || !Number(node.removed_ms)), epochs };
 }

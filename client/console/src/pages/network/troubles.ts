@@ -5,7 +5,7 @@ import type { Finding } from './health';
 function damage(status: NodeStatus): Finding[] {
   const damaged = status.data_check?.damaged ?? [];
   if (!damaged.length) return [];
-  const details = damaged.map(({ file, reason }) => (reason ? `${file}: ${reason}` : file));
+  const details = damaged.map(({ file = '', reason }) => (reason ? `${file}: ${reason}` : file));
   const found = { forOperators: 'sanquan doctor', details };
   return [
     damaged.every(({ reason }) => !reason)

@@ -1,27 +1,21 @@
 <!-- Who holds a running licence from this seller. Each order's page has its refund. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { date, link, PartyName, planName, t } from '../../frame';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import type { PlanOffer } from './product';
-
-interface Customer {
-  holder: string;
-  until_ms: string;
-  order: string;
-  listing: string;
-}
 
 const ROWS = 20;
 const { asset, plans } = defineProps<{ asset: string; plans: PlanOffer[] }>();
 const customers = usePages(
   `/v1/assets/${asset}/customers`,
   () => ({}),
-  (answer: { customers: Customer[] }) => answer.customers,
+  (answer: api.CustomerPage) => answer.customers,
   ROWS,
 );
 
-function planOf({ listing }: Customer): string {
+function planOf({ listing }: api.Customer): string {
   const plan = plans.find(({ id }) => id === listing);
   if (plan) return planName(plan.about.plan);
   return listing ? t('此前的条件', 'Earlier terms') : t('直接授权', 'Direct grant');

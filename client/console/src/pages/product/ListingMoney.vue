@@ -1,15 +1,15 @@
 <!-- Who gets what of each sale, and the listing's orders that the reader may see. -->
 <script setup lang="ts">
-import type { RawDeposit } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { count, dateTime, hasRules4, link, LoadState, money, PartyName, percent, t, useLoad, word } from '../../frame';
-import { isClosed, type Listing, loadList, type Order, RECORDS_MAX } from '../../shared/records/records';
+import { isClosed, type Listing, loadList, RECORDS_MAX } from '../../shared/records/records';
 
 const ORDERS_SHOWN = 8;
 const { listing } = defineProps<{ listing: Listing }>();
 const asset = listing.terms.asset;
 const loaded = useLoad(() =>
-  loadList<Order & { deposit?: RawDeposit }>('/v1/market/orders', 'orders', {
+  loadList('/v1/market/orders', (page: api.OrderPage) => page.orders, {
     asset,
     ...(hasRules4() && { details: 'true' }),
   }),

@@ -1,10 +1,10 @@
 <!-- A product with its plans and editions. Its seller and its exchange also see the chosen plan's story and money. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { computed, defineAsyncComponent } from 'vue';
 import { get, hasRules4, link, LoadState, may, me, route, sectorName, t, text, useLoad } from '../../frame';
 import UsageCard from '../../shared/calls/UsageCard.vue';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
-import type { Provenance } from '../../shared/records/assets';
 import ReachNotice from '../../shared/downloads/ReachNotice.vue';
 import SampleView from '../../shared/samples/SampleView.vue';
 import CallRoutes from './CallRoutes.vue';
@@ -27,7 +27,7 @@ const isEarlier = computed(() => Boolean(route.query.earlier));
 const loaded = useLoad(() => loadProduct(id, isEarlier.value));
 const product = computed(() => loaded.data);
 const code = computed(() => product.value?.asset.code);
-const provenance = useLoad(async () => code.value && get<Provenance>(`/v1/assets/${code.value}/provenance`));
+const provenance = useLoad(async () => code.value && get<api.Provenance>(`/v1/assets/${code.value}/provenance`));
 const sells = computed(() => !!me.value && product.value?.listing.seller === me.value.id);
 const manages = computed(() => sells.value || (!!me.value && product.value?.listing.terms.exchange === me.value.id));
 </script>

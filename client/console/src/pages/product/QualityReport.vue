@@ -1,14 +1,14 @@
 <!-- The scores of the newest quality report in force. Only members may read one. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { date, findRow, getAll, LoadState, me, PartyName, Problem, t, text, useLoad, word } from '../../frame';
-import type { Statement } from '../../shared/records/statements';
 
 const FORM = 'quality-report';
 const { asset } = defineProps<{ asset: string }>();
 const report = useLoad(async () => {
   const query = { subject: `asset/${asset}`, form: FORM, status: 'IN_FORCE' };
   // Rules version 1 has no forms.
-  const found = await getAll<Statement>('/v1/statements', 'statements', query).catch((error) =>
+  const found = await getAll('/v1/statements', (page: api.StatementPage) => page.statements, query).catch((error) =>
     error instanceof Problem && error.status === 404 ? [] : Promise.reject(error),
   );
   return found.map(({ statement }) => statement).sort((a, b) => Number(b.made_ms) - Number(a.made_ms))[0] ?? null;

@@ -1,9 +1,8 @@
 // A listing with its asset and the product's other plans, as the product page reads them.
-import type { decoded } from '@sanquan/client';
+import type { api, Having } from '@sanquan/client';
 import { get, hasRules4, me, Problem } from '../../frame';
 import { loadOffers, type About, type Offer } from '../../shared/listings/offers';
 import { inOrder } from '../../shared/listings/products';
-import type { Asset } from '../../shared/records/assets';
 import { loadListings, type Listing } from '../../shared/records/records';
 
 /** Only a plan that is not on sale has a `status`. */
@@ -12,14 +11,14 @@ export type PlanOffer = Pick<Offer, 'id' | 'price' | 'calls' | 'licence_term_ms'
 export interface Product {
   listing: Listing;
   about: About;
-  asset: Asset & { dataset: { dataset: decoded.Dataset } };
+  asset: api.Asset;
   plans: PlanOffer[];
   /** The listing that the address names, if this one has taken its place. */
   replaced?: Listing;
 }
 
 const loadOffer = (id: string) =>
-  get<Pick<Product, 'listing' | 'about'>>(`/v1/market/listings/${encodeURIComponent(id)}`);
+  get<Having<api.ListingAnswer, 'about'>>(`/v1/market/listings/${encodeURIComponent(id)}`);
 
 /** A seller also sees its plans that are paused, or wait for the exchange. */
 async function loadPlans({ seller, terms: { asset } }: Listing): Promise<PlanOffer[]> {

@@ -1,5 +1,5 @@
 // What stands between a reader and a listing.
-import { orderOperation, orderPrice } from '@sanquan/client';
+import { type api, orderOperation, orderPrice, type Having } from '@sanquan/client';
 import { get, ledgerTime } from '../../frame';
 import { isLoopback, loadPublished } from '../../shared/downloads/reach';
 import { DAY_MS } from '../../shared/forms/form';
@@ -14,7 +14,7 @@ const BUYING_ROLES = ['exchange-member', 'data-user'];
 
 export interface Purchase extends Holding {
   listing: Listing;
-  about: About & { content?: string; download?: string; has_service?: boolean };
+  about: About;
   /** A new order would continue the reader's running licence. */
   renewal?: Renewal;
   isMember: boolean;
@@ -27,10 +27,10 @@ export interface Purchase extends Holding {
 export async function loadPurchase(id: string, buyer: string): Promise<Purchase> {
   const [path, party] = [`/v1/market/listings/${encodeURIComponent(id)}`, encodeURIComponent(buyer)];
   const [{ listing, about }, holding, { balances }, { roles }] = await Promise.all([
-    get<Pick<Purchase, 'listing' | 'about'>>(path),
+    get<Having<api.ListingAnswer, 'about'>>(path),
     loadHolding(id, buyer),
-    get<{ balances: Record<string, string> }>(`/v1/balances/${party}`),
-    get<{ roles: { role: string }[] }>(`/v1/organisations/${party}`),
+    get<api.Balances>(`/v1/balances/${party}`),
+    get<api.Organisation>(`/v1/organisations/${party}`),
   ]);
   const { service, host } = await loadPublished(listing.seller);
   const price = orderPrice((holding.agreed ?? listing.terms).price, about.first_fee);

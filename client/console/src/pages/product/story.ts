@@ -1,14 +1,10 @@
 // What has happened to a listing, and what happens next.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { type Beat, date, explain, get, lacksHistory, t } from '../../frame';
 import { isStopped, type Listing } from '../../shared/records/records';
 import { type JournalRow, rowsOf, type Sheet } from '../../shared/records/tables';
 
 const CHANGES_MAX = 12;
-
-interface Lookup {
-  transaction?: { operations: { change_listing?: decoded.ChangeListing | null }[] };
-}
 
 /** The journal does not say which change it was, and not every reader may see the operation. */
 interface Change {
@@ -59,7 +55,7 @@ export async function loadChanges({ id, terms }: Listing): Promise<Change[]> {
   );
   const changes: Change[] = [];
   for (const row of rows.slice(0, CHANGES_MAX).reverse()) {
-    const { transaction } = await get<Lookup>(`/v1/transactions/${row.transaction}`);
+    const { transaction } = await get<api.Outcome>(`/v1/transactions/${row.transaction}`);
     changes.push({ row, done: transaction?.operations[Number(row.id.split('.')[2])]?.change_listing });
   }
   return changes;

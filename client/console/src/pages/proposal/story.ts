@@ -1,12 +1,12 @@
 // What became of a proposal, and what happens next.
-import type { decoded } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { count, get, status, t, type Beat } from '../../frame';
 import { loadParameter } from '../../frame/parameters';
 import { isOpen, votesFor, type Group, type Proposal } from '../../shared/governance/proposals';
 
 /** A node that keeps only recent blocks may not have the header. */
 const timeOf = (height: number | string) =>
-  get<{ header: decoded.BlockHeader }>(`/v1/headers/${height}`).then(
+  get<api.HeaderAnswer>(`/v1/headers/${height}`).then(
     ({ header }) => header.time_ms,
     () => undefined,
   );

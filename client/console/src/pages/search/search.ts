@@ -1,4 +1,5 @@
 // Finds an id by its shape, an asset through the node's search, and other names by reading their registers.
+import type { api } from '@sanquan/client';
 import { get, keyOfId, link, Problem, recordLink, type Text } from '../../frame';
 import { ASSET_CODE } from '../../frame/fields';
 
@@ -9,12 +10,7 @@ export interface Hit {
   href: string;
 }
 
-interface Page {
-  organisations?: { id: string; organisation: { name: Text } }[];
-  assets?: { code: string; title?: Text }[];
-  nodes?: { name: string }[];
-  next_cursor?: string;
-}
+type Page = Partial<api.OrganisationPage & api.AssetPage & api.NodePage>;
 
 const PAGES_PER_STEP = 20;
 const HITS_PER_STEP = 50;

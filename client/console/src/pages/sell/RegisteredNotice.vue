@@ -1,12 +1,13 @@
 <!-- What a seller can do with a file whose identifier is already registered. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { AssetName, get, hasRules4, link, NoticeBar, PowerNotice, t, useLoad } from '../../frame';
 import EditionList from '../../shared/editions/EditionList.vue';
-import { myId, type Asset } from '../../shared/records/records';
+import { myId } from '../../shared/records/records';
 
 const { code } = defineProps<{ code: string }>();
 const own = useLoad(async () => {
-  const { owners } = (await get<Asset>(`/v1/assets/${code}`)).asset;
+  const { owners } = (await get<api.Asset>(`/v1/assets/${code}`)).asset;
   return owners.some(({ organisation }) => organisation === myId()) ? owners : undefined;
 });
 </script>

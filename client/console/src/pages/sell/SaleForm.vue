@@ -1,8 +1,8 @@
 <!-- The one form that sells a file. It signs the registration, and leaves the rest to the progress page. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { shallowRef } from 'vue';
 import { dateInName, duration, errorText, FileDrop, go, money, parseMoney, post, t, useLoad } from '../../frame';
-import type { Receipt } from '../../frame/signing/transact';
 import ActionForm from '../../shared/forms/ActionForm.vue';
 import { daysMs, type Answers, type Form } from '../../shared/forms/form';
 import TariffNotice from '../../shared/listings/TariffNotice.vue';
@@ -63,7 +63,7 @@ async function takeFile(chosen: File, answers: Answers) {
 async function requireNewIdentifier(answers: Answers) {
   const trial = { sender: myId(), operations: [registration(registrant, answers)] };
   // The signing dialogue explains every other failure.
-  const tried = await post<{ receipt: Receipt }>('/v1/transactions:dry-run', trial).catch(() => undefined);
+  const tried = await post<api.DryRun>('/v1/transactions:dry-run', trial).catch(() => undefined);
   const refusal = tried?.receipt.results.find(({ code }) => code === 'DUPLICATE_DATASET');
   registered.value = refusal?.facts?.find(({ name }) => name === 'asset')?.value;
   if (registered.value)

@@ -1,8 +1,8 @@
 // What a settlement bank signs. Money leaves the ledger only with its holder's signature, so a payout is a draft.
-import type { wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { get, getAll, money, parseMoney, partyName, t, type Money } from '../../frame';
 import { action, draftOf, priceField, primary, type Answers, type Field, type Form } from '../forms/form';
-import { hasRequests, type Statement } from '../records/statements';
+import { hasRequests } from '../records/statements';
 
 /** What is known before the form opens, and what is signed together with the booking. */
 interface Booking {
@@ -14,7 +14,7 @@ interface Booking {
 }
 
 export const loadBalances = async (id: string) =>
-  (await get<{ balances: Record<string, string> }>(`/v1/balances/${encodeURIComponent(id)}`)).balances;
+  (await get<api.Balances>(`/v1/balances/${encodeURIComponent(id)}`)).balances;
 
 export function amountField(currency = 'CNY'): Field {
   const field = priceField(currency, t('金额', 'Amount'));
@@ -28,7 +28,9 @@ export function amountField(currency = 'CNY'): Field {
 async function loadAskers(form: string): Promise<string[]> {
   if (!hasRequests.value) return [];
   const open = await Promise.all(
-    ['OPEN', 'OVERDUE'].map((state) => getAll<Statement>('/v1/statements', 'statements', { form, status: state })),
+    ['OPEN', 'OVERDUE'].map((state) =>
+      getAll('/v1/statements', (page: api.StatementPage) => page.statements, { form, status: state }),
+    ),
   );
   return open.flat().map(({ statement }) => statement.signer);
 }

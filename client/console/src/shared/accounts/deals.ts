@@ -1,17 +1,12 @@
 // Payouts, corrections and sales that wait for a signature.
-import type { wire } from '@sanquan/client';
+import type { api, wire, Having } from '@sanquan/client';
 import { hasPassed, t } from '../../frame';
 import type { Action } from '../forms/form';
 import { answerDraft } from '../governance/decisions';
 import { loadList, myId } from '../records/records';
 import { ANSWER_FORM } from '../records/statements';
 
-interface Draft {
-  id: string;
-  submitter: string;
-  signed: string[];
-  draft: Required<wire.SubmitDraft>;
-}
+type Draft = Having<api.Draft, 'signed'>;
 
 export type Deal = Draft &
   Pick<wire.Operation, 'redeem_money' | 'correct_credit'> & { sale?: wire.OrderOwnership; missing: string[] };
@@ -21,7 +16,7 @@ export const closedRequest = ({ make_statement }: wire.Operation) =>
   make_statement?.form === ANSWER_FORM ? make_statement.answers : undefined;
 
 async function readDeals(): Promise<Deal[]> {
-  return (await loadList<Draft>('/v1/drafts', 'drafts'))
+  return (await loadList('/v1/drafts', (page: api.DraftPage) => page.drafts as Draft[]))
     .filter(({ draft }) => draft.operations.slice(1).every(closedRequest) && !hasPassed(draft.expires_ms))
     .map((one) => ({
       ...one,

@@ -1,11 +1,11 @@
 // A mandate lets an exchange buy or sell whole assets in the grantor's name, within limits.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { hasPassed, parseMoney, status, t } from '../../frame';
 import { action, daysField, inDays, just, makeReference, priceField, type Field, type Form } from '../forms/form';
 import { loadRecord, loadRecords, myId } from '../records/records';
 import { officeField } from './requests';
 
-export type Mandate = decoded.MandateRecord & {
+export type Mandate = api.MandateRecord & {
   id: string;
   terms: decoded.GrantMandate;
   budget?: decoded.MandateTotal;
@@ -58,8 +58,8 @@ export const revokeMandate = (mandate: string) =>
 /** The reader's mandates that are in force, with what is left of their totals. */
 export async function loadMandates(): Promise<Mandate[]> {
   const [indexes, sums] = await Promise.all([
-    loadRecords<decoded.MandateIndexRecord>(`mandates/${myId()}/`),
-    loadRecords<decoded.MandateTotalsRecord>(`mandate-totals/${myId()}/`),
+    loadRecords<api.MandateIndexRecord>(`mandates/${myId()}/`),
+    loadRecords<api.MandateTotalsRecord>(`mandate-totals/${myId()}/`),
   ]);
   const totals = sums.flatMap(({ record }) => record.totals);
   const load = async (id: string) => ({

@@ -1,9 +1,10 @@
 // The sale of a whole asset. One side offers it as a draft, and it happens when everybody has signed.
+import type { api } from '@sanquan/client';
 import { get, parseMoney, t } from '../../frame';
 import type { SaleTerms } from '../../frame/burdens';
 import { action, makeReference, priceField, type Field, type Form } from '../forms/form';
 import { loadExchangeField } from '../forms/exchange';
-import { myId, type Asset } from '../records/records';
+import { myId } from '../records/records';
 
 async function deliveryFields(): Promise<Field[]> {
   const choices = [
@@ -25,7 +26,7 @@ async function deliveryFields(): Promise<Field[]> {
 
 async function saleForm(code: string, side: 'seller' | 'buyer' | 'broker'): Promise<Form> {
   const path = `/v1/assets/${encodeURIComponent(code)}`;
-  const [{ asset }, terms] = await Promise.all([get<Asset>(path), get<SaleTerms>(`${path}/sale`)]);
+  const [{ asset }, terms] = await Promise.all([get<api.Asset>(path), get<SaleTerms>(`${path}/sale`)]);
   const owners = asset.owners.map(({ organisation }) => organisation);
   const seller = side === 'seller' ? myId() : owners[0];
   const seen = terms.binding ? { content: terms.content, grants: terms.grants } : {};

@@ -1,5 +1,5 @@
 // What an organisation asks of an exchange or a bank, and how they answer. From rules version 3 on, a request is a statement.
-import type { wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { getAll, t, type Money } from '../../frame';
 import { officesWith } from '../../frame/offices';
 import { action, makeReference, primary, withReason, type Action, type Field } from '../forms/form';
@@ -24,7 +24,9 @@ export function amountIn(request: Statement): Money | undefined {
 /** The organisation's requests that the reader may see, newest first. */
 export async function loadRequests(id: string): Promise<Request[]> {
   if (!hasRequests.value || !myId()) return [];
-  const all = await getAll<Statement>('/v1/statements', 'statements', { subject: `organisation/${id}` });
+  const all = await getAll('/v1/statements', (page: api.StatementPage) => page.statements, {
+    subject: `organisation/${id}`,
+  });
   return all
     .filter(({ statement }) => REQUEST_FORMS.includes(statement.terms.form))
     .map((request) => ({ ...request, decision: all.find(({ statement }) => statement.terms.answers === request.id) }))

@@ -1,20 +1,16 @@
 // How far an applicant has come, as the public register tells it.
-import type { decoded, wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { get, hasPassed, Problem } from '../../frame';
 import { fingerprintOf, type Checked } from './application';
 
-export interface Entry {
-  organisation: decoded.OrganisationRecord;
-  roles: (decoded.RoleRecord & { role: string })[];
-  keys: (decoded.KeyRecord & { key_id: string })[];
-}
+export type Entry = api.Organisation;
 
 export interface Standing {
   id: string;
   entry?: Entry;
   /** An exchange entered it, and the informatisation authority has not confirmed that yet. */
   isUnconfirmed: boolean;
-  membership?: decoded.RoleRecord;
+  membership?: api.RoleRecord;
 }
 
 export const unlessMissing = (error: unknown) =>

@@ -1,13 +1,13 @@
 <script setup lang="ts">
 // Lets an authority freeze the asset or lift its freeze. The dry run before signing applies the exact rules.
+import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import { ledgerTime, me, t, transact } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import { ElButton, ElDialog, ElInput } from '../../frame/widgets';
-import type { Asset } from '../records/assets';
 
 const HOUR_MS = 3_600_000;
-const props = defineProps<{ shown: Asset }>();
+const props = defineProps<{ shown: api.Asset }>();
 const mayFreeze = computed(() =>
   [
     'informatisation-authority',

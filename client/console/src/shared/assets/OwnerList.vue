@@ -1,9 +1,9 @@
 <script setup lang="ts">
 // Names the owners of an asset, with their shares when there are several.
+import type { api } from '@sanquan/client';
 import { PartyName, percent, t } from '../../frame';
-import type { Share } from '../records/assets';
 
-defineProps<{ owners: Share[] }>();
+defineProps<{ owners: api.OwnershipShare[] }>();
 </script>
 
 <template>

@@ -1,11 +1,11 @@
 <!-- The stops on an organisation, a grant or an agreement, which its record does not show. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { get, me, NoticeBar, t, useLoad } from '../../frame';
-import type { Stop } from '../records/assets';
 import StopList from './StopList.vue';
 
 const { subject } = defineProps<{ subject: string }>();
-const found = useLoad(async () => me.value && get<{ stops: Stop[] }>('/v1/stops', { subject }));
+const found = useLoad(async () => me.value && get<api.StopList>('/v1/stops', { subject }));
 </script>
 
 <template>

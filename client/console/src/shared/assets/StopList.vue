@@ -1,19 +1,19 @@
 <script setup lang="ts">
 // The stops on an asset or a listing: what each is, who made it and why, when it ends, and how its appeals stand.
 // Its page needs an ActionDialog.
+import type { api } from '@sanquan/client';
 import { dateTime, hasPassed, PartyName, recordLink, rowTitle, t, visible, word } from '../../frame';
 import ActionButtons from '../forms/ActionButtons.vue';
 import '../forms/desk.css';
-import type { Stop } from '../records/assets';
 import { appealStop } from './appeal';
 
-defineProps<{ stops?: Stop[] }>();
+defineProps<{ stops?: api.Stop[] }>();
 
 /** The open appeals whose grounds the reader may see, one for each party. */
-const appealsOf = ({ appeal, own_appeal, appeals = [] }: Stop) =>
+const appealsOf = ({ appeal, own_appeal, appeals = [] }: api.Stop) =>
   new Map([appeal, own_appeal, ...appeals].flatMap((one) => (one?.by ? [[one.by, one.reason ?? ''] as const] : [])));
 
-function termOf({ until_ms }: Stop): string {
+function termOf({ until_ms }: api.Stop): string {
   if (!until_ms) return t('未定期限', 'No end date');
   return t(`至 ${dateTime(until_ms)}`, `Until ${dateTime(until_ms)}`);
 }
@@ -46,7 +46,7 @@ function deadlineOf(decideBy: string): string {
       </div>
       <div v-if="stop.appeal">
         <span class="badge warn">{{ t('申诉中', 'Under appeal') }}</span>
-        {{ deadlineOf(stop.appeal.decide_by_ms) }}
+        {{ deadlineOf(stop.appeal.decide_by_ms!) }}
         <div v-for="[by, reason] in appealsOf(stop)" :key="by">
           <PartyName :id="by" />{{ t('的申诉理由：', ' appealed: ') }}<bdi translate="no">{{ visible(reason) }}</bdi>
         </div>

@@ -1,5 +1,5 @@
 // Owners grant the right to operate or to use an asset, and grantors take it back.
-import type { decoded, wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { date, duration, hasRules4, ledgerTime, parseMoney, partyName, t } from '../../frame';
 import {
   action,
@@ -23,7 +23,7 @@ const USUAL_DAYS = 730;
 const PER_CALLS = 1000;
 
 /** Under an exclusive franchise, the ledger accepts only its holder as the operator, and only until it ends. */
-function holderFields(franchise?: decoded.FranchiseRecord): Field[] {
+function holderFields(franchise?: api.FranchiseRecord): Field[] {
   const holder = { name: 'holder', label: t('被授权方', 'Holder') };
   const term = t('授权期限', 'Term');
   if (!franchise) return [{ ...holder, kind: 'party' }, daysField('days', term, USUAL_DAYS)];
@@ -48,10 +48,10 @@ function holderFields(franchise?: decoded.FranchiseRecord): Field[] {
   ];
 }
 
-async function loadExclusiveFranchise(code: string): Promise<decoded.FranchiseRecord | undefined> {
+async function loadExclusiveFranchise(code: string): Promise<api.FranchiseRecord | undefined> {
   const sector = code.slice(6, 9);
   const now = ledgerTime();
-  return (await loadRecords<decoded.FranchiseRecord>('franchise/'))
+  return (await loadRecords<api.FranchiseRecord>('franchise/'))
     .map(({ record }) => record)
     .find(
       (one) =>

@@ -1,24 +1,24 @@
 // The reader's meters, and the step that ends one.
-import type { RawMeter } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { get, hasPassed, t } from '../../frame';
 import { action, just, type Action } from '../forms/form';
 import { loadList, myId } from '../records/records';
 import { rowsOf, type JournalRow, type Sheet } from '../records/tables';
 
-export type Meter = RawMeter;
+export type Meter = api.Meter;
 
 const ROWS_MAX = 60;
 
 /** The node lists only meters that are not closed, so the journal names the latest others. Newest come first. */
 export async function loadMeters(asset: string | undefined, closed: Map<string, Meter>): Promise<Meter[]> {
   const [running, sheet] = await Promise.all([
-    loadList<Meter>('/v1/meters', 'meters', asset ? { asset } : {}),
+    loadList('/v1/meters', (page: api.MeterPage) => page.meters, asset ? { asset } : {}),
     get<Sheet>('/v1/journal', { asset, party: myId(), kind: 'meter', order: 'desc', limit: ROWS_MAX }),
   ]);
   const meters = new Map(running.map((meter) => [meter.id, meter]));
   for (const { subject: id, buyer, seller } of rowsOf<JournalRow>(sheet, 'journal')) {
     if (!id || meters.has(id) || ![buyer, seller].includes(myId())) continue;
-    const meter = closed.get(id) ?? (await get<{ meter: Meter }>(`/v1/meters/${encodeURIComponent(id)}`)).meter;
+    const meter = closed.get(id) ?? (await get<api.MeterAnswer>(`/v1/meters/${encodeURIComponent(id)}`)).meter;
     if (meter.effective_status === 'CLOSED') closed.set(id, meter);
     meters.set(id, meter);
   }

@@ -1,12 +1,12 @@
 // The story of a dispute: what has happened, and what everybody waits for.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { hasRules4, money, percent, t } from '../../frame';
 import { UNTIL_DECIDED } from '../../frame/fields';
 import { outcomeOf, ruledIn, type Case } from '../../frame/refunds';
 import type { Beat } from '../../frame/story';
 import { isUndecided, outcomeText, sittingPanel, stageOf } from './dispute';
 
-export type Filing = decoded.StatementRecord;
+export type Filing = api.StatementRecord;
 /** `evidence` is the fingerprint of a document that the party holds. */
 export type CaseBeat = Beat & { evidence?: string; members?: string[] };
 

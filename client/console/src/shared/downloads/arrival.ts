@@ -1,6 +1,6 @@
 // The downloads of this tab, by order, by order and edition, or by asset for a new owner.
 // They go on while the reader looks at other pages.
-import { SanquanError, type decoded, type RawEdition, type Source } from '@sanquan/client';
+import { type api, SanquanError, type decoded, type Source } from '@sanquan/client';
 import { mediaTypes } from 'virtual:vocabulary';
 import { shallowReactive, watch } from 'vue';
 import { download, errorText, explain, me, Problem, revision, t, text } from '../../frame';
@@ -13,7 +13,7 @@ import { openSpool } from './spool';
 import { probe, Transfer, type FileSource } from './transfer';
 
 /** A file that no order leads to. It is saved under the name of the edition `named`, or else of its dataset. */
-export type NamedSource = FileSource & { named?: RawEdition };
+export type NamedSource = FileSource & { named?: api.Edition };
 
 export interface Arrival {
   state: 'running' | 'stopped' | 'saved' | 'wrong';
@@ -41,7 +41,7 @@ function fileName(dataset: decoded.Dataset | undefined, asset: string): string {
 }
 
 /** Numbered as `sanquan fetch` numbers a folder, so that a correction sorts behind what it corrects. */
-function editionName(dataset: decoded.Dataset | undefined, { asset, number, original, name }: RawEdition): string {
+function editionName(dataset: decoded.Dataset | undefined, { asset, number, original, name }: api.Edition): string {
   const place = String(original || number).padStart(6, '0') + (original && original !== number ? `.${number}` : '');
   return `${place}-${fileName(dataset && { ...dataset, identifier: name || dataset.identifier }, asset)}`;
 }
@@ -52,7 +52,7 @@ function discard(order: string): void {
 }
 
 /** `edition` names the file. An order of a series is delivered one without asking for it. */
-async function findSource(id: string): Promise<{ source?: Source; edition?: RawEdition }> {
+async function findSource(id: string): Promise<{ source?: Source; edition?: api.Edition }> {
   if (!id.startsWith('O-'))
     return {
       source: await ownersSource(id).then(

@@ -1,30 +1,17 @@
 // Where a seller's files come from, and whether a buyer could get one now.
+import type { api } from '@sanquan/client';
 import { get, getAll, hasRules4, portal, Problem } from '../../frame';
 import { askSeller, reachesSellers } from './seller';
 
 const HOSTS_MAX = 20;
 const FILE_LACKING = ['FILE_NOT_SERVED', 'FILE_CHANGED', 'EDITION_NOT_SERVED', 'NOT_HOSTED'];
 
-export interface Service {
-  address: string;
-  tls_key: string;
-}
+export type Service = Pick<api.ServiceRecord, 'address' | 'tls_key'>;
 
 /** A seller has one address: that of its own server, or that of its `host`. */
-export interface Published {
-  service?: Service | null;
-  host?: string;
-  /** Only the seller reads these. */
-  hosted_assets?: string[];
-  /** The organisation's own offer to deliver for others. */
-  hosting?: { service: Service };
-}
+export type Published = api.ServiceAnswer;
 
-export interface Host {
-  organisation: string;
-  /** The web address at which its members upload and download. */
-  portal?: string;
-}
+export type Host = api.Host;
 
 export interface Reach {
   /** `local` is a loopback address of the seller's own, and `nearby` one of its host that answers this server. */
@@ -37,7 +24,9 @@ export const loadPublished = (seller: string) => get<Published>(`/v1/services/${
 
 /** Those who offer to deliver for others. This portal's own host comes first. */
 export async function loadHosts(): Promise<Host[]> {
-  const hosts = hasRules4() ? await getAll<Host>('/v1/hosts', 'hosts', { limit: HOSTS_MAX }, HOSTS_MAX) : [];
+  const hosts = hasRules4()
+    ? await getAll('/v1/hosts', (page: api.HostPage) => page.hosts, { limit: HOSTS_MAX }, HOSTS_MAX)
+    : [];
   const isOurs = ({ organisation }: Host) => Number(organisation === portal.value?.host);
   return hosts.sort((a, b) => isOurs(b) - isOurs(a));
 }

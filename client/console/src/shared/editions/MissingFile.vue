@@ -1,9 +1,9 @@
 <!-- Tells a seller that its service lacks a file, and takes that file. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { ref } from 'vue';
 import { editionText, FileDrop, get, link, NoticeBar, t, useAttempt, useLoad } from '../../frame';
 import { loadEdition } from '../records/editions';
-import type { Asset } from '../records/records';
 import { findKeeper } from '../selling/delivery';
 import { storeFile } from '../selling/upload';
 
@@ -16,7 +16,7 @@ const isStored = ref(false);
 
 async function store(file: File) {
   if (!keeper.data) return;
-  const { content } = edition ? await loadEdition(asset, edition) : (await get<Asset>(`/v1/assets/${asset}`)).asset;
+  const { content } = edition ? await loadEdition(asset, edition) : (await get<api.Asset>(`/v1/assets/${asset}`)).asset;
   await storeFile(keeper.data, { asset, content, file, isEdition: true }, (part) => (storedPart.value = part));
   isStored.value = true;
 }

@@ -1,9 +1,9 @@
 <!-- What a series promises, and whether its editions came as promised. -->
 <script setup lang="ts">
-import type { RawSeries } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { count, dateTime, frequencyText, locale, NoticeBar, t, word } from '../../frame';
 
-const { series } = defineProps<{ series: RawSeries }>();
+const { series } = defineProps<{ series: api.Series }>();
 const reviewers = () => new Intl.ListFormat(locale()).format(series.reviewers.map((role) => word(role).toLowerCase()));
 
 function punctuality(): string {

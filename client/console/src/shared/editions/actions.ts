@@ -1,5 +1,5 @@
 // The reader's buttons for a series and for each edition. They only choose what to show; the ledger's rules decide.
-import type { decoded, RawEdition, wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { may, post, t } from '../../frame';
 import { isOffice, officesWith } from '../../frame/offices';
 import { action, just, type Action, type Field } from '../forms/form';
@@ -50,9 +50,9 @@ const revision = (asset: string, updates?: string): wire.Operation => ({
  */
 async function revisionSigners({ asset, owners }: Series): Promise<string[]> {
   const trial = { sender: myId(), operations: [revision(asset, frequencyField().initial)] };
-  const { receipt } = await post<{ receipt: { results: { code: string }[] } }>('/v1/transactions:dry-run', trial);
+  const { receipt } = await post<api.DryRun>('/v1/transactions:dry-run', trial);
   if (!['SIGNATURE_REQUIRED', 'OWNER_SIGNATURE_MISSING'].includes(receipt.results[0]?.code)) return owners;
-  const { lead } = await loadRecord<decoded.SectorRecord>(`sector/${asset.slice(6, 9)}`);
+  const { lead } = await loadRecord<api.SectorRecord>(`sector/${asset.slice(6, 9)}`);
   return [...owners, lead || officesWith('INFORMATISATION_AUTHORITY')[0]];
 }
 
@@ -87,7 +87,7 @@ export function seriesActions(found: Series): Action[] {
   ].filter((one) => !!one);
 }
 
-function stopActions(found: Series, { asset, number, stop }: RawEdition): Action[] {
+function stopActions(found: Series, { asset, number, stop }: api.Edition): Action[] {
   const isAppealed = Number(stop?.appealed_ms) > 0;
   if (stop?.upheld_by) return [];
   if (isOwner(found)) return isAppealed ? [] : [decisions.appealEdition(asset, number)];
@@ -95,7 +95,7 @@ function stopActions(found: Series, { asset, number, stop }: RawEdition): Action
   return isAppealed && isOffice('LEADING_GROUP') ? decisions.decideEditionAppeal(asset, number) : [];
 }
 
-export function editionActions(found: Series, edition: RawEdition): Action[] {
+export function editionActions(found: Series, edition: api.Edition): Action[] {
   const { asset, number, status, awaits, replaced_by, withdrawn_ms } = edition;
   const [{ live, approved, editions }, offices] = [found.series, officesOver(found)];
   // A one-off file is its newest edition. Offices freeze it as an asset, and its seller delists it.

@@ -1,9 +1,9 @@
 // Publishing an edition. The file reaches the delivery service first, so no buyer finds it missing.
-import { editionOperation, type RawEdition } from '@sanquan/client';
+import { type api, editionOperation } from '@sanquan/client';
 import { dateInName, editionText, get, t } from '../../frame';
 import { action, primary, type Field, type Form } from '../forms/form';
-import { editionsPath, type EditionPage } from '../records/editions';
-import { myId, type Asset } from '../records/records';
+import { editionsPath } from '../records/editions';
+import { myId } from '../records/records';
 import { findKeeper, loadArrangement } from '../selling/delivery';
 import { checkRoom, loadShelf, quotaText, type Shelf } from '../selling/host';
 import { hostReadsText } from '../selling/hosting';
@@ -49,10 +49,10 @@ function publishingNote(isLive: boolean, isCorrection: boolean, isReviewed: bool
   return who + (isReviewed ? t('主管部门须先审查该版。', ' An office must see it first.') : '');
 }
 
-async function publishingForm(code: string, corrected?: RawEdition): Promise<Form> {
+async function publishingForm(code: string, corrected?: api.Edition): Promise<Form> {
   const [{ asset }, { series }, keeper] = await Promise.all([
-    get<Asset>(`/v1/assets/${code}`),
-    get<EditionPage>(editionsPath(code), { limit: 1 }),
+    get<api.Asset>(`/v1/assets/${code}`),
+    get<api.EditionPage>(editionsPath(code), { limit: 1 }),
     requireKeeper(code),
   ]);
   const shelf = keeper?.host ? await loadShelf(keeper.host) : undefined;
@@ -96,7 +96,7 @@ async function publishingForm(code: string, corrected?: RawEdition): Promise<For
 export const publishEdition = (code: string) =>
   primary(t('发布新一版', 'Publish an edition'), () => publishingForm(code));
 
-export const correctEdition = (edition: RawEdition) =>
+export const correctEdition = (edition: api.Edition) =>
   action(t('更正', 'Correct'), async () => {
     const form = await publishingForm(edition.asset, edition);
     const it = editionText(edition.number);

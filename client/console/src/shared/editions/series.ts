@@ -1,16 +1,16 @@
 // One page of an asset's editions, with what the reader is to them.
-import type { RawEdition } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { get, hasPassed, may, me } from '../../frame';
-import { editionsPath, loadLicences, type EditionPage } from '../records/editions';
+import { editionsPath, loadLicences } from '../records/editions';
 
 /** BOUND: a chain of renewals needs only its newest licence, and few buyers hold others beside it. */
 const LICENCES_ASKED_MAX = 3;
 export const EDITIONS_PER_PAGE = 10;
 
 /** `order` is the reader's, and includes the edition. */
-export type Edition = RawEdition & { order?: string };
+export type Edition = api.Edition & { order?: string };
 
-export interface Series extends EditionPage {
+export interface Series extends api.EditionPage {
   asset: string;
   owners: string[];
   editions: Edition[];
@@ -20,13 +20,13 @@ export interface Series extends EditionPage {
 /** The newest editions, or those below `before`. */
 export async function loadSeries(asset: string, owners: string[], before?: number): Promise<Series> {
   const read = (grant?: string) =>
-    get<EditionPage>(editionsPath(asset), { newest: true, before, limit: EDITIONS_PER_PAGE, grant });
+    get<api.EditionPage>(editionsPath(asset), { newest: true, before, limit: EDITIONS_PER_PAGE, grant });
   const licences = ((await loadLicences(asset))?.licences ?? [])
     .filter(({ order, until_ms }) => order && !hasPassed(until_ms))
     .slice(-LICENCES_ASKED_MAX)
     .reverse();
   const pages = await Promise.all(licences.length ? licences.map(({ grant }) => read(grant)) : [read()]);
-  const includes = (page: EditionPage, number: number) =>
+  const includes = (page: api.EditionPage, number: number) =>
     page.editions.some((one) => one.number === number && one.included === 'OK');
   const editions = pages[0].editions.map((edition) => ({
     ...edition,

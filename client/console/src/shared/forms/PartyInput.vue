@@ -1,16 +1,17 @@
 <!-- Finds an organisation by either of its names, or takes its id as typed. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
 import { partyName, t, text, useLoad } from '../../frame';
 import { ElOption, ElSelect } from '../../frame/widgets';
-import { loadList, type Text } from '../records/records';
+import { loadList } from '../records/records';
 
 const MATCHES_MAX = 30;
 const party = defineModel<string>({ required: true });
 const typed = ref('');
 const isUsed = ref(false);
 const parties = useLoad(async () =>
-  isUsed.value ? loadList<{ id: string; organisation: { name: Text } }>('/v1/organisations', 'organisations') : [],
+  isUsed.value ? loadList('/v1/organisations', (page: api.OrganisationPage) => page.organisations) : [],
 );
 const matches = computed(() =>
   (parties.data ?? [])

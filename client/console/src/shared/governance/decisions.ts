@@ -1,5 +1,5 @@
 // The decisions of authorities, of the leading group, and of those who are asked to sign a draft.
-import { encode, type wire } from '@sanquan/client';
+import { type api, encode, type wire } from '@sanquan/client';
 import { get, parseMoney, t, word } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import {
@@ -104,7 +104,7 @@ export const appeal = (asset: string, objector: string) =>
 
 export const answerDraft = (draft: string) => [
   primary(t('审阅', 'Read the draft'), async () => {
-    const { draft: found } = await get<{ draft: { draft: wire.SubmitDraft } }>(`/v1/drafts/${draft}`);
+    const { draft: found } = await get<api.DraftAnswer>(`/v1/drafts/${draft}`);
     // SECURITY: the signing dialogue shows the draft only if it has this digest.
     const content = fingerprint(encode('SubmitDraft', found.draft));
     return just({ sign_draft: { draft, content } });

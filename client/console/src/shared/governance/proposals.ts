@@ -1,5 +1,5 @@
 // A proposal with its words, and with where its vote stands.
-import type { decoded } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { hasPassed, language, t } from '../../frame';
 import { loadParameter, parameterValue } from '../../frame/parameters';
 import { changeText, readProposal } from '../../frame/signing/sentences/governance';
@@ -7,7 +7,7 @@ import { capital } from '../../frame/signing/sentences/marks';
 import { Reading } from '../../frame/signing/sentences/reading';
 import { loadRecord } from '../records/records';
 
-export type ProposalRecord = Required<decoded.ProposalRecord>;
+export type ProposalRecord = Required<api.ProposalRecord>;
 export interface Proposal extends ProposalRecord {
   id: string;
   /** The change in words, for MarkedText. */
@@ -33,7 +33,7 @@ export const loadProposal = async (id: string, read = newReading()) =>
 
 export async function loadGroup(): Promise<Group> {
   const [{ members }, quorum] = await Promise.all([
-    loadRecord<decoded.GovernanceRecord>('governance'),
+    loadRecord<api.GovernanceRecord>('governance'),
     loadParameter('governance.quorum_members'),
   ]);
   return { members, quorum };

@@ -5,12 +5,13 @@ let lastTurn: Promise<unknown> = Promise.resolve();
 </script>
 
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { onUnmounted } from 'vue';
 import { get, NoticeBar, t, useLoad } from '../../frame';
 import { loadTariffs, lowFeeText } from '../../frame/tariffs';
 import { loadReach } from '../downloads/reach';
 import ReachState from '../downloads/ReachState.vue';
-import { loadListing, type Asset } from '../records/records';
+import { loadListing } from '../records/records';
 
 const { listing, isInList } = defineProps<{ listing: string; isInList?: boolean }>();
 let isGone = false;
@@ -24,7 +25,7 @@ const lowFee = useLoad(async () => {
 async function probe() {
   if (isGone) return undefined;
   const { seller, terms, calls } = await loadListing(listing);
-  const { asset, dataset } = await get<Asset>(`/v1/assets/${encodeURIComponent(terms.asset)}`);
+  const { asset, dataset } = await get<api.Asset>(`/v1/assets/${encodeURIComponent(terms.asset)}`);
   // A service finds the edition of a series, and the description of an API, by itself.
   return loadReach(seller, terms.asset, calls || dataset?.dataset?.real_time ? '' : asset.content);
 }

@@ -1,6 +1,6 @@
 <!-- What a licence costs and for how long, or what a call or a download costs. -->
 <script setup lang="ts">
-import type { decoded, RawVat } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { callPrice, duration, money, type Money, t } from '../../frame';
 
@@ -8,8 +8,8 @@ const { terms } = defineProps<{
   terms: {
     price?: Money;
     licence_term_ms: string;
-    calls?: decoded.CallOffer;
-    about?: { first_fee?: Money; vat?: RawVat };
+    calls?: api.ShopOffer['calls'];
+    about?: Pick<api.ListingAbout, 'first_fee' | 'vat'>;
   };
   large?: boolean;
 }>();

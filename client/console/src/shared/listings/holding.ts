@@ -1,5 +1,6 @@
 // What a buyer already has of a listing's asset. The node remembers purchases, so every program finds the same order.
-import { get, Problem, type Money } from '../../frame';
+import type { api } from '@sanquan/client';
+import { get, Problem } from '../../frame';
 import { accessCode } from '../downloads/entitlement';
 import { loadOrderView } from '../orders/view';
 import { loadRecord, RECORDS_MAX, type Order } from '../records/records';
@@ -16,12 +17,11 @@ export interface Holding {
   /** The last order, if it was refunded or its licence is over. A new one pays again. */
   ended?: Order;
   /** The lowest price that the seller has offered this buyer, or agreed with it. */
-  agreed?: { negotiation: string; price: Money; until_ms?: string };
+  agreed?: api.AgreedPrice;
 }
 
 async function loadOwn(listing: string): Promise<Holding> {
-  type Answer = Pick<Holding, 'reference' | 'order' | 'agreed'> & { already_bought: boolean };
-  const { already_bought, reference, order, agreed } = await get<Answer>(
+  const { already_bought, reference, order, agreed } = await get<api.OwnPurchase>(
     `/v1/market/listings/${encodeURIComponent(listing)}/purchase`,
   );
   return { reference, order: order || undefined, isAlreadyBought: already_bought, agreed: agreed ?? undefined };
@@ -32,7 +32,7 @@ const hasEnded = async ({ status, usage_grant }: Order) =>
 
 /** The order that the buyer has placed under this reference. */
 export const findOrder = (buyer: string, reference: string) =>
-  loadRecord<{ subject: string }>(`reference/${buyer}/order/${reference}`).then(
+  loadRecord<api.ReferenceRecord>(`reference/${buyer}/order/${reference}`).then(
     ({ subject }) => subject,
     (error) => (error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error)),
   );

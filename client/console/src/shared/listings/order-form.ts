@@ -1,8 +1,8 @@
 // An order with the buyer's own deadlines, at the listed price or a negotiated one.
-import { orderPrice } from '@sanquan/client';
+import { type api, orderPrice } from '@sanquan/client';
 import { assetTitle, duration, get, money, t } from '../../frame';
 import { DAY_MS, daysField, daysMs, inDays, type Field, type Form } from '../forms/form';
-import { myId, type Listing, type Money, type Negotiation } from '../records/records';
+import { myId, type Listing, type Negotiation } from '../records/records';
 import { loadHolding, type Holding } from './holding';
 
 function purposeField(purposes: string[]): Field {
@@ -26,7 +26,7 @@ function referenceField({ reference, order, isAlreadyBought }: Holding): Field {
 }
 
 export async function orderForm({ id, terms, acceptance_ms_max }: Listing, negotiation?: Negotiation): Promise<Form> {
-  const { about } = await get<{ about?: { first_fee?: Money } }>(`/v1/market/listings/${id}`);
+  const { about } = await get<api.ListingAnswer>(`/v1/market/listings/${id}`);
   const price = orderPrice(negotiation?.price ?? terms.price, about?.first_fee);
   const [title, term] = [assetTitle(terms.asset), duration(Number(terms.licence_term_ms))];
   const escrow = price

@@ -1,9 +1,9 @@
 // What a seller does with a product that is on sale: more plans, another price, more time and private offers.
-import { planOperation, type decoded, type wire } from '@sanquan/client';
+import { type api, planOperation, type decoded, type wire, type Having } from '@sanquan/client';
 import { count, date, duration, get, ledgerTime, money, parseMoney, planKey, planName, t, transact } from '../../frame';
 import { action, DAY_MS, daysField, daysMs, inDays, makeReference, sumAnswer, sumField } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
-import { loadListing, loadRecord, myId, type Asset, type Listing } from '../records/records';
+import { loadListing, loadRecord, myId, type Listing } from '../records/records';
 import type { About } from './offers';
 import { historyField, usualPlanName } from './plan-fields';
 import { withTariff } from './plan-tariff';
@@ -16,7 +16,7 @@ const YEAR_MS = 365 * DAY_MS;
 const SETTLING_MS = 60 * DAY_MS;
 const PLAN_NAME_BYTES_MAX = 64;
 
-const loadRight = ({ terms }: Model) => loadRecord<decoded.GrantRecord>(`grant/${terms.grant}`);
+const loadRight = ({ terms }: Model) => loadRecord<api.GrantRecord>(`grant/${terms.grant}`);
 const currencyOf = ({ terms }: Model) => terms.price?.currency ?? 'CNY';
 const withPlan = (operation: { create_listing: wire.CreateListing }, plan: wire.Plan): wire.Operation => ({
   create_listing: { ...operation.create_listing, plan: { ...operation.create_listing.plan, ...plan } },
@@ -128,8 +128,8 @@ const changePrice = (model: Model) =>
   });
 
 /** A sole owner signs a longer right for itself. Anybody else must ask the owners. */
-async function longerRight(model: Model, right: decoded.GrantRecord, untilMs: number): Promise<string | undefined> {
-  const { owners } = (await get<Asset>(`/v1/assets/${right.asset}`)).asset;
+async function longerRight(model: Model, right: api.GrantRecord, untilMs: number): Promise<string | undefined> {
+  const { owners } = (await get<api.Asset>(`/v1/assets/${right.asset}`)).asset;
   if (owners.some(({ organisation }) => organisation !== myId()))
     throw new Error(
       t(
@@ -145,7 +145,7 @@ async function longerRight(model: Model, right: decoded.GrantRecord, untilMs: nu
 /** Puts the same terms on offer for another year, with room for a renewal on its last day. */
 export const extendOffer = (listing: string) =>
   action(t('延长挂牌', 'Extend the offer'), async (): Promise<Form | void> => {
-    const { about } = await get<{ about: About }>(`/v1/market/listings/${listing}`);
+    const { about } = await get<Having<api.ListingAnswer, 'about'>>(`/v1/market/listings/${listing}`);
     const model = { ...(await loadListing(listing)), about };
     const [right, same, untilMs] = [await loadRight(model), sameTerms(model), ledgerTime() + YEAR_MS];
     const neededMs = untilMs + 2 * same.termMs + SETTLING_MS;

@@ -1,8 +1,7 @@
 // The questions about VAT, for a new listing, for one that is on sale, and for an organisation's other income.
-import { vatOperation, type Vat } from '@sanquan/client';
+import { type api, vatOperation, type Vat, type Having } from '@sanquan/client';
 import { get, hasRules4, t } from '../../frame';
 import { action, basisPoints, type Answers, type Field } from '../forms/form';
-import type { About } from './offers';
 
 const RATE_BASIS_POINTS_MAX = 5000;
 
@@ -51,7 +50,7 @@ export const statedVat = (answers: Answers) => (answers.vat ? vatOf(answers) : u
 
 export const setVat = (listing: string) =>
   action(t('设置增值税', 'Set the VAT'), async () => {
-    const { vat } = (await get<{ about: About }>(`/v1/market/listings/${listing}`)).about;
+    const { vat } = (await get<Having<api.ListingAnswer, 'about'>>(`/v1/market/listings/${listing}`)).about;
     return {
       note: t(
         '适用于此后的订单，无须交易中心重新核准。',

@@ -1,11 +1,14 @@
 <script setup lang="ts">
 // Chooses one of the ledger's sectors, or '' for all.
-import { type Text, getAll, t, text, useLoad } from '../../frame';
+import type { api, RecordsOf } from '@sanquan/client';
+import { getAll, t, text, useLoad } from '../../frame';
 
 defineProps<{ sector: string }>();
 defineEmits<{ choose: [sector: string] }>();
 const sectors = useLoad(async () => {
-  const records = await getAll<{ key: string; record: { name: Text } }>('/v1/records', 'records', { key: 'sector/' });
+  const records = await getAll('/v1/records', (page: RecordsOf<Required<api.SectorRecord>>) => page.records, {
+    key: 'sector/',
+  });
   return records.map(({ key, record }) => ({ code: key.slice('sector/'.length), name: record.name }));
 });
 </script>

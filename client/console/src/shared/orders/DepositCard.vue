@@ -1,9 +1,9 @@
 <!-- The price of a subscription or of a licence for calls: what the seller has drawn, what went back, and what is still in escrow. -->
 <script setup lang="ts">
-import type { RawDeposit } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { count, money, PartyName, t, word } from '../../frame';
 
-const { deposit } = defineProps<{ deposit: RawDeposit }>();
+const { deposit } = defineProps<{ deposit: api.Deposit }>();
 const sum = (part?: { amount: string }) => money(part?.amount || 0, deposit.price.currency);
 </script>
 

@@ -1,12 +1,13 @@
 <!-- Orders from escrow to voucher. Open ones come first. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { LoadState, t, useLoad } from '../../frame';
 import ItemList from '../lists/ItemList.vue';
-import { isClosed, loadList, type Order } from '../records/records';
+import { isClosed, loadList } from '../records/records';
 import OrderItem from './OrderItem.vue';
 
 const orders = useLoad(async () => {
-  const all = await loadList<Order>('/v1/market/orders', 'orders');
+  const all = await loadList('/v1/market/orders', (page: api.OrderPage) => page.orders);
   return all.sort((a, b) => Number(isClosed(a)) - Number(isClosed(b)) || Number(b.placed_ms) - Number(a.placed_ms));
 });
 </script>

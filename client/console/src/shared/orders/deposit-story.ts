@@ -1,9 +1,9 @@
 // What becomes of a deposit after its order is settled.
-import type { RawDeposit } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { hasPassed, money, t, type Beat } from '../../frame';
 
 /** The steps that are left for a deposit without an open complaint. */
-export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points, subscription }: RawDeposit): Beat[] {
+export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points, subscription }: api.Deposit): Beat[] {
   const left = money(rest);
   if (subscription && !hasPassed(term_ends_ms)) {
     const detail = t(
@@ -29,7 +29,7 @@ export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points, s
   return [{ title: t('调用或投诉', 'Call, or complain'), party: buyer, ms: term_ends_ms, detail }, payout];
 }
 
-export function depositEnding({ status, drawn, refunded, closed_ms: ms }: RawDeposit): Beat | undefined {
+export function depositEnding({ status, drawn, refunded, closed_ms: ms }: api.Deposit): Beat | undefined {
   const back = Number(refunded?.amount)
     ? t(`${money(refunded)} 已退回买方。`, `${money(refunded)} went back to the buyer. `)
     : '';

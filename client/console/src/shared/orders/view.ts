@@ -1,9 +1,9 @@
 // What the node tells about one order, and what follows from it for the money.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { get } from '../../frame';
 import { outcomeOf, refundOf, WHOLE, type Case, type Outcome } from '../../frame/refunds';
 import { loadCase } from '../disputes/dispute';
-import type { Listing, Order, PaymentTerms } from '../records/records';
+import type { Order, PaymentTerms } from '../records/records';
 
 export type OrderView = Case & PaymentTerms & { calls?: decoded.CallOffer; plan?: decoded.Plan };
 
@@ -18,7 +18,7 @@ export async function loadOrderView(id: string): Promise<OrderView> {
   const { listing } = found.order;
   // A panel may read an order, but not its listing.
   if (listing && !knownTerms.has(listing))
-    await get<{ listing: Listing; about?: { plan?: decoded.Plan } }>(`/v1/market/listings/${listing}`).then(
+    await get<api.ListingAnswer>(`/v1/market/listings/${listing}`).then(
       (offer) => knownTerms.set(listing, { calls: offer.listing.calls, plan: offer.about?.plan }),
       () => undefined,
     );
@@ -54,8 +54,8 @@ export interface Contact {
 /** How the seller is reached, as far as the ledger says and the reader may see. */
 export async function loadContact({ seller, asset }: Pick<Order, 'seller' | 'asset'>): Promise<Contact> {
   const [published, found] = await Promise.all([
-    get<{ service?: { address: string } }>(`/v1/services/${encodeURIComponent(seller)}`),
-    get<{ dataset?: { dataset: decoded.Dataset } }>(`/v1/assets/${asset}`).catch(() => undefined),
+    get<api.ServiceAnswer>(`/v1/services/${encodeURIComponent(seller)}`),
+    get<api.Asset>(`/v1/assets/${asset}`).catch(() => undefined),
   ]);
   return { service: published.service?.address, dataset: found?.dataset?.dataset };
 }

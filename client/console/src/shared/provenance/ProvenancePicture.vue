@@ -1,14 +1,14 @@
 <script setup lang="ts">
 // Draws the provenance. The browser scrolls and scales the finished picture, so no script runs while it moves.
+import type { api } from '@sanquan/client';
 import { computed, nextTick, onMounted, ref } from 'vue';
 import { me, money, partyName, t, text, word } from '../../frame';
 import { ElButton } from '../../frame/widgets';
 import { toneOf } from '../assets/tone';
-import type { Provenance } from '../records/assets';
 import BoxDetails from './BoxDetails.vue';
 import { BOX, type Box, makePicture, pathOf, totals } from './picture';
 
-const props = defineProps<{ provenance: Provenance }>();
+const props = defineProps<{ provenance: api.Provenance }>();
 const picture = computed(() => makePicture(props.provenance));
 const viewport = ref<HTMLElement>();
 const scale = ref(1);

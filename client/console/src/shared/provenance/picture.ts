@@ -1,6 +1,6 @@
 // Lays out a provenance answer in linear time: sources on the left, products and buyers on the right.
+import type { api } from '@sanquan/client';
 import type { Money } from '../../frame';
-import type { AssetEntry, Provenance, Trade } from '../records/assets';
 
 export const BOX = { width: 230, height: 58 };
 const STEP = { x: 380, y: 74 };
@@ -10,9 +10,9 @@ export interface Box {
   id: string;
   role: 'subject' | 'source' | 'product' | 'buyer';
   /** For a buyer, the asset that it paid for. */
-  entry: AssetEntry;
+  entry: api.ProvenanceNode;
   buyer?: string;
-  trades: Trade[];
+  trades: api.Trade[];
   x: number;
   y: number;
 }
@@ -41,7 +41,7 @@ function groupBy<T, K>(items: T[], keyOf: (item: T) => K): Map<K, T[]> {
 }
 
 /** The prices that the reader may see, with one sum for each currency. */
-export function totals(trades: Trade[]): Money[] {
+export function totals(trades: api.Trade[]): Money[] {
   const prices = trades.flatMap((trade) => trade.price ?? []);
   return [...groupBy(prices, (price) => price.currency)].map(([currency, group]) => ({
     currency,
@@ -49,7 +49,7 @@ export function totals(trades: Trade[]): Money[] {
   }));
 }
 
-function assetBox(entry: AssetEntry, role: Box['role']): Box {
+function assetBox(entry: api.ProvenanceNode, role: Box['role']): Box {
   return { id: entry.code, role, entry, trades: entry.trades ?? [], x: 0, y: 0 };
 }
 
@@ -108,7 +108,7 @@ function placeSide(subject: Box, arrows: Arrow[], direction: 1 | -1): Box[] {
 }
 
 /** The subject is the first box. */
-export function makePicture(answer: Provenance): Picture {
+export function makePicture(answer: api.Provenance): Picture {
   const upstream = answer.nodes.map((entry, index) => assetBox(entry, index === 0 ? 'subject' : 'source'));
   const subject = upstream[0];
   if (!subject) return { boxes: [], arrows: [], width: 0, height: 0 };

@@ -1,5 +1,5 @@
 // The node's answer for a statement.
-import type { decoded } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { get, status } from '../../frame';
 
@@ -7,10 +7,6 @@ import { get, status } from '../../frame';
 export const ANSWER_FORM = 'account-decision';
 export const hasRequests = computed(() => (status.value?.rules ?? 1) >= 3);
 
-export interface Statement {
-  id: string;
-  statement: decoded.StatementRecord & { terms: decoded.MakeStatement };
-  status: string;
-}
+export type Statement = api.StatementEntry;
 
-export const loadStatement = (id: string) => get<Statement>(`/v1/statements/${encodeURIComponent(id)}`);
+export const loadStatement = (id: string) => get<api.SignedStatement>(`/v1/statements/${encodeURIComponent(id)}`);

@@ -1,14 +1,8 @@
 // The tables of the journal, the market report and the alerts (docs/JOURNAL.md). The node leaves out empty cells.
-import { type Text, money, t, word } from '../../frame';
+import type { api } from '@sanquan/client';
+import { money, t, word } from '../../frame';
 
-export interface Sheet {
-  height: string;
-  time_ms: string;
-  state_root: string;
-  tables: { name: string; rows: unknown[] }[];
-  names: Record<string, Text>;
-  next_cursor?: string;
-}
+export type Sheet = api.Tables;
 
 export interface JournalRow {
   id: string;

@@ -1,17 +1,17 @@
 // The form that registers one dataset.
-import type { wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { get, t, text } from '../../frame';
 import { basisPoints, choicesOf, type Answers, type Field, type Form, type Share } from '../forms/form';
 import { levelField } from '../governance/decisions';
-import { loadRecords, myId, type Text } from '../records/records';
+import { loadRecords, myId } from '../records/records';
 import { bilingual } from '../sheets/values';
 import { described, descriptionFields } from './description';
 import { updatesFields, updatesOf } from './updates';
 
 export async function loadRegistrant() {
   const [{ organisation }, sectors] = await Promise.all([
-    get<{ organisation: { name: Text; region: string } }>(`/v1/organisations/${myId()}`),
-    loadRecords<{ name: Text }>('sector/'),
+    get<api.Organisation>(`/v1/organisations/${myId()}`),
+    loadRecords<Required<api.SectorRecord>>('sector/'),
   ]);
   return { ...organisation, sectors };
 }

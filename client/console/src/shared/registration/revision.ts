@@ -1,19 +1,16 @@
 // The form in which owners change what buyers read about a registered dataset.
-import type { decoded, wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { get, language, t } from '../../frame';
 import { fieldsOf, topicsOf } from '../assets/field-keywords';
 import { action, reasonField, type Answers, type Field } from '../forms/form';
-import type { Asset } from '../records/records';
 import { bilingual } from '../sheets/values';
 import { described, descriptionFields } from './description';
-
-type Entry = Asset & { dataset: { dataset: decoded.Dataset }; details?: wire.DatasetDetails };
 
 /** Requirements are chosen by these keywords, so only an authority may change them. */
 const isCoded = (word: string) => /^(label|class|schema):/.test(word);
 const isBilingual = (words?: wire.Text) => Boolean(words?.zh && words.en);
 
-function answersOf({ dataset: { dataset }, details }: Entry): Answers {
+function answersOf({ dataset: { dataset }, details }: api.Asset): Answers {
   const shown = (words?: wire.Text) => words?.[language.value] || words?.zh || words?.en || '';
   const [from = '', until = ''] = dataset.temporal.split('/').map((day) => /^\d{4}-\d\d-\d\d/.exec(day)?.[0]);
   return {
@@ -27,7 +24,7 @@ function answersOf({ dataset: { dataset }, details }: Entry): Answers {
 }
 
 /** What the reader left alone keeps its bytes. The whole entry is sent, because only that can empty a field. */
-function revision(entry: Entry, answers: Answers): wire.Operation {
+function revision(entry: api.Asset, answers: Answers): wire.Operation {
   const [{ dataset }, before, after] = [entry.dataset, answersOf(entry), described(answers)];
   const changed = (...names: string[]) => names.some((name) => answers[name] !== before[name].trim());
   function reworded(name: string, words?: wire.Text): wire.Text | undefined {
@@ -53,7 +50,7 @@ function revision(entry: Entry, answers: Answers): wire.Operation {
   };
 }
 
-function revisionNote({ dataset: { dataset }, details }: Entry): string {
+function revisionNote({ dataset: { dataset }, details }: api.Asset): string {
   const sentences = [
     t(
       '已售出的许可不受影响，账本保留原描述。',
@@ -75,7 +72,7 @@ function revisionNote({ dataset: { dataset }, details }: Entry): string {
 
 export const editDescription = (code: string) =>
   action(t('修改描述', 'Edit the description'), async () => {
-    const entry = await get<Entry>(`/v1/assets/${code}`);
+    const entry = await get<api.Asset>(`/v1/assets/${code}`);
     const before = answersOf(entry);
     const title: Field = { name: 'title', label: t('数据名称', 'Title'), wide: true };
     // An imported entry may have more keywords than this form would take.

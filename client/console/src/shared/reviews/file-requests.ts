@@ -1,4 +1,5 @@
 // A reviewing office asks a seller for its file, and the seller answers. Both are statements about the asset.
+import type { api } from '@sanquan/client';
 import { hasRules4, t } from '../../frame';
 import { action, just, primary, reasonField, withReason } from '../forms/form';
 import { loadList, myId } from '../records/records';
@@ -16,7 +17,10 @@ export const reasonOf = ({ statement }: Statement) =>
 /** Those that the reader may see, the newest first. */
 export async function loadFileStatements(asset: string, form: string): Promise<Statement[]> {
   if (!hasRules4() || !myId()) return [];
-  const found = await loadList<Statement>('/v1/statements', 'statements', { subject: `asset/${asset}`, form });
+  const found = await loadList('/v1/statements', (page: api.StatementPage) => page.statements, {
+    subject: `asset/${asset}`,
+    form,
+  });
   return found.sort((a, b) => Number(b.statement.made_ms) - Number(a.statement.made_ms));
 }
 

@@ -1,5 +1,5 @@
 // The owners' consent to a sample. It names the sample's digest, and the sample itself never reaches the ledger.
-import type { wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { getAll, t } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import { readTable, SAMPLE_BYTES_MAX } from './sample';
@@ -10,13 +10,6 @@ export interface Sample {
   bytes: Blob;
   digest: string;
   rows: string[][];
-}
-
-interface Statement {
-  id: string;
-  signer: string;
-  made_ms: string;
-  terms: { evidence: string };
 }
 
 export const mayHaveSample = (data: { access?: string; level?: string; source_class?: string }) =>
@@ -40,8 +33,8 @@ export const consentTo = (asset: string, sample: Sample): wire.Operation => ({
 });
 
 /** Those in force, the newest first. */
-export async function loadConsents(asset: string): Promise<Statement[]> {
+export async function loadConsents(asset: string): Promise<api.StatementRecord[]> {
   const query = { subject: `asset/${asset}`, form: FORM, status: 'IN_FORCE', limit: undefined };
-  const found = await getAll<{ statement: Statement }>('/v1/statements', 'statements', query);
+  const found = await getAll('/v1/statements', (page: api.StatementPage) => page.statements, query);
   return found.map(({ statement }) => statement).sort((a, b) => Number(b.made_ms) - Number(a.made_ms));
 }

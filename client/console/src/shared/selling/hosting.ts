@@ -1,5 +1,5 @@
 // A seller's signatures that let a host deliver its files, and that end this.
-import type { wire } from '@sanquan/client';
+import type { api, wire } from '@sanquan/client';
 import { duration, partyName, post, t } from '../../frame';
 import type { Host } from '../downloads/reach';
 import { action, primary, type Field } from '../forms/form';
@@ -42,7 +42,7 @@ export const hostOperations = (asset: string, host: string, hasOwnService = fals
 /** Only the ledger's rules know whether public data has been processed enough. */
 export async function isRawPublicData(asset: string, host: string, hasOwnService: boolean): Promise<boolean> {
   const trial = { sender: myId(), operations: hostOperations(asset, host, hasOwnService) };
-  const { receipt } = await post<{ receipt: { results: { code: string }[] } }>('/v1/transactions:dry-run', trial);
+  const { receipt } = await post<api.DryRun>('/v1/transactions:dry-run', trial);
   return receipt.results.some(({ code }) => code === 'RAW_DATA_NOT_HOSTED');
 }
 

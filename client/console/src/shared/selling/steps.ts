@@ -1,4 +1,5 @@
 // The steps from a registration to a sale. The node says which they are; this file adds the buttons.
+import type { api } from '@sanquan/client';
 import { get, hasRules4, Problem, t, text } from '../../frame';
 import { loadParameter } from '../../frame/parameters';
 import { operationForm } from '../assets/grants';
@@ -6,9 +7,8 @@ import { action, just, primary, type Action } from '../forms/form';
 import { certify, grade, review } from '../governance/decisions';
 import { decideEditionAppeal, reviewEdition } from '../governance/editions';
 import { approve } from '../listings/actions';
-import type { CopyAndOfficer } from '../records/assets';
-import { editionsPath, type EditionPage } from '../records/editions';
-import { loadGrants, myId, type Asset } from '../records/records';
+import { editionsPath } from '../records/editions';
+import { loadGrants, myId } from '../records/records';
 import { nextMove } from './moves';
 import { addFile, list, prepare } from './operating';
 import { keepPlan, planOf } from './plan';
@@ -19,7 +19,7 @@ export async function loadProgress(code: string) {
   const plan = planOf(code);
   const planned = plan && { price: `${plan.price.amount}:${plan.price.currency}`, term_ms: plan.termMs };
   const [entry, way, grants, leastShare] = await Promise.all([
-    get<Asset & CopyAndOfficer>(path),
+    get<api.Asset>(path),
     get<Way>(`${path}/steps`, planned).catch((error) => {
       // Terms that the node cannot read would keep this page shut for good. It loads again without them.
       if (plan && error instanceof Problem && error.code === 'BAD_REQUEST') keepPlan(code);
@@ -30,7 +30,7 @@ export async function loadProgress(code: string) {
   ]);
   const grant = grants.find((one) => one.id === way.grant && one.grant.holder === myId());
   const isLive = hasRules4() && entry.dataset?.dataset?.real_time;
-  const { series, editions } = isLive ? await get<EditionPage>(editionsPath(code), { limit: 1 }) : {};
+  const { series, editions } = isLive ? await get<api.EditionPage>(editionsPath(code), { limit: 1 }) : {};
   // The registered file is described as edition 1 only once, and only before any other.
   const hasEditions = Boolean(series && (series.editions > 1 || editions?.at(0)?.name));
   return { entry, way, grant, leastShare, plan, series, move: nextMove(way, plan, hasEditions) };

@@ -1,22 +1,7 @@
 // The node's answer about an asset's way from its registration to a sale.
-import type { decoded, RawSale } from '@sanquan/client';
-import type { Text } from '../../frame';
+import type { api, RawSale } from '@sanquan/client';
 
-export interface Step {
-  step: string;
-  state: 'done' | 'ready' | 'waiting' | 'later' | 'blocked';
-  title: Text;
-  sentence: Text;
-  who: Text;
-  by: string[];
-  command?: string;
-  not_before_ms?: string;
-  operation?: decoded.Operation;
-  refusal?: { code: string; would_pass?: { name: string; value: string }[] };
-}
+export type Step = api.SaleStep;
 
 /** The answer of /v1/assets/{code}/steps. */
-export interface Way extends Omit<RawSale, 'steps'> {
-  seller: string;
-  steps: Step[];
-}
+export type Way = RawSale;

@@ -1,18 +1,19 @@
 <!-- The statements about one subject, or on one form, that the reader may see. The newest come first. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { link, LoadState, me, t, useLoad } from '../../frame';
 import ActionDialog from '../forms/ActionDialog.vue';
 import '../forms/desk.css';
 import ItemList from '../lists/ItemList.vue';
 import { loadList } from '../records/records';
-import { loadStatement, type Statement } from '../records/statements';
+import { loadStatement } from '../records/statements';
 import { loadForms } from './statement';
 import StatementCard from './StatementCard.vue';
 
 const { subject = '', form = '' } = defineProps<{ subject?: string; form?: string }>();
 const loaded = useLoad(async () => {
   const [items, forms] = await Promise.all([
-    loadList<Statement>('/v1/statements', 'statements', { subject, form }),
+    loadList('/v1/statements', (page: api.StatementPage) => page.statements, { subject, form }),
     loadForms(),
   ]);
   // A statement's own page shows it too, so that it can be answered there.

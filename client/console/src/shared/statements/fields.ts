@@ -1,9 +1,9 @@
 // Turns a field of a form's definition into a question, and its answer into the ledger's notation.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { actorsText, keyOfId, loadRowsInForce, parseMoney, t, text } from '../../frame';
 import { ASSET_CODE, fieldTitle, isShare } from '../../frame/fields';
 import { basisPoints, type Field } from '../forms/form';
-import { loadRecords, type Text } from '../records/records';
+import { loadRecords } from '../records/records';
 
 /** Genesis holds most codes of these lists, so their rows alone are not the choices. */
 const TYPED_LISTS = ['region', 'currency'];
@@ -18,7 +18,7 @@ const recordKey = (answer: string) => keyOfId(answer) ?? (ASSET_CODE.test(answer
 export async function loadChoices(list: string): Promise<Field['choices']> {
   if (TYPED_LISTS.includes(list)) return undefined;
   if (list === 'sector')
-    return (await loadRecords<{ name: Text }>('sector/')).map(({ key, record }) => ({
+    return (await loadRecords<Required<api.SectorRecord>>('sector/')).map(({ key, record }) => ({
       value: key.split('/')[1],
       label: text(record.name),
     }));

@@ -1,5 +1,6 @@
 <script setup lang="ts">
 // Saves the voucher of a trade, of a transaction, or of a record now or at a height.
+import type { api } from '@sanquan/client';
 import { downloadProof, get, useAttempt } from '../../frame';
 import { ElButton } from '../../frame/widgets';
 import { saveTradeVoucher } from './trade-voucher';
@@ -17,7 +18,7 @@ async function save(): Promise<void> {
   }
   if (transaction) return downloadProof(`${transaction.slice(0, 16)}.voucher`, `/v1/proofs/receipt/${transaction}`);
   // Only the next block certifies a height, so the newest one is asked for as the present state.
-  const isPast = at && at !== (await get<{ height: string }>('/v1/status')).height;
+  const isPast = at && at !== (await get<api.NodeStatus>('/v1/status')).height;
   await downloadProof(`${record.replaceAll('/', '_')}.voucher`, '/v1/proofs/state', {
     key: record,
     at: isPast ? at : '',

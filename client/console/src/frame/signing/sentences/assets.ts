@@ -1,5 +1,5 @@
 // An asset's registration, and what owners and offices decide about it.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { t, text } from '../../language';
 import type { Deed, Wordings } from './deed';
 import { correctionNote, editionNotes, seriesApprovalNote, seriesNote } from './editions';
@@ -7,7 +7,7 @@ import { listed, quoted, titled, until } from './marks';
 import { isSet, levelText, limitsNote, reviewText, sharesText, term } from './phrases';
 import type { Reading } from './reading';
 
-type Facts = Pick<decoded.AssetRecord, 'owners' | 'level' | 'source_class'> & { access?: string };
+type Facts = Pick<api.AssetRecord, 'owners' | 'level' | 'source_class'> & { access?: string };
 const DESCRIPTION_MAX = 300;
 const shortened = (about: string) => (about.length > DESCRIPTION_MAX ? `${about.slice(0, DESCRIPTION_MAX)}…` : about);
 

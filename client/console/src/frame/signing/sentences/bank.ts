@@ -1,5 +1,5 @@
 // The custody account: its statement, members' payouts, the day's result and corrections.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { dayText, lineKey } from '../../custody';
 import { count, money } from '../../format';
 import { t } from '../../language';
@@ -9,7 +9,7 @@ import { named } from './marks';
 import type { Reading } from './reading';
 
 const readLine = (currency: string, line: string, read: Reading) =>
-  read.record<decoded.BankLineRecord>(t('银行流水', 'statement line'), lineKey(currency, read.actor, line));
+  read.record<api.BankLineRecord>(t('银行流水', 'statement line'), lineKey(currency, read.actor, line));
 
 async function meaningText(meaning: decoded.LineMeaning | undefined, read: Reading): Promise<string> {
   switch (meaning?.kind) {
@@ -94,7 +94,7 @@ export const bankWordings = {
     notes: [t('此后会员不能再撤销', 'Members can no longer cancel what is in a file')],
   }),
   async end_payout({ payout, paid }, read) {
-    const { member, money: amount } = await read.record<decoded.PayoutRecord>(t('出金', 'payout'), `payout/${payout}`);
+    const { member, money: amount } = await read.record<api.PayoutRecord>(t('出金', 'payout'), `payout/${payout}`);
     const [sum, who] = [money(amount), member ? await read.party(member) : t('原付款人', 'the original payer')];
     if (paid)
       return {

@@ -1,13 +1,12 @@
 // A bank's correction of a credit. The operation names only the credit, so the member is read from that.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { lineKey } from '../../custody';
 import { dateTime, money } from '../../format';
 import { t } from '../../language';
 import type { Deed } from './deed';
 import type { Reading } from './reading';
 
-type Credit = decoded.CreditRecord | undefined;
-type DraftAnswer = { records: [{ credits?: Credit[] }] };
+type Credit = api.CreditRecord | undefined;
 
 function creditKey({ money: sum, line, payout, reference }: decoded.CorrectCredit, bank: string): string {
   if (Number(line)) return lineKey(sum?.currency ?? '', bank, line);
@@ -22,11 +21,14 @@ async function readCredit(key: string, read: Reading): Promise<Credit> {
     const at = draft.operations.findIndex(
       (one) => one.correct_credit && creditKey(one.correct_credit, submitter) === key,
     );
-    if (at >= 0) return (await read.get<DraftAnswer>(what, '/v1/records?key=', `draft/${id}`)).records[0].credits?.[at];
+    if (at >= 0)
+      return (await read.get<api.RecordPage>(what, '/v1/records?key=', `draft/${id}`)).records[0].credits?.[
+        at
+      ] as Credit;
   }
   return key.startsWith('credit/')
     ? read.record<Credit>(what, key)
-    : (await read.record<{ credit: Credit }>(what, key)).credit;
+    : (await read.record<api.BankLineRecord>(what, key)).credit;
 }
 
 export async function correctionDeed(terms: decoded.CorrectCredit, read: Reading): Promise<Deed> {
@@ -46,7 +48,7 @@ export async function correctionDeed(terms: decoded.CorrectCredit, read: Reading
 }
 
 export async function correctionText(id: string, read: Reading): Promise<string> {
-  const found = await read.record<decoded.CorrectionRecord>(t('入账更正', 'correction'), `correction/${id}`);
+  const found = await read.record<api.CorrectionRecord>(t('入账更正', 'correction'), `correction/${id}`);
   const [sum, account] = [money(found.taken), await read.account(found.member)];
   return t(`从${account}扣回 ${sum} 的入账更正`, `the correction that took ${sum} from ${account}`);
 }

@@ -41,7 +41,7 @@ export async function replacementNotes(plan: decoded.Plan | undefined, read: Rea
 }
 
 export async function renewalNote(order: string, read: Reading): Promise<string> {
-  const { licence } = await read.orderAnswer<{ licence?: { until_ms?: string } }>(order);
+  const { licence } = await read.orderAnswer(order);
   const end = Number(licence?.until_ms) ? dateTime(licence?.until_ms) : '';
   return t(
     `这是续订：新期限接在现有许可${end && `（至 ${end}）`}之后，剩余时间不受损失`,

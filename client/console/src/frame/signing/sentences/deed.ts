@@ -24,6 +24,6 @@ export interface Deed {
   isSaid?: boolean;
 }
 
-type Operations = Required<decoded.Operation>;
+export type Operations = Required<decoded.Operation>;
 export type Wording<Fields> = (fields: Fields, read: Reading) => string | Deed | Promise<string | Deed>;
 export type Wordings = { [Name in keyof Operations]: Wording<Operations[Name]> };

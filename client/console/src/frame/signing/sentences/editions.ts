@@ -1,5 +1,5 @@
 // A series and its editions: publishing them, and what offices and owners decide about them.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { sizeText } from '../../format';
 import { t } from '../../language';
 import { editionText, frequencyText } from '../../series';
@@ -45,7 +45,7 @@ export async function seriesApprovalNote(code: string, read: Reading): Promise<s
   );
 }
 
-function editionDeed(it: string, change: decoded.ChangeEdition['change'], known?: decoded.EditionRecord): Deed {
+function editionDeed(it: string, change: decoded.ChangeEdition['change'], known?: api.EditionRecord): Deed {
   const isAppealed = known?.status === 'EDITION_STOPPED' && Boolean(known.stop?.appeal);
   switch (change) {
     case 'APPROVE_EDITION':

@@ -1,5 +1,5 @@
 // Proposals and votes, nodes, and tenders for franchises.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { count, duration, money } from '../../format';
 import { t, text } from '../../language';
 import { parameterTitle, parameterValue, POLICY_PARAMETER } from '../../parameters';
@@ -80,7 +80,7 @@ export async function changeText(proposal: decoded.SubmitProposal, read: Reading
 }
 
 export const readProposal = (id: string, read: Reading) =>
-  read.record<Required<decoded.ProposalRecord>>(t('提案', 'proposal'), `proposal/${id}`);
+  read.record<Required<api.ProposalRecord>>(t('提案', 'proposal'), `proposal/${id}`);
 
 export const governanceWordings = {
   async submit_proposal(proposal, read) {

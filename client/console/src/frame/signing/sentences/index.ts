@@ -79,7 +79,7 @@ const WORDINGS: Wordings = {
     };
   },
   async sign_draft({ draft: id, content }, read) {
-    const { submitter, draft, signed } = await read.draft(id);
+    const { submitter, draft, signed = [] } = await read.draft(id);
     // SECURITY: the digest keeps a node from showing one draft and having another signed.
     if (fingerprint(encode('SubmitDraft', draft)) !== content)
       throw new Error(

@@ -1,5 +1,5 @@
 // Listings, haggling, and an order up to its acceptance.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { callPriceText, money } from '../../format';
 import { t, text } from '../../language';
 import { sellsOwnership } from '../../refunds';
@@ -73,7 +73,7 @@ export const marketWordings = {
   },
   async negotiate({ negotiation, listing, message, price }, read) {
     const talk = negotiation
-      ? await read.record<decoded.NegotiationRecord>(t('议价记录', 'negotiation'), `negotiation/${negotiation}`)
+      ? await read.record<api.NegotiationRecord>(t('议价记录', 'negotiation'), `negotiation/${negotiation}`)
       : undefined;
     const { seller, terms } = await read.listing(talk?.listing ?? listing);
     const who = await read.party(talk && read.actor === talk.provider ? talk.consumer : seller);
@@ -134,7 +134,7 @@ export const marketWordings = {
   },
   async deliver({ order, delivered }, read) {
     const { title, buyer } = await readOrder(order, read);
-    const { ordered_content: registered } = await read.orderAnswer<{ ordered_content?: string }>(order);
+    const { ordered_content: registered } = await read.orderAnswer(order);
     return {
       does: t(`确认已向${buyer}交付${title}`, `state that ${title} was delivered to ${buyer}`),
       notes: [registered === delivered && t('交付内容与登记的指纹一致', 'The delivery has the registered fingerprint')],

@@ -1,5 +1,5 @@
 // Meters, which pay for calls.
-import type { RawMeter } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { callCount, money } from '../../format';
 import { t } from '../../language';
 import type { Wordings } from './deed';
@@ -8,7 +8,7 @@ import { isPaid, purposeNote, readOrder } from './phrases';
 import type { Reading } from './reading';
 
 async function readMeter(id: string, read: Reading) {
-  const { meter } = await read.get<{ meter: RawMeter }>(t('计量账户', 'meter'), '/v1/meters/', id);
+  const { meter } = await read.get<api.MeterAnswer>(t('计量账户', 'meter'), '/v1/meters/', id);
   const left =
     meter.deposit && money(BigInt(meter.deposit.amount) - BigInt(meter.paid?.amount || 0), meter.deposit.currency);
   return { meter, left, title: await read.title(meter.asset), buyer: await read.party(meter.buyer) };

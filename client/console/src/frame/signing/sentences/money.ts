@@ -1,5 +1,5 @@
 // Deposits, pay-outs, mandates and sales of ownership.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { burdensOf, type SaleTerms } from '../../burdens';
 import { duration, money, percent } from '../../format';
 import { t } from '../../language';
@@ -72,7 +72,7 @@ export const moneyWordings = {
     };
   },
   async revoke_mandate({ mandate }, read) {
-    const { terms } = await read.record<decoded.MandateRecord>(t('委托', 'mandate'), `mandate/${mandate}`);
+    const { terms } = await read.record<api.MandateRecord>(t('委托', 'mandate'), `mandate/${mandate}`);
     const broker = await read.party(terms?.broker ?? '');
     return t(`撤销对${broker}的交易委托`, `revoke the trading mandate of ${broker}`);
   },

@@ -1,8 +1,7 @@
 // Phrases that the sentences of several operations share.
-import type { decoded } from '@sanquan/client';
+import type { api, decoded } from '@sanquan/client';
 import { count, dateTime, duration, money, percent } from '../../format';
 import { t, text, word } from '../../language';
-import type { Case } from '../../refunds';
 import { regionName } from '../../regions';
 import { listed, named, quoted, titled } from './marks';
 import { unless, type Reading } from './reading';
@@ -60,7 +59,7 @@ export const purposeNote = (...purposes: string[]) =>
 
 /** `held` is what a complaint is about: the price, or the rest of a deposit. */
 export async function readOrder(id: string, read: Reading) {
-  const found = await read.orderAnswer<Case>(id);
+  const found = await read.orderAnswer(id);
   const { order } = found;
   const [title, buyer, seller] = await Promise.all([
     read.title(order.asset),
@@ -79,7 +78,7 @@ export async function listingText(id: string, read: Reading): Promise<string> {
 }
 
 export const readAgreement = (id: string, read: Reading) =>
-  read.record<decoded.AgreementRecord>(t('协议', 'agreement'), `agreement/${id}`);
+  read.record<api.AgreementRecord>(t('协议', 'agreement'), `agreement/${id}`);
 
 export async function agreementText(id: string, read: Reading): Promise<string> {
   const { proposer, counterparty, licences } = await readAgreement(id, read);
@@ -97,7 +96,7 @@ export async function grantText({ asset, holder }: Record<string, unknown>, read
 }
 
 export async function tenderText(id: string, read: Reading): Promise<string> {
-  const { terms } = await read.record<decoded.TenderRecord>(t('招标', 'tender'), `tender/${id}`);
+  const { terms } = await read.record<api.TenderRecord>(t('招标', 'tender'), `tender/${id}`);
   return t('招标项目', 'the tender ') + titled(text(terms?.title));
 }
 
@@ -134,7 +133,7 @@ export async function subjectText(subject: string, read: Reading, isInner = fals
       return t(`${buyer}购买${title}的订单`, `the order of ${title} by ${buyer}`);
     }
     case 'franchise': {
-      const found = await read.record<decoded.FranchiseRecord>(t('特许经营权', 'franchise'), subject);
+      const found = await read.record<api.FranchiseRecord>(t('特许经营权', 'franchise'), subject);
       const [who, sector] = await Promise.all([read.party(found.platform), read.sector(found.sector)]);
       return t(`${who}在${sector}行业的特许经营权`, `the franchise for ${sector} that is held by ${who}`);
     }

@@ -1,5 +1,5 @@
 // Reads the records that a sentence names, each once. The caller's own data never enters a sentence.
-import type { decoded, RawVat } from '@sanquan/client';
+import type { api, decoded, RecordsOf } from '@sanquan/client';
 import { errorText, t, text } from '../../language';
 import { get, post, Problem } from '../../ledger';
 import { findRow, loadRules } from '../../rules';
@@ -7,13 +7,8 @@ import { me } from '../../state';
 import { loadTariffs } from '../../tariffs';
 import { listed, named, titled } from './marks';
 
-export interface AssetAnswer {
-  asset: decoded.AssetRecord;
-  dataset: { dataset: decoded.Dataset };
-  details?: decoded.DatasetDetails;
-}
-type Draft = Omit<decoded.DraftRecord, 'draft'> & { draft: decoded.SubmitDraft };
-export type Listing = decoded.ListingRecord & { terms: decoded.CreateListing; first_fee?: decoded.Money; vat?: RawVat };
+export type AssetAnswer = api.Asset;
+export type Listing = api.Listing & Pick<api.ListingAbout, 'first_fee' | 'vat'>;
 
 /** A record is out of reach, so nobody can say what a signature would mean. */
 export class Unreadable extends Error {
@@ -66,22 +61,20 @@ export class Reading {
   }
 
   record = async <T>(what: string, key: string) =>
-    (await this.get<{ records: [{ record: T }] }>(what, '/v1/records?key=', key)).records[0].record;
+    (await this.get<RecordsOf<T>>(what, '/v1/records?key=', key)).records[0].record;
 
   /** Some authorities may end a record that they may not read. The facts of a trial tell them what it is. */
   tryOut = (what: string, operation: decoded.Operation) =>
     this.once(what, JSON.stringify(operation), async () => {
-      type Trial = { receipt: { results: [{ code: string; facts: decoded.Fact[] }] } };
-      const trial = await post<Trial>('/v1/transactions:dry-run', { sender: this.actor, operations: [operation] });
-      const [{ code, facts }] = trial.receipt.results;
+      const trial = await post<api.DryRun>('/v1/transactions:dry-run', { sender: this.actor, operations: [operation] });
+      const [{ code, facts = [] }] = trial.receipt.results;
       if (code !== 'OK') throw Object.assign(new Error(code), { code });
       return Object.fromEntries(facts.map(({ name, value }) => [name, value]));
     });
 
   async name(id: string): Promise<string> {
     const fresh = () => this.operations.find((one) => one.register_organisation?.id === id)?.register_organisation;
-    type Answer = { organisation: { name?: decoded.Text } };
-    const reading = this.get<Answer>(t('机构', 'organisation'), '/v1/organisations/', id);
+    const reading = this.get<api.Organisation>(t('机构', 'organisation'), '/v1/organisations/', id);
     const { organisation } = await (fresh()
       ? reading.catch(unless([404], () => ({ organisation: fresh()! })))
       : reading);
@@ -115,17 +108,13 @@ export class Reading {
 
   async sector(code: string): Promise<string> {
     const fresh = this.operations.find((one) => one.approve_pilot_sector?.code === code)?.approve_pilot_sector;
-    const reading = this.record<{ name?: decoded.Text }>(t('行业', 'sector'), `sector/${code}`);
+    const reading = this.record<api.SectorRecord>(t('行业', 'sector'), `sector/${code}`);
     return named(text((await (fresh ? reading.catch(unless([404], () => fresh)) : reading)).name));
   }
 
   /** The ledger keeps a listing's calls, its plan and its demand for sealing apart from the other terms that its seller signed. */
   async listing(id: string): Promise<Listing> {
-    type Answer = {
-      listing: Listing & { calls?: decoded.CallOffer };
-      about?: { sealed_required?: boolean; first_fee?: decoded.Money; plan?: decoded.Plan; vat?: RawVat };
-    };
-    const { listing, about } = await this.get<Answer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
+    const { listing, about } = await this.get<api.ListingAnswer>(t('挂牌', 'listing'), '/v1/market/listings/', id);
     return {
       ...listing,
       first_fee: about?.first_fee,
@@ -139,20 +128,19 @@ export class Reading {
     };
   }
 
-  async edition(code: string, number: number): Promise<decoded.EditionRecord> {
+  async edition(code: string, number: number): Promise<api.EditionRecord> {
     const prefix = `/v1/assets/${encodeURIComponent(code)}/editions/`;
-    return (await this.get<{ edition: decoded.EditionRecord }>(t('版次', 'edition'), prefix, String(number))).edition;
+    return (await this.get<api.EditionAnswer>(t('版次', 'edition'), prefix, String(number))).edition;
   }
 
-  orderAnswer = <More>(id: string) =>
-    this.get<More & { order: decoded.OrderRecord }>(t('订单', 'order'), '/v1/market/orders/', id);
+  orderAnswer = (id: string) => this.get<api.OrderAnswer>(t('订单', 'order'), '/v1/market/orders/', id);
 
-  draft = async (id: string) => (await this.get<{ draft: Draft }>(t('草案', 'draft'), '/v1/drafts/', id)).draft;
+  draft = async (id: string) => (await this.get<api.DraftAnswer>(t('草案', 'draft'), '/v1/drafts/', id)).draft;
 
-  grant = (id: string) => this.record<decoded.GrantRecord>(t('授权', 'grant'), `grant/${id}`);
+  grant = (id: string) => this.record<api.GrantRecord>(t('授权', 'grant'), `grant/${id}`);
 
   statement = async (id: string) =>
-    (await this.get<{ statement: decoded.StatementRecord }>(t('声明', 'statement'), '/v1/statements/', id)).statement;
+    (await this.get<api.SignedStatement>(t('声明', 'statement'), '/v1/statements/', id)).statement;
 
   /** They only add a warning, so a signature does not depend on them. */
   tariffs = () => this.once(t('收费标准', 'tariff'), 'tariffs', loadTariffs).catch(() => ({}));

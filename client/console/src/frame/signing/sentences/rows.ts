@@ -11,7 +11,7 @@ import { term } from './phrases';
 import type { Reading } from './reading';
 
 type Table = Record<string, [zh: string, en: string] | undefined>;
-const GATES: Table = {
+const HOOKS: Table = {
   register: ['登记', 'registering'],
   certify: ['确权', 'certifying'],
   license: ['开始经营', 'beginning to operate'],
@@ -132,9 +132,9 @@ function needText(needs: string): string {
 }
 
 function requirementText({ gate, when, needs }: decoded.Requirement): string {
-  const gates = listed(gate.split(/ +/).map((name) => lookUp(GATES, name)));
+  const hooks = listed(gate.split(/ +/).map((name) => lookUp(HOOKS, name)));
   const condition = when && t('，如果', ', if ') + conditionText(when);
-  return t(`条文：在${gates}时${condition}，`, `The rule says: when ${gates}${condition}, `) + needText(needs);
+  return t(`条文：在${hooks}时${condition}，`, `The rule says: when ${hooks}${condition}, `) + needText(needs);
 }
 
 /** The code lists from which the forms in `needs` take their values. */

@@ -2,6 +2,7 @@
 import type { decoded } from '@sanquan/client';
 import { money, percent } from '../../format';
 import { t } from '../../language';
+import type { TablesOf } from '../../ledger';
 import { refundOf } from '../../refunds';
 import type { Deed, Wordings } from './deed';
 import { quoted, until, when } from './marks';
@@ -23,8 +24,11 @@ const sumOf = (value: string) =>
   /^\d+ [A-Z]{3}$/.test(value) ? money(value.slice(0, -4), value.slice(-3)) : quoted(value);
 
 async function alertText({ read, take }: Occasion): Promise<string> {
-  type Answer = { tables: [{ rows: { asset?: string }[] }] };
-  const { tables } = await read.get<Answer>(t('预警', 'alert'), '/v1/alert-cases/', take('alert'));
+  const { tables } = await read.get<TablesOf<[{ asset?: string }]>>(
+    t('预警', 'alert'),
+    '/v1/alert-cases/',
+    take('alert'),
+  );
   const asset = tables[0].rows[0]?.asset;
   const title = asset && (await read.title(asset));
   return title ? t(`关于${title}的预警`, `the alert about ${title}`) : t('该预警', 'the alert');

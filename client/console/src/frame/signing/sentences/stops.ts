@@ -1,5 +1,5 @@
 // Freezes and other stops, and the appeals against them.
-import type { decoded } from '@sanquan/client';
+import type { api } from '@sanquan/client';
 import { t, word } from '../../language';
 import { isCorrection, revocationTarget } from '../../revocations';
 import { status } from '../../state';
@@ -9,26 +9,19 @@ import { quoted, until, when } from './marks';
 import { subjectText } from './phrases';
 import { unless, type Reading } from './reading';
 
-interface Grounds {
-  by?: string;
-  reason?: string;
-  appeal?: { by?: string; reason?: string };
-  appeals?: { by?: string; reason?: string }[];
-}
+type Grounds = Pick<api.Stop, 'by' | 'reason' | 'appeal' | 'appeals'>;
 
 /** Before rules version 3 only a freeze's own record has its grounds, and the leading group may not read that. */
 async function readGrounds(stop: string, read: Reading): Promise<Grounds | undefined> {
   const [what, [kind, id]] = [t('停止措施', 'stop'), stop.split('/')];
   const nothing = unless([400, 401, 403, 404], () => undefined);
-  if ((status.value?.rules ?? 1) < 3) return read.record<decoded.FreezeRecord>(what, `freeze/${stop}`).catch(nothing);
+  if ((status.value?.rules ?? 1) < 3) return read.record<api.FreezeRecord>(what, `freeze/${stop}`).catch(nothing);
   const target = async () => {
     if (kind === 'revocation') return revocationTarget(stop);
     if (kind === 'statement') return (await read.statement(id)).terms?.subject ?? '';
     return ['organisation', 'listing'].includes(kind) ? stop : `asset/${id}`;
   };
-  const found = await read
-    .get<{ stops: (Grounds & { stop: string })[] }>(what, '/v1/stops?subject=', await target())
-    .catch(nothing);
+  const found = await read.get<api.StopList>(what, '/v1/stops?subject=', await target()).catch(nothing);
   return found?.stops.find((one) => one.stop === stop);
 }
 

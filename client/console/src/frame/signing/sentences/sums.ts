@@ -4,62 +4,87 @@ import { lineKindName } from '../../custody';
 import { count, money } from '../../format';
 import { t, word } from '../../language';
 import { rowTitle } from '../../rules';
-import { OPEN_DEEDS_MAX, type Deed } from './deed';
+import { OPEN_DEEDS_MAX, type Deed, type Operations } from './deed';
 import { listed } from './marks';
 import { isPaid, levelText, reviewText } from './phrases';
 
+type Words<Line> = Line extends `${infer First} ${infer Rest}` ? First | Words<Rest> : Line;
+/** Their names say enough. A new operation fails the type check until it stands here or has a phrase. */
+type CountedByName = Words<
+  | 'register_organisation claim_organisation add_key revoke_key grant_role revoke_role set_threshold'
+  | 'confirm_organisation approve_pilot_sector submit_proposal open_tender submit_bid reveal_bid award_tender'
+  | 'cancel_tender grant_mandate revoke_mandate freeze lift_freeze ratify_freeze add_node_key revoke_node_key'
+  | 'replace_vote_key report_readiness change_node_address restart_ledger submit_draft cancel_draft object_to_asset'
+  | 'resolve_objection appeal_objection amend_asset grant_right revoke_right record_use license_asset'
+  | 'aggregate_assets process_asset declare_stage_not_needed create_listing negotiate complain resolve_complaint'
+  | 'record_collection record_application issue_voucher order_ownership propose_agreement sign_agreement'
+  | 'change_agreement share_revenue make_counter_entry transfer_shares set_channel end_statement appeal_stop'
+  | 'decide_stop revise_dataset separate_asset add_delivery_key publish_service offer_hosting end_hosting'
+  | 'add_team_key change_team_key confirm_copy release_key prove_bad_chunk withdraw_complaint refer_complaint'
+  | 'settle_deposit change_series report_delivery make_private_offer open_meter claim_meter close_meter open_custody'
+  | 'resolve_line register_account request_payout file_payouts end_payout correct_credit set_vat void_invoice'
+>;
+type Phrase<Fields> = (n: string, fields: Fields) => string | false;
+
 /** Operations with the same phrase are of one kind, so the phrase names every choice that sets decisions apart. */
-function counted(operation: decoded.Operation, n: string): string {
-  const { review_grading, record_review, change_listing, change_asset_status, cast_vote, make_statement } = operation;
-  if (operation.register_asset) return t(`登记 ${n} 项数据资产`, `register ${n} data assets`);
-  if (operation.certify_asset) return t(`为 ${n} 项资产确权发证`, `certify ${n} assets`);
-  if (operation.place_order) return t(`下 ${n} 笔订单`, `place ${n} orders`);
-  if (operation.deliver) return t(`确认 ${n} 笔订单已交付`, `state that ${n} orders were delivered`);
-  if (operation.accept_delivery) return t(`验收 ${n} 笔订单`, `accept ${n} deliveries`);
-  if (operation.settle_order) return t(`结算 ${n} 笔订单`, `settle ${n} orders`);
-  if (operation.cancel_order) return t(`取消 ${n} 笔订单并退款`, `cancel and refund ${n} orders`);
-  if (operation.issue_money) return t(`办理 ${n} 笔入账`, `credit ${n} deposits`);
-  if (operation.redeem_money) return t(`办理 ${n} 笔出金`, `make ${n} pay-outs`);
-  if (operation.book_line) {
-    const kind = lineKindName(operation.book_line.meaning?.kind);
+const PHRASES: { [Name in Exclude<keyof Operations, CountedByName>]: Phrase<Operations[Name]> } = {
+  register_asset: (n) => t(`登记 ${n} 项数据资产`, `register ${n} data assets`),
+  certify_asset: (n) => t(`为 ${n} 项资产确权发证`, `certify ${n} assets`),
+  place_order: (n) => t(`下 ${n} 笔订单`, `place ${n} orders`),
+  deliver: (n) => t(`确认 ${n} 笔订单已交付`, `state that ${n} orders were delivered`),
+  accept_delivery: (n) => t(`验收 ${n} 笔订单`, `accept ${n} deliveries`),
+  settle_order: (n) => t(`结算 ${n} 笔订单`, `settle ${n} orders`),
+  cancel_order: (n) => t(`取消 ${n} 笔订单并退款`, `cancel and refund ${n} orders`),
+  issue_money: (n) => t(`办理 ${n} 笔入账`, `credit ${n} deposits`),
+  redeem_money: (n) => t(`办理 ${n} 笔出金`, `make ${n} pay-outs`),
+  close_bank_day: (n) => t(`签署 ${n} 日的对账结果`, `sign the results of ${n} days`),
+  trade_ownership: (n) => t(`办理 ${n} 笔所有权转让`, `conclude ${n} sales of ownership`),
+  refund_order: (n) => t(`办理 ${n} 笔退款`, `make ${n} refunds`),
+  host_asset: (n) =>
+    t(`委托托管 ${n} 项资产，托管方可读取其文件`, `let a host read and deliver the files of ${n} assets`),
+  sign_draft: (n) => t(`同意 ${n} 份草案`, `agree to ${n} drafts`),
+  book_line(n, { meaning }) {
+    const kind = lineKindName(meaning?.kind);
     return t(`将 ${n} 笔流水记为“${kind}”`, `book ${n} lines as “${kind}”`);
-  }
-  if (operation.close_bank_day) return t(`签署 ${n} 日的对账结果`, `sign the results of ${n} days`);
-  if (operation.trade_ownership) return t(`办理 ${n} 笔所有权转让`, `conclude ${n} sales of ownership`);
-  if (operation.refund_order) return t(`办理 ${n} 笔退款`, `make ${n} refunds`);
-  if (operation.change_edition?.change === 'APPROVE_EDITION') return t(`批准 ${n} 个版次`, `approve ${n} editions`);
-  if (operation.change_edition?.change === 'STOP_EDITION') return t(`叫停 ${n} 个版次`, `stop ${n} editions`);
-  if (operation.host_asset)
-    return t(`委托托管 ${n} 项资产，托管方可读取其文件`, `let a host read and deliver the files of ${n} assets`);
-  if (operation.record_invoice?.credit_note) return t(`登记 ${n} 张红字发票`, `record ${n} credit notes`);
-  if (operation.record_invoice) return t(`登记 ${n} 张发票`, `record ${n} invoices`);
-  if (operation.sign_draft) return t(`同意 ${n} 份草案`, `agree to ${n} drafts`);
-  if (review_grading) {
-    const level = levelText(review_grading.level);
+  },
+  change_edition: (n, { change }) =>
+    change === 'APPROVE_EDITION'
+      ? t(`批准 ${n} 个版次`, `approve ${n} editions`)
+      : change === 'STOP_EDITION' && t(`叫停 ${n} 个版次`, `stop ${n} editions`),
+  record_invoice: (n, { credit_note }) =>
+    credit_note ? t(`登记 ${n} 张红字发票`, `record ${n} credit notes`) : t(`登记 ${n} 张发票`, `record ${n} invoices`),
+  review_grading(n, grading) {
+    const level = levelText(grading.level);
     return t(`将 ${n} 项资产核定为${level}`, `grade ${n} assets as ${level}`);
-  }
-  if (record_review) {
-    const [review, { passed }] = [reviewText(record_review.kind), record_review];
+  },
+  record_review(n, { kind, passed }) {
+    const review = reviewText(kind);
     return t(
       `认定 ${n} 项资产${passed ? '' : '未'}通过${review}`,
       `find that ${n} assets ${passed ? 'pass' : 'fail'} the ${review}`,
     );
-  }
-  if (change_listing?.change === 'APPROVE') return t(`审核通过 ${n} 项挂牌`, `approve ${n} listings`);
-  if (change_listing?.change === 'DELIST') return t(`驳回或撤下 ${n} 项挂牌`, `refuse or withdraw ${n} listings`);
-  if (change_asset_status?.change === 'REFUSE') return t(`对 ${n} 项资产不予登记`, `refuse to register ${n} assets`);
-  if (cast_vote)
-    return cast_vote.approve
-      ? t(`赞成 ${n} 项提案`, `vote for ${n} proposals`)
-      : t(`反对 ${n} 项提案`, `vote against ${n} proposals`);
-  if (make_statement) {
-    const [form, { negative }] = [rowTitle('form', make_statement.form), make_statement];
+  },
+  change_listing: (n, { change }) =>
+    change === 'APPROVE'
+      ? t(`审核通过 ${n} 项挂牌`, `approve ${n} listings`)
+      : change === 'DELIST' && t(`驳回或撤下 ${n} 项挂牌`, `refuse or withdraw ${n} listings`),
+  change_asset_status: (n, { change }) =>
+    change === 'REFUSE' && t(`对 ${n} 项资产不予登记`, `refuse to register ${n} assets`),
+  cast_vote: (n, { approve }) =>
+    approve ? t(`赞成 ${n} 项提案`, `vote for ${n} proposals`) : t(`反对 ${n} 项提案`, `vote against ${n} proposals`),
+  make_statement(n, { form: key, negative }) {
+    const form = rowTitle('form', key);
     return t(
       `出具 ${n} 份${negative ? '结论为不通过的' : ''}“${form}”`,
       `sign ${n} ${negative ? 'negative ' : ''}statements “${form}”`,
     );
-  }
+  },
+};
+
+function counted(operation: decoded.Operation, n: string): string {
   const [name, fields] = Object.entries(operation)[0];
+  const phrase = (PHRASES[name as keyof typeof PHRASES] as Phrase<unknown> | undefined)?.(n, fields);
+  if (phrase) return phrase;
   const kind = word(name) + ('change' in fields ? ` · ${word(fields.change)}` : '');
   return t(`办理 ${n} 项“${kind}”`, `carry out ${n} operations “${kind}”`);
 }

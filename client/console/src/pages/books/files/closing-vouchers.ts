@@ -1,5 +1,5 @@
 // The vouchers of a month's closing balances, checked against what the node's table says.
-import { verifyVoucher, type VerifiedVoucher, type wire } from '@sanquan/client';
+import { type api, verifyVoucher, type VerifiedVoucher, type wire } from '@sanquan/client';
 import { get, getBytes, Problem, status, t, type Query } from '../../../frame';
 
 export type Balance = Record<'party' | 'state' | 'currency' | 'closing' | 'closing_height', string>;
@@ -34,7 +34,7 @@ async function loadClosing(balance: Balance): Promise<Enclosure | undefined> {
       t('该月账本尚未启用，请选择之后的月份。', 'The ledger had not begun in this month. Choose a later one.'),
     );
   const atLast = () => loadAt(balance, String(last));
-  const { height } = await get<{ height: string }>('/v1/status');
+  const { height } = await get<api.NodeStatus>('/v1/status');
   return BigInt(height) > last ? atLast() : loadAt(balance, String(last - 1n)).catch(atLast);
 }
 

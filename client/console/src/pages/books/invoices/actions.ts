@@ -1,5 +1,5 @@
 // What an issuer signs: the number of an invoice, its withdrawal, and the usual rate of VAT.
-import { vatOperation, type decoded } from '@sanquan/client';
+import { type api, vatOperation } from '@sanquan/client';
 import { hasRules4, may, money, monthName, parseMoney, partyName, Problem, t } from '../../../frame';
 import { action, reasonField, sumAnswer, sumField, type Action } from '../../../shared/forms/form';
 import { rateField, vatOf } from '../../../shared/listings/vat';
@@ -47,7 +47,7 @@ export const voidInvoice = (number: string) =>
 
 export const setUsualVat = () =>
   action(t('默认税率', 'Usual VAT rate'), async () => {
-    const stated = await loadRecord<decoded.VatRecord>(`vat/${myId()}`).catch((error) =>
+    const stated = await loadRecord<api.VatRecord>(`vat/${myId()}`).catch((error) =>
       error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error),
     );
     return {

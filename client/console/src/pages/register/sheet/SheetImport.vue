@@ -1,7 +1,8 @@
 <!-- Registers a spreadsheet of datasets. This part opens the file. -->
 <script setup lang="ts">
+import type { api } from '@sanquan/client';
 import { computed, ref, shallowRef } from 'vue';
-import { download, FileDrop, getAll, LoadState, NoticeBar, t, useAttempt, useLoad, type Text } from '../../../frame';
+import { download, FileDrop, getAll, LoadState, NoticeBar, t, useAttempt, useLoad } from '../../../frame';
 import { credentials } from '../../../frame/session';
 import type { Registrant } from '../../../shared/registration/registration';
 import { fieldLabel, FIELDS, tableOf } from '../../../shared/sheets/columns';
@@ -9,9 +10,7 @@ import { ENCODINGS, readSheets, type Sheet } from '../../../shared/sheets/file';
 import SheetPlan from './SheetPlan.vue';
 
 defineProps<{ registrant: Registrant }>();
-const organisations = useLoad(() =>
-  getAll<{ id: string; organisation: { name: Text } }>('/v1/organisations', 'organisations'),
-);
+const organisations = useLoad(() => getAll('/v1/organisations', (page: api.OrganisationPage) => page.organisations));
 const opened = shallowRef<{ file: File; sheets: Sheet[]; encoding?: string }>();
 const chosen = ref(0);
 const table = computed(() => opened.value && tableOf(opened.value.sheets[chosen.value].rows));
