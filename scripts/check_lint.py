@@ -24,6 +24,7 @@ JAVASCRIPT = (".js", ".mjs", ".cjs", ".ts", ".mts", ".cts", ".vue")
 UNTYPED = re.compile(r"(^|/)tests/|eslint\.config\.cjs$")
 FORMATTED = ("client/console/", "client/typescript/")
 PORTABLE = "client/python/sanquan/"
+ANSWER_TYPES = "client/python/make_answer_types.py"
 
 Tool = Callable[[argparse.Namespace, list[str]], list[str]]
 
@@ -47,6 +48,8 @@ def ruff(options: argparse.Namespace, names: list[str]) -> list[str]:
 
 def mypy(options: argparse.Namespace, names: list[str]) -> list[str]:
     """Checks one folder and its packages at a time, because scripts in different folders may share a module name."""
+    if (options.root / ANSWER_TYPES).exists() and (failure := complaints([sys.executable, "-B", ANSWER_TYPES], options.root)):
+        return failure
     command = [f"{python_programs()}/mypy", "--cache-dir=build/mypy"]
     findings = [finding for folder in by_import_root(options.root, names) for finding in complaints(command + folder, options.root)]
     portable = [name for name in names if name.startswith(PORTABLE)]

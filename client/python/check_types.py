@@ -1,4 +1,4 @@
-"""Mistakes that mypy must find in a caller's program. It refuses an `ignore` that is not needed, so the lint gate tests each line."""
+"""Mistakes that mypy must find in a caller's program. It refuses an `ignore` that is not needed, so the lint check tests each line."""
 
 from typing import assert_type
 
@@ -17,3 +17,11 @@ async def mistakes(client: sanquan.Client, other: sanquan.AsyncClient) -> None:
     client.orders.create("L-1", max_price=5.0)  # type: ignore[arg-type]
     client.orders.list(status="PAID")  # type: ignore[arg-type]
     client.cases.approve("A-1")  # type: ignore[call-arg]
+
+
+def mistakes_with_answers(order: sanquan.Order) -> None:
+    assert_type(order.raw["order"]["buyer"], str)
+    assert_type(order.raw.get("host"), str | None)
+    print(order.raw["order"]["byer"])  # type: ignore[typeddict-item]
+    print(order.raw.get("hots"))  # type: ignore[typeddict-item]
+    print(order.raw["order"].get("buyer", ""))  # type: ignore[typeddict-item]

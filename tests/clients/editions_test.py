@@ -54,7 +54,7 @@ class Ledger(sanquan.AsyncClient):
         if path == "/v1/status":
             return {"rules": self.rules}
         if path == "/v1/holdings":
-            licences = [{"grant": one, "from_ms": "2", "until_ms": "9"} for one in self.grants]
+            licences = [{"grant": one, "order": "", "listing": "", "from_ms": "2", "until_ms": "9"} for one in self.grants]
             return STAMP | {"holdings": [{"asset": "A", "licences": licences}]}
         if path == "/v1/assets/A":
             return {"asset": {"source_class": "PERSONAL_DATA"}}
@@ -66,7 +66,8 @@ class Ledger(sanquan.AsyncClient):
         after = query.get("after") or 0
         last = min(after + min(query["limit"], 3), len(self.all))
         series = dict.fromkeys(("live", "approved", "frequency", "editions", "newest", "on_sale", "overdue", "on_time", "late"), 1)
-        return {"series": series | {"waiting": [], "revisions": self.revisions}, "next_after": last if last < len(self.all) else None,
+        series |= {"waiting": [], "revisions": self.revisions, "last_ms": "0", "due_ms": "0"}
+        return {"series": series, "next_after": last if last < len(self.all) else None,
                 "editions": [self.all[number] for number in range(after + 1, last + 1)]}
 
     async def serve(self, download):

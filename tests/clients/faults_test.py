@@ -14,7 +14,7 @@ from vouchers import recordings
 
 OPERATION = {"settle_order": {"order": "o-1"}}
 SIGNED = sanquan.Transaction.build(CHAIN, "X-A", [OPERATION]).sign(KEY)
-FINAL = 200, {"id": SIGNED.id, "stage": "final", "accepted": True, "height": "7", "receipt": {}}
+FINAL = 200, {"id": SIGNED.id, "duplicate": False, "stage": "final", "accepted": True, "height": "7", "receipt": {}}
 
 
 class Faults(ScriptedCase):
@@ -27,7 +27,7 @@ class Faults(ScriptedCase):
         expired = problem(400, "EXPIRED")
         self.assertNotIsInstance(error_of(self.client([expired]).submit, SIGNED), sanquan.OutcomeUnknown)
         for first in (HANG_UP, problem(504, "TIMEOUT"), (200, b"<html>"), (200, FINAL[1] | {"id": "00"}),
-                      (202, {"id": SIGNED.id, "stage": "admitted"})):
+                      (202, {"id": SIGNED.id, "duplicate": False, "stage": "admitted"})):
             error = error_of(self.client([first, expired]).submit, SIGNED)
             self.assertEqual(pickle.loads(pickle.dumps(error)).transaction, SIGNED)
 

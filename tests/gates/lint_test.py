@@ -5,7 +5,6 @@ Usage: tests/gates/lint_test.py [Lint.test_NAME]
 """
 
 import json
-import shutil
 import subprocess
 import sys
 import tempfile
@@ -19,8 +18,8 @@ UNSET = "inline int unset() { int y; y = 1; return y; }\n"
 class Lint(unittest.TestCase):
     def setUp(self):
         self.tree = Path(self.enterContext(tempfile.TemporaryDirectory()))
-        for name in (".clang-tidy", "ruff.toml", "mypy.ini"):
-            shutil.copy(ROOT / name, self.tree)
+        for name in (".clang-tidy", "ruff.toml", "mypy.ini", "tests/gates/mypy_members.py"):
+            self.write(name, (ROOT / name).read_text(encoding="utf-8"))
         unity = "build/Unity/unity.cxx"
         self.write(unity, f'#include "{self.tree}/node/a.cc"\n')
         self.write("build/compile_commands.json", json.dumps(

@@ -5,10 +5,9 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from dataclasses import dataclass
 from decimal import Decimal
-from typing import Self
+from typing import Self, cast
 
-from . import wire
-from .codec import Json
+from . import answers, wire
 from .base_error import SanquanError, require
 from .transport import Request, Transport, parse_json, target_of
 from .units import money
@@ -48,7 +47,7 @@ Price = Money | wire.Money | str
 """Write "500.00:CNY" as on the command line, or pass a `Money` or the result of `sanquan.money`."""
 
 
-def money_in(facts: Iterable[Json], places: Mapping[str, int]) -> dict[str, Money]:
+def money_in(facts: Iterable[answers.Fact], places: Mapping[str, int]) -> dict[str, Money]:
     return {fact["name"]: Money.from_wire(fact["money"], places) for fact in facts if fact.get("money", {}).get("currency") in places}
 
 
@@ -66,12 +65,13 @@ class Currencies:
             except SanquanError as error:
                 require(error.status != 404, "CURRENCY_UNKNOWN", f"this ledger has no currency {currency!r}")
                 raise
-            self.places[currency] = int(parse_json(answer)["records"][0]["record"]["exponent"])
+            record = cast(answers.RecordPage, parse_json(answer))["records"][0]["record"]
+            self.places[currency] = int(cast(answers.CurrencyRecord, record)["exponent"])
         return self.places[currency]
 
-    async def places_in(self, results: Iterable[Json]) -> dict[str, int]:
+    async def places_in(self, results: Iterable[answers.OperationResult]) -> dict[str, int]:
         """Covers the currencies in these results' facts. A failure here must not hide the refusal that they explain."""
-        facts = [fact for result in results for part in ("facts", "would_pass") for fact in result.get(part) or []]
+        facts = [fact for result in results for part in (result.get("facts"), result.get("would_pass")) for fact in part or []]
         with suppress(SanquanError, LookupError, TypeError, ValueError):
             for currency in {fact["money"]["currency"] for fact in facts if "money" in fact}:
                 await self.load(currency)

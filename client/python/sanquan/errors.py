@@ -2,7 +2,9 @@
 
 from collections.abc import Mapping
 from pathlib import Path
+from typing import cast
 
+from . import answers
 from .amounts import Money, money_in
 from .base_error import SanquanError, require
 from .transaction import Outcome, Transaction
@@ -17,7 +19,7 @@ class Refused(SanquanError):
     """
 
     def __init__(self, outcome: Outcome, language: str = "en", places: Mapping[str, int] | None = None) -> None:
-        result = next((one for one in outcome.results if one["code"] != "OK"), outcome.receipt)
+        result = next((one for one in outcome.results if one["code"] != "OK"), cast(answers.OperationResult, outcome.receipt))
         self.outcome = outcome
         self.facts: dict[str, str] = {fact["name"]: fact["value"] for fact in result.get("facts") or []}
         self.would_pass: dict[str, str] = {fact["name"]: fact["value"] for fact in result.get("would_pass") or []}
@@ -25,7 +27,8 @@ class Refused(SanquanError):
         self.would_pass_money: dict[str, Money] = money_in(result.get("would_pass") or [], places or {})
         facts = self.facts | {name: str(amount) for name, amount in self.money.items()}
         would_pass = self.would_pass | {name: str(amount) for name, amount in self.would_pass_money.items()}
-        parts = [result.get(language), facts and f"facts: {facts}", would_pass and f"would pass: {would_pass}"]
+        sentence = result.get("zh" if language == "zh" else "en")
+        parts = [sentence, facts and f"facts: {facts}", would_pass and f"would pass: {would_pass}"]
         super().__init__(result["code"], "\n  ".join([*map(str, filter(None, parts)), f"transaction {outcome.id}"]))
         self.args = (outcome, language, places)  # task queues pickle exceptions by their arguments
 

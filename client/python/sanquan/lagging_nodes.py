@@ -9,8 +9,8 @@ import time
 from collections.abc import Awaitable, Callable, Iterable
 from contextlib import suppress
 
+from . import answers
 from .base_error import SanquanError
-from .codec import Json
 from .profile import Node
 
 CATCH_UP_SECONDS = 3
@@ -36,7 +36,7 @@ def name_loss(final: SanquanError, heard: Iterable[SanquanError]) -> SanquanErro
 class LagGuard:
     """Belongs to one question. Once a node has pruned the answer, another one counts only if it has reached that node's height."""
 
-    def __init__(self, load_status: Callable[[Node], Awaitable[Json]]) -> None:
+    def __init__(self, load_status: Callable[[Node], Awaitable[answers.NodeStatus]]) -> None:
         self._load_status = load_status
         self._pruned: list[Node] = []
         self._floor: int | None = None
@@ -76,7 +76,9 @@ class LagGuard:
             raise SanquanError("NODE_BEHIND", f"{node.name or node.address} is {behind} blocks behind; run `sanquan doctor`", 503)
 
     async def _load_height(self, node: Node) -> int:
-        height = str((await self._load_status(node)).get("height"))
+        height = ""
+        with suppress(KeyError):
+            height = str((await self._load_status(node))["height"])
         if not re.fullmatch("[0-9]{1,20}", height):
             raise SanquanError("BAD_ANSWER", f"{node.address} states no height")
         return int(height)

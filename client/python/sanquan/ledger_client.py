@@ -6,10 +6,11 @@ import json
 import math
 import time
 from collections.abc import AsyncGenerator, Iterable, Mapping, Sequence
+from contextlib import suppress
 from pathlib import Path
-from typing import Literal, Self
+from typing import Literal, Self, cast
 
-from . import wire
+from . import answers, wire
 from .amounts import Currencies
 from .codec import Json
 from .errors import Refused, SanquanError, require
@@ -83,8 +84,10 @@ class LedgerClient:
         """As `build`, but a node encodes the operations too. Raises BAD_ANSWER unless its bytes equal ours."""
         built = await self.build(*operations, also=also, atomic=atomic)
         request = Request("/v1/transactions:prepare", json.dumps(built.content).encode())
-        answer = parse_json(await self._transport.request(request))
-        require((answer.get("body"), answer.get("message"), answer.get("id")) == (built.body.hex(), built.message.hex(), built.id),
+        answer, told = cast(answers.PreparedTransaction, parse_json(await self._transport.request(request))), None
+        with suppress(KeyError):
+            told = answer["body"], answer["message"], answer["id"]
+        require(told == (built.body.hex(), built.message.hex(), built.id),
                 "BAD_ANSWER", "the node prepared a different transaction than you asked for; nothing was signed")
         return built
 
@@ -100,8 +103,9 @@ class LedgerClient:
         own = {signer.public_key.id for signer in await self._keys.signers(self._parties()[0])}
         signatures = [{"key_id": key, "signature": value.hex()} for key, value in sorted(transaction.signatures.items()) if key not in own]
         body = json.dumps({"body": transaction.body.hex(), "signatures": signatures}).encode()
-        answer = parse_json(await self._transport.request(Request("/v1/transactions:dry-run", body, signer=await self._reader())))
-        return Outcome(transaction.id, "dry-run", answer["accepted"], None, False, answer["receipt"])
+        request = Request("/v1/transactions:dry-run", body, signer=await self._reader())
+        answer = cast(answers.DryRun, parse_json(await self._transport.request(request)))
+        return Outcome(transaction.id, "dry-run", answer["accepted"], None, False, dict(answer["receipt"]))
 
     async def submit(self, transaction: Transaction, *, wait: Stage = "final") -> Outcome:
         """Submits a signed transaction. Retries send the same bytes, so it takes effect at most once.
@@ -184,7 +188,7 @@ class LedgerClient:
         A broken stream resumes on the next node. To resume after your own restart, store `event.position` and pass it as
         `after`. If the ledger has lost that block, the stream raises HISTORY_CHANGED.
         """
-        own = Position.parse((await self.get("/v1/status"))["height"] if after is None else after, "BAD_REQUEST")
+        own = Position.parse(cast(answers.NodeStatus, await self.get("/v1/status"))["height"] if after is None else after, "BAD_REQUEST")
         failures: list[float] = []
         heard: list[SanquanError] = []
         archives = self._transport.archives[:0]  # to be asked next

@@ -6,8 +6,9 @@ import time
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from typing import cast
 
-from . import wire
+from . import answers, wire
 from .base_error import SanquanError, require
 from .transport import Request, Transport, parse_json
 
@@ -55,7 +56,7 @@ class UseReferences:
                 for node in self._transport.nodes:
                     with suppress(SanquanError, TypeError, ValueError):
                         status = parse_json(await self._transport.ask(node, Request("/v1/status"), _ANSWER_SECONDS))
-                        self.rules.version = int(status.get("rules", 1))
+                        self.rules.version = int(cast(answers.NodeStatus, status).get("rules", 1))
                         break
                 self._stale_at = time.monotonic() + _REFRESH_SECONDS
             return self.rules.version

@@ -4,7 +4,9 @@ import asyncio
 import time
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
+from typing import cast
 
+from . import answers
 from .base_error import SanquanError
 from .keys import Signer
 from .profile import Profile
@@ -36,7 +38,8 @@ class LedgerClock:
         nodes, times = self._transport.nodes, []
         for node in nodes:
             with suppress(SanquanError, KeyError, TypeError, ValueError):
-                times.append(int(parse_json(await self._transport.ask(node, Request("/v1/status"), 1))["time_ms"]))
+                status = cast(answers.NodeStatus, parse_json(await self._transport.ask(node, Request("/v1/status"), 1)))
+                times.append(int(status["time_ms"]))
                 if min(times) <= from_now() or len(times) >= (len(nodes) + 2) // 3:
                     return min(times)
         return 0
@@ -60,12 +63,12 @@ class KeyRing:
 
     async def _in_force(self, organisation: str, held: Sequence[Signer]) -> Sequence[Signer]:
         """One signature by a revoked or unregistered key would make a transaction inadmissible."""
-        entry = parse_json(await self._transport.request(Request(f"/v1/organisations/{organisation}")))
+        entry = cast(answers.Organisation, parse_json(await self._transport.request(Request(f"/v1/organisations/{organisation}"))))
         now = await self._clock.now_ms()
-        alone = {key["key_id"]: key.get("signs_alone", False) for key in entry["keys"] + entry.get("team_keys", [])
-                 if int(key["valid_from_ms"]) <= now and not 0 < int(key["valid_until_ms"]) <= now}
-        live = [key for key in held if key.public_key.id in alone]
+        keys: list[answers.HeldKey | answers.TeamKey] = [*entry["keys"], *entry.get("team_keys", [])]
+        valid = {key["key_id"] for key in keys if int(key["valid_from_ms"]) <= now and not 0 < int(key["valid_until_ms"]) <= now}
+        live = [key for key in held if key.public_key.id in valid]
         powers = {key["key_id"]: len(key["powers"]) for key in entry.get("team_keys", []) if key["signs_alone"]}
         live.sort(key=lambda key: -powers.get(key.public_key.id, 0))
         # An employee's key must be its organisation's only signature.
-        return [key for key in live if not alone[key.public_key.id]] or live[:1] or held[:1]
+        return [key for key in live if key.public_key.id not in powers] or live[:1] or held[:1]

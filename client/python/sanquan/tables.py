@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field
 from decimal import Decimal
-from typing import TYPE_CHECKING
+from typing import TYPE_CHECKING, cast
 
+from . import answers
 from .codec import Json
 
 if TYPE_CHECKING:
@@ -64,17 +65,18 @@ class Report(Mapping[str, Table]):
     """Tables by name, all as of the block `height`. `names` gives the Chinese and English names of the parties."""
 
     def __init__(self, pages: list[Json]) -> None:
-        self.height = int(pages[0]["height"])
-        self.state_root: str = pages[0]["state_root"]
-        self.zone: str = pages[0]["zone"]
+        typed = cast(list[answers.Tables], pages)
+        self.height = int(typed[0]["height"])
+        self.state_root: str = typed[0]["state_root"]
+        self.zone: str = typed[0]["zone"]
         self.names: dict[str, dict[str, str]] = {}
         self.currencies: dict[str, int] = {}
         self._tables: dict[str, Table] = {}
-        for page in pages:
-            self.names |= page["names"]
+        for page in typed:
+            self.names |= cast(dict[str, dict[str, str]], page["names"])
             self.currencies |= page["currencies"]
             for table in page["tables"]:
-                columns = {column["name"]: column["type"] for column in table["columns"]}
+                columns: dict[str, str] = {column["name"]: column["type"] for column in table["columns"]}
                 self._tables.setdefault(table["name"], Table(columns, [], self)).rows.extend(table["rows"])
 
     def __getitem__(self, name: str) -> Table:

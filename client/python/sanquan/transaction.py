@@ -2,11 +2,12 @@
 
 import secrets
 from collections.abc import Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from itertools import pairwise
-from typing import Any, Literal, Self
+from typing import Any, Literal, Self, cast
 
-from . import wire
+from . import answers, wire
 from .chain import Chain
 from .codec import Json, encode, message_class, parse, to_json
 from .base_error import SanquanError, require
@@ -98,21 +99,22 @@ class Outcome:
 
     @classmethod
     def from_json(cls, transaction_id: str, answer: Json) -> Self:
-        match answer:
-            case {"id": found, "stage": "admitted"} if found == transaction_id:
-                return cls(found, "admitted", None, None, bool(answer.get("duplicate")), {})
-            case {"id": found, "stage": "final" | "sealed" as stage, "accepted": bool(accepted), "height": str(height),
-                  "receipt": dict(receipt)} if found == transaction_id and height.isdecimal():
-                return cls(found, stage, accepted, int(height), bool(answer.get("duplicate")), receipt)
+        told = cast(answers.Outcome, answer)
+        with suppress(KeyError):
+            match told["id"] == transaction_id and told["stage"], told.get("accepted"), told.get("height"), told.get("receipt"):
+                case "admitted", _, _, _:
+                    return cls(transaction_id, "admitted", None, None, told["duplicate"], {})
+                case "final" | "sealed", bool(accepted), str(height), receipt if height.isdecimal() and isinstance(receipt, dict):
+                    return cls(transaction_id, told["stage"], accepted, int(height), told["duplicate"], dict(receipt))
         raise SanquanError("BAD_ANSWER", "the response does not state this transaction's outcome")
 
     @property
-    def results(self) -> list[Json]:
+    def results(self) -> list[answers.OperationResult]:
         """One result for each operation that was tried, with `done`, `code`, `subject` and `facts`."""
-        return list(self.receipt.get("results", []))
+        return list(cast(answers.Receipt, self.receipt)["results"]) if self.receipt else []
 
     @property
     def subject(self) -> str:
         """What the first operation created or changed, such as the new asset's code or the order's id."""
         require(self.results, "NOT_FOUND", "the outcome has no results; wait until the transaction is final")
-        return str(self.results[0]["subject"])
+        return self.results[0]["subject"]

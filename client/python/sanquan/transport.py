@@ -10,10 +10,12 @@ from contextlib import asynccontextmanager
 from dataclasses import dataclass, field
 from datetime import UTC, date, datetime
 from email.utils import parsedate_to_datetime
+from typing import cast
 from urllib.parse import quote, urlencode
 
 import aiohttp
 
+from . import answers
 from .codec import Json
 from .base_error import SanquanError, require
 from .connections import Connections, NotConnected, Outgoing
@@ -172,8 +174,8 @@ class Transport:
             await asyncio.sleep(random.uniform(pause / 2, pause))
             pause = min(2 * pause, 1)
 
-    async def load_status(self, node: Node) -> Json:
-        return parse_json(await self.ask(node, Request("/v1/status"), _STATUS_SECONDS))
+    async def load_status(self, node: Node) -> answers.NodeStatus:
+        return cast(answers.NodeStatus, parse_json(await self.ask(node, Request("/v1/status"), _STATUS_SECONDS)))
 
     async def _ask_each(self, request: Request, deadline: float) -> bytes | SanquanError:
         """The first whole answer, otherwise a partial one, otherwise the error that says most."""

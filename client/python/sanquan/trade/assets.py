@@ -4,7 +4,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal, Self
 
-from ..codec import Json
+from .. import answers
 from .session import Session, segment
 from .values import optional_time_of, text_of
 
@@ -23,13 +23,13 @@ class Step:
     command: str = field(repr=False)
     not_before: datetime | None = field(repr=False)
     refusal: str | None = field(repr=False)  # the code that blocks it
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.SaleStep = field(repr=False, compare=False)
 
     @classmethod
-    def from_json(cls, raw: Json, language: str) -> Self:
+    def from_json(cls, raw: answers.SaleStep, language: str) -> Self:
         return cls(name=raw["step"], state=raw["state"], role=raw["role"], by=tuple(raw["by"]), sentence=text_of(raw["sentence"], language),
                    command=raw.get("command", ""), not_before=optional_time_of(raw.get("not_before_ms")),
-                   refusal=raw.get("refusal", {}).get("code"), raw=raw)
+                   refusal=raw["refusal"]["code"] if "refusal" in raw else None, raw=raw)
 
 
 @dataclass(frozen=True)
@@ -41,10 +41,10 @@ class Sale:
     on_sale: bool
     listing: str | None
     steps: tuple[Step, ...] = field(repr=False)
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.AssetSteps = field(repr=False, compare=False)
 
     @classmethod
-    def from_json(cls, raw: Json, language: str) -> Self:
+    def from_json(cls, raw: answers.AssetSteps, language: str) -> Self:
         return cls(asset=raw["code"], title=text_of(raw["title"], language), on_sale=raw["on_sale"], listing=raw.get("listing"),
                    steps=tuple(Step.from_json(step, language) for step in raw["steps"]), raw=raw)
 
@@ -60,4 +60,4 @@ class AsyncAssets:
 
     async def steps(self, asset: str) -> Sale:
         """Every step to the asset's first sale, with who must act."""
-        return Sale.from_json(await self._session.client.get(f"/v1/assets/{segment(asset)}/steps"), self._session.language)
+        return Sale.from_json(await self._session.get(answers.AssetSteps, f"/v1/assets/{segment(asset)}/steps"), self._session.language)

@@ -1,5 +1,6 @@
 """`client.balances`: what an organisation can spend."""
 
+from .. import answers
 from ..amounts import Money
 from .session import Session, segment
 
@@ -20,4 +21,4 @@ class AsyncBalances:
 
     async def _load(self, organisation: str | None) -> dict[str, str]:
         holder = self._client.profile.organisation_id(organisation or self._session.organisation)
-        return dict((await self._client.get(f"/v1/balances/{segment(holder)}"))["balances"])
+        return dict((await self._session.get(answers.Balances, f"/v1/balances/{segment(holder)}"))["balances"])

@@ -50,7 +50,7 @@ class AsyncBooks:
             if refusal.code != "REFERENCE_USED":
                 raise
             return str(refusal.facts["used_by"])
-        return str(outcome.results[0]["subject"])
+        return outcome.subject
 
     async def cancel_payout(self, payout: str) -> Outcome:
         """Returns the sum to your balance, unless the bank has put the payout into a file."""

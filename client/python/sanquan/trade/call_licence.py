@@ -3,7 +3,7 @@
 import secrets
 from dataclasses import dataclass
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Money
 from ..errors import Refused, SanquanError, require
 from ..keys import PrivateKey
@@ -92,7 +92,7 @@ class MeterOpener:
         is_first = not own["order"] and not own["already_bought"]
         # A licence from another listing of the asset has other routes and prices, or is for its file.
         is_ours = is_first or await is_same_plan(self._session, self._listing, own["listing"])
-        return str(own["reference"]) if is_ours else f"call-{self._listing.id}"
+        return own["reference"] if is_ours else f"call-{self._listing.id}"
 
     async def _oldest_with_calls(self) -> Order | None:
         """Packages add up, and the older one ends first."""
@@ -120,7 +120,7 @@ class MeterOpener:
 
     async def _calls_of_licence(self, grant: str | None) -> int:
         if grant:
-            return int((await self._session.client.get("/v1/access", grant=grant, calls=1)).get("uses_left", _CALLS_MAX))
+            return int((await self._session.get(answers.AccessAnswer, "/v1/access", grant=grant, calls=1)).get("uses_left", _CALLS_MAX))
         counted = counted_uses(self._listing)
         return _CALLS_MAX if counted is None else counted
 

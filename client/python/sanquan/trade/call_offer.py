@@ -3,8 +3,8 @@
 from dataclasses import dataclass
 from decimal import Decimal
 
+from .. import answers
 from ..amounts import Currencies, Money
-from ..codec import Json
 
 
 @dataclass(frozen=True)
@@ -36,6 +36,6 @@ class CallOffer:
         return self.price and Money(self.price.currency, -(-calls * self.price.minor // self.per_calls), self.price.places)
 
 
-async def read_call_offer(raw: Json, currencies: Currencies) -> CallOffer:
+async def read_call_offer(raw: answers.CallOffer, currencies: Currencies) -> CallOffer:
     return CallOffer(tuple(Route(route["name"], route["method"], route["about"]) for route in raw["routes"]),
                      await currencies.read_optional(raw.get("price")), raw["per_calls"], raw["window"])

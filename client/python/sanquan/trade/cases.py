@@ -4,11 +4,11 @@ import asyncio
 import builtins
 from dataclasses import dataclass, field
 from datetime import datetime
-from typing import cast
+from typing import Final
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Money
-from ..codec import Json, encode
+from ..codec import encode
 from ..errors import require
 from ..transaction import Outcome
 from .assets import Step
@@ -16,7 +16,7 @@ from .session import Session, collect
 from .values import Duration, end_ms, optional_time_of, text_of
 
 _FIRST_SEEN_RULES = 3
-_SEEN_FIELDS = ("level", "source_class", "access", "desensitised", "owners", "content", "responsible_officer", "processings")
+_SEEN_FIELDS: Final = ("level", "source_class", "access", "desensitised", "owners", "content", "responsible_officer", "processings")
 _CLOCK_MARGIN_MS = 100
 
 
@@ -34,7 +34,7 @@ class Case:
     price: Money | None
     steps: tuple[Step, ...]
     not_before: datetime | None = field(repr=False)  # the end of the public notice
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.AssetSteps = field(repr=False, compare=False)
 
     @property
     def is_listing(self) -> bool:
@@ -52,11 +52,12 @@ class AsyncCases:
 
     async def list(self, *, limit: int | None = None) -> list[Case]:
         """The cases that wait for this office."""
-        return await collect(self._client.items("/v1/steps", "cases", part="office"), self._read, limit)
+        cases = self._session.items(answers.CasePage, lambda page: page["cases"], "/v1/steps", part="office")
+        return await collect(cases, self._read, limit)
 
     async def get(self, name: str) -> Case:
         """The case of an asset's code or a listing's id. Raises CASE_NOT_WAITING unless it waits for this office."""
-        cases = (await self._client.get("/v1/steps", **{"listing" if name.startswith("L-") else "asset": name}))["cases"]
+        cases = (await self._session.get(answers.CasePage, "/v1/steps", **{"listing" if name.startswith("L-") else "asset": name}))["cases"]
         require(cases, "CASE_NOT_WAITING", f"{name} does not wait for {self._session.organisation} now")
         case = await self._read(cases[0])
         require(case.id == name, "BAD_ANSWER", "the node showed another case")
@@ -113,26 +114,29 @@ class AsyncCases:
 
     async def _seen(self, case: Case, level: wire.Level | None = None) -> bytes:
         """The digest of ledger/model/asset_as_seen.h, computed here so that it covers what the caller was shown."""
-        if int((await self._client.get("/v1/status")).get("rules", 1)) < _FIRST_SEEN_RULES:
+        if int((await self._session.get(answers.NodeStatus, "/v1/status")).get("rules", 1)) < _FIRST_SEEN_RULES:
             return b""
-        facts = {name: case.raw["asset"][name] for name in _SEEN_FIELDS} | {"level": level or case.level}
+        facts: dict[str, object] = {}
+        for name in _SEEN_FIELDS:  # mypy checks the names in a loop, but not in a comprehension
+            facts[name] = case.raw["asset"][name]
+        facts["level"] = level or case.level
         parts = encode("AssetRecord", facts), encode("Dataset", case.raw["dataset"]), encode("Text", case.raw.get("description", {}))
         digest = self._client.chain.content_digest
         return digest(*map(digest, parts))
 
-    async def _read(self, raw: Json) -> Case:
-        language, terms = self._session.language, raw.get("listing_record", {}).get("terms", {})
+    async def _read(self, raw: answers.AssetSteps) -> Case:
+        language, listing = self._session.language, raw.get("listing_record")
         return Case(
             id=raw.get("listing") or raw["code"], title=text_of(raw["dataset"].get("title"), language), asset=raw["code"],
             description=text_of(raw.get("description"), language), level=raw["asset"]["level"], content=raw["asset"]["content"],
             owners=tuple(owner["organisation"] for owner in raw["asset"]["owners"]),
-            price=await self._session.currencies.read_optional(terms.get("price")),
+            price=await self._session.currencies.read_optional(listing["terms"].get("price") if listing else None),
             steps=tuple(Step.from_json(step, language) for step in raw["steps"]),
             not_before=optional_time_of(max((step.get("not_before_ms", "0") for step in raw["steps"]), key=int, default=None)), raw=raw)
 
 
 def _reviews(case: Case, verdict: wire.RecordReview) -> list[wire.Operation]:
     # SECURITY: we never sign a node's operation. It only tells us which kind of review is owed.
-    asked = [step.raw["operation"]["record_review"] for step in case.steps if "record_review" in step.raw.get("operation", {})]
-    return [{"record_review": {**verdict, "asset": case.asset, "kind": cast(wire.ReviewKind, one["kind"]), "sector": one["sector"]}}
+    asked = [step.raw["operation"]["record_review"] for step in case.steps if step.raw.get("operation", {}).get("record_review")]
+    return [{"record_review": {**verdict, "asset": case.asset, "kind": one["kind"], "sector": one["sector"]}}
             for one in asked]

@@ -2,9 +2,10 @@
 
 import asyncio
 import time
+from typing import cast
 
-from .. import wire
-from ..codec import Json, encode
+from .. import answers, wire
+from ..codec import encode
 from ..errors import Refused, SanquanError, require
 from ..proof.edition import FORMAT, verify_edition
 from ..proof.voucher import verify
@@ -27,13 +28,13 @@ def check_edition_number(number: int) -> None:
     require(type(number) is int and 0 < number < 2**32, "BAD_NUMBER", "editions are numbered from 1")
 
 
-async def edition_page(session: Session, asset: str, limit: int = _PAGE_SIZE, **query: object) -> Json:
+async def edition_page(session: Session, asset: str, limit: int = _PAGE_SIZE, **query: object) -> answers.EditionPage:
     """One request, whose cost does not depend on the number of editions."""
     await session.require_editions("editions")
-    return await session.client.get(_path(asset), limit=min(limit, _PAGE_SIZE), **query)
+    return await session.get(answers.EditionPage, _path(asset), limit=min(limit, _PAGE_SIZE), **query)
 
 
-def _entitlement(grant: HasId | str | None, order: HasId | str | None) -> Json:
+def _entitlement(grant: HasId | str | None, order: HasId | str | None) -> dict[str, object]:
     return {"grant": grant and id_of(grant), "order": order and id_of(order)}
 
 
@@ -56,16 +57,18 @@ class AsyncEditions:
         while limit is None or len(found) < limit:
             page = await edition_page(self._session, asset, limit - len(found) if limit else _PAGE_SIZE, **query)
             found += map(Edition.from_json, page["editions"])
-            if page.get(f"next_{mark}") in (None, query[mark]):
+            following = page.get("next_before" if newest else "next_after")
+            if following in (None, query[mark]):
                 break
-            query[mark] = page[f"next_{mark}"]
+            query[mark] = following
         return found
 
     async def get(self, asset: str, number: int, *, grant: HasId | str | None = None, order: HasId | str | None = None) -> Edition:
         """One edition, whatever its state."""
         check_edition_number(number)
         await self._session.require_editions("editions")
-        edition = Edition.from_json((await self._client.get(f"{_path(asset)}/{number}", **_entitlement(grant, order)))["edition"])
+        answer = await self._session.get(answers.EditionAnswer, f"{_path(asset)}/{number}", **_entitlement(grant, order))
+        edition = Edition.from_json(answer["edition"])
         require((edition.asset, edition.number) == (asset, number), "BAD_ANSWER", "the node showed another edition")
         return edition
 
@@ -85,7 +88,7 @@ class AsyncEditions:
                 if one.content == content and (one.replaces == replaces if replaces else date in ("", one.date)):
                     return one
             return await self._publish(asset, {"record_collection": {"asset": asset, "content": content, "edition": about}})
-        present = (await self._client.get(f"/v1/assets/{segment(asset)}"))["asset"]["content"]
+        present = (await self._session.get(answers.Asset, f"/v1/assets/{segment(asset)}"))["asset"]["content"]
         if present == content and page["editions"] and page["editions"][0]["content"] == content:
             return Edition.from_json(page["editions"][0])
         step: wire.ProcessingStep = {"kind": "STEP_TRANSFORMATION", "tool": "sanquan publish", "tool_version": "1", "input": present,
@@ -139,12 +142,12 @@ class AsyncEditions:
 
     async def _sealed_record(self, key: str) -> bytes:
         """A proof is of the last sealed block, which may not have a new edition yet."""
-        require(await self._session.record(key), "EDITION_UNKNOWN", "this file has no editions yet; orders.voucher proves its purchase")
+        require(await self._session.entry(key), "EDITION_UNKNOWN", "this file has no editions yet; orders.voucher proves its purchase")
         deadline = time.monotonic() + self._session.timeout
         while True:
             voucher = await self._client.download("/v1/proofs/state", key=key)
             record = (await asyncio.to_thread(verify, voucher, self._client.chain.id)).record
-            if (record and record.get("published_ms") != "0") or time.monotonic() > deadline:
+            if (record and cast(answers.EditionRecord, record)["published_ms"] != "0") or time.monotonic() > deadline:
                 return voucher
             await asyncio.sleep(_POLL_SECONDS)
 
@@ -176,8 +179,9 @@ class AsyncEditions:
     async def _change_series(self, change: wire.ChangeSeries) -> Series:
         await self._session.require_editions("series")
         outcome = await self._client.send({"change_series": change})
-        return Series.from_json((await self._session.get_from(outcome.height, _path(change["asset"]), limit=1))["series"])
+        page = await self._session.get_from(answers.EditionPage, outcome.height, _path(change["asset"]), limit=1)
+        return Series.from_json(page["series"])
 
     async def _load(self, asset: str, number: int, height: int | None) -> Edition:
-        await self._session.get_from(height, _path(asset), limit=1)  # a node that lags would not know a new edition yet
+        await self._session.get_from(answers.EditionPage, height, _path(asset), limit=1)  # a lagging node would not know a new edition yet
         return await self.get(asset, number)

@@ -4,11 +4,10 @@ import secrets
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Price
-from ..codec import Json
 from ..errors import Refused, SanquanError, require
-from .access import KEY_BASES, USE_NEEDED, AccessFinder, check_access
+from .access import KEY_BASES, USE_NEEDED, Access, AccessFinder, check_access
 from .destination import Destination
 from .editions import AsyncEditions, check_edition_number
 from .orders import AsyncOrders
@@ -36,9 +35,10 @@ class Fetcher:
 
     async def fetch(self, what: str, seller: str | None, purpose: str | None, max_price: Price | None, edition: int | None = None, *,
                     spends_uses: bool = True) -> Fetched:
-        access, edition = await self._choose(what, edition)
+        found, edition = await self._choose(what, edition)
+        access = found.answer
         check_access(access, f"edition {edition} of {what}" if edition else what)
-        source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, access["use"],
+        source = Source(seller or access["seller"], access["asset"], access["fingerprint"], None, access["grant"] or None, found.use,
                         is_owner=access.get("basis") in KEY_BASES, edition=edition)
         is_funded = False
         if access["order"] and not source.grant:
@@ -55,19 +55,20 @@ class Fetcher:
             await self._download(source)
         return Fetched(self._destination.file, source.asset, source.content, source.use, access.get("edition"))
 
-    async def _choose(self, what: str, edition: int | None) -> tuple[Json, int | None]:
+    async def _choose(self, what: str, edition: int | None) -> tuple[Access, int | None]:
         """Without an `edition`, it is the delivered file as corrected. A series that is named by its code gives its newest."""
         if edition is not None:
             check_edition_number(edition)
             await self._session.require_editions("editions")
-        access = await AccessFinder(self._session, self._destination.note, edition).find(what)
+        found = await AccessFinder(self._session, self._destination.note, edition).find_with_use(what)
+        access = found.answer
         if edition is None and access.get("edition") and access.get("grant"):
             better = await self._better_edition(access, is_newest=what == access["asset"])
             if better not in (None, access["edition"]):
                 return await self._choose(access["grant"], better)
-        return access, edition
+        return found, edition
 
-    async def _better_edition(self, access: Json, *, is_newest: bool) -> int | None:
+    async def _better_edition(self, access: answers.AccessAnswer, *, is_newest: bool) -> int | None:
         editions, asset, grant = AsyncEditions(self._session), access["asset"], access["grant"]
         originals = [(await editions.get(asset, access["edition"])).original]
         if is_newest:
@@ -108,11 +109,11 @@ class Fetcher:
 
     async def _make_use(self, grant: str, purpose: str | None) -> wire.RecordUse:
         """The price and the default purpose come from the licence and its order."""
-        licence = await self._session.record(f"grant/{grant}") or {}
-        if not purpose and licence.get("order"):
+        licence = await self._session.record(answers.GrantRecord, f"grant/{grant}")
+        if not purpose and licence and licence["order"]:
             purpose = (await AsyncOrders(self._session).get(licence["order"])).purpose
         use: wire.RecordUse = {"grant": grant, "action": "USE", "count": 1, "purpose": purpose or ""}
-        for limit in licence.get("constraints", []):
+        for limit in licence["constraints"] if licence else ():
             if limit["left_operand"] == "payAmount" and "paid" not in use:
                 use["paid"] = {"currency": limit["unit"], "amount": int(limit["right_operand"][0]) + (limit["operator"] == "gt")}
             if (limit["left_operand"], limit["operator"]) == ("purpose", "eq") and not use["purpose"]:

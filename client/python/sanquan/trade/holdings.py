@@ -4,7 +4,7 @@ import builtins
 from dataclasses import dataclass, field
 from datetime import datetime
 
-from ..codec import Json
+from .. import answers
 from .session import Session, collect, segment
 from .values import text_of, time_of
 
@@ -38,7 +38,7 @@ class Holding:
     renews: str | None = field(repr=False)
     listing: str | None = field(repr=False)
     licences: tuple[HeldLicence, ...] = field(repr=False)  # oldest first, with those that have ended
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.Holding = field(repr=False, compare=False)
 
 
 @dataclass(frozen=True)
@@ -51,23 +51,24 @@ class Customer:
     listing: str | None
 
 
-def _uses_left(raw: Json) -> int | None:
+def _uses_left(raw: answers.Holding | answers.HeldLicence) -> int | None:
     return int(raw["uses_left"]) if "uses_left" in raw else None
 
 
-def _read_licence(raw: Json) -> HeldLicence:
-    return HeldLicence(raw["grant"], raw.get("order") or None, raw.get("listing") or None, raw.get("plan", {}).get("name", ""),
+def _read_licence(raw: answers.HeldLicence) -> HeldLicence:
+    return HeldLicence(raw["grant"], raw["order"] or None, raw["listing"] or None, raw["plan"]["name"] if "plan" in raw else "",
                        time_of(raw["from_ms"]), time_of(raw["until_ms"]), _uses_left(raw))
 
 
 class AsyncHoldings:
     def __init__(self, session: Session) -> None:
-        self._session, self._client = session, session.client
+        self._session = session
 
     async def list(self, *, asset: str | None = None, limit: int | None = None) -> list[Holding]:
         """What this organisation has licences for, whether they run or have ended."""
         await self._session.require_editions("holdings")
-        return await collect(self._client.items("/v1/holdings", asset=asset), self._read, limit)
+        holdings = self._session.items(answers.HoldingPage, lambda page: page["holdings"], "/v1/holdings", asset=asset)
+        return await collect(holdings, self._read, limit)
 
     async def get(self, asset: str) -> Holding | None:
         """None if you never had a licence for the asset."""
@@ -75,16 +76,17 @@ class AsyncHoldings:
 
     async def customers(self, asset: str, *, limit: int | None = None) -> builtins.list[Customer]:
         """Who has a running licence for an asset that you own or sell."""
-        async def read(raw: Json) -> Customer:
-            return Customer(raw["holder"], time_of(raw["until_ms"]), raw.get("order") or None, raw.get("listing") or None)
+        async def read(raw: answers.Customer) -> Customer:
+            return Customer(raw["holder"], time_of(raw["until_ms"]), raw["order"] or None, raw["listing"] or None)
 
         await self._session.require_editions("lists of customers")
-        return await collect(self._client.items(f"/v1/assets/{segment(asset)}/customers"), read, limit)
+        customers = self._session.items(answers.CustomerPage, lambda page: page["customers"], f"/v1/assets/{segment(asset)}/customers")
+        return await collect(customers, read, limit)
 
-    async def _read(self, raw: Json) -> Holding:
-        return Holding(asset=raw["asset"], title=text_of(raw.get("title"), self._session.language), running=raw["running"],
+    async def _read(self, raw: answers.Holding) -> Holding:
+        return Holding(asset=raw["asset"], title=text_of(raw["title"], self._session.language), running=raw["running"],
                        until=time_of(raw["until_ms"]), uses_left=_uses_left(raw), subscription=raw["subscription"],
-                       renews=raw.get("renews") or None, listing=raw.get("listing") or None,
+                       renews=raw["renews"] or None, listing=raw["listing"] or None,
                        licences=tuple(map(_read_licence, raw["licences"])), raw=raw)
 
 
@@ -97,7 +99,7 @@ async def running_licences(session: Session, asset: str) -> list[HeldLicence]:
     """Oldest first."""
     if not await session.has_editions():
         return []
-    answer = await session.client.get("/v1/holdings", asset=asset)
+    answer = await session.get(answers.HoldingPage, "/v1/holdings", asset=asset)
     # A licence that was settled a moment ago has begun, even if our clock is slow.
     now = time_of(str(max(await session.now_ms(), int(answer["stamp"]["time_ms"]))))
     licences = (_read_licence(raw) for holding in answer["holdings"] if holding["asset"] == asset for raw in holding["licences"])

@@ -7,9 +7,8 @@ from dataclasses import dataclass, field, replace
 from datetime import datetime, timedelta
 from typing import Literal, get_args
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Money, Price
-from ..codec import Json
 from ..errors import Refused, require
 from .call_offer import CallOffer, read_call_offer
 from .plans import Plan, derived_listing
@@ -17,6 +16,10 @@ from .series import Series
 from .session import Session, collect, segment
 from .tariffs import Tariff, fee_of, load_tariffs, set_fee
 from .values import Duration, HasId, duration_ms, duration_of, end_ms, id_of, sorted_actions, text_of, time_of
+
+# An older node says nothing about a listing's product.
+_NOTHING_ABOUT: answers.ListingAbout = {"title": {}, "description": {}, "seller_name": {}, "media_type": "", "content": "",
+                                        "download": "ACCESS_NO_CONTENT", "has_service": False}
 
 
 @dataclass(frozen=True)
@@ -39,7 +42,7 @@ class Listing:
     media_type: str = field(repr=False)
     content: str = field(repr=False)  # the file's fingerprint
     download: str  # OK, or the code that says why `buy` would get no file
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.Listing = field(repr=False, compare=False)
     calls: CallOffer | None = field(default=None, repr=False)  # the routes and their price, if `client.api` calls it
     sealed_only: bool = field(default=False, repr=False)  # only `sanquan buy` can order it
     first_fee: Money | None = field(default=None, repr=False)  # a fee per use, which an order pays for its first download
@@ -73,9 +76,8 @@ class Share:
     basis_points: int
 
 
-def _download_of(about: Json) -> str:
-    code = str(about.get("download", "ACCESS_NO_CONTENT"))
-    return "NO_SERVICE" if code == "OK" and not about["has_service"] else code
+def _download_of(about: answers.ListingAbout) -> str:
+    return "NO_SERVICE" if about["download"] == "OK" and not about["has_service"] else about["download"]
 
 
 class AsyncListings:
@@ -85,16 +87,20 @@ class AsyncListings:
     async def search(self, words: str = "", *, sector: str | None = None, limit: int | None = None) -> builtins.list[Listing]:
         """The listings that can be ordered now and whose description has all the words. `sector` is a code or a name."""
         query = {"q": words or None, "sector": sector and await self._session.sector_code(sector), "open": "true", "details": "true"}
-        return await collect(self._client.items("/v1/market/listings", **query), self._read, limit)
+        listings = self._session.items(answers.ListingPage, lambda page: page["listings"], "/v1/market/listings", **query)
+        return await collect(listings, self._read, limit)
 
     async def plans(self, asset: str) -> builtins.list[Listing]:
         """A product's listings that can be ordered now, the shortest term first."""
-        found = await collect(self._client.items("/v1/shop", "offers", asset=asset), lambda offer: self._load(offer["id"]), None)
+        offers = self._session.items(answers.OfferPage, lambda page: page["offers"], "/v1/shop", asset=asset)
+        found = await collect(offers, lambda offer: self._load(offer["id"]), None)
         return sorted(found, key=lambda listing: listing.term)
 
     async def list(self, asset: str, *, limit: int | None = None) -> list[Listing]:
         """All listings of an asset that you may see, whatever their status."""
-        return await collect(self._client.items("/v1/market/listings", asset=asset, details="true"), self._read, limit)
+        listings = self._session.items(answers.ListingPage, lambda page: page["listings"], "/v1/market/listings",
+                                       asset=asset, details="true")
+        return await collect(listings, self._read, limit)
 
     async def tariffs(self) -> dict[str, Tariff]:
         """What each exchange asks of new listings."""
@@ -200,21 +206,21 @@ class AsyncListings:
         return await self._load(id_of(listing), outcome.height)
 
     async def _load(self, listing: str, height: int | None = None) -> Listing:
-        answer = await self._session.get_from(height, f"/v1/market/listings/{segment(listing)}")
-        return await self._read(answer["listing"] | {"about": answer.get("about", {})})
+        answer = await self._session.get_from(answers.ListingAnswer, height, f"/v1/market/listings/{segment(listing)}")
+        return await self._read(answer["listing"] | {"about": answer.get("about", _NOTHING_ABOUT)})
 
-    async def _read(self, raw: Json) -> Listing:
-        terms, about, language = raw["terms"], raw.get("about", {}), self._session.language
+    async def _read(self, raw: answers.Listing) -> Listing:
+        terms, about, language = raw["terms"], raw.get("about", _NOTHING_ABOUT), self._session.language
         return Listing(
-            id=raw["id"], title=text_of(about.get("title"), language), description=text_of(about.get("description"), language),
-            asset=terms["asset"], seller=raw["seller"], seller_name=text_of(about.get("seller_name"), language),
+            id=raw["id"], title=text_of(about["title"], language), description=text_of(about["description"], language),
+            asset=terms["asset"], seller=raw["seller"], seller_name=text_of(about["seller_name"], language),
             status=raw.get("effective_status") or raw["status"], price=await self._session.currencies.read_optional(terms.get("price")),
             term=duration_of(terms["licence_term_ms"]), until=time_of(terms["valid_until_ms"]), actions=tuple(terms["actions"]),
-            purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about.get("media_type", ""),
-            content=about.get("content", ""), download=_download_of(about), raw=raw, sealed_only=about.get("sealed_required", False),
+            purposes=tuple(terms["purposes"]), exclusive=terms["exclusive"], media_type=about["media_type"],
+            content=about["content"], download=_download_of(about), raw=raw, sealed_only=about.get("sealed_required", False),
             first_fee=await self._session.currencies.read_optional(about.get("first_fee")),
             calls=await read_call_offer(raw["calls"], self._session.currencies) if raw.get("calls") else None,
             plan=Plan.from_json(about["plan"]) if "plan" in about else None, successor=about.get("successor") or None,
             series=Series.from_json(about["series"]) if "series" in about else None, trial_used=about.get("trial_used", False),
             undeliverable=time_of(about["undeliverable"]["since_ms"]) if "undeliverable" in about else None,
-            customers=int(about["customers"]) if "customers" in about else None)
+            customers=about.get("customers"))

@@ -6,8 +6,8 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal
 
+from .. import answers
 from ..amounts import Money
-from ..codec import Json
 from ..errors import Refused
 from .session import Session, collect, segment
 from .values import HasId, id_of, time_of
@@ -36,7 +36,7 @@ class Meter:
     seller: str = field(repr=False)
     until: datetime = field(repr=False)
     claim_until: datetime = field(repr=False)
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.Meter = field(repr=False, compare=False)
 
 
 class AsyncMeters:
@@ -45,7 +45,8 @@ class AsyncMeters:
 
     async def list(self, *, asset: str | None = None, limit: int | None = None) -> list[Meter]:
         """Your meters that are not closed, as buyer or seller."""
-        return await collect(self._client.items("/v1/meters", asset=asset), self._read, limit)
+        meters = self._session.items(answers.MeterPage, lambda page: page["meters"], "/v1/meters", asset=asset)
+        return await collect(meters, self._read, limit)
 
     async def get(self, meter: HasId | str) -> Meter:
         """A meter that you are a party to, as it is now."""
@@ -69,10 +70,10 @@ class AsyncMeters:
         return now
 
     async def _load(self, meter: str, height: int | None = None) -> Meter:
-        return await self._read((await self._session.get_from(height, f"/v1/meters/{segment(meter)}"))["meter"])
+        return await self._read((await self._session.get_from(answers.MeterAnswer, height, f"/v1/meters/{segment(meter)}"))["meter"])
 
-    async def _read(self, raw: Json) -> Meter:
-        deposit, paid = [await self._session.currencies.read_optional(raw.get(name)) for name in ("deposit", "paid")]
+    async def _read(self, raw: answers.Meter) -> Meter:
+        deposit, paid = [await self._session.currencies.read_optional(one) for one in (raw.get("deposit"), raw.get("paid"))]
         return Meter(
             id=raw["id"], status=raw["effective_status"], calls=int(raw["calls"]), claimed=int(raw["claimed"]), paid=paid,
             left=deposit and paid and Money(deposit.currency, deposit.minor - paid.minor, deposit.places),

@@ -3,9 +3,10 @@
 import secrets
 from dataclasses import dataclass
 from datetime import datetime
+from typing import cast
 
+from .. import answers
 from ..amounts import Money, Price
-from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from .session import Session, segment
 from .values import Duration, HasId, end_ms, id_of, optional_time_of, time_of
@@ -44,7 +45,7 @@ class AsyncOffers:
             require((first.listing, first.buyer) == (id_of(listing), buyer), "REFERENCE_USED",
                     f"{reference!r} belongs to offer {first.id}, which is for another listing or buyer")
             return first
-        await self._session.get_from(outcome.height, f"/v1/market/listings/{segment(id_of(listing))}")
+        await self._session.get_from(answers.ListingAnswer, outcome.height, f"/v1/market/listings/{segment(id_of(listing))}")
         return await self._get(outcome.subject)
 
     async def withdraw(self, offer: HasId | str, *, reason: str = "withdrawn by the seller") -> None:
@@ -56,8 +57,9 @@ class AsyncOffers:
     async def list(self, *, listing: HasId | str | None = None) -> list[Offer]:
         """The offers and negotiated prices that you have made or received, and that can still be used."""
         now, offers = time_of(str(await self._session.now_ms())), []
-        async for entry in self._client.items("/v1/records", key="negotiation/", limit=200):
-            record = entry["record"]
+        async for entry in self._session.items(answers.RecordPage, lambda page: page["records"], "/v1/records",
+                                               key="negotiation/", limit=200):
+            record = cast(answers.NegotiationRecord, entry["record"])
             if record["state"] == "FINALIZED" and not record["used"] and (not listing or record["listing"] == id_of(listing)):
                 offers.append(await self._read(entry))
         return [offer for offer in offers if not offer.until or now < offer.until]
@@ -69,7 +71,7 @@ class AsyncOffers:
             raise SanquanError("NOT_FOUND", f"you have no offer {offer}; offers.list shows yours")
         return await self._read(entry)
 
-    async def _read(self, entry: Json) -> Offer:
-        record = entry["record"]
+    async def _read(self, entry: answers.RecordEntry) -> Offer:
+        record = cast(answers.NegotiationRecord, entry["record"])
         return Offer(record["id"], record["listing"], record["consumer"], record["provider"],
                      await self._session.currencies.read_optional(record.get("price")), optional_time_of(entry.get("offer_until_ms")))

@@ -2,13 +2,12 @@
 
 import asyncio
 import builtins
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from datetime import datetime
-from typing import Literal
+from typing import Literal, cast
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Money, Price
-from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from ..proof.trade import verify_trade
 from .escrow import Complaint, Deposit, read_complaint, read_deposit
@@ -52,7 +51,7 @@ class Order:
     content: str | None = field(repr=False)
     delivered: str | None = field(repr=False)
     paid: dict[str, Money] = field(repr=False, compare=False)
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.OrderAnswer = field(repr=False, compare=False)
     deposit: Deposit | None = field(default=None, repr=False)
     complaint: Complaint | None = field(default=None, repr=False)  # while it is open
     remedies: tuple[str, ...] = field(default=(), repr=False)
@@ -104,7 +103,7 @@ async def default_reference(session: Session, listing: str) -> str:
             return reference
     held = f"order {own['order']} (listing {own['listing']}, reference {own['reference']!r})" if own["order"] else f"licence {own['grant']}"
     require(not own["already_bought"], "ALREADY_BOUGHT", f"you have {held} for this asset; pass a new `reference` to buy again")
-    return str(own["reference"])
+    return own["reference"]
 
 
 async def place_order(session: Session, quote: Quote, reference: str, purpose: str | None, deliver_within: Duration = "1h", *,
@@ -173,8 +172,8 @@ class AsyncOrders:
 
     async def list(self, *, status: OrderStatus | None = None, asset: str | None = None, limit: int | None = None) -> list[Order]:
         """The orders that you may see, as buyer, seller, owner or office."""
-        orders = self._client.items("/v1/market/orders", status=status, asset=asset)
-        return await collect(orders, lambda record: self._read({"order": record}), limit)
+        orders = self._session.items(answers.OrderPage, lambda page: page["orders"], "/v1/market/orders", status=status, asset=asset)
+        return await collect(orders, lambda record: self._read(cast(answers.OrderAnswer, {"order": record})), limit)
 
     async def deliver(self, order: HasId | str, *, content: str) -> Order:
         """States the fingerprint of what you handed over. `sanquan serve` does this for the files that it serves."""
@@ -238,7 +237,8 @@ class AsyncOrders:
 
     async def deposits(self, *, ripe: bool = False, asset: str | None = None, limit: int | None = None) -> builtins.list[Deposit]:
         """The open and disputed deposits that you may see, or only the `ripe` ones."""
-        deposits = self._client.items("/v1/deposits", "deposits", ripe="true" if ripe else None, asset=asset)
+        deposits = self._session.items(answers.DepositPage, lambda page: page["deposits"], "/v1/deposits",
+                                       ripe="true" if ripe else None, asset=asset)
         return await collect(deposits, lambda raw: read_deposit(raw, self._session.currencies), limit)
 
     async def settle_deposit(self, order: HasId | str) -> Order:
@@ -256,28 +256,30 @@ class AsyncOrders:
         return await self._load(id_of(order), (await self._client.send(operation)).height)
 
     async def _load(self, order: str, height: int | None = None) -> Order:
-        answer = await self._session.get_from(height, f"/v1/market/orders/{segment(order)}")
+        answer = await self._session.get_from(answers.OrderAnswer, height, f"/v1/market/orders/{segment(order)}")
         if answer["order"]["id"] != order:
             raise SanquanError("BAD_ANSWER", "the node showed another order")
         return await self._read(answer)
 
-    async def _read(self, answer: Json) -> Order:
-        record, deposit, holding = answer["order"], answer.get("deposit"), answer.get("holding", {})
+    async def _read(self, answer: answers.OrderAnswer) -> Order:
+        record, deposit, holding = answer["order"], answer.get("deposit"), answer.get("holding")
         price = await self._session.currencies.read_optional(record.get("price"))
         refunded, refundable = [await self._session.currencies.read(one) if one and one["currency"] else None
-                                for one in (answer.get("refund", {}).get("refunded"), answer.get("refundable"))]
+                                for one in (answer["refund"].get("refunded") if "refund" in answer else None, answer.get("refundable"))]
         paid: dict[str, int] = {}
         for part in (deposit or record)["paid"]:
             paid[part["organisation"]] = paid.get(part["organisation"], 0) + int(part["amount"])
-        return Order(
-            id=record["id"], status=record["status"], listing=record["listing"], asset=record["asset"], buyer=record["buyer"],
-            seller=record["seller"], price=price, grant=record["usage_grant"] or None, purpose=record["purpose"],
+        order = Order(
+            id=record["id"], status=cast(OrderStatus, record["status"]), listing=record["listing"], asset=record["asset"],
+            buyer=record["buyer"], seller=record["seller"], price=price, grant=record["usage_grant"] or None, purpose=record["purpose"],
             placed=time_of(record["placed_ms"]), delivery_deadline=time_of(record["delivery_deadline_ms"]),
             acceptance_deadline=time_of(record["acceptance_deadline_ms"]), settled=optional_time_of(record["settled_ms"]),
             complaint_deadline=optional_time_of(answer.get("complaint_deadline_ms")),
             content=answer.get("ordered_content") or None, delivered=record["delivered"] or None,
             paid={payee: Money(price.currency, minor, price.places) for payee, minor in paid.items()} if price else {}, raw=answer,
             deposit=await read_deposit(deposit, self._session.currencies) if deposit else None, complaint=read_complaint(answer),
-            remedies=tuple(remedy["kind"] for remedy in answer.get("remedies", [])), edition=holding.get("edition") or None,
-            renews=holding.get("renews") or None, begins=optional_time_of(holding.get("begins_ms")),
-            renewed_by=holding.get("renewed_by") or None, refunded=refunded, refundable=refundable)
+            remedies=tuple(remedy["kind"] for remedy in answer.get("remedies", [])), refunded=refunded, refundable=refundable)
+        if not holding:
+            return order
+        return replace(order, edition=holding["edition"] or None, renews=holding["renews"] or None,
+                       begins=optional_time_of(holding["begins_ms"]), renewed_by=holding["renewed_by"] or None)

@@ -3,7 +3,7 @@
 import secrets
 from datetime import datetime
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Price
 from ..codec import encode
 from ..errors import require
@@ -20,8 +20,8 @@ class AsyncOwnership:
                     until: datetime | Duration = "7d") -> str:
         """Offers your asset to one buyer, and returns the draft's id. Co-owners sign that draft too. `exchange` hears a complaint."""
         name, seller, path = self._client.profile.organisation_id, self._session.organisation, f"/v1/assets/{segment(asset)}"
-        owners = {one["organisation"] for one in (await self._client.get(path))["asset"]["owners"]}
-        seen, reference = await self._client.get(f"{path}/sale"), f"sale-{secrets.token_hex(12)}"
+        owners = {one["organisation"] for one in (await self._session.get(answers.Asset, path))["asset"]["owners"]}
+        seen, reference = await self._session.get(answers.SaleTerms, f"{path}/sale"), f"sale-{secrets.token_hex(12)}"
         sale: wire.OrderOwnership = {
             "asset": asset, "seller": seller, "buyer": name(buyer), "price": (await self._session.currencies.read(price)).to_wire(),
             "client_reference": reference, "content": seen["content"], "grants": seen["grants"], "exchange": name(exchange),
@@ -36,10 +36,10 @@ class AsyncOwnership:
 
         Earlier licences outlast the sale, and /v1/assets/CODE/sale lists them. Only `sealed=True` agrees to a sealed delivery.
         """
-        record, buyer = (await self._client.get(f"/v1/drafts/{segment(offer)}"))["draft"], self._session.organisation
+        record, buyer = (await self._session.get(answers.DraftAnswer, f"/v1/drafts/{segment(offer)}"))["draft"], self._session.organisation
         draft = record["draft"]
         # SECURITY: the seller wrote the draft, and our signature covers every operation in it.
-        sale = draft["operations"][0].get("order_ownership", {}) if len(draft["operations"]) == 1 else {}
+        sale: wire.OrderOwnership = draft["operations"][0].get("order_ownership", {}) if len(draft["operations"]) == 1 else {}
         require((sale.get("asset"), sale.get("buyer")) == (asset, buyer), "DRAFT_CONTENT",
                 f"{offer} is not just a sale of {asset} to you with its delivery")
         require(sealed or not sale["sealed"], "SEALING_REQUIRED", "the delivery is sealed; pass sealed=True, and then use `sanquan buy`")
@@ -49,7 +49,7 @@ class AsyncOwnership:
             require(not owners, "BAD_REQUEST", f"{', '.join(owners)} must sign {offer} first")
             content = self._client.chain.content_digest(encode("SubmitDraft", draft))
             outcome = await self._client.send({"sign_draft": {"draft": offer, "content": content}})
-            await self._session.get_from(outcome.height, "/v1/market/orders", asset=asset)
+            await self._session.get_from(answers.OrderPage, outcome.height, "/v1/market/orders", asset=asset)
         # An open sale reserves its asset, so ours is the newest.
         orders = AsyncOrders(self._session)
         sales = [one for one in await orders.list(asset=asset) if one.buyer == buyer and not one.listing]

@@ -5,8 +5,7 @@ from dataclasses import dataclass
 from datetime import timedelta
 from typing import Literal, Self
 
-from .. import wire
-from ..codec import Json
+from .. import answers, wire
 from .values import Duration, duration_ms, duration_of
 
 _ALL_HISTORY = 2**64 - 1
@@ -25,7 +24,7 @@ class Plan:
     trial: bool = False
 
     @classmethod
-    def from_json(cls, raw: Json) -> Self:
+    def from_json(cls, raw: answers.Plan) -> Self:
         is_all = int(raw["history_ms"]) == _ALL_HISTORY
         return cls(raw["name"], raw["subscription"], "all" if is_all else duration_of(raw["history_ms"]), raw["trial"])
 
@@ -35,7 +34,8 @@ class Plan:
         return {"name": self.name, "subscription": self.subscription, "history_ms": history_ms, "trial": self.trial}
 
 
-def derived_listing(model: Json, plan: wire.Plan, price: wire.Money | None, term_ms: int, fee: int | None = None) -> wire.CreateListing:
+def derived_listing(model: answers.Listing, plan: wire.Plan, price: wire.Money | None, term_ms: int,
+                    fee: int | None = None) -> wire.CreateListing:
     """A listing with the other terms of `model`. The same wish has the same reference, here and in TypeScript, so it is listed once."""
     parts = [model["id"], plan["name"], plan["subscription"] and "true", plan["history_ms"], plan["trial"] and "true",
              plan.get("replaces"), *([] if fee is None else [f"fee {fee}"]),

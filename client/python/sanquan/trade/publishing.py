@@ -5,6 +5,7 @@ import datetime
 import re
 from pathlib import Path
 
+from .. import answers
 from ..errors import Refused, require
 from .destination import file_errors
 from .editions import AsyncEditions
@@ -44,7 +45,7 @@ async def publish(session: Session, asset: str, file: Path, date: str | None, no
     served = ServedFiles(folder, session.organisation) if folder else None
     if not served or not served.salt_of(asset):
         # SECURITY: without a salt, anybody could test guesses about people against the public fingerprint.
-        source = (await session.client.get(f"/v1/assets/{segment(asset)}"))["asset"]["source_class"]
+        source = (await session.get(answers.Asset, f"/v1/assets/{segment(asset)}"))["asset"]["source_class"]
         require(source != "PERSONAL_DATA", "BAD_REQUEST",
                 f"personal data needs a salt, and this profile has none; run `sanquan publish {asset} FILE` once")
     copy = await asyncio.to_thread(keep_edition, served, chain, asset, file) if served else None

@@ -5,7 +5,7 @@ from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Price
 from ..errors import Refused, SanquanError, WrongContent, require
 from ..proof.trade import Trade, verify_trade
@@ -83,9 +83,9 @@ async def order_file(session: Session, listing: str, wish: OrderWish, destinatio
 
 async def _refunded_if_late(session: Session, order: Order) -> Order:
     """Once the buyer has confirmed a sealed copy, the deadline for its key counts instead."""
-    seal = order.raw.get("sealed", {})
-    deadline = time_of(seal["release_deadline_ms"]) if seal.get("root") else order.delivery_deadline
-    block_ms = int(order.raw.get("stamp", {}).get("time_ms", 0))
+    seal = order.raw.get("sealed")
+    deadline = time_of(seal["release_deadline_ms"]) if seal and seal["root"] else order.delivery_deadline
+    block_ms = int(order.raw["stamp"]["time_ms"])
     if order.status != "FUNDED" or time_of(str(max(await session.now_ms(), block_ms))) <= deadline:
         return order
     try:
@@ -106,7 +106,8 @@ async def still_running(session: Session, order: Order) -> Order:
 
 
 async def awaited_delivery(session: Session, order: Order) -> Order:
-    await session.get_when(lambda answer: answer["order"]["status"] != "FUNDED", f"/v1/market/orders/{segment(order.id)}")
+    path = f"/v1/market/orders/{segment(order.id)}"
+    await session.get_when(answers.OrderAnswer, lambda answer: answer["order"]["status"] != "FUNDED", path)
     return await AsyncOrders(session).get(order)
 
 
@@ -127,7 +128,7 @@ async def settle(session: Session, order: Order) -> Order:
     client = session.client
     # An objection may delay the settlement, and the acceptance still stands.
     outcome = await client.submit(await client.sign(await client.build(*settling_operations(order), atomic=False)))
-    await session.get_from(outcome.height, f"/v1/market/orders/{segment(order.id)}")
+    await session.get_from(answers.OrderAnswer, outcome.height, f"/v1/market/orders/{segment(order.id)}")
     order = await AsyncOrders(session).get(order)
     if order.status != "SETTLED":  # a refusal does not matter if somebody else settled first
         raise await session.refusal(outcome)
@@ -174,7 +175,9 @@ class Buyer:
 
     async def _cleaned_content(self, order: Order) -> str | None:
         """After a withdrawal of consent, a licence covers the cleaned content instead of the delivered one."""
-        content = (await self._session.client.get("/v1/access", grant=order.grant)).get("fingerprint") if order.grant else None
+        if not order.grant:
+            return None
+        content = (await self._session.get(answers.AccessAnswer, "/v1/access", grant=order.grant)).get("fingerprint")
         return content if content != order.delivered else None
 
     async def _receive_sealed(self, order: Order) -> Purchase:

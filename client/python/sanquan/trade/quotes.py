@@ -3,8 +3,8 @@
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
+from .. import answers
 from ..amounts import Money, Price
-from ..codec import Json
 from ..errors import SanquanError, require
 from .holdings import optional_holding
 from .listings import AsyncListings, Listing
@@ -32,9 +32,9 @@ class Quote:
         return replace(self.listing, price=self.price).order_price
 
 
-async def own_purchase(session: Session, listing: str) -> Json:
+async def own_purchase(session: Session, listing: str) -> answers.OwnPurchase:
     """What the node finds among our orders and licences for the listing's asset."""
-    return await session.client.get(f"/v1/market/listings/{segment(listing)}/purchase")
+    return await session.get(answers.OwnPurchase, f"/v1/market/listings/{segment(listing)}/purchase")
 
 
 def _is_within(price: Money | None, limit: Money | None) -> bool:
@@ -51,17 +51,17 @@ async def _agreed_price(session: Session, listing: Listing) -> tuple[str | None,
     # Before private offers, only a buyer could begin a negotiation, and each one left a reference.
     own_references = f"reference/{session.organisation}/negotiation/"
     if not listing.price or not (await session.has_editions()
-                                 or (await session.client.get("/v1/records", key=own_references, limit=1))["records"]):
+                                 or (await session.get(answers.RecordPage, "/v1/records", key=own_references, limit=1))["records"]):
         return None, listing.price
     try:
         own = await own_purchase(session, listing.id)
     except SanquanError as error:
         if error.code != "MISSING_FIELD":  # a buyer with very many orders gets no answer there
             raise
-        own = {}
-    if agreed := own.get("agreed"):
-        return agreed["negotiation"], await session.currencies.read_optional(agreed.get("price"))
-    offers = [] if "agreed" in own else await AsyncOffers(session).list(listing=listing)  # older nodes leave it out
+        own = None
+    if own and (agreed := own.get("agreed")):
+        return agreed["negotiation"], await session.currencies.read(agreed["price"])
+    offers = [] if own and "agreed" in own else await AsyncOffers(session).list(listing=listing)  # older nodes leave it out
     best = min((one for one in offers if one.buyer == session.organisation), key=lambda one: one.price.minor if one.price else 0,
                default=None)
     return (best.id, best.price) if best else (None, listing.price)

@@ -3,6 +3,7 @@
 from dataclasses import dataclass, replace
 from datetime import timedelta
 
+from .. import answers
 from ..amounts import Price
 from ..errors import SanquanError, require
 from .editions import AsyncEditions
@@ -87,7 +88,7 @@ async def _check_renewable_unasked(session: Session, last: Order) -> None:
     """Nobody watches a follower, so only the buyer may decide to pay again after something has gone wrong."""
     advice = "so it is not renewed automatically; `renew` still does that"
     require(not last.deposit or last.deposit.status != "DISPUTED", "ORDER_DISPUTED", f"order {last.id} is disputed, {advice}")
-    access = await session.client.get("/v1/access", grant=last.grant)
+    access = await session.get(answers.AccessAnswer, "/v1/access", grant=last.grant)
     require(access["code"] != "GRANT_REVOKED", "GRANT_REVOKED", f"licence {last.grant} is revoked, {advice}")
     series = await AsyncEditions(session).series(last.asset)
     require(not series.overdue, "SERIES_OVERDUE", f"series {last.asset} has been overdue since {series.due}, {advice}")

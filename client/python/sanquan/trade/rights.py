@@ -5,9 +5,8 @@ from dataclasses import dataclass, field
 from datetime import datetime, timedelta
 from typing import Literal
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Price
-from ..codec import Json
 from ..errors import SanquanError
 from .session import Session, collect
 from .values import Duration, HasId, duration_of, end_ms, id_of, sorted_actions, time_of
@@ -31,12 +30,12 @@ class Grant:
     state: str
     start: datetime = field(repr=False)
     until: datetime = field(repr=False)
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.Grant = field(repr=False, compare=False)
     added: timedelta = field(default=timedelta(0), repr=False)
     revocation: str | None = field(default=None, repr=False)
 
 
-async def _read(raw: Json) -> Grant:
+async def _read(raw: answers.Grant) -> Grant:
     record = raw["grant"]
     return Grant(id=raw["id"], asset=record["asset"], grantor=record["grantor"], holder=record["holder"], right=record["right"],
                  actions=tuple(record["actions"]), state=raw["state"], start=time_of(record["valid_from_ms"]),
@@ -68,7 +67,7 @@ class AsyncRights:
         if call_price_min is not None:
             terms["call_price_min"], terms["per_calls"] = (await self._session.currencies.read(call_price_min)).to_wire(), per_calls
         outcome = await self._client.send({"grant_right": terms})
-        await self._session.get_from(outcome.height, "/v1/rights", asset=asset, holder=holder)
+        await self._session.get_from(answers.RightsPage, outcome.height, "/v1/rights", asset=asset, holder=holder)
         for grant in await self.list(asset, holder=holder):
             if grant.id == outcome.subject:
                 return grant
@@ -86,4 +85,5 @@ class AsyncRights:
     async def list(self, asset: str, *, holder: str | None = None, limit: int | None = None) -> list[Grant]:
         """The grants in an asset that you may see, newest first."""
         holder = holder and self._client.profile.organisation_id(holder)
-        return await collect(self._client.items("/v1/rights", "grants", asset=asset, holder=holder), _read, limit)
+        grants = self._session.items(answers.RightsPage, lambda page: page["grants"], "/v1/rights", asset=asset, holder=holder)
+        return await collect(grants, _read, limit)

@@ -8,9 +8,8 @@ from dataclasses import dataclass, replace
 from pathlib import Path
 from typing import Literal
 
-from .. import wire
+from .. import answers, wire
 from ..amounts import Money
-from ..codec import Json
 from ..errors import Refused, SanquanError, require
 from .assets import Sale
 from .editions import edition_page
@@ -113,7 +112,7 @@ class Seller:
 
     async def _registration(self, file: Path, content: str, about: Description) -> wire.RegisterAsset:
         seller = self._session.organisation
-        record = (await self._client.get(f"/v1/organisations/{segment(seller)}"))["organisation"]
+        record = (await self._session.get(answers.Organisation, f"/v1/organisations/{segment(seller)}"))["organisation"]
         require(about.source or record["kind"] != "GOVERNMENT_BODY", "BAD_REQUEST", "a government body must name the data's `source`")
         registration: wire.RegisterAsset = {
             "dataset": {"catalogue": seller, "identifier": about.identifier or file.name, "title": _text(about.title),
@@ -144,8 +143,9 @@ class Seller:
     async def _load(self, asset: str) -> Sale:
         terms = self._terms
         answer = await self._session.get_from(
-            self._height, f"/v1/assets/{segment(asset)}/steps", seller=self._session.organisation, term_ms=terms.term_ms,
-            price=f"{terms.price.minor}:{terms.price.currency}", purpose=terms.purposes or None, exchange=terms.exchange)
+            answers.AssetSteps, self._height, f"/v1/assets/{segment(asset)}/steps", seller=self._session.organisation,
+            term_ms=terms.term_ms, price=f"{terms.price.minor}:{terms.price.currency}", purpose=terms.purposes or None,
+            exchange=terms.exchange)
         require(answer["code"] == asset, "BAD_ANSWER", "the node showed another asset")
         return Sale.from_json(answer, self._session.language)
 
@@ -202,7 +202,7 @@ class Seller:
         return {"grant_right": {"asset": sale.asset, "holder": self._session.organisation, "right": "OPERATION_MANAGEMENT",
                                 "actions": list(OPERATING_ACTIONS), "valid_from_ms": now, "valid_until_ms": until}}
 
-    def _offer(self, way: Json, until_ms: int) -> wire.CreateListing:
+    def _offer(self, way: answers.AssetSteps, until_ms: int) -> wire.CreateListing:
         terms, last = self._terms, way.get("last_listing", {})
         require(terms.again or last.get("status") not in ("DELISTED", "LISTING_REVOKED"), "SALE_ENDED",
                 f"listing {last.get('id')} was refused or withdrawn; pass again=True to list the file anew")
@@ -213,8 +213,8 @@ class Seller:
             "price": terms.price.to_wire(), "licence_term_ms": terms.term_ms, "valid_until_ms": until_ms, "actions": ["USE"],
             "purposes": terms.purposes, "exchange": terms.exchange or way["exchanges"][0],
             "split": [{"part": "OWNER", "organisation": self._session.organisation, "basis_points": 10_000}]}
-        tariff = way.get("tariffs", {}).get(listing["exchange"], {})
-        set_fee(listing, self._session.organisation, tariff.get("files") if terms.fee is None else terms.fee)
+        tariff = way.get("tariffs", {}).get(listing["exchange"])
+        set_fee(listing, self._session.organisation, tariff["files"] if tariff and terms.fee is None else terms.fee)
         if terms.plan:
             listing["plan"] = terms.plan.to_wire()
         return listing

@@ -5,7 +5,7 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Self
 
-from ..codec import Json
+from .. import answers
 from ..errors import require
 from .values import optional_time_of, time_of
 
@@ -33,12 +33,12 @@ class Series:
     on_time: int = field(repr=False)
     late: int = field(repr=False)
     waiting: tuple[int, ...] = field(repr=False)  # for an office
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.Series = field(repr=False, compare=False)
 
     @classmethod
-    def from_json(cls, raw: Json) -> Self:
+    def from_json(cls, raw: answers.Series) -> Self:
         return cls(live=raw["live"], approved=raw["approved"], frequency=raw["frequency"], editions=raw["editions"], newest=raw["newest"],
-                   on_sale=raw["on_sale"], last=optional_time_of(raw.get("last_ms")), due=optional_time_of(raw.get("due_ms")),
+                   on_sale=raw["on_sale"], last=optional_time_of(raw["last_ms"]), due=optional_time_of(raw["due_ms"]),
                    overdue=raw["overdue"], on_time=raw["on_time"], late=raw["late"], waiting=tuple(raw["waiting"]), raw=raw)
 
 
@@ -66,10 +66,10 @@ class Edition:
     published: datetime | None = field(repr=False)
     withdrawn: datetime | None = field(repr=False)  # from sale; whoever has paid for it keeps it
     late: bool = field(repr=False)
-    raw: Json = field(repr=False, compare=False)
+    raw: answers.Edition = field(repr=False, compare=False)
 
     @classmethod
-    def from_json(cls, raw: Json) -> Self:
+    def from_json(cls, raw: answers.Edition) -> Self:
         return cls(asset=raw["asset"], number=int(raw["number"]), date=raw["date"], name=raw["name"], note=raw["note"], state=raw["state"],
                    content=raw["content"], size=int(raw["size"]), included=raw.get("included"), replaces=raw["replaces"] or None,
                    replaced_by=raw["replaced_by"] or None, original=int(raw["original"] or raw["number"]),

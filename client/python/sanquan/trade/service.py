@@ -11,6 +11,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from typing import BinaryIO, TypeVar
 
+from .. import answers
 from ..codec import Json
 from ..connections import SELLER_ROLE, NotConnected
 from ..errors import SanquanError, require
@@ -43,7 +44,7 @@ class Source:
 
 
 async def find_service(session: Session, seller: str) -> Node:
-    service = (await session.client.get(f"/v1/services/{segment(seller)}")).get("service")
+    service = (await session.get(answers.ServiceAnswer, f"/v1/services/{segment(seller)}"))["service"]
     # SECURITY: without a pin, the transport would trust the system's certificate authorities.
     if not service or not service["tls_key"]:
         raise SanquanError("NO_SERVICE", f"{seller} has published no delivery service; ask it to run `sanquan serve`")

@@ -91,7 +91,7 @@ class FolderPass:
         state, grant = self._folder.state, next(iter(self._grants), None)
         after = state["after"] if state["grants"] == self._grants else 0
         page = await edition_page(self._session, self._asset, after=after, grant=grant)
-        revisions = int(page["series"]["revisions"])
+        revisions = page["series"]["revisions"]
         if after and revisions != state["revisions"]:
             after, found = 0, await self._editions.list(self._asset, grant=grant)
         else:

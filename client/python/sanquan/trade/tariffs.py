@@ -4,7 +4,7 @@ from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import get_args
 
-from .. import wire
+from .. import answers, wire
 from ..errors import require
 from .session import Session
 
@@ -22,7 +22,8 @@ class Tariff:
 async def load_tariffs(session: Session) -> dict[str, Tariff]:
     tariffs = {}
     if await session.has_editions():
-        async for entry in session.client.items("/v1/statements", subject="network", form="exchange-tariff", status="IN_FORCE"):
+        async for entry in session.items(answers.StatementPage, lambda page: page["statements"], "/v1/statements",
+                                         subject="network", form="exchange-tariff", status="IN_FORCE"):
             values = {one["name"]: one["value"] for one in entry["statement"]["terms"]["values"]}
             tariffs[entry["statement"]["signer"]] = Tariff(int(values["files"]), int(values["calls"]))
     return tariffs

@@ -45,11 +45,11 @@ def end_ms(until: datetime | Duration, now_ms: int) -> int:
     return (until.astimezone(UTC) - _EPOCH) // _MILLISECOND if isinstance(until, datetime) else now_ms + duration_ms(until)
 
 
-def duration_of(ms: str) -> timedelta:
+def duration_of(ms: int | str) -> timedelta:
     return min(int(ms), _LAST_MS) * _MILLISECOND
 
 
-def time_of(ms: str) -> datetime:
+def time_of(ms: int | str) -> datetime:
     return _EPOCH + duration_of(ms)
 
 
