@@ -1,7 +1,7 @@
 find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 sanquan_test(released_stories SOURCES stories_test.cc DEPENDS sanquan_contracts LABELS released)
-foreach(release 1e4ed69 dc14a9b 0985a185)
+foreach(release 1e4ed69 dc14a9b 0985a185 83ee3b56)
   set(stories ${CMAKE_CURRENT_SOURCE_DIR}/${release}/stories.txt.xz)
   add_custom_command(OUTPUT ${release}.txt COMMAND xz -dc ${stories} > ${release}.txt DEPENDS ${stories})
   target_sources(released_stories_test PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/${release}.txt)

@@ -86,6 +86,9 @@ class Story final : public ReadView {
         if (std::size_t weight = 0; words >> weight && weight_of(operation) != weight) {
             FAIL(operation.ShortDebugString() << "\nno longer weighs " << weight);
         }
+        for (std::string key_id; words >> key_id;) {
+            transaction.signatures.emplace_back().set_key_id(from_hex(key_id).value());
+        }
 
         const BlockContext context = block_on(*this, chain, height, time, is_restart);
         const BlockResult block = apply_block(context, {&transaction}, *this, {&carried_});
@@ -156,6 +159,10 @@ TEST_CASE("Rules version 2 repeats every result of release dc14a9b", "[released]
 
 TEST_CASE("Rules version 3 repeats every result of release 0985a185", "[released]") {
     replay("0985a185.txt", 3, 20350);
+}
+
+TEST_CASE("Rules version 4 repeats every result of release 83ee3b56", "[released]") {
+    replay("83ee3b56.txt", 4, 24868);
 }
 
 }  // namespace
