@@ -1,4 +1,4 @@
-"""The command line's player: one run of `sanquan buy` for each wish. README.md describes what a player is."""
+"""The command line's player: one run of `sanquan` for each wish. README.md describes what a player is."""
 
 import json
 import os
@@ -7,11 +7,23 @@ import sys
 from pathlib import Path
 
 
-def buy(environment, wish, *options):
+def words_for(wish):
+    patience = ("--patience", f"{wish['patience_ms']}ms")
+    match wish["job"]:
+        case "buy":
+            return wish["listing"], "-o", wish["out"], *patience
+        case "renew":
+            return wish["asset"], *patience
+        case "call":
+            return wish["listing"], "rain", "--limit", "2,000.00:CNY"
+        case "refund":
+            return (wish["order"],)
+
+
+def ask(environment, wish, *options):
     programs = Path(environment["SANQUAN_BIN"])
-    command = [programs / "sanquan", "--json", "buy", wish["listing"], "-o", wish["out"], "--as", environment["SANQUAN_BUYER"],
-               "--patience", f"{wish['patience_ms']}ms", *options]
-    for option, value in (("--max-price", wish["max_price"]), ("--reference", wish["anew"])):
+    command = [programs / "sanquan", "--json", wish["job"], *words_for(wish), "--as", environment["SANQUAN_MEMBER"], *options]
+    for option, value in (("--max-price", wish["max_price"]), ("--reference", wish["anew"]), ("--money", wish.get("money"))):
         command += [option, value] if value else []
     if wish["clock_ms"]:
         environment = {**environment, "LD_PRELOAD": str((programs / "libskewed_clock.so").resolve(strict=True)),
@@ -25,4 +37,4 @@ def buy(environment, wish, *options):
 
 if __name__ == "__main__":
     for line in sys.stdin:
-        print(json.dumps(buy(os.environ, json.loads(line))), flush=True)
+        print(json.dumps(ask(os.environ, json.loads(line))), flush=True)

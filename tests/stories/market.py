@@ -10,7 +10,6 @@ from api_cases import Keys
 from guarantees.play import AUDITOR
 from line import SellerLine
 from network import expect
-from ports import free_ports
 from trade_fixture import SELLER
 
 
@@ -25,9 +24,8 @@ def data_of(story):
     return b"".join(b"%s,%d\n" % (story.name.encode(), row) for row in range(story.rows))
 
 
-def sell_all(trade, stories):
+def sell_all(trade, stories, port):
     """The sales, by the stories' names. All go through each stage together, so that their periods of notice run at once."""
-    [port] = free_ports(1)  # no story makes a call
     api = ("--url", f"http://127.0.0.1:{port}", "--route", "GET /rain", "--uses", "10", "--api")
     batches = {}
     for story in stories:
@@ -57,9 +55,9 @@ def make_ware(trade, story, sale):
 
 
 class Market:
-    def __init__(self, trade, stories):
+    def __init__(self, trade, stories, api_port):
         self.trade = trade
-        sales = sell_all(trade, stories)
+        sales = sell_all(trade, stories, api_port)
         self.wares = {story.name: make_ware(trade, story, sales[story.name]) for story in stories}
         self.line = SellerLine(trade.network.directory / "line", trade.serve().address)
         trade.run(SELLER, "org", "publish-service", "--address", self.line.address, "--tls-key", self.line.pin)

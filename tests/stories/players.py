@@ -20,21 +20,20 @@ ANSWER_SECONDS = 100
 
 
 class Player:
-    """It buys for a new company of its own, and runs inside `with`."""
+    """It acts for one company, and runs inside `with`."""
 
-    def __init__(self, trade, name):
-        self.name, self.alias = name, f"{name}-buyer"
-        trade.join(self.alias, deposit="50,000.00:CNY")
+    def __init__(self, trade, name, alias):
+        self.name, self.alias = name, alias
         self.id, self.home = trade.id_of(self.alias), trade.home(self.alias)
         self.environment = {**os.environ, "SANQUAN_BIN": str(trade.network.bin_dir), "SANQUAN_PROFILE": str(self.home),
-                            "SANQUAN_BUYER": self.alias, "SANQUAN_BUYER_ID": self.id}
+                            "SANQUAN_MEMBER": self.alias, "SANQUAN_MEMBER_ID": self.id}
 
     def __enter__(self):
         self._process = subprocess.Popen(COMMANDS[self.name], env=self.environment, stdin=subprocess.PIPE, stdout=subprocess.PIPE,
                                          encoding="utf-8")
         return self
 
-    def buy(self, wish):
+    def ask(self, wish):
         expect("the player still runs", self._process.poll() is None)
         print(json.dumps(wish), file=self._process.stdin, flush=True)
         if not select.select([self._process.stdout], [], [], ANSWER_SECONDS)[0]:

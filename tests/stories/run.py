@@ -18,6 +18,7 @@ from line import Fault
 from market import Market, Visit
 from network import Failure
 from players import COMMANDS, Player
+from ports import free_ports
 from table import STORIES
 from trade_fixture import PRICE, SELLER, Trade
 
@@ -55,8 +56,10 @@ def main():
         environment.enter()
     failed = []
     with Trade(options.programs) as trade, contextlib.ExitStack() as stack:
-        players = [stack.enter_context(Player(trade, name)) for name in options.players]
-        market = Market(trade, stories)
+        for name in options.players:
+            trade.join(f"{name}-buyer", deposit="50,000.00:CNY")
+        players = [stack.enter_context(Player(trade, name, f"{name}-buyer")) for name in options.players]
+        market = Market(trade, stories, *free_ports(1))  # no story makes a call
         stack.enter_context(market.line)
         for story in stories:
             began = time.monotonic()

@@ -2,7 +2,7 @@
 
 from dataclasses import dataclass
 
-from cli_player import buy
+from cli_player import ask
 from line import Fault
 from network import Failure, expect, wait_for
 from trade_fixture import PRICE, SELLER
@@ -41,10 +41,10 @@ class Buy:
     def play(self, visit):
         if visit.player.name == self.unless:
             return
-        wish = {"listing": visit.ware.listings[self.listing], "out": str(visit.out), "max_price": self.max_price,
+        wish = {"job": "buy", "listing": visit.ware.listings[self.listing], "out": str(visit.out), "max_price": self.max_price,
                 "anew": f"anew-{visit.ware.asset}" if self.anew else None, "clock_ms": 1000 * self.clock_seconds,
                 "patience_ms": 1_000 if self.code == "SELLER_UNREACHABLE" else 30_000}
-        answer = visit.player.buy(wish) if self.by_command is None else buy(visit.player.environment, wish, *self.by_command)
+        answer = visit.player.ask(wish) if self.by_command is None else ask(visit.player.environment, wish, *self.by_command)
         expect(f"the answer is {self.code}, not {answer}", answer["code"] == self.code)
         expect(f"it names one of {self.names}: {answer}", not self.names or any(name in answer["text"] for name in self.names))
         self.judge(visit)

@@ -1,7 +1,7 @@
 // A person at the desk of one organisation, who finds everything by its visible label.
 export const fileOf = (name, content) => ({ name, mimeType: 'text/csv', buffer: Buffer.from(content) });
 
-class Clerk {
+export class Clerk {
   constructor(stage, page) {
     Object.assign(this, { stage, page, main: page.getByRole('main') });
     this.form = page.locator('.desk-form');

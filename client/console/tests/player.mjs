@@ -1,5 +1,6 @@
 // The console's player for tests/stories: a person who buys in Chromium, and names with a code what the pages say.
 import { createInterface } from 'node:readline';
+import { Clerk } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const PAGE_PATIENCE_MS = 30_000;
@@ -19,7 +20,8 @@ const EARLIER_ORDERS = {
 
 const stage = await startStage();
 const page = await stage.open('#/verify');
-const main = page.getByRole('main');
+const clerk = new Clerk(stage, page);
+const { main } = clerk;
 const button = (name) => main.getByRole('button', { name, exact: true });
 const textsOf = (table) => Object.entries(table).map(([code, words]) => [code, main.getByText(words)]);
 const yuanIn = (text) => Number(/[\d,]+\.\d\d/.exec(text)[0].replaceAll(',', ''));
@@ -71,12 +73,34 @@ async function settle() {
   return firstOf({ OK: sights.OK }, {});
 }
 
-async function buy(wish) {
+/** Presses Renew, unless the page says that a renewal is under way. */
+async function renew() {
+  const sights = { underWay: main.getByText('Your renewal is under way'), renew: button('Renew') };
+  await ((await firstOf(sights, {})) === 'renew' ? clerk.act('Renew') : clerk.follow('Open your order'));
+}
+
+async function refund(wish) {
+  await visit(wish, `#/order/${wish.order}`);
+  const all = main.getByText('The seller has given back ¥500.00');
+  if ((await firstOf({ refund: button('Refund'), all }, {})) === 'all') return 'OK';
+  await clerk.click('Refund');
+  await clerk.fill({ ...(wish.money && { Sum: wish.money.split(':')[0] }), Reason: 'A late day' });
+  await clerk.click('Continue');
+  const sights = { signing: page.locator('[data-test=signing]'), OK: page.getByText('This sum was refunded before') };
+  if ((await firstOf(sights, {})) === 'signing') await stage.sign(page);
+  return 'OK';
+}
+
+async function visit(wish, address) {
   await shiftClock(wish.clock_ms);
   await page.evaluate(() => (location.hash = '#/verify'));
   await page.reload();
-  await stage.signIn(page, process.env.SANQUAN_BUYER_ID);
-  await page.evaluate((hash) => (location.hash = hash), `#/product/${wish.listing}`);
+  await stage.signIn(page, process.env.SANQUAN_MEMBER_ID);
+  await page.evaluate((hash) => (location.hash = hash), address);
+}
+
+async function buy(wish) {
+  await visit(wish, `#/product/${wish.listing}`);
   // Whatever the page saves first is the file, so a page that saved wrong bytes fails the story.
   const isSaved = new Promise((resolve) => page.once('download', (file) => resolve(file.saveAs(wish.out))));
   // A page has no setting for its patience, so its clock skips the rest of the wait.
@@ -84,7 +108,7 @@ async function buy(wish) {
     if (answer.url().includes('/v1/files/') && !answer.ok())
       return shiftClock(wish.clock_ms + PAGE_PATIENCE_MS - wish.patience_ms);
   });
-  const seen = (await order(wish)) ?? (await receive());
+  const seen = (await (wish.job === 'renew' ? renew() : order(wish))) ?? (await receive());
   return seen === 'saved' ? isSaved.then(settle) : seen;
 }
 
@@ -94,7 +118,8 @@ try {
     Date.now = () => now() + Number(sessionStorage.getItem('clock'));
   });
   for await (const line of createInterface(process.stdin)) {
-    const code = await buy(JSON.parse(line)).catch((error) => error.message);
+    const wish = JSON.parse(line);
+    const code = await (wish.job === 'refund' ? refund(wish) : buy(wish)).catch((error) => error.message);
     for (const event of ['download', 'response']) await page.removeAllListeners(event, { behavior: 'wait' });
     console.log(JSON.stringify({ code, text: await main.textContent() }));
   }

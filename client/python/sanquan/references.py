@@ -9,6 +9,7 @@ from dataclasses import dataclass
 from typing import cast
 
 from . import answers, wire
+from . import payment_references
 from .base_error import SanquanError, require
 from .transport import Request, Transport, parse_json
 
@@ -47,7 +48,7 @@ class UseReferences:
             require(rules == _UNKNOWN or rules >= _FIRST_RULES, "UNKNOWN_FIELD",
                     f"a use's reference needs rules version {_FIRST_RULES}, and this ledger has version {rules}; leave it out")
         elif use.get("paid") and await self._load_rules(fresh=False) >= _FIRST_RULES:
-            return {**operation, "record_use": {**use, "reference": "use-" + secrets.token_hex(12)}}
+            return {**operation, "record_use": {**use, "reference": payment_references.paid_use(secrets.token_hex(12))}}
         return operation
 
     async def _load_rules(self, *, fresh: bool) -> int:

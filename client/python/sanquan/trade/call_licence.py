@@ -7,6 +7,7 @@ from .. import answers, wire
 from ..amounts import Money
 from ..errors import Refused, SanquanError, require
 from ..keys import PrivateKey
+from .. import payment_references
 from .balances import AsyncBalances
 from .call_offer import CallOffer
 from .holdings import running_licences
@@ -92,7 +93,7 @@ class MeterOpener:
         is_first = not own["order"] and not own["already_bought"]
         # A licence from another listing of the asset has other routes and prices, or is for its file.
         is_ours = is_first or await is_same_plan(self._session, self._listing, own["listing"])
-        return own["reference"] if is_ours else f"call-{self._listing.id}"
+        return own["reference"] if is_ours else payment_references.call_licence(self._listing.id)
 
     async def _oldest_with_calls(self) -> Order | None:
         """Packages add up, and the older one ends first."""
@@ -132,7 +133,7 @@ class MeterOpener:
 
     async def _open(self, order: Order, calls: int) -> OpenedMeter:
         key = PrivateKey.generate(self._session.client.chain.key_algorithm)
-        meter: wire.OpenMeter = {"reference": f"meter-{secrets.token_hex(12)}", "order": order.id, "calls": calls,
+        meter: wire.OpenMeter = {"reference": payment_references.meter(secrets.token_hex(12)), "order": order.id, "calls": calls,
                                  "key": {"algorithm": key.public_key.algorithm, "key": key.public_key.key},
                                  "purpose": self._terms.purpose or "", "until_ms": await self._session.now_ms() + self._terms.lasts_ms}
         if deposit := self._offer.cost(calls):

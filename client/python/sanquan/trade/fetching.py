@@ -7,6 +7,7 @@ from pathlib import Path
 from .. import answers, wire
 from ..amounts import Price
 from ..errors import Refused, SanquanError, require
+from .. import payment_references
 from .access import KEY_BASES, USE_NEEDED, Access, AccessFinder, check_access
 from .destination import Destination
 from .editions import AsyncEditions, check_edition_number
@@ -98,7 +99,7 @@ class Fetcher:
         await check_price(self._session, await self._session.currencies.read_optional(use.get("paid")), max_price)
         await Download(self._session, source, self._destination, None).probe()
         # The reference reaches the disk first, so that a program that is killed here finds its use again.
-        use["reference"] = source.use or f"fetch-{secrets.token_hex(12)}"
+        use["reference"] = source.use or payment_references.paid_fetch(secrets.token_hex(12))
         self._destination.save_note(grant=grant, use=use["reference"])
         try:
             await self._session.client.send({"record_use": use}, wait="sealed")

@@ -10,6 +10,7 @@ from .. import answers, wire
 from ..amounts import Money, Price
 from ..errors import Refused, SanquanError, require
 from ..proof.trade import verify_trade
+from .. import payment_references
 from .escrow import Complaint, Deposit, read_complaint, read_deposit
 from .holdings import optional_holding
 from .listings import AsyncListings, Listing
@@ -65,18 +66,17 @@ class Order:
 
 async def renewal_of(session: Session, order: str) -> tuple[str, Order | None]:
     """The reference under which every program renews an order, and the renewal that has it. Cancelled ones are passed over."""
-    reference, attempt = f"renew-{order}", 1
+    reference, attempt = payment_references.renewal(order, 1), 1
     while (placed := await AsyncOrders(session).by_reference(reference)) and placed.status == "REFUNDED":
         attempt += 1
-        reference = f"renew-{order}-{attempt}"
+        reference = payment_references.renewal(order, attempt)
     return reference, placed
 
 
 def _refund_references(order: str, part: Money | None) -> list[str]:
-    """Every program writes the first spelling. An earlier release of the command line wrote the second."""
     if part is None:
-        return [f"refund-{order}-rest"]
-    return [f"refund-{order}-{part.minor}", f"refund-{order}-{part.minor}{part.currency}"]
+        return [payment_references.refund_of_rest(order)]
+    return payment_references.refund(order, str(part.minor), part.currency)
 
 
 async def _reference_after_trial(session: Session, wanted: Listing) -> str | None:

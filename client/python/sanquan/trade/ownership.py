@@ -7,6 +7,7 @@ from .. import answers, wire
 from ..amounts import Price
 from ..codec import encode
 from ..errors import require
+from .. import payment_references
 from .orders import AsyncOrders, Order, check_price
 from .session import Session, segment
 from .values import Duration, end_ms
@@ -21,7 +22,8 @@ class AsyncOwnership:
         """Offers your asset to one buyer, and returns the draft's id. Co-owners sign that draft too. `exchange` hears a complaint."""
         name, seller, path = self._client.profile.organisation_id, self._session.organisation, f"/v1/assets/{segment(asset)}"
         owners = {one["organisation"] for one in (await self._session.get(answers.Asset, path))["asset"]["owners"]}
-        seen, reference = await self._session.get(answers.SaleTerms, f"{path}/sale"), f"sale-{secrets.token_hex(12)}"
+        seen = await self._session.get(answers.SaleTerms, f"{path}/sale")
+        reference = payment_references.ownership_sale(secrets.token_hex(12))
         sale: wire.OrderOwnership = {
             "asset": asset, "seller": seller, "buyer": name(buyer), "price": (await self._session.currencies.read(price)).to_wire(),
             "client_reference": reference, "content": seen["content"], "grants": seen["grants"], "exchange": name(exchange),
