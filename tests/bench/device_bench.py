@@ -20,7 +20,7 @@ GOAL = 1.3
 
 
 def finality_ms(bin_dir: str, samples: int, *, in_tokens: bool) -> float:
-    with Network(bin_dir, kind="demo") as network:
+    with Network(bin_dir, validators=4, kind="demo") as network:
         for node in network.validators:
             env = {}
             if in_tokens:

@@ -140,7 +140,7 @@ def main():
     parser.add_argument("--json", action="store_true", help="one JSON object per line")
     options = parser.parse_args()
     tempfile.tempdir = "/var/tmp"  # a disk, where /tmp may be memory
-    with Network(options.programs, kind="demo") as network:
+    with Network(options.programs, validators=4, kind="demo") as network:
         network.start()
         for name, phase in PHASES.items():
             if options.only in (None, name):

@@ -79,7 +79,7 @@ def main():
     for measure, limit in LIMITS.items():
         seconds = []
         for _ in range(options.rounds):
-            with Network(options.programs) as network:
+            with Network(options.programs, validators=4) as network:
                 seconds.append(measure(network, options))
         for kind, value in (("median", statistics.median(seconds)), ("worst", max(seconds))):
             figures.show(f"final after {measure.__name__.replace('_', ' ')}, {kind}", value, "s", limit, "limit")

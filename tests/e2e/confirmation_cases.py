@@ -22,7 +22,7 @@ def two_archives(bin_dir: str) -> None:
     with fast_clock(bin_dir, 3) as advance, tempfile.TemporaryDirectory() as folder:
         plan = write_plan(bin_dir, pathlib.Path(folder))
         plan.write_text(plan.read_text() + '[[nodes]]\nname = "second"\norganisation = "data-exchange"\nrole = "audit"\n')
-        with Network(bin_dir, flags=("--plan", str(plan))) as network:
+        with Network(bin_dir, validators=4, flags=("--plan", str(plan))) as network:
             [validator], (first, second) = network.validators, network.audits
             validator.append("keep_hours = 2\n")
             network.start()

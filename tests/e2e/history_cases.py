@@ -67,7 +67,7 @@ def lost_history(bin_dir: str) -> None:
     repair, verify = blocks(PAGE, "Repair an archive")
     back_up, accept, *_ = blocks(PAGE, "Record a loss")
     with (fast_clock(bin_dir, 6) as advance, tempfile.TemporaryDirectory() as folder,
-          Network(bin_dir, flags=("--plan", str(write_plan(bin_dir, pathlib.Path(folder))))) as network):
+          Network(bin_dir, validators=4, flags=("--plan", str(write_plan(bin_dir, pathlib.Path(folder))))) as network):
         [validator], [archive] = network.validators, network.audits
         validator.append(PRUNE)
         network.start()

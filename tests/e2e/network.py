@@ -223,7 +223,7 @@ class Network:
 
     suite = ""  # lets a case run on another suite than it was written for
 
-    def __init__(self, bin_dir, validators=4, kind="production", hashes="sha256", flags=()):
+    def __init__(self, bin_dir, validators=1, kind="production", hashes="sha256", flags=()):
         self.bin_dir = pathlib.Path(bin_dir)
         self.directory = pathlib.Path(tempfile.mkdtemp(prefix="sanquan-e2e-"))
         self.root = self.directory / "net"

@@ -38,11 +38,11 @@ def regions(bin_dir: str) -> None:
         run(f"{register} 老挝")
         shows(offices.run("org", "show", "X-FAR"), "Laos (LA)")
 
-        asset, = offices.register("Tides", owner="X-SECTOR-AUTHORITY")
+        asset, = offices.register("Tides", owner="X-PLATFORM-COMPANY")
         for office in ("secrecy-authority", "sector-authority"):
             offices.run("approve", asset, "--wait", "--as", office)
         grant = run(f"right grant --asset {asset} --holder data-exchange --right USAGE --action USE --until +1d "
-                    "--constraint spatial:isAnyOf:泰国,CA --as sector-authority")
+                    "--constraint spatial:isAnyOf:泰国,CA --as platform-company")
         for place, code in (("Thailand", 0), ("CA", 0), ("Cambodia", 3)):
             offices.run(*f"right use --grant {grant} --action USE --count 1 --spatial {place} --as data-exchange".split(), code=code)
 

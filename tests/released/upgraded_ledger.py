@@ -56,7 +56,7 @@ def begin_business(cli):
 
 def upgraded(bin_dir):
     """Version 2 finishes most of what version 1 began. One order, the negotiation and the tender stay open."""
-    with Network(bin_dir, kind="demo", flags=("--rules", "1")) as network:
+    with Network(bin_dir, validators=4, kind="demo", flags=("--rules", "1")) as network:
         network.start()
         wait_until_connected(network.nodes)
         cli = Examples(network)
