@@ -6,8 +6,10 @@ import time
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import dataclass
+from typing import cast
 
-from . import wire
+from . import answers, wire
+from . import payment_references
 from .base_error import SanquanError, require
 from .transport import Request, Transport, parse_json
 
@@ -46,7 +48,7 @@ class UseReferences:
             require(rules == _UNKNOWN or rules >= _FIRST_RULES, "UNKNOWN_FIELD",
                     f"a use's reference needs rules version {_FIRST_RULES}, and this ledger has version {rules}; leave it out")
         elif use.get("paid") and await self._load_rules(fresh=False) >= _FIRST_RULES:
-            return {**operation, "record_use": {**use, "reference": "use-" + secrets.token_hex(12)}}
+            return {**operation, "record_use": {**use, "reference": payment_references.paid_use(secrets.token_hex(12))}}
         return operation
 
     async def _load_rules(self, *, fresh: bool) -> int:
@@ -55,7 +57,7 @@ class UseReferences:
                 for node in self._transport.nodes:
                     with suppress(SanquanError, TypeError, ValueError):
                         status = parse_json(await self._transport.ask(node, Request("/v1/status"), _ANSWER_SECONDS))
-                        self.rules.version = int(status.get("rules", 1))
+                        self.rules.version = int(cast(answers.NodeStatus, status).get("rules", 1))
                         break
                 self._stale_at = time.monotonic() + _REFRESH_SECONDS
             return self.rules.version
