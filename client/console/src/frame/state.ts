@@ -14,3 +14,5 @@ export const revision = ref(0);
 
 /** Deposits, referrals, required sealing and the sale with delivery begin with rules version 4. */
 export const hasRules4 = () => (status.value?.rules ?? 1) >= 4;
+/** Calendars, accounts of orders, commitments and debts begin with rules version 5. */
+export const hasRules5 = () => (status.value?.rules ?? 1) >= 5;

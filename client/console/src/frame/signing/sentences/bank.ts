@@ -8,8 +8,8 @@ import type { Wordings } from './deed';
 import { named } from './marks';
 import type { Reading } from './reading';
 
-const readLine = (currency: string, line: string, read: Reading) =>
-  read.record<api.BankLineRecord>(t('银行流水', 'statement line'), lineKey(currency, read.actor, line));
+const readLine = ({ currency, line, bank }: decoded.ResolveLine, read: Reading) =>
+  read.record<api.BankLineRecord>(t('银行流水', 'statement line'), lineKey(currency, bank || read.actor, line));
 
 async function meaningText(meaning: decoded.LineMeaning | undefined, read: Reading): Promise<string> {
   switch (meaning?.kind) {
@@ -61,7 +61,7 @@ export const bankWordings = {
     };
   },
   book_line: (entry, read) => lineDeed(entry, entry.change, read),
-  resolve_line: async (entry, read) => lineDeed(entry, (await readLine(entry.currency, entry.line, read)).open, read),
+  resolve_line: async (entry, read) => lineDeed(entry, (await readLine(entry, read)).open, read),
   async register_account({ bank, account }, read) {
     if (!account) return t('撤回尚未生效的收款账户变更', 'withdraw the change of the account for payouts');
     const who = bank ? await read.name(bank) : t('结算银行', 'the settlement bank');
@@ -124,4 +124,11 @@ export const bankWordings = {
     };
   },
   correct_credit: correctionDeed,
+  async settle_debt({ member, currency }, read) {
+    const account = await read.account(member);
+    return {
+      does: t(`从${account}清偿对银行的 ${currency} 欠款`, `repay the ${currency} debt to the bank from ${account}`),
+      notes: [t('清偿以可用余额为限', 'No more than the free balance is taken')],
+    };
+  },
 } satisfies Partial<Wordings>;

@@ -3,12 +3,17 @@ import type { api, decoded } from '@sanquan/client';
 import { lineKey } from '../../custody';
 import { dateTime, money } from '../../format';
 import { t } from '../../language';
+import { hasRules5 } from '../../state';
 import type { Deed } from './deed';
 import type { Reading } from './reading';
 
 type Credit = api.CreditRecord | undefined;
 
-function creditKey({ money: sum, line, payout, reference }: decoded.CorrectCredit, bank: string): string {
+function creditKey(
+  { money: sum, line, payout, reference, bank: former }: decoded.CorrectCredit,
+  sender: string,
+): string {
+  const bank = former || sender;
   if (Number(line)) return lineKey(sum?.currency ?? '', bank, line);
   return payout ? `payout/${payout}` : `credit/${bank}/${reference}`;
 }
@@ -41,6 +46,7 @@ export async function correctionDeed(terms: decoded.CorrectCredit, read: Reading
     notes: [
       t(`原入账 ${whole}，时间为 ${time}`, `The credit was ${whole}, made on ${time}`),
       terms.payout && t('原标记为失败的出金改记为已汇出', 'The payout that was marked as failed then counts as paid'),
+      hasRules5() && t('余额不足的部分记为欠款', 'What the balance lacks becomes a debt'),
       t('扣回以现有余额为限，会员可以申诉', 'No more than the balance is taken, and the member can appeal'),
     ],
     money: terms.money,

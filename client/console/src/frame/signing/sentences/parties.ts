@@ -56,6 +56,18 @@ export const partyWordings = {
     const who = await read.name(id);
     return t(`确认${who}确实持有其名下登记的密钥`, `confirm that ${who} holds the keys that are registered for it`);
   },
+  async rename_organisation({ id, name }, read) {
+    const names = listed([name?.zh, name?.en].flatMap((one) => (one ? [quoted(one)] : [])));
+    const who = await read.party(id);
+    return t(`将${who}的名称变更为${names}`, `change the name of ${who} to ${names}`);
+  },
+  keep_commitments: ({ commitments: { length } }) =>
+    t(
+      `保留 ${length} 项未了事项，使其不随经办密钥终止`,
+      length === 1
+        ? 'keep one commitment, whichever key began it'
+        : `keep ${length} commitments, whichever key began them`,
+    ),
   async add_key({ key }, read) {
     const [who, end] = [await read.name(read.actor), until(key?.valid_until_ms ?? '')];
     return t(

@@ -91,7 +91,13 @@ export const rightWordings = {
       `授予${who}${title}的${grant.exclusive ? '独家' : ''}${operates ? '经营管理权' : '使用权'}${end}`,
       `give ${who} the ${grant.exclusive ? 'exclusive ' : ''}right to ${operates ? 'operate' : 'use'} ${title}${end}`,
     );
-    return { does, notes: grantNotes(grant, isOwn), isAside: isOwn && read.actor === me.value?.id };
+    const lowering =
+      grant.lowers_terms &&
+      t(
+        '本授权降低了先前授权的分成或最低价，获得方此后的每笔销售均可按较低条件进行',
+        'This lowers the share or least price of an earlier grant, and the holder can make every sale on the lower terms',
+      );
+    return { does, notes: [lowering, ...grantNotes(grant, isOwn)], isAside: isOwn && read.actor === me.value?.id };
   },
   async revoke_right(revoke_right, read) {
     const trial = () => read.tryOut(t('授权', 'grant'), { revoke_right });
