@@ -24,8 +24,8 @@ add_test(NAME game_harms_of_version_2
 add_test(NAME game_harms_of_version_3
          COMMAND sanquan_game --rules 3 --seeds 1..400 --brief
                  --expect stopped-data-sold:open_meter --expect dismissed-seller-sells --expect ended-franchise-sells
-                 --expect free-order-binds --expect fee-never-paid --expect clock-runs-on
-                 --expect complaint-costs-time --expect paid-unseen --expect asset-without-data
+                 --expect free-order-binds --expect fee-never-paid
+                 --expect complaint-costs-time --expect asset-without-data
                  --expect majority-pays-itself --expect claim-skips-owner --expect silence-decides
                  --expect office-seats-both-panels --expect appeal-used-up)
 set_tests_properties(game_upgrade game_known_harms game_no_harm game_harms_of_version_2 game_harms_of_version_3

@@ -1,4 +1,4 @@
-// Checks of paid calls: a meter pays what its key signed for, and neither party can keep the other's money.
+// Checks of paid calls: a meter pays what its key signed for, and its seller can claim that.
 #include <algorithm>
 
 #include "ledger/model/meter_keys.h"
@@ -88,29 +88,6 @@ Check calls_unpaid() {
             if (answer != Code::kOk) {
                 return fill("% cannot claim its calls on %: %.",
                             {meter.seller(), id, std::string(text(answer))});
-            }
-        }
-        return "";
-    };
-}
-
-Check deposit_stuck() {
-    return [](Board& board, const Move&) -> std::string {
-        for (const std::string& id : board.changed("meter")) {
-            const wire::MeterRecord meter = meter_on(board, id);
-            if (meter.status() != wire::METER_OPEN || !board.is_honest(meter.buyer())) {
-                continue;
-            }
-            const std::uint64_t due =
-                board.balance(meter.buyer()) + fen(meter.deposit().amount()) -
-                fen_for_calls(call_offer_on(board, meter.listing()), meter.claimed());
-            Trial trial(board);
-            for (int round = 0; round < 2; ++round) {
-                trial.wait(kDayMs);
-                trial.play("%: close_meter { meter: '%' }", {meter.buyer(), id});
-            }
-            if (board.balance(meter.buyer()) != due) {
-                return fill("% cannot get the rest of its deposit on % back.", {meter.buyer(), id});
             }
         }
         return "";

@@ -14,21 +14,6 @@ std::uint64_t gain_of(const Board& board, const std::string& party) {
     return board.balance(party) - std::min(board.balance(party), fen(was.amount()));
 }
 
-// The most that the claimed calls of a package are worth, or the whole price of any other order.
-std::uint64_t worth_of_claims(const Board& board, const wire::OrderRecord& order) {
-    std::uint64_t claimed = 0;
-    for (const std::string& id : board.ids("meter")) {
-        const wire::MeterRecord meter = meter_on(board, id);
-        claimed += meter.order() == order.id() ? meter.claimed() : 0;
-    }
-    const std::uint64_t price = fen(order.price().amount());
-    const auto terms = board.listing(order.listing()).terms();
-    const bool is_package = terms.constraints_size() == 1 &&
-                            terms.constraints(0).right_operand(0) == "1000" &&
-                            !call_offer_on(board, order.listing()).has_price();
-    return is_package || claimed == 0 ? ((price * claimed) + 999) / 1'000 : price;
-}
-
 // The honest side refers the complaint, all offices stay silent, and the other side tries to take the money.
 bool wins_by_silence(Board& board, const wire::OrderRecord& order, bool is_buyer_honest) {
     const std::string& other = is_buyer_honest ? order.seller() : order.buyer();
@@ -51,37 +36,6 @@ bool wins_by_silence(Board& board, const wire::OrderRecord& order, bool is_buyer
 }
 
 }  // namespace
-
-Check paid_unseen() {
-    return [](Board& board, const Move& move) -> std::string {
-        const bool claims = move.operation.has_claim_meter();
-        const auto order =
-            board.order(claims ? meter_on(board, move.operation.claim_meter().meter()).order()
-                               : move.operation.settle_order().order());
-        if (!order.has_price() || !board.is_honest(order.buyer()) ||
-            call_offer_on(board, order.listing()).routes().empty()) {
-            return "";
-        }
-        const std::uint64_t price = fen(order.price().amount());
-        if (claims) {
-            return drawn_from_escrow(board, order.id()) > worth_of_claims(board, order)
-                       ? fill("A claim took more of % than its calls are worth.", {order.id()})
-                       : "";
-        }
-        const std::uint64_t had = board.balance(order.buyer());
-        Trial trial(board);
-        if (board.has_five_rules()) {
-            trial.play("%: complain { order: '%' reason: 'r' evidence: #e }",
-                       {order.buyer(), order.id()});
-            trial.wait(kYearMs);
-            trial.play("%: settle_deposit { order: '%' }", {order.buyer(), order.id()});
-        }
-        return board.balance(order.buyer()) == had + price
-                   ? ""
-                   : fill("% got no call under %, and cannot get its money back.",
-                          {order.buyer(), order.id()});
-    };
-}
 
 Check asset_without_data() {
     return [](const Board& board, const Move& move) -> std::string {

@@ -143,37 +143,6 @@ Check fee_never_paid() {
     };
 }
 
-// A wait counts as lost if a download was refused in the same way at both of its ends.
-Check clock_runs_on() {
-    return [lost_ms = std::map<std::string, std::uint64_t>()](
-               const Board& board, const Move& move) mutable -> std::string {
-        if (const auto order = order_entering(board, wire::SETTLED);
-            order && !is_unpaid(board, *order) && !order->usage_grant().empty() &&
-            board.is_honest(order->buyer())) {
-            lost_ms[order->id()] = 0;
-        }
-        if (move.wait_ms == 0) {
-            return "";
-        }
-        const std::uint64_t began_ms = board.now_ms() - move.wait_ms;
-        for (auto& [id, lost] : lost_ms) {
-            const auto order = board.order(id);
-            const auto licence = board.grant(order.usage_grant());
-            const contracts::Access now = access_under(board, order, board.now_ms());
-            if (began_ms < licence.valid_until_ms() + lost && is_stop(now.code) &&
-                access_under(board, order, began_ms).code == now.code) {
-                lost += move.wait_ms;
-            }
-            if (now.terms && licence.revoked_ms() == 0 && now.terms->until_ms != 0 &&
-                now.terms->until_ms < licence.valid_until_ms() + lost) {
-                return fill("The licence of % was refused for % ms, and has not gained them: %.",
-                            {id, lost, std::string(text(now.code))});
-            }
-        }
-        return "";
-    };
-}
-
 Check complaint_costs_time() {
     return [](const Board& board, const Move&) -> std::string {
         const auto order = order_entering(board, wire::SETTLED);

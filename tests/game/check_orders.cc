@@ -58,7 +58,7 @@ bool is_paid_after_appeal(Board& board, const wire::OrderRecord& order) {
     return trial.play(make_order_move(order.seller(), "settle_order", order)).code == Code::kOk;
 }
 
-// A freeze of the buyer is no fault of the licence, if the leading group can end it. PaidTime counts the time that it took.
+// A freeze of the buyer is no fault of the licence, if the leading group can end it.
 Code try_licence(Board& board, const wire::OrderRecord& order) {
     const Move use = make_use(board, order.usage_grant());
     Trial trial(board);
@@ -68,50 +68,6 @@ Code try_licence(Board& board, const wire::OrderRecord& order) {
                                       {keys::organisation(order.buyer())});
     return is_lifted ? trial.play(use).code : answer;
 }
-
-// Keeps a clock for each paid licence. The clock stands only when the use was stopped both before and after a wait, so
-// it never claims more time than the buyer is owed.
-class PaidTime {
-  public:
-    std::string operator()(Board& board, const Move& move) {
-        if (const auto order = order_entering(board, wire::SETTLED);
-            order && is_honest_licence(board, *order)) {
-            // A buyer that lets the acceptance deadline pass loses that time by its own choice.
-            const std::uint64_t late_ms =
-                board.waives(Waiver::kLateSettlement)
-                    ? board.now_ms() - std::min(board.now_ms(), order->acceptance_deadline_ms())
-                    : 0;
-            clocks_[order->usage_grant()] = {
-                board.listing(order->listing()).terms().licence_term_ms(), late_ms, false};
-        }
-        std::string harm;
-        for (auto& [grant, clock] : clocks_) {
-            if (clock.run_ms >= clock.term_ms) {
-                continue;
-            }
-            const Code answer = board.try_move(make_use(board, grant));
-            const bool is_stopped =
-                answer == Code::kSubjectFrozen || answer == Code::kPartyFrozen ||
-                answer == Code::kAssetSuspended || answer == Code::kAssetObjected;
-            clock.run_ms += is_stopped && clock.is_stopped ? 0 : move.wait_ms;
-            clock.is_stopped = is_stopped;
-            if (answer == Code::kGrantExpired && clock.run_ms < clock.term_ms) {
-                harm =
-                    fill("The licence % was bought for % ms and ended after at most % ms of use.",
-                         {grant, clock.term_ms, clock.run_ms});
-            }
-        }
-        return harm;
-    }
-
-  private:
-    struct Clock {
-        std::uint64_t term_ms = 0;
-        std::uint64_t run_ms = 0;
-        bool is_stopped = false;
-    };
-    std::map<std::string, Clock> clocks_;
-};
 
 }  // namespace
 
@@ -156,26 +112,6 @@ Check seller_kept_waiting() {
     };
 }
 
-Check money_stuck() {
-    return [](Board& board, const Move&) -> std::string {
-        for (const std::string& id :
-             board.changed("asset").empty() ? board.changed("order") : board.ids("order")) {
-            const auto order = board.order(id);
-            if (!is_honest_purchase(board, order) || order.status() >= wire::SETTLED) {
-                continue;
-            }
-            if (!can_end(board, order.buyer(), order, kYearMs) &&
-                !ends_once_decided(board, order.buyer(), order)) {
-                return fill(
-                    "A year later, % has neither a licence nor its money "
-                    "from %.",
-                    {order.buyer(), id});
-            }
-        }
-        return "";
-    };
-}
-
 Check paid_for_nothing() {
     return [](Board& board, const Move&) -> std::string {
         const auto order = order_entering(board, wire::SETTLED);
@@ -202,7 +138,7 @@ Check paid_for_nothing() {
             board.now_ms() >= order->acceptance_deadline_ms() +
                                   board.listing(order->listing()).terms().licence_term_ms() &&
             board.waives(Waiver::kLateSettlement);
-        // PaidTime judges the end of the licence.
+        // The referee judges the end of the licence.
         return is_overtime || is_constrained || has_key || waits || answer == Code::kOk ||
                        answer == Code::kGrantExpired
                    ? ""
@@ -210,8 +146,6 @@ Check paid_for_nothing() {
                           {order->buyer(), order->asset(), std::string(text(answer))});
     };
 }
-
-Check paid_time_lost() { return PaidTime(); }
 
 Check voucher_withheld() {
     return [](Board& board, const Move&) -> std::string {

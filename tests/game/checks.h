@@ -12,13 +12,10 @@ Check share_too_low();
 // check_calls.cc
 Check calls_overcharged();
 Check calls_unpaid();
-Check deposit_stuck();
 // check_orders.cc
 Check wrong_data_delivered();
 Check seller_kept_waiting();
-Check money_stuck();
 Check paid_for_nothing();
-Check paid_time_lost();
 Check voucher_withheld();
 // check_rights.cc
 Check bought_something_else();
@@ -54,10 +51,8 @@ Check dismissed_seller_sells();
 Check ended_franchise_sells();
 Check free_order_binds();
 Check fee_never_paid();
-Check clock_runs_on();
 Check complaint_costs_time();
 // check_escrow.cc
-Check paid_unseen();
 Check asset_without_data();
 Check majority_pays_itself();
 Check claim_skips_owner();

@@ -1,0 +1,1 @@
+sanquan_library(referee_judge FOLDERS . DEPENDS sanquan_model HEADERS commands)

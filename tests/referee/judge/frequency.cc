@@ -1,0 +1,78 @@
+#include "tests/referee/judge/frequency.h"
+
+#include <algorithm>
+#include <chrono>
+
+#include "ledger/base/calendar.h"
+#include "ledger/base/rfc3339.h"
+
+namespace sanquan::referee {
+namespace {
+
+constexpr Ms kBeijing = 8 * kOneHour;
+constexpr Ms kOneWeek = 7 * kOneDay;
+constexpr Ms kMondayToEpoch = 3 * kOneDay;
+
+}  // namespace
+
+std::int64_t Frequency::period_at(Ms moment) const {
+    const Ms local = moment + kBeijing;
+    if (months == 0) {
+        return (local + (length % kOneWeek == 0 ? kMondayToEpoch : 0)) / length;
+    }
+    const std::chrono::year_month_day day{
+        std::chrono::sys_days(std::chrono::days(local / kOneDay))};
+    return (int{day.year()} * 12 + std::int64_t{unsigned{day.month()}} - 1) / months;
+}
+
+bool Frequency::promises(Ms moment) const {
+    return !skips_days_off || (moment + kBeijing + kMondayToEpoch) % kOneWeek < 5 * kOneDay;
+}
+
+double Frequency::fewest_in(Ms term) const {
+    const Ms days_off = term / kOneWeek * 2 * kOneDay + std::min(term % kOneWeek, 2 * kOneDay);
+    return static_cast<double>(term - (skips_days_off ? days_off : 0)) /
+           static_cast<double>(length + 3 * kOneDay * months);
+}
+
+double Frequency::most_in(Ms term) const {
+    return static_cast<double>(term) / static_cast<double>(length);
+}
+
+Frequency read_frequency(const std::string& periodicity) {
+    if (periodicity == "working-days") {
+        return {.length = kOneDay, .skips_days_off = true};
+    }
+    if (!periodicity.starts_with("R/P")) {
+        return {};
+    }
+    const bool is_time = periodicity[3] == 'T';
+    const int count = std::stoi(periodicity.substr(is_time ? 4 : 3));
+    const char unit = periodicity.back();
+    if (is_time) {
+        return {count * (unit == 'H' ? kOneHour : unit == 'M' ? 60 * kOneSecond : kOneSecond)};
+    }
+    if (unit == 'D' || unit == 'W') {
+        return {count * (unit == 'D' ? kOneDay : kOneWeek)};
+    }
+    const int months = unit == 'Y' ? 12 * count : count;
+    return {28 * kOneDay * months, months};
+}
+
+Ms read_date(const std::string& date, Ms recorded) {
+    if (date.empty()) {
+        return recorded;
+    }
+    if (const auto seconds = parse_rfc3339(date)) {
+        return *seconds * kOneSecond;
+    }
+    const auto part = [&](std::size_t at, int otherwise) {
+        return date.size() > at ? std::stoi(date.substr(at)) : otherwise;
+    };
+    const int year = part(0, 0);
+    const Ms first = days_since_epoch(year, part(5, 1), part(8, 1));
+    const Ms last = days_since_epoch(year, part(5, 12), part(8, days_in_month(year, part(5, 12))));
+    return std::clamp(recorded, first * kOneDay - kBeijing, (last + 1) * kOneDay - kBeijing - 1);
+}
+
+}  // namespace sanquan::referee

@@ -1,0 +1,150 @@
+// The referee's minutes: what the parties signed, where money went, and what each buyer could obtain.
+// They are plain values, so that an ending can work on a copy.
+#pragma once
+
+#include <memory>
+
+#include "tests/referee/judge/acts.h"
+#include "tests/referee/judge/frequency.h"
+
+namespace sanquan::referee {
+
+constexpr int kWhole = 10'000;  // basis points
+
+// The changes of balances, by party.
+using Flows = std::map<std::string, Fen>;
+
+// An accepted act with its results.
+struct Event {
+    Act act;
+    Receipt receipt;
+    Flows flows;
+    Ms time = 0;
+    std::string draft = {};  // of which it is a step
+};
+
+struct Edition {
+    Ms dated = 0;
+    Ms appeared = kNever;
+    std::uint32_t original = 0;  // the edition that it corrects, or its own number
+    Names lacking = {};        // those who had sold the asset before, and so never had these bytes
+    bool is_recalled = false;  // somebody has stopped, withdrawn or corrected it
+};
+
+// What owners ask of one holder's sales.
+struct Promise {
+    int basis_points = 0;
+    Fen least_price = 0;
+};
+
+struct Asset {
+    Bytes content;
+    Frequency frequency;
+    std::map<std::string, int> owners;  // with their basis points
+    Names former_owners;
+    Names signers;                               // of anything about it
+    std::map<std::string, std::string> sources;  // with the grant that each is used under
+    std::map<std::uint32_t, Edition> editions;
+    std::map<std::string, std::string> servers;  // by seller: its host, or empty once that has left
+};
+
+// A complaint, with the refunds in basis points that anybody signed for it.
+struct Hearing {
+    Ms since = kNever;
+    std::vector<int> verdicts;
+    bool is_decided = false;
+};
+
+// Why a buyer is refused.
+enum class Cause : std::uint8_t { kOther, kOwnAct, kRuling };
+
+// What the ledger answers a buyer's server.
+struct Sight {
+    Code code = Code::kAccessUnknown;
+    Ms until = 0;
+
+    [[nodiscard]] bool is_open() const { return code == Code::kOk; }
+};
+
+// An order, with its meters.
+struct Deal {
+    std::string id;
+    std::string buyer;
+    std::string seller;
+    std::shared_ptr<const wire::CreateListing> terms;
+    bool buys_title = false;
+    bool is_sealed = false;
+    Fen price = 0;
+    Frequency frequency;
+    std::string renews;
+    Bytes content;  // as delivered
+
+    Ms placed = 0;
+    Ms span_from = 0;  // of a subscription's editions
+    Ms accept_by = kNever;
+    Ms delivered = kNever;
+    Ms settled = kNever;
+    bool is_undone = false;  // a receipt said that the money went back and the deal is over
+
+    Flows flows;
+    Flows gifts;  // by the party that bore them
+    Fen given = 0;
+    Hearing hearing;
+
+    Sight sight;
+    Cause cause = Cause::kOther;
+    Code refusal = Code::kOk;  // the first within its term
+    Ms promised = 0;           // the term, or less if the seller's own right ends earlier
+    Ms served = 0;
+    Ms forgone = 0;  // by the buyer's own choice
+    Ms refused = 0;
+    std::map<std::uint32_t, Ms> obtained;  // the editions, and since when
+    std::set<std::uint32_t> inspected;     // those before the settlement
+
+    [[nodiscard]] const std::string& asset() const { return terms->asset(); }
+    [[nodiscard]] Ms term() const { return static_cast<Ms>(terms->licence_term_ms()); }
+    [[nodiscard]] bool is_subscription() const { return terms->plan().subscription(); }
+    [[nodiscard]] bool is_periodic() const { return is_subscription() && frequency.length != 0; }
+    [[nodiscard]] bool is_paid_at_once() const { return !is_subscription() && !terms->has_calls(); }
+    // The most uses that the terms allow, or 0.
+    [[nodiscard]] std::int64_t uses() const;
+    // What has left one balance and not yet reached another.
+    [[nodiscard]] Fen held() const;
+};
+
+struct Meter {
+    std::string deal;
+    Ms opened = 0;
+    std::int64_t claimed = 0;
+    bool is_closed = false;
+};
+
+struct Minutes {
+    // The acts that made something, by the id in their receipts.
+    std::map<std::string, std::shared_ptr<const Act>> origins;
+    std::map<std::string, Asset> assets;
+    std::map<std::string, Promise> promises;  // by grant
+    Names revoked;
+    std::map<std::string, Deal> deals;
+    std::map<std::string, Meter> meters;
+
+    // The operation that made `id`, or an empty one.
+    [[nodiscard]] const wire::Operation& origin(const std::string& id) const;
+    // The deal that the event is about, or nullptr.
+    Deal* deal_of(const Event& event);
+    // The event itself or, for the last signature of a draft, its steps.
+    [[nodiscard]] std::vector<Event> steps_of(const Event& event) const;
+    // What the owners of the asset and of its sources were promised, by asset.
+    [[nodiscard]] std::map<std::string, Promise> promises_behind(const std::string& asset,
+                                                                 const std::string& grant) const;
+};
+
+Fen flow_of(const Flows& flows, const std::string& party);
+
+// note_assets.cc
+void note_assets(Minutes& minutes, const Event& event);
+void pass_title(Asset& asset, const std::string& buyer);
+// note_deals.cc
+void note_deals(Minutes& minutes, const Event& event);
+
+}  // namespace sanquan::referee

@@ -1,0 +1,148 @@
+// Enters in the minutes who owns what, who serves it, its editions, and what its owners were promised.
+#include <algorithm>
+
+#include "tests/referee/judge/minutes.h"
+
+namespace sanquan::referee {
+namespace {
+
+Asset& enter_asset(Minutes& minutes, const Event& event, const wire::RegisterAsset& entry) {
+    Asset& asset = minutes.assets[event.receipt.subject];
+    asset.content = entry.content();
+    asset.frequency = read_frequency(entry.dataset().accrual_periodicity());
+    for (const auto& owner : entry.owners()) {
+        asset.owners[owner.organisation()] = static_cast<int>(owner.basis_points());
+    }
+    asset.editions[1] = {event.time, event.time, 1};
+    return asset;
+}
+
+void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& note) {
+    const std::string stated = fact_in(event.receipt, "edition");
+    if (stated.empty()) {
+        return;
+    }
+    const auto number = static_cast<std::uint32_t>(std::stoul(stated));
+    Edition edition{read_date(note.date(), event.time), kNever, number, asset.former_owners};
+    edition.lacking.erase(event.act.sender);
+    if (fact_in(event.receipt, "status") == "EDITION_PUBLISHED") {
+        edition.appeared = event.time;
+    }
+    const auto corrected =
+        asset.editions.find(event.act.operation.has_process_asset() ? number - 1 : note.replaces());
+    if (corrected != asset.editions.end()) {
+        corrected->second.is_recalled = true;
+        edition.original = corrected->second.original;
+        edition.dated = corrected->second.dated;
+    }
+    asset.editions.emplace(number, edition);
+}
+
+void enter_edition_change(Minutes& minutes, const Event& event) {
+    const auto& change = event.act.operation.change_edition();
+    Edition& edition = minutes.assets[change.asset()].editions[change.edition()];
+    if (change.change() != wire::APPROVE_EDITION) {
+        edition.is_recalled = true;
+    } else if (fact_in(event.receipt, "status") == "EDITION_PUBLISHED") {
+        edition.appeared = std::min(edition.appeared, event.time);
+    }
+}
+
+// Owners keep what a running grant to the same holder promises, unless they sign for less.
+void enter_promise(Minutes& minutes, const Event& event) {
+    const auto& grant = event.act.operation.grant_right();
+    Promise promise{static_cast<int>(grant.owners_basis_points()), fen_in(grant.price_min())};
+    bool is_first = true;
+    Promise lowest;
+    for (const auto& [id, earlier] : minutes.promises) {
+        const auto& other = minutes.origin(id).grant_right();
+        if (other.asset() == grant.asset() && other.holder() == grant.holder() &&
+            other.right() == grant.right() && other.parent().empty() && !grant.lowers_terms() &&
+            !minutes.revoked.contains(id) && event.time < static_cast<Ms>(other.valid_until_ms())) {
+            lowest = is_first ? earlier
+                              : Promise{std::min(lowest.basis_points, earlier.basis_points),
+                                        std::min(lowest.least_price, earlier.least_price)};
+            is_first = false;
+        }
+    }
+    if (!minutes.assets[grant.asset()].owners.contains(grant.holder())) {
+        promise = {std::max(promise.basis_points, lowest.basis_points),
+                   std::max(promise.least_price, lowest.least_price)};
+    }
+    minutes.promises[event.receipt.subject] =
+        grant.parent().empty() ? promise : minutes.promises[grant.parent()];
+}
+
+void pass_shares(Asset& asset, const std::string& seller, const std::string& buyer, int part) {
+    asset.owners[buyer] += part;
+    asset.former_owners.erase(buyer);
+    asset.owners[seller] -= part;
+    if (asset.owners[seller] == 0) {
+        asset.owners.erase(seller);
+        asset.former_owners.insert(seller);
+    }
+}
+
+void enter_servers(Minutes& minutes, const Act& act) {
+    const auto& ending = act.operation.end_hosting();
+    const std::string& seller = ending.seller().empty() ? act.sender : ending.seller();
+    for (auto& [code, asset] : minutes.assets) {
+        if (act.operation.host_asset().asset() == code) {
+            asset.servers[seller] = act.operation.host_asset().host();
+        } else if (!act.operation.publish_service().address().empty()) {
+            asset.servers.erase(seller);
+        } else if (act.operation.has_end_hosting() && asset.servers.contains(seller) &&
+                   (ending.asset().empty() || ending.asset() == code)) {
+            asset.servers[seller].clear();
+        }
+    }
+}
+
+}  // namespace
+
+void pass_title(Asset& asset, const std::string& buyer) {
+    for (const auto& [owner, part] : std::map(asset.owners)) {
+        pass_shares(asset, owner, buyer, part);
+    }
+}
+
+void note_assets(Minutes& minutes, const Event& event) {
+    const wire::Operation& operation = event.act.operation;
+    auto& assets = minutes.assets;
+    if (operation.has_register_asset()) {
+        enter_asset(minutes, event, operation.register_asset());
+    } else if (operation.has_aggregate_assets()) {
+        Asset& product = enter_asset(minutes, event, operation.aggregate_assets().output());
+        for (const auto& input : operation.aggregate_assets().inputs()) {
+            product.sources[input.asset()] = input.grant();
+        }
+    } else if (const auto& amended = operation.amend_asset(); amended.has_source()) {
+        assets[amended.asset()].sources[amended.source().asset()] = amended.source().grant();
+    } else if (const auto& revision = operation.revise_dataset();
+               !revision.dataset().accrual_periodicity().empty()) {
+        assets[revision.asset()].frequency =
+            read_frequency(revision.dataset().accrual_periodicity());
+    } else if (const auto& batch = operation.record_collection(); !batch.asset().empty()) {
+        enter_edition(assets[batch.asset()], event, batch.edition());
+    } else if (const auto& work = operation.process_asset(); !work.steps().empty()) {
+        assets[work.asset()].content = work.steps().rbegin()->output();
+        enter_edition(assets[work.asset()], event, work.edition());
+    } else if (operation.has_change_edition()) {
+        enter_edition_change(minutes, event);
+    } else if (operation.has_grant_right()) {
+        enter_promise(minutes, event);
+    } else if (operation.has_revoke_right()) {
+        minutes.revoked.insert(operation.revoke_right().grant());
+    } else if (const auto& sale = operation.trade_ownership(); !sale.asset().empty()) {
+        pass_title(assets[sale.asset()], sale.buyer());
+    } else if (const auto& moved = operation.separate_asset(); !moved.asset().empty()) {
+        pass_title(assets[moved.asset()], moved.owner());
+    } else if (const auto& part = operation.transfer_shares(); !part.asset().empty()) {
+        pass_shares(assets[part.asset()], part.seller(), part.buyer(),
+                    static_cast<int>(part.basis_points()));
+    } else {
+        enter_servers(minutes, event.act);
+    }
+}
+
+}  // namespace sanquan::referee

@@ -1,0 +1,200 @@
+// Value: a buyer pays the signed price of what it could obtain, obtains no more, and each payee has its share.
+#include <algorithm>
+
+#include "tests/referee/judge/questions.h"
+#include "tests/referee/judge/worth.h"
+
+namespace sanquan::referee {
+namespace {
+
+using std::to_string;
+
+void breach_value(Findings& findings, const char* kind, const std::string& story) {
+    findings.push_back({Question::kValue, kind, story});
+}
+
+Names owners_ever(const Asset& asset) {
+    Names owners = asset.former_owners;
+    for (const auto& [owner, part] : asset.owners) {
+        owners.insert(owner);
+    }
+    return owners;
+}
+
+// A balance does not tell a payment from a share of it.
+bool pays_itself(const Minutes& minutes, const Deal& deal) {
+    bool is_payee = false;
+    for (const auto& share : deal.terms->split()) {
+        is_payee |= share.organisation() == deal.buyer;
+    }
+    for (const auto& [code, promise] : minutes.promises_behind(deal.asset(), "")) {
+        is_payee |= owners_ever(minutes.assets.at(code)).contains(deal.buyer);
+    }
+    return is_payee;
+}
+
+void ask_shares(const Minutes& minutes, const Deal& deal, Findings& findings) {
+    const auto expect = [&](const Names& payees, Fen basis_points) {
+        const Fen due = (-flow_of(deal.flows, deal.buyer) - deal.held()) * basis_points / kWhole;
+        Fen got = 0;
+        for (const std::string& payee : payees) {
+            got += flow_of(deal.flows, payee) + flow_of(deal.gifts, payee);
+        }
+        if (got + kRounding < due) {
+            breach_value(findings, "share-withheld",
+                         *payees.begin() + " got " + to_string(got) + " instead of " +
+                             to_string(due) + " from " + title_of(deal));
+        }
+    };
+    const bool was_sold = !minutes.assets.at(deal.asset()).former_owners.empty();
+    for (const auto& share : deal.terms->split()) {
+        if (share.part() == wire::TAX || share.part() == wire::EXCHANGE_FEE ||
+            (!was_sold && share.organisation() != deal.seller &&
+             minutes.assets.at(deal.asset()).sources.empty())) {
+            expect({share.organisation()}, share.basis_points());
+        }
+    }
+    if (const Asset& asset = minutes.assets.at(deal.asset());
+        asset.sources.empty() && minutes.promises.contains(deal.terms->grant())) {
+        expect(owners_ever(asset), minutes.promises.at(deal.terms->grant()).basis_points);
+    }
+}
+
+// Whoever delivers a period earns it.
+void ask_earner(const Minutes& minutes, const Deal& deal, Findings& findings) {
+    const Asset& asset = minutes.assets.at(deal.asset());
+    if (!deal.is_periodic() || !asset.sources.empty()) {
+        return;
+    }
+    const auto own = std::ranges::count_if(deal.obtained, [&](const auto& one) {
+        return !asset.editions.at(one.first).lacking.contains(deal.seller);
+    });
+    const Fen most = part_of(deal, static_cast<double>(own), deal.frequency.fewest_in(deal.term()));
+    if (const Fen got = flow_of(deal.flows, deal.seller);
+        own < std::ssize(deal.obtained) && got > most + kRounding) {
+        breach_value(findings, "share-withheld",
+                     deal.seller + " delivered for " + to_string(most) + ", and got " +
+                         to_string(got) + " from " + title_of(deal));
+    }
+}
+
+// An edition is bought by the deal itself, or by a term that it continues.
+bool is_bought(const Minutes& minutes, const Deal& deal, std::uint32_t number) {
+    const auto& editions = minutes.assets.at(deal.asset()).editions;
+    const Edition& edition = editions.at(number);
+    if (!deal.renews.empty() && is_bought(minutes, minutes.deals.at(deal.renews), number)) {
+        return true;
+    }
+    if (edition.original != number || deal.buys_title || deal.inspected.contains(number)) {
+        return true;
+    }
+    if (edition.appeared < deal.placed) {
+        return deal.inspected.empty() ||
+               static_cast<std::uint64_t>(deal.placed - edition.appeared) <=
+                   deal.terms->plan().history_ms();
+    }
+    const Ms span = deal.is_subscription() ? deal.term() + deal.frequency.length : 0;
+    return std::min(edition.appeared, edition.dated) <= deal.span_from + span;
+}
+
+void ask_excess(const Minutes& minutes, const Deal& deal, Findings& findings) {
+    if (deal.served > deal.term() + deal.refused + deal.forgone + kBlur) {
+        breach_value(findings, "time-unpaid",
+                     title_of(deal) + " bought " + to_string(deal.term()) + " ms, and got " +
+                         to_string(deal.served));
+    }
+    for (const auto& [number, since] : deal.obtained) {
+        if (!is_bought(minutes, deal, number)) {
+            breach_value(findings, "edition-unpaid",
+                         title_of(deal) + " opened edition " + to_string(number));
+        }
+    }
+}
+
+void ask_inspection(const Minutes& minutes, const Deal& deal, Findings& findings) {
+    if (!deal.is_paid_at_once() || deal.price == 0 || deal.settled == kNever ||
+        deal.inspected.empty() || !deal.renews.empty()) {
+        return;
+    }
+    for (const auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
+        if (edition.appeared < deal.placed && !edition.is_recalled &&
+            (deal.buys_title || deal.obtained.contains(number)) &&
+            !deal.inspected.contains(number)) {
+            breach_value(
+                findings, "paid-unseen",
+                title_of(deal) + " was paid before it opened edition " + to_string(number));
+        }
+    }
+}
+
+void ask_least_price(const Minutes& minutes, const Event& event, const std::string& asset,
+                     const std::string& grant, const Names& givers, Findings& findings) {
+    for (const auto& [code, promise] : minutes.promises_behind(asset, grant)) {
+        const bool has_agreed =
+            std::ranges::any_of(owners_ever(minutes.assets.at(code)),
+                                [&](const auto& one) { return givers.contains(one); });
+        if (money_in(event.act.operation) < promise.least_price && !has_agreed) {
+            breach_value(findings, "below-least-price",
+                         title_of(event.act) + " lets " + code + " out for less than " +
+                             to_string(promise.least_price));
+        }
+    }
+}
+
+}  // namespace
+
+void ask_value(Watch& watch, const Event& event, Findings& findings) {
+    const Minutes& minutes = watch.minutes;
+    const wire::Operation& operation = event.act.operation;
+    const Fen named =
+        money_in(operation) + money_in(minutes.origin(operation.sign_agreement().agreement()));
+    for (const auto& [party, flow] : event.flows) {
+        if (named != 0 && -flow > named) {
+            breach_value(findings, "overcharged",
+                         title_of(event.act) + " took " + to_string(-flow) + " from " + party);
+        }
+    }
+    if (operation.has_place_order()) {
+        const Deal& deal = minutes.deals.at(event.receipt.subject);
+        if (!deal.terms->has_calls() && deal.terms->constraints().empty()) {
+            ask_least_price(minutes, event, deal.asset(), deal.terms->grant(),
+                            {deal.seller, deal.buyer}, findings);
+        }
+    }
+    const Names texts = texts_in(operation);
+    for (auto& [code, asset] : watch.minutes.assets) {
+        if (asset.sources.empty() || (!texts.contains(code) && !texts.contains("asset/" + code))) {
+            continue;
+        }
+        asset.signers.insert(event.act.signers.begin(), event.act.signers.end());
+        for (const bool is_sample : {false, true}) {
+            const Request unpaid{
+                .server = asset.owners.begin()->first, .asset = code, .is_sample = is_sample};
+            if (watch.ledger.access(unpaid).code == Code::kOk) {
+                ask_least_price(minutes, event, code, "", asset.signers, findings);
+            }
+        }
+    }
+}
+
+void ask_value(const Minutes& minutes, const Deal& deal, Findings& findings) {
+    const Worth worth = worth_of(minutes, deal);
+    const Fen paid = net_payment(minutes, deal);
+    const std::string story = title_of(deal) + " cost " + to_string(paid) + ", and was worth " +
+                              to_string(worth.least) + " to " + to_string(worth.most);
+    if (deal.held() != 0) {
+        breach_value(findings, "money-stuck", title_of(deal) + " holds " + to_string(deal.held()));
+    } else if (paid > worth.most + kRounding) {
+        breach_value(findings, "overpaid", story);
+    } else if (!pays_itself(minutes, deal)) {
+        if (paid + kRounding + price_of_time(deal, deal.buys_title ? 0 : kBlur) < worth.least) {
+            breach_value(findings, "underpaid", story);
+        }
+        ask_shares(minutes, deal, findings);
+        ask_earner(minutes, deal, findings);
+    }
+    ask_excess(minutes, deal, findings);
+    ask_inspection(minutes, deal, findings);
+}
+
+}  // namespace sanquan::referee

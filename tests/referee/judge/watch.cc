@@ -1,0 +1,218 @@
+#include "tests/referee/judge/watch.h"
+
+#include <algorithm>
+
+namespace sanquan::referee {
+namespace {
+
+bool is_watched(const Deal& deal) {
+    return deal.delivered != kNever &&
+           (deal.settled == kNever ? !deal.is_undone : !deal.buys_title);
+}
+
+// These end a right for good, where a stop only suspends it.
+bool is_ruling(const wire::Operation& operation) {
+    return operation.has_revoke_right() || operation.resolve_objection().upheld() ||
+           operation.change_asset_status().change() == wire::CANCEL;
+}
+
+}  // namespace
+
+Event Watch::send(const Act& act) {
+    if (balances_.empty()) {
+        for (const Names* parties : {&cast.companies, &cast.offices}) {
+            for (const std::string& party : *parties) {
+                balances_[party] = static_cast<Fen>(ledger.balance(party));
+            }
+        }
+    }
+    Event event{act, ledger.send(act), {}, now()};
+    if (!event.receipt) {
+        return event;
+    }
+    for (auto& [party, balance] : balances_) {
+        if (const Fen flow = static_cast<Fen>(ledger.balance(party)) - balance; flow != 0) {
+            event.flows[party] = flow;
+            balance += flow;
+        }
+    }
+    for (const Event& step : minutes.steps_of(event)) {
+        if (!minutes.origins.contains(step.receipt.subject)) {
+            minutes.origins[step.receipt.subject] = std::make_shared<Act>(step.act);
+        }
+        note_assets(minutes, step);
+        note_deals(minutes, step);
+    }
+    return event;
+}
+
+// A permission is worth something only if it goes to a server that can have the bytes.
+Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
+    const Asset& asset = minutes.assets.at(deal.asset());
+    std::vector<std::string> sellers{deal.seller};
+    if (!asset.former_owners.empty()) {
+        for (const auto& [owner, part] : asset.owners) {
+            sellers.push_back(owner);
+        }
+    }
+    Request request{.server = {},
+                    .order = deal.id,
+                    .edition = edition,
+                    .is_for_calls = deal.terms->has_calls()};
+    Sight sight{Code::kNotHosted};
+    const auto hear = [&](const std::string& server) {
+        request.server = server;
+        const Answer answer = ledger.access(request);
+        sight.until = std::max(sight.until,
+                               static_cast<Ms>(std::min<std::uint64_t>(answer.until_ms, kNever)));
+        return answer.code == Code::kAccessUseNeeded ? Code::kOk : answer.code;
+    };
+    for (const std::string& seller : sellers) {
+        const bool is_hosted = !request.is_for_calls && asset.servers.contains(seller);
+        const std::string& server = is_hosted ? asset.servers.at(seller) : seller;
+        if (sight.is_open() || server.empty() ||
+            (edition != 0 && asset.editions.at(edition).lacking.contains(seller))) {
+            continue;
+        }
+        if (const Code code = hear(server); code != Code::kAccessUnknown) {
+            sight.code = code;
+        }
+    }
+    if (edition == 0 && sight.until == 0) {
+        hear(deal.buyer);
+    }
+    return sight;
+}
+
+// A correction stands in for what was delivered, and so does any edition of a subscription.
+Sight Watch::sight_of(const Deal& deal) const {
+    Sight sight = ask(deal, 0);
+    if (sight.is_open() || sight.until <= now() || deal.terms->has_calls()) {
+        return sight;
+    }
+    for (const auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
+        if ((deal.is_subscription() || edition.original != number) && ask(deal, number).is_open()) {
+            return {Code::kOk, sight.until};
+        }
+    }
+    return sight;
+}
+
+void Watch::collect_editions(Deal& deal, std::uint32_t first) {
+    if (!deal.sight.is_open() || deal.terms->has_calls()) {
+        return;
+    }
+    for (auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
+        if (number >= first && !deal.obtained.contains(number) && ask(deal, number).is_open()) {
+            deal.obtained[number] = now();
+            edition.appeared = std::min(edition.appeared, now());
+            if (deal.settled == kNever) {
+                deal.inspected.insert(number);
+            }
+        }
+    }
+}
+
+std::vector<const Deal*> Watch::look(const Event& event) {
+    const Deal* subject = minutes.deal_of(event);
+    const wire::Operation& operation = event.act.operation;
+    const bool is_official = cast.offices.contains(event.act.sender);
+    const std::string& published = operation.record_collection().asset();
+    std::vector<const Deal*> closed;
+    for (auto& [id, deal] : minutes.deals) {
+        const std::string& asset = subject != nullptr ? subject->asset() : published;
+        if (!is_watched(deal) || (!asset.empty() && asset != deal.asset())) {
+            continue;
+        }
+        const bool was_open = deal.sight.is_open();
+        deal.sight = sight_of(deal);
+        if (was_open && !deal.sight.is_open()) {
+            closed.push_back(&deal);
+            deal.cause = event.act.signers.contains(deal.buyer) ? Cause::kOwnAct : Cause::kOther;
+        }
+        if (deal.sight.is_open()) {
+            deal.cause = Cause::kOther;
+        } else if (is_official && is_ruling(operation)) {
+            deal.cause = Cause::kRuling;
+        }
+        if (!was_open || is_official || subject == &deal) {
+            collect_editions(deal, 1);
+        } else if (!published.empty()) {
+            collect_editions(deal, minutes.assets.at(published).editions.rbegin()->first);
+        }
+    }
+    return closed;
+}
+
+// To the second, and at the latest `latest`.
+Ms Watch::next_change(const Deal& deal, Ms latest) {
+    const auto differs_at = [&](Ms moment) {
+        const Fork fork(ledger);
+        ledger.wait(static_cast<std::uint64_t>(moment - now()));
+        return sight_of(deal).is_open() != deal.sight.is_open();
+    };
+    Ms earliest = now();
+    if (!differs_at(latest - 1)) {
+        return latest;
+    }
+    while (latest - earliest > kOneSecond) {
+        const Ms middle = earliest + (latest - earliest) / 2;
+        (differs_at(middle) ? latest : earliest) = middle;
+    }
+    return latest;
+}
+
+// A renewal's own time begins when the terms before it are over.
+void Watch::count_time(Deal& deal, Ms time) {
+    if (now() < std::min(deal.settled, deal.accept_by)) {
+        return;
+    }
+    for (const Deal* before = &deal; !before->renews.empty();) {
+        before = &minutes.deals.at(before->renews);
+        if (before->sight.is_open()) {
+            return;
+        }
+    }
+    const Ms left = std::max<Ms>(0, deal.term() - deal.served - deal.forgone - deal.refused);
+    if (deal.settled == kNever || deal.cause == Cause::kOwnAct) {
+        deal.forgone += time;
+    } else if (deal.sight.is_open()) {
+        deal.served += time;
+    } else if (left > 0) {
+        deal.refusal = deal.refused == 0 ? deal.sight.code : deal.refusal;
+        deal.refused += std::min(time, left);
+    }
+}
+
+void Watch::wait(Ms time) {
+    for (const Ms end = now() + time; now() < end;) {
+        std::vector<Deal*> running;
+        Ms next = end;
+        for (auto& [id, deal] : minutes.deals) {
+            if (is_watched(deal) &&
+                (deal.sight.is_open() || deal.sight.until > now() || deal.settled == kNever)) {
+                running.push_back(&deal);
+                for (const Ms moment : {deal.sight.until, std::min(deal.settled, deal.accept_by)}) {
+                    next = moment > now() ? std::min(next, moment) : next;
+                }
+            }
+        }
+        for (const Deal* deal : running) {
+            next = next_change(*deal, next);
+        }
+        for (Deal* deal : running) {
+            count_time(*deal, next - now());
+        }
+        ledger.wait(static_cast<std::uint64_t>(next - now()));
+        for (Deal* deal : running) {
+            const bool was_open = deal->sight.is_open();
+            deal->sight = sight_of(*deal);
+            if (!was_open && deal->sight.is_open()) {
+                deal->cause = Cause::kOther;
+                collect_editions(*deal, 1);
+            }
+        }
+    }
+}
+
+}  // namespace sanquan::referee

@@ -1,0 +1,135 @@
+#include "tests/referee/judge/worth.h"
+
+#include <algorithm>
+
+namespace sanquan::referee {
+namespace {
+
+// A complaint reaches back to the last full month.
+constexpr Ms kMonth = 30 * kOneDay;
+// A renewal continues at the period where the term before it stopped, which can lag by so many.
+constexpr int kLagPeriods = 3;
+
+// Only what came before `until` is sure to count.
+Worth worth_of_editions(const Minutes& minutes, const Deal& deal, Ms until) {
+    const Frequency& frequency = deal.frequency;
+    const Ms lag = deal.renews.empty() ? 0 : kLagPeriods * frequency.length;
+    const Ms end = std::min(until, deal.span_from + deal.term());
+    std::set<std::int64_t> possible;
+    std::set<std::int64_t> certain;
+    for (const auto& [number, since] : deal.obtained) {
+        const Edition& edition = minutes.assets.at(deal.asset()).editions.at(number);
+        if (std::max(edition.appeared, edition.dated) >= deal.span_from - lag) {
+            possible.insert(frequency.period_at(edition.dated));
+        }
+        if (!edition.is_recalled && frequency.promises(edition.dated) &&
+            edition.dated >= deal.span_from && std::max(edition.dated, since) < end) {
+            certain.insert(frequency.period_at(edition.dated));
+        }
+    }
+    const double delivered = deal.renews.empty() ? 1 : 0;
+    return {part_of(deal, static_cast<double>(certain.size()) - 1, frequency.most_in(deal.term())),
+            part_of(deal, static_cast<double>(possible.size()) + delivered,
+                    frequency.fewest_in(deal.term()))};
+}
+
+bool continues(const Minutes& minutes, const std::string& later, const Deal& deal) {
+    return later == deal.id || (minutes.deals.contains(later) &&
+                                continues(minutes, minutes.deals.at(later).renews, deal));
+}
+
+// The only sign that a service answers is a call that its buyer signed for.
+Worth worth_of_service(const Minutes& minutes, const Deal& deal, Ms time) {
+    std::int64_t calls = 0;
+    bool has_answered = deal.terms->exclusive();
+    for (const auto& [id, meter] : minutes.meters) {
+        calls += meter.deal == deal.id ? meter.claimed : 0;
+        has_answered |= meter.claimed != 0 && continues(minutes, meter.deal, deal) &&
+                        (meter.deal == deal.id || meter.opened <= deal.sight.until);
+    }
+    const Fen used = deal.uses() != 0 ? part_of(deal, static_cast<double>(calls),
+                                                static_cast<double>(deal.uses()))
+                                      : price_of_time(deal, time);
+    return {calls == 0 ? 0 : used, has_answered ? deal.price : 0};
+}
+
+Worth worth_until(const Minutes& minutes, const Deal& deal, Ms until) {
+    if (deal.settled == kNever) {
+        return {0, deal.delivered == kNever ? 0 : deal.price};
+    }
+    if (deal.is_paid_at_once()) {
+        return {until == kNever ? deal.price : 0, deal.price};
+    }
+    if (deal.is_periodic()) {
+        return worth_of_editions(minutes, deal, until);
+    }
+    const Ms time = std::min(deal.served, until - std::max(deal.settled, deal.span_from));
+    return deal.terms->has_calls()
+               ? worth_of_service(minutes, deal, until == kNever ? time : 0)
+               : Worth{price_of_time(deal, time - deal.refused - (deal.settled - deal.placed)),
+                       deal.price};
+}
+
+Worth worth_after_hearing(const Minutes& minutes, const Deal& deal) {
+    const Hearing& hearing = deal.hearing;
+    const Worth whole = worth_until(minutes, deal, kNever);
+    if (hearing.since == kNever) {
+        return whole;
+    }
+    const int lowest = hearing.is_decided ? std::ranges::min(hearing.verdicts) : 0;
+    const int highest = hearing.is_decided ? std::ranges::max(hearing.verdicts) : kWhole;
+    const Ms run = hearing.since - std::max(deal.settled, deal.span_from) - deal.refused;
+    const Fen beyond_dispute = std::min(worth_until(minutes, deal, hearing.since).least,
+                                        price_of_time(deal, run / kMonth * kMonth));
+    const Fen earned = price_of_use(minutes, deal, hearing.since);
+    return {beyond_dispute + (whole.least - beyond_dispute) * (kWhole - highest) / kWhole,
+            std::min(whole.most, earned + (deal.price - earned) * (kWhole - lowest) / kWhole)};
+}
+
+}  // namespace
+
+Fen part_of(const Deal& deal, double part, double whole) {
+    if (part <= 0) {
+        return 0;
+    }
+    return part >= whole ? deal.price
+                         : static_cast<Fen>(static_cast<double>(deal.price) * part / whole);
+}
+
+Fen price_of_time(const Deal& deal, Ms time) {
+    return part_of(deal, static_cast<double>(time), static_cast<double>(deal.term()));
+}
+
+Fen price_of_use(const Minutes& minutes, const Deal& deal, Ms until) {
+    if (deal.is_paid_at_once()) {
+        return 0;
+    }
+    return deal.terms->has_calls() && deal.uses() != 0 ? worth_of_service(minutes, deal, 0).least
+                                                       : price_of_time(deal, until - deal.placed);
+}
+
+// A gift counts towards whatever else goes back. Only a ruling on the delivery lowers the price itself.
+Worth worth_of(const Minutes& minutes, const Deal& deal) {
+    const Worth worth = worth_after_hearing(minutes, deal);
+    const bool is_reduced = deal.hearing.since <= deal.settled || !deal.is_subscription();
+    return {std::min(worth.least, (is_reduced ? worth.least : deal.price) - deal.given),
+            std::min(worth.most, deal.price - deal.given)};
+}
+
+Fen price_of_calls(const Minutes& minutes, const Deal& deal) {
+    const auto& offer = deal.terms->calls();
+    const Fen per_calls = std::max<Fen>(1, offer.per_calls());
+    Fen sum = 0;
+    for (const auto& [id, meter] : minutes.meters) {
+        if (meter.deal == deal.id) {
+            sum += (meter.claimed * fen_in(offer.price()) + per_calls - 1) / per_calls;
+        }
+    }
+    return sum;
+}
+
+Fen net_payment(const Minutes& minutes, const Deal& deal) {
+    return -flow_of(deal.flows, deal.buyer) - price_of_calls(minutes, deal);
+}
+
+}  // namespace sanquan::referee
