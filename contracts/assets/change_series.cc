@@ -1,4 +1,5 @@
-// ChangeSeries: an office says whether it must see each edition, or the owners say who may publish for them.
+// ChangeSeries: an office says whether it must see each edition, the owners say who may publish for them, or a
+// publisher says that a period has no data.
 #include <algorithm>
 #include <array>
 #include <cstdint>
@@ -11,6 +12,8 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/state_keys.h"
@@ -21,7 +24,8 @@ namespace {
 constexpr int kPublishersMax = 8;
 
 bool names_publisher(const wire::ChangeSeries& operation) {
-    return operation.change() >= wire::ALLOW_PUBLISHER;
+    return operation.change() == wire::ALLOW_PUBLISHER ||
+           operation.change() == wire::FORBID_PUBLISHER;
 }
 
 // The sender's offices among those that can stop the asset's editions.
@@ -71,14 +75,22 @@ void change_publishers(const ReadView& view, const wire::ChangeSeries& operation
 
 }  // namespace
 
-Verdict ChangeSeriesContract::preflight(const Operation& operation, const Context& /*context*/) {
+Verdict ChangeSeriesContract::preflight(const Operation& operation, const Context& context) {
+    const bool says_no_data =
+        operation.change() == wire::SAY_NO_DATA && context.has(Change::kSeriesHaveCalendars);
     if (operation.change() < wire::REVIEW_EACH_EDITION ||
-        operation.change() > wire::FORBID_PUBLISHER) {
+        (operation.change() > wire::FORBID_PUBLISHER && !says_no_data)) {
         return refuse(Code::kBadChoice, {fact("field", "change")});
     }
     if (names_publisher(operation) == operation.publisher().empty()) {
         return refuse(Code::kBadChoice, {fact("field", "publisher")});
     }
+    if (!says_no_data && !operation.date().empty()) {
+        return refuse(Code::kBadChoice, {fact("field", "date")});
+    }
+    wire::EditionNote note;
+    note.set_date(operation.date());
+    SANQUAN_TRY_PASS(check_edition_note(note));
     return operation.by_server() && operation.change() != wire::ALLOW_PUBLISHER
                ? refuse(Code::kBadChoice, {fact("field", "by_server")})
                : kPass;
@@ -88,6 +100,13 @@ Verdict ChangeSeriesContract::check(const Preflighted<Operation>& stage, const R
     const auto& [operation, context] = stage;
     const std::string& code = operation.asset();
     SANQUAN_TRY_PASS(require_asset(view, code));
+    if (operation.change() == wire::SAY_NO_DATA) {
+        SANQUAN_TRY_PASS(certified(view, context, code));
+        SANQUAN_TRY_PASS(require_publisher(view, context, code));
+        SANQUAN_TRY_PASS(require_approved_series(view, context, code));
+        return require_empty_period(view, context, code,
+                                    dated_moment(operation.date(), context.time));
+    }
     SANQUAN_TRY_PASS(names_publisher(operation)
                          ? require_owner_signatures(view, context, *peek_asset(view, code))
                          : require_freezer(view, context, keys::asset(code)));
@@ -109,7 +128,9 @@ Verdict ChangeSeriesContract::check(const Preflighted<Operation>& stage, const R
 Outcome ChangeSeriesContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [operation, context] = stage;
     EditionLog log(overlay, context, operation.asset());
-    if (names_publisher(operation)) {
+    if (operation.change() == wire::SAY_NO_DATA) {
+        log.periods()->say_no_data(dated_moment(operation.date(), context.time));
+    } else if (names_publisher(operation)) {
         change_publishers(overlay, operation, log.series());
     } else {
         for (const wire::Role office : offices_over_series(overlay, context, operation.asset())) {

@@ -13,6 +13,7 @@
 #include "contracts/policy/dates.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/dataset_rules.h"
@@ -84,7 +85,12 @@ EditionLog::EditionLog(Overlay& overlay, const Context& context, std::string cod
     : overlay_(overlay),
       context_(context),
       code_(std::move(code)),
-      series_(*series_of(overlay, code_)) {}
+      series_(*series_of(overlay, code_)) {
+    if (context.has(Change::kSeriesHaveCalendars) &&
+        (is_live_data(overlay, code_) || exists<tables::Calendar>(overlay, code_))) {
+        periods_.emplace(overlay, context, code_, series_);
+    }
+}
 
 EditionLog::~EditionLog() { store(overlay_, keys::series(code_), series_); }
 
@@ -129,16 +135,22 @@ wire::EditionRecord EditionLog::next_edition(const Bytes& content, const wire::E
     return edition;
 }
 
+bool EditionLog::keeps_promise(const wire::EditionRecord& edition) const {
+    return edition.replaces() == 0 &&
+           (!periods_ ||
+            periods_->advances(edition_rank(overlay_, edition), TimeMs{edition.recorded_ms()}));
+}
+
 wire::EditionRecord EditionLog::add(const Bytes& content, const wire::EditionNote& note,
                                     const std::vector<wire::Role>& offices) {
     wire::EditionRecord edition = next_edition(content, note);
     // The seller has kept its promise even if an office takes its time. The first edition only starts the clock.
-    if (note.replaces() == 0) {
-        const TimeMs due = next_edition_due(series_);
+    if (keeps_promise(edition)) {
+        const TimeMs due = next_edition_due(overlay_, code_, series_);
         if (due.value != 0 && edition.number() > 1) {
             edition.set_late(context_.time > due);
             series_.set_late(series_.late() + (edition.late() ? 1 : 0));
-            series_.set_on_time(series_.on_time() + (edition.late() ? 0 : 1));
+            series_.set_on_time(series_.on_time() + (edition.late() || periods_ ? 0 : 1));
         }
         series_.set_last_ms(context_.time.value);
     }
@@ -178,7 +190,13 @@ void EditionLog::let_out(wire::EditionRecord& edition) {
         return;  // a stop was lifted
     }
     edition.set_published_ms(context_.time.value);
-    series_.set_newest(std::max(series_.newest(), edition.original()));
+    if (!periods_) {
+        series_.set_newest(std::max(series_.newest(), edition.original()));
+    } else if (series_.period_ms() != 0 && edition.number() > 1 && !edition.late() &&
+               keeps_promise(edition) && doubled_edition(overlay_, context_, edition) == 0) {
+        // A calendar counts each period once, and only when buyers can have its edition.
+        series_.set_on_time(series_.on_time() + 1);
+    }
     if (edition.original() == edition.number()) {
         return;
     }
@@ -211,6 +229,15 @@ void EditionLog::publish(wire::EditionRecord& edition) {
 void EditionLog::revise(const wire::EditionRecord& edition) {
     series_.set_revisions(series_.revisions() + 1);
     write(edition);
+    // What was withdrawn unseen has kept no promise, so the clock goes back to the edition before it.
+    if (periods_ && edition.published_ms() == 0 && edition.withdrawn_ms() != 0 &&
+        edition.recorded_ms() == series_.last_ms()) {
+        const std::uint32_t waiting = series_.waiting().empty() ? 0 : *series_.waiting().rbegin();
+        if (const auto before =
+                find_edition(overlay_, code_, std::max(waiting, series_.newest()))) {
+            series_.set_last_ms(std::min(series_.last_ms(), before->recorded_ms()));
+        }
+    }
 }
 
 void EditionLog::link(const wire::EditionRecord& edition, bool is_held) {
@@ -229,6 +256,9 @@ void EditionLog::write(const wire::EditionRecord& edition) {
     keep_listed(*series_.mutable_appealed(), edition.number(),
                 edition.stop().appealed_ms() != 0 && edition.stop().upheld_by().empty());
     store(overlay_, keys::edition(code_, edition.number()), edition);
+    if (periods_) {
+        periods_->enter(edition);
+    }
 }
 
 std::vector<Fact> edition_facts(const wire::EditionRecord& edition) {

@@ -2,10 +2,12 @@
 #pragma once
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "contracts/assets/period_log.h"
 #include "contracts/core/contract.h"
 #include "ledger/codec/edition.pb.h"
 
@@ -35,6 +37,8 @@ class EditionLog {
     EditionLog& operator=(EditionLog&&) = delete;
 
     wire::SeriesRecord& series() { return series_; }
+    // Null for a one-off file, and before rules version 5.
+    PeriodLog* periods() { return periods_ ? &*periods_ : nullptr; }
 
     // The edition that has the asset's present content. It gets a record if it has none.
     wire::EditionRecord present_content();
@@ -52,6 +56,7 @@ class EditionLog {
 
   private:
     wire::EditionRecord next_edition(const Bytes& content, const wire::EditionNote& note);
+    [[nodiscard]] bool keeps_promise(const wire::EditionRecord& edition) const;
     void let_out(wire::EditionRecord& edition);
     void link(const wire::EditionRecord& edition, bool is_held);
     void write(const wire::EditionRecord& edition);
@@ -60,6 +65,7 @@ class EditionLog {
     const Context& context_;
     std::string code_;
     wire::SeriesRecord series_;
+    std::optional<PeriodLog> periods_;
 };
 
 // The receipt's facts about an edition.

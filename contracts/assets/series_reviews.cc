@@ -11,6 +11,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
+#include "ledger/model/day_span.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -71,7 +72,13 @@ void approve_series(Overlay& overlay, const Context& context, const std::string&
     if (series.graded_as() == series.reviewed_as()) {
         const auto record = peek_existing<tables::Dataset>(overlay, code);
         const bool had_promise = series.period_ms() != 0;
-        series.set_period_ms(promised_period_ms(record->dataset().accrual_periodicity()));
+        const std::string_view frequency = record->dataset().accrual_periodicity();
+        if (PeriodLog* periods = log.periods()) {
+            const bool working_days = frequency == kWorkingDaysFrequency;
+            periods->promise(promised_period_ms(working_days ? "R/P1D" : frequency), working_days);
+        } else {
+            series.set_period_ms(promised_period_ms(frequency));
+        }
         series.set_last_ms(had_promise ? series.last_ms() : context.time.value);
     }
 }

@@ -8,6 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/governance/governance.h"
+#include "contracts/governance/holidays.h"
 #include "contracts/governance/nodes.h"
 #include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/roles.h"
@@ -97,6 +98,9 @@ std::vector<Fact> enact_action(const wire::SubmitProposal& proposal, const std::
     }
     if (proposal.has_set_validators()) {
         return enact(proposal.set_validators(), id, context, overlay);
+    }
+    if (proposal.has_set_holidays()) {
+        return enact_holidays(proposal.set_holidays(), context, overlay);
     }
     if (proposal.has_set_rule_row()) {
         return enact_row_change(proposal.set_rule_row(), context, overlay);

@@ -6,6 +6,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/governance/holidays.h"
 #include "contracts/governance/nodes.h"
 #include "contracts/governance/upgrade_rules.h"
 #include "contracts/parties/key_records.h"
@@ -148,6 +149,9 @@ Verdict check_action(const wire::SubmitProposal& proposal, const ReadView& view,
     }
     if (proposal.has_set_validators()) {
         return check_action(proposal.set_validators(), view, context);
+    }
+    if (proposal.has_set_holidays()) {
+        return check_holidays(proposal.set_holidays(), view, context);
     }
     if (proposal.has_set_rule_row()) {
         return check_row_change(proposal.set_rule_row(), view, context);

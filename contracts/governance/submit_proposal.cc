@@ -22,6 +22,7 @@ Verdict check_actions(const wire::SubmitProposal& proposal, const Context& conte
     std::uint64_t actions = proposal.has_set_rule_parameter() ? 1 : 0;
     actions += proposal.has_upgrade_rules() ? 1U : 0U;
     actions += proposal.has_set_rule_row() ? 1U : 0U;
+    actions += proposal.has_set_holidays() ? 1U : 0U;
     Verdict verdict;
     const auto add = [&](bool stands, const auto& action) {
         if (stands) {

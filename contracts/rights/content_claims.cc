@@ -9,6 +9,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_verdicts.h"
 #include "contracts/rights/standing.h"
+#include "contracts/rights/trivial_content.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -146,7 +147,8 @@ ContentClaim claim_to(const ReadView& view, const Context& context, std::string_
     const auto is_own = [&](const auto& holder) {
         return holder.consented() ? holder.asset() == code : lead_of(view, holder.asset()) == lead;
     };
-    if (holders.empty() || std::ranges::any_of(holders, is_own)) {
+    if (holders.empty() || std::ranges::any_of(holders, is_own) ||
+        is_trivial_content(context, digest)) {
         return {};
     }
     ContentClaim claim = claim_against(view, context, code, asset, digest, holders);

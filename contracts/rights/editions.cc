@@ -16,15 +16,24 @@
 namespace sanquan::contracts {
 namespace {
 
-// BOUND: an order looks back over this many editions for one that is on sale.
-constexpr std::uint32_t kEditionsBackMax = 64;
-
 // Nobody can publish to the second, however often the dataset says that it changes.
 constexpr std::uint64_t kLeastDelayMs = 60'000;
 
 bool is_on_sale(const ReadView& view, const wire::EditionRecord& edition) {
     return edition.status() == wire::EDITION_PUBLISHED && edition.withdrawn_ms() == 0 &&
            !exists<tables::DigestStopped>(view, in_hex(edition.content()));
+}
+
+// The latest correction of an original, or the original, if that is on sale. Otherwise 0.
+std::uint32_t on_sale_for(const ReadView& view, std::string_view code, std::uint32_t number) {
+    auto edition = peek_existing<wire::EditionRecord>(view, keys::edition(code, number));
+    if (edition->original() != number) {
+        return 0;
+    }
+    if (edition->latest() != 0) {
+        edition = peek_existing<wire::EditionRecord>(view, keys::edition(code, edition->latest()));
+    }
+    return is_on_sale(view, *edition) ? edition->number() : 0;
 }
 
 // Data of unknown class has the duties of public data.
@@ -80,25 +89,32 @@ std::optional<wire::EditionRecord> find_edition(const ReadView& view, std::strin
     return edition;
 }
 
+wire::EditionRecord original_of(const ReadView& view, const wire::EditionRecord& edition) {
+    return edition.original() == edition.number()
+               ? edition
+               : *find_edition(view, edition.asset(), edition.original());
+}
+
 std::uint32_t edition_with(const ReadView& view, std::string_view code, ByteView content) {
     const auto link = peek<tables::EditionOf>(view, code, in_hex(content));
     return link ? link->edition() : 0;
 }
 
 std::uint32_t newest_on_sale(const ReadView& view, std::string_view code) {
-    const std::uint32_t newest = series_of(view, code)->newest();
-    for (std::uint32_t number = newest; number > 0 && newest - number < kEditionsBackMax;
-         --number) {
-        auto edition = peek_existing<wire::EditionRecord>(view, keys::edition(code, number));
-        if (edition->original() != number) {
-            continue;
+    const auto calendar = or_blank(peek<tables::Calendar>(view, code));
+    std::uint32_t number = series_of(view, code)->newest();
+    std::uint32_t left = kEditionsBackMax;
+    for (const wire::DatedEdition& dated : calendar->newest()) {
+        if (const std::uint32_t found = on_sale_for(view, code, dated.edition()); found != 0) {
+            return found;
         }
-        if (edition->latest() != 0) {
-            edition =
-                peek_existing<wire::EditionRecord>(view, keys::edition(code, edition->latest()));
-        }
-        if (is_on_sale(view, *edition)) {
-            return edition->number();
+        number = std::min(number, dated.edition() - 1);
+        --left;
+    }
+    // Editions from before the calendar follow by their numbers.
+    for (; number > 0 && left > 0; --number, --left) {
+        if (const std::uint32_t found = on_sale_for(view, code, number); found != 0) {
+            return found;
         }
     }
     return 0;

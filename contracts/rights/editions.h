@@ -21,6 +21,9 @@
 
 namespace sanquan::contracts {
 
+// BOUND: an order looks back over this many editions for one that is on sale.
+inline constexpr std::uint32_t kEditionsBackMax = 64;
+
 // An empty record if the asset has none.
 Shared<wire::SeriesRecord> series_of(const ReadView& view, std::string_view code);
 
@@ -34,6 +37,9 @@ wire::EditionRecord present_content_as_edition(const ReadView& view, std::string
 // Edition 1 is made up from the registration while it has no record.
 std::optional<wire::EditionRecord> find_edition(const ReadView& view, std::string_view code,
                                                 std::uint32_t number);
+
+// The edition itself, unless it is a correction.
+wire::EditionRecord original_of(const ReadView& view, const wire::EditionRecord& edition);
 
 // The latest edition that has a record and this content; 0 if there is none.
 std::uint32_t edition_with(const ReadView& view, std::string_view code, ByteView content);

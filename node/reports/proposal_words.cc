@@ -168,6 +168,19 @@ class ProposalWording {
                     from_block(change.activation_height())});
     }
 
+    [[nodiscard]] std::string of(const wire::SetHolidays& change) const {
+        const auto listed = [&](const auto& spans) {
+            std::string days;
+            for (const std::string& span : spans) {
+                days.append(days.empty() ? "" : say(", ", "、")).append(span);
+            }
+            return days.empty() ? say("none", "无") : days;
+        };
+        return say("add holidays (%0) and weekend days that are worked (%1)",
+                   "增加节假日（%0）和调休工作日（%1）",
+                   {listed(change.holidays()), listed(change.workdays())});
+    }
+
     [[nodiscard]] std::string action(const wire::ProposalRecord& record) const {
         const wire::SubmitProposal& proposal = record.proposal();
         if (proposal.has_grant_role()) {
@@ -192,6 +205,9 @@ class ProposalWording {
             return say(
                 "upgrade the ledger to rules version %0%1", "将账本升级到规则版本 %0%1",
                 {std::to_string(upgrade.version()), from_block(upgrade.activation_height())});
+        }
+        if (proposal.has_set_holidays()) {
+            return of(proposal.set_holidays());
         }
         return proposal.has_set_rule_row()
                    ? of(proposal.set_rule_row())

@@ -50,7 +50,8 @@ class SeriesDuties {
   private:
     // A seller that has left the market, and whose last licence has ended, owes nothing.
     void add_overdue(const std::string& code, const wire::SeriesRecord& series) {
-        const std::uint64_t since_ms = steps::overdue_since_ms(series, TimeMs{agenda_.now_ms});
+        const std::uint64_t since_ms =
+            steps::overdue_since_ms(agenda_.state, code, TimeMs{agenda_.now_ms});
         const MarketNotes& notes = agenda_.notes;
         if (since_ms == 0 || !(notes.offers.contains(code) || notes.licensed.contains(code)) ||
             require_approved_series(agenda_.state, agenda_.source.context, code).refused()) {

@@ -78,7 +78,7 @@ Status judge_series(const Source& source, std::set<std::string>& punctual) {
         }
         const std::uint64_t owed = std::uint64_t{series.on_time()} + series.late();
         if (owed > 0 && series.late() <= owed / kHeartbeatsPerMiss &&
-            steps::overdue_since_ms(series, source.context.time) == 0) {
+            steps::overdue_since_ms(source.state, code, source.context.time) == 0) {
             punctual.insert(code);
         } else if (contracts::find_edition(source.state, code, series.editions())->size() != 0) {
             // A collector that describes no editions has promised only its heartbeats.

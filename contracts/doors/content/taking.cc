@@ -8,6 +8,7 @@
 #include "contracts/doors/content/guards.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_verdicts.h"
+#include "contracts/rights/trivial_content.h"
 #include "ledger/model/content_keys.h"
 
 namespace sanquan::contracts::content_door {
@@ -116,6 +117,9 @@ Verdict take_content(Passage& passage, const wire::ContentHolder& holder, ByteVi
         claim_to(before, passage.context, code, load_asset(passage.overlay, code), digest);
     if (claim.lacks_title()) {
         return refuse_copy(code, claim.earlier, digest);
+    }
+    if (is_trivial_content(passage.context, digest)) {
+        return kPass;
     }
     ContentHolders holders = holders_of(before, digest);
     if (holders.empty() && holder.collected_ms() == 0 && holder.withdrawals() == 0 &&

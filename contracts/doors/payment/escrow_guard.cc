@@ -1,10 +1,12 @@
 // What must happen before a price leaves its escrow for the seller.
 #include <algorithm>
+#include <cstdint>
 #include <string>
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/working_days.h"
 #include "contracts/doors/payment/guards.h"
 #include "contracts/market/orders/price_hold.h"
 #include "contracts/rights/stops.h"
@@ -21,8 +23,10 @@ constexpr int kListedObjectionsMax = 64;
 // The order keeps its acceptance deadline, because the licence that the delivery reserved is measured from it.
 void give_time_to_complain(Passage& passage, const wire::OrderRecord& order) {
     const Context& context = passage.context;
-    const TimeMs least{context.time.value +
-                       parameter(passage.overlay, context, Parameter::kAcceptanceMsMin)};
+    const std::uint64_t by_rule =
+        context.time.value + parameter(passage.overlay, context, Parameter::kAcceptanceMsMin);
+    const TimeMs least = reach_working_day(
+        passage.overlay, context, TimeMs{std::max(by_rule, order.acceptance_deadline_ms())});
     // The signature under an agreement is also its acceptance.
     if (order.acceptance_deadline_ms() >= least.value ||
         exists<tables::OrderAgreement>(passage.overlay, order.id())) {

@@ -1,15 +1,18 @@
 #include "contracts/market/delivery/collected_editions.h"
 
+#include <algorithm>
 #include <cstdint>
+#include <iterator>
 #include <string>
-#include <utility>
 #include <vector>
 
 #include "contracts/assets/edition_log.h"
+#include "contracts/assets/edition_stops.h"
 #include "contracts/core/explain.h"
 #include "contracts/gate/gate.h"
 #include "contracts/policy/dates.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
 
 namespace sanquan::contracts {
@@ -32,13 +35,28 @@ Verdict require_new_edition(const ReadView& view, const Context& context,
     return is_repeated ? refuse(Code::kEditionExists, edition_facts(*same)) : kPass;
 }
 
+// A file for the period of a stopped edition replaces that edition, whether it says so or not.
+std::uint32_t replaced_by_batch(const ReadView& view, const Context& context,
+                                const wire::RecordCollection& batch) {
+    const wire::EditionNote& note = batch.edition();
+    if (note.replaces() != 0 || !context.has(Change::kSeriesHaveCalendars)) {
+        return note.replaces();
+    }
+    const auto others =
+        editions_of_period(view, context, batch.asset(), dated_moment(note.date(), context.time));
+    const auto stopped =
+        std::ranges::find(others, wire::EDITION_STOPPED, &wire::EditionRecord::status);
+    return stopped == others.end() ? 0 : stopped->number();
+}
+
 // A batch without a note weighs too little to look through a product's sources, so the product counts as sensitive.
 std::vector<wire::Role> reviewers_of_batch(const ReadView& view, const Context& context,
                                            const wire::RecordCollection& batch) {
     const std::string& code = batch.asset();
-    return !batch.has_edition() && peek_asset(view, code)->derived()
-               ? reviewers_if_sensitive(*series_of(view, code))
-               : edition_reviewers(view, context, code);
+    return with_stopping_offices(view, context, code, replaced_by_batch(view, context, batch),
+                                 !batch.has_edition() && peek_asset(view, code)->derived()
+                                     ? reviewers_if_sensitive(*series_of(view, code))
+                                     : edition_reviewers(view, context, code));
 }
 
 bool is_edition_without_note(const ReadView& view, const Context& context,
@@ -97,9 +115,9 @@ void collect_edition(Overlay& overlay, const Context& context, const wire::Recor
     if (!is_first && log.series().editions() == 0 && edition_count(overlay, code) == 1) {
         log.present_content();
     }
-    for (Fact& one : edition_facts(log.add(batch.content(), batch.edition(), offices))) {
-        facts.push_back(std::move(one));
-    }
+    const wire::EditionRecord edition = log.add(batch.content(), batch.edition(), offices);
+    std::ranges::move(edition_facts(edition), std::back_inserter(facts));
+    std::ranges::move(calendar_facts(overlay, context, edition), std::back_inserter(facts));
 }
 
 }  // namespace sanquan::contracts

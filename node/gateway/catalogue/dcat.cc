@@ -10,11 +10,18 @@
 #include "ledger/crypto/digest.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/dataset_rules.h"
+#include "ledger/model/day_span.h"
 
 namespace sanquan::node {
 namespace {
 
 namespace json = boost::json;
+
+// Catalogues know only periods of ISO 8601, and daily is the nearest to working days.
+std::string exported_frequency(const wire::Dataset& dataset) {
+    const std::string& frequency = dataset.accrual_periodicity();
+    return frequency == kWorkingDaysFrequency ? "R/P1D" : frequency;
+}
 
 // Drops the members that say nothing.
 json::object stated(json::object all) {
@@ -191,7 +198,7 @@ json::object json_ld_dataset(const std::string& chain, const CatalogueEntry& ent
          {"dct:language", array_of(details.languages(), resource)},
          {"dct:issued", date_literal(dataset.issued())},
          {"dct:modified", date_literal(dataset.modified())},
-         {"dct:accrualPeriodicity", resource(dataset.accrual_periodicity())},
+         {"dct:accrualPeriodicity", resource(exported_frequency(dataset))},
          {"dct:spatial", resource(either(details.outline(), dataset.spatial()))},
          {"dct:temporal", period_node(dataset.temporal())},
          {"dcat:landingPage", resource(dataset.landing_page())},
@@ -228,7 +235,7 @@ json::object us_dataset(const CatalogueEntry& entry) {
                    {"language", text_array(details.languages())},
                    {"issued", dataset.issued()},
                    {"modified", either(dataset.modified(), registered)},
-                   {"accrualPeriodicity", dataset.accrual_periodicity()},
+                   {"accrualPeriodicity", exported_frequency(dataset)},
                    {"spatial", either(details.outline(), dataset.spatial())},
                    {"temporal", dataset.temporal()},
                    {"landingPage", dataset.landing_page()},

@@ -10,6 +10,8 @@
 #include "contracts/core/records.h"
 #include "contracts/market/delivery/included_editions.h"
 #include "contracts/rights/editions.h"
+#include "contracts/rights/rights_query.h"
+#include "contracts/rights/succession.h"
 #include "contracts/rights/use_chain.h"
 #include "ledger/base/number.h"
 #include "ledger/model/state_keys.h"
@@ -93,6 +95,8 @@ Result<AskedLicence> read_asked_licence(const RouteContext& context, const State
     }
     const ReadView& view = *state.view;
     const std::string& code = call.value("code");
+    const auto block = present_block(state, context.ledger.chain(), call);
+    const contracts::Context now = contracts::question_context(block);
     // SECURITY: a server learns nothing about its organisation's purchases.
     const auto may_ask = [&](const Bytes& key, const std::string& seller) {
         return (!viewer->only_delivers && may_read(state, key, viewer)) ||
@@ -101,15 +105,16 @@ Result<AskedLicence> read_asked_licence(const RouteContext& context, const State
     if (order_id) {
         const Bytes key = keys::order(*order_id);
         const auto order = contracts::peek<wire::OrderRecord>(view, key);
-        if (order && order->asset() == code && may_ask(key, order->seller())) {
-            return AskedLicence(contracts::IncludedEditions::of_order(view, *order));
+        if (order && order->asset() == code &&
+            (may_ask(key, order->seller()) || may_ask(key, contracts::server_of(view, *order)))) {
+            return AskedLicence(contracts::IncludedEditions::of_order(view, now, *order));
         }
     } else {
         const Bytes key = keys::grant(*grant_id);
         const auto grant = contracts::peek<wire::GrantRecord>(view, key);
         if (grant && grant->asset() == code &&
             may_ask(key, contracts::seller_of_use(view, *grant))) {
-            return AskedLicence(contracts::IncludedEditions::of_grant(view, *grant_id));
+            return AskedLicence(contracts::IncludedEditions::of_grant(view, now, *grant_id));
         }
     }
     // SECURITY: somebody else's licence looks like one that does not exist.

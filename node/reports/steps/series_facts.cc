@@ -3,6 +3,7 @@
 #include <string>
 
 #include "contracts/core/checks.h"
+#include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
 #include "node/reports/steps/dry_run.h"
@@ -18,8 +19,8 @@ SeriesLacks series_lacks(const ReadView& state, const contracts::Context& now,
     return {approval.is_live && !approval.is_graded, approval.is_live && !approval.is_reviewed};
 }
 
-std::uint64_t overdue_since_ms(const wire::SeriesRecord& series, TimeMs now) {
-    const TimeMs due = contracts::next_edition_due(series);
+std::uint64_t overdue_since_ms(const ReadView& state, const std::string& code, TimeMs now) {
+    const TimeMs due = contracts::next_edition_due(state, code, *contracts::series_of(state, code));
     return now > due ? due.value : 0;
 }
 

@@ -19,7 +19,7 @@ SeriesLacks series_lacks(const ReadView& state, const contracts::Context& now,
                          const std::string& code);
 
 // Since when the series' next edition is late, in milliseconds; 0 if it is not.
-std::uint64_t overdue_since_ms(const wire::SeriesRecord& series, TimeMs now);
+std::uint64_t overdue_since_ms(const ReadView& state, const std::string& code, TimeMs now);
 
 // Whether the sender holds the role, for the asset's sector if the role has sectors.
 bool holds_office_for(const ReadView& state, const contracts::Context& office,
