@@ -8,6 +8,7 @@ add_subdirectory(gates)
 add_subdirectory(install)
 add_subdirectory(sim)
 add_subdirectory(game)
+add_subdirectory(referee)
 add_subdirectory(vectors)
 if(NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize") # they would measure the sanitizer
   add_subdirectory(bench)
@@ -26,7 +27,7 @@ endif()
 sanquan_require_all_claimed()
 
 # What ./check builds. The benchmarks and the replayer of the fuzzers' inputs wait for ./check --all.
-sanquan_targets_of(everyday unit sim game vectors scenarios released e2e)
+sanquan_targets_of(everyday unit sim game referee vectors scenarios released e2e)
 add_custom_target(everyday_checks)
 add_dependencies(everyday_checks sanquan sanquan-node ${everyday})
 if(SANQUAN_CONSOLE)

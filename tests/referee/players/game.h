@@ -1,0 +1,27 @@
+// One game: the turns that a seed deals, the referee's findings, and the fewest turns that show one of them.
+#pragma once
+
+#include "tests/referee/players/players.h"
+
+namespace sanquan::referee::players {
+
+struct Report {
+    std::map<std::string, Finding> findings;  // by kind
+    bool is_complete = true;                  // every turn reached its end
+};
+
+struct Game {
+    const Playbook& book;
+    RulesVersion rules;
+    std::vector<Turn> turns;  // after the opening
+
+    Report judge(Texts* log = nullptr) const;
+    // The same acts without the referee, which is much quicker.
+    void rehearse(Coverage& coverage) const;
+    // Drops every turn that this kind of finding does not need.
+    void shrink(const std::string& kind);
+};
+
+std::vector<Turn> deal_turns(const Playbook& book, std::uint64_t seed);
+
+}  // namespace sanquan::referee::players
