@@ -11,7 +11,7 @@ import sys
 from clock_cases import correct_under_load, run_with_slow_clock
 from epoch_cases import decide, operate
 from network import Failure, Network, expect, heights_of, on_ledger, wait_for
-from released_trade import mixed_subscription, mixed_trade, newest_rules, trade_across_upgrade
+from released_trade import mixed_subscription, mixed_trade, newest_rules, subscriptions_across_upgrade, trade_across_upgrade
 from upgrade_cases import (
     expect_behind,
     fetch_voucher,
@@ -205,6 +205,7 @@ def main():
     cases += [rolling_programs] if rules > 1 else []
     cases += [mixed_trade] if rules > 2 else []  # earlier releases have neither `buy` nor `serve`
     cases += [trade_across_upgrade] if rules == 3 else []  # it plays the step to version 4
+    cases += [subscriptions_across_upgrade] if rules == 4 else []  # and this one the step to version 5
     cases += [mixed_subscription] if rules > 3 else []
     failed = False
     for case in (*cases, old_nodes_on_a_new_genesis, old_client_on_new_rules, wrong_clocks):

@@ -7,6 +7,7 @@ from call_fixture import WeatherService, sell_api
 from network import Network, expect
 from sealed_cases import buying, sell_sealed
 from subscription_cases import top_level, write_day
+from subscription_upgrade import upgrade_while_subscribed
 from trade_fixture import BUYER, PRICE, SELLER, Trade
 from trade_upgrade import upgrade_while_trading
 
@@ -70,3 +71,8 @@ def mixed_subscription(old, new, rules):
 def trade_across_upgrade(old, new, _rules):
     """The release's `sell`, `serve`, `buy` and `call` finish their open business after the upgrade, and begin more."""
     upgrade_while_trading(new, traders=old)
+
+
+def subscriptions_across_upgrade(old, new, _rules):
+    """The release's `publish`, `serve`, `buy`, `fetch` and `renew` go on with a series after the upgrade."""
+    upgrade_while_subscribed(new, traders=old)

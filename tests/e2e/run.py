@@ -19,12 +19,14 @@ import fault_cases
 import guarantee
 import http_cases
 import policy_walk
+import subscription_upgrade
 import trade_upgrade
 from network import Failure
 
 MODULES = [importlib.import_module(path.stem) for path in sorted(Path(__file__).parent.glob("*_cases.py"))]
 CASES = [*(case for module in MODULES for case in getattr(module, "CASES", ())),
-         trade_upgrade.open_trades_upgrade, guarantee.guarantees, escrow_cases.one_escrow, policy_walk.policy]
+         trade_upgrade.open_trades_upgrade, subscription_upgrade.subscriptions_upgrade,
+         guarantee.guarantees, escrow_cases.one_escrow, policy_walk.policy]
 MOUNTING = (*fault_cases.MOUNTING, *http_cases.MOUNTING)
 
 SKIPPED = 77  # SKIP_RETURN_CODE in CMakeLists.txt
