@@ -16,14 +16,14 @@ namespace {
 IncludedEditions editions_under(const ReadView& view, const Context& now,
                                 const AccessTerms& terms) {
     if (terms.basis == AccessBasis::kGrant) {
-        return IncludedEditions::of_grant(view, terms.grant);
+        return IncludedEditions::of_grant(view, now, terms.grant);
     }
     return IncludedEditions::all(terms.basis == AccessBasis::kOpen ? now.time : TimeMs{});
 }
 
 }  // namespace
 
-// Turns the terms to the edition that is asked for. Before its settlement, an order gives only what it delivers.
+// Turns the terms to the edition that is asked for.
 Verdict choose_edition(const ReadView& view, const Context& now, std::uint32_t number,
                        AccessTerms& terms) {
     if (number == 0) {
@@ -33,15 +33,22 @@ Verdict choose_edition(const ReadView& view, const Context& now, std::uint32_t n
     SANQUAN_TRY_PASS(require_edition(view, terms.asset, number));
     const wire::EditionRecord edition = *find_edition(view, terms.asset, number);
     terms.edition = number;
-    if (terms.basis == AccessBasis::kOrder &&
-        peek_order(view, terms.order).record->status() != wire::SETTLED) {
-        return edition.content() == terms.fingerprint ? kPass : refuse(Code::kEditionNotIncluded);
+    const auto order =
+        terms.basis == AccessBasis::kOrder ? peek_order(view, terms.order).record : nullptr;
+    const bool is_unsettled = order && order->status() != wire::SETTLED;
+    if (is_unsettled && edition.content() == terms.fingerprint) {
+        return kPass;
+    }
+    if (is_unsettled && !is_open_to_inspection(view, now, *order)) {
+        return refuse(Code::kEditionNotIncluded);
     }
     if (edition.content() != terms.fingerprint) {
         terms.fingerprint = edition.content();
         terms.seal = nullptr;
     }
-    return editions_under(view, now, terms).check(view, edition);
+    const IncludedEditions included = is_unsettled ? IncludedEditions::of_order(view, now, *order)
+                                                   : editions_under(view, now, terms);
+    return included.check(view, edition);
 }
 
 }  // namespace questions

@@ -133,12 +133,16 @@ class HoldingCase {
     }
 
     void add_end() const {
-        if (!agenda_.ends_within_part(holding_.until_ms, bought_.terms().licence_term_ms(),
+        // A subscription's new editions can end before its licence does.
+        const std::uint64_t end_ms = agenda_.now_ms < holding_.editions_until_ms
+                                         ? holding_.editions_until_ms
+                                         : holding_.until_ms;
+        if (!agenda_.ends_within_part(end_ms, bought_.terms().licence_term_ms(),
                                       kCustomersTermParts)) {
             return;
         }
         const bool is_trial = contracts::plan_of(agenda_.state, bought_.id())->plan().trial();
-        if (const Item about = item(order_.id(), holding_.until_ms);
+        if (const Item about = item(order_.id(), end_ms);
             has_plan(agenda_.state, bought_.id()) &&
             !add_renewal(is_trial ? Duty::kTrialEnds : Duty::kHoldingEnds, about)) {
             agenda_.add(Duty::kHoldingLapses, holder_, about);
@@ -190,7 +194,7 @@ class HoldingCase {
     // A renewal has a deposit of its own, so each order has its complaint.
     void add_overdue_series() const {
         const auto series = contracts::series_of(agenda_.state, asset_);
-        if (steps::overdue_since_ms(*series, TimeMs{agenda_.now_ms}) == 0) {
+        if (steps::overdue_since_ms(agenda_.state, asset_, TimeMs{agenda_.now_ms}) == 0) {
             return;
         }
         const auto newest =
@@ -238,7 +242,7 @@ class HoldingCase {
         return correction.replaced_by() == 0 && correction.withdrawn_ms() == 0 &&
                agenda_.is_news(published_ms) &&
                std::ranges::any_of(holding_.licences, was_running) &&
-               contracts::IncludedEditions::of_order(agenda_.state, order_)
+               contracts::IncludedEditions::of_order(agenda_.state, agenda_.source.context, order_)
                    .check(agenda_.state, correction)
                    .passed();
     }

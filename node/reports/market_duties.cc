@@ -20,6 +20,7 @@
 #include "contracts/policy/stand_ins.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/rights_query.h"
+#include "contracts/rights/succession.h"
 #include "ledger/model/agreement_keys.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/state_keys.h"
@@ -179,11 +180,12 @@ void add_deposit(Agenda& agenda, const std::string& id, const wire::DepositRecor
     const contracts::DepositFate fate = deposit_fate(agenda.state, now, order);
     if (now.time > fate.after) {
         // The end of a complaint also lets the buyer's calls go on.
-        if (fate.refund_basis_points > 0 || deposit.status() == wire::DEPOSIT_DISPUTED) {
+        if (fate.refund_basis_points > 0 || deposit.status() == wire::DEPOSIT_DISPUTED ||
+            !missed_price(agenda.state, now, order).is_zero()) {
             agenda.add(Duty::kSettleDeposit, order.buyer(), item);
         }
         if (fate.refund_basis_points < kBasisPointsWhole) {
-            agenda.add(Duty::kSettleDeposit, order.seller(), item);
+            agenda.add(Duty::kSettleDeposit, contracts::server_of(agenda.state, order), item);
         }
     } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         add_complaint_duties(agenda, order);
@@ -191,7 +193,7 @@ void add_deposit(Agenda& agenda, const std::string& id, const wire::DepositRecor
         // Its buyer is warned when editions fail to come, instead of before the last month is paid.
         if (const Amount due = months_due(agenda.state, now, order); !due.is_zero()) {
             item.price = contracts::make_money(deposit.price().currency(), due);
-            agenda.add(Duty::kMonthsDue, order.seller(), item);
+            agenda.add(Duty::kMonthsDue, contracts::server_of(agenda.state, order), item);
         }
     } else if (fate.refund_basis_points == 0 && agenda.ends_soon(fate.after.value)) {
         // Without the rest, which every claim changes, the item keeps its id and is announced once.

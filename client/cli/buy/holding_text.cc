@@ -107,6 +107,14 @@ std::string running_licence_text(const Context& context, const trade::Offer& off
 
 std::string holding_sentence(const Context& context, const trade::Holding& holding) {
     const std::string until = time_text(holding.until(), context.zone);
+    constexpr std::uint64_t kNotableGapMs = 3'600'000;
+    if (holding.has_editions_until_ms() &&
+        holding.editions_until_ms() + kNotableGapMs < holding.until_ms()) {
+        return context.say(
+            "Your licence runs until {0}, and includes the editions that appear until {1}.\n",
+            "本方的许可有效期至 {0}，包含 {1} 前发布的版次。\n", until,
+            time_text({holding.editions_until_ms()}, context.zone));
+    }
     return holding.has_uses_left()
                ? context.say("Your licence runs until {0}. Uses left: {1}.\n",
                              "本方的许可有效期至 {0}，剩余 {1} 次。\n", until, holding.uses_left())

@@ -105,6 +105,42 @@ std::string holding_lines(const Context& context, const api::HoldingRecord& hold
     return lines;
 }
 
+std::string account_lines(const Context& context, const api::OrderAccount& account) {
+    const auto sum = [&](const api::Money& money) {
+        return value_text(context, "price", money.json());
+    };
+    std::string lines;
+    if (!account.price().currency().empty()) {
+        lines += context.say(
+            "Account: of {0}, {1} is paid out, {2} is returned and {3} is held. {4} is earned.\n",
+            "订单账目：价款 {0}，已付出 {1}，已退还 {2}，托管中 {3}；卖方应得 {4}。\n",
+            sum(account.price()), sum(account.paid_out()), sum(account.returned()),
+            sum(account.held()), sum(account.earned()));
+    }
+    if (account.has_until_ms()) {
+        lines += context.say("It includes the editions that appear from {0} until {1}.\n",
+                             "本订单包含 {0} 至 {1} 发布的版次。\n",
+                             time_text({account.from_ms()}, context.zone),
+                             time_text({account.until_ms()}, context.zone));
+    }
+    if (account.has_periods_owed()) {
+        lines += context.say("Periods: {0} owed, {1} delivered, {2} missed.\n",
+                             "应交 {0} 期，已交 {1} 期，缺失 {2} 期。\n", account.periods_owed(),
+                             account.periods_obtained(), account.periods_missed());
+    }
+    if (const std::string back = account.returning().amount(); !back.empty() && back != "0") {
+        lines += context.say("For what was missed, {0} goes back at the end without a complaint.\n",
+                             "缺失部分的价款 {0} 将于期满时退还，无须投诉。\n",
+                             sum(account.returning()));
+    }
+    if (account.vat().not_included()) {
+        lines +=
+            context.say("VAT of {0}% is due on top of the price.\n", "价款之外另付 {0}% 增值税。\n",
+                        decimal_text(std::to_string(account.vat().rate_basis_points()), 2));
+    }
+    return lines;
+}
+
 std::string refund_lines(const Context& context, const api::OrderAnswer& answer) {
     const api::Money given = answer.refund().refunded();
     if (given.empty()) {
@@ -137,7 +173,8 @@ std::string deposit_text(const Context& context, const api::Deposit& deposit) {
 
 std::string order_outlook(const Context& context, const api::OrderAnswer& answer,
                           const std::string& as) {
-    std::string lines = holding_lines(context, answer.holding()) + refund_lines(context, answer) +
+    std::string lines = account_lines(context, answer.account()) +
+                        holding_lines(context, answer.holding()) + refund_lines(context, answer) +
                         deposit_text(context, answer.deposit()) +
                         silence_text(context, answer.hearing());
     if (const std::uint64_t added_ms = answer.licence().added_ms(); added_ms > 0) {

@@ -93,7 +93,7 @@ Status ask_order(Context& context, const QueryFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto answer,
                        ledger.get("/v1/market/orders/" + client::percent_encode(flags.first)));
     json::object records = answer;
-    for (const char* told : {"remedies", "holding", "refund", "refundable"}) {
+    for (const char* told : {"account", "remedies", "holding", "refund", "refundable"}) {
         records.stable_erase(told);
     }
     show(context, answer,

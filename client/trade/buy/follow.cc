@@ -162,8 +162,10 @@ class Follower {
 
 TimeMs renewal_time(const Holding& holding) {
     const TimeMs from{holding.licences().back().from_ms()};
-    const std::uint64_t length_ms = holding.until_ms() - std::min(holding.until(), from).value;
-    return {holding.until_ms() - std::min(length_ms / 4, kRenewBeforeMsMax)};
+    const TimeMs end{holding.has_editions_until_ms() ? holding.editions_until_ms()
+                                                     : holding.until_ms()};
+    const std::uint64_t length_ms = end.value - std::min(end, from).value;
+    return {end.value - std::min(length_ms / 4, kRenewBeforeMsMax)};
 }
 
 Status follow_series(Buyer& buyer, const FollowOptions& options, FollowListener& listener) {

@@ -14,6 +14,7 @@
 #include "client/trade/buy/agreed_price.h"
 #include "client/trade/buy/edition_folder.h"
 #include "client/trade/buy/holding.h"
+#include "client/trade/buy/inspection.h"
 #include "client/trade/buy/quote.h"
 #include "client/trade/buy/voucher_file.h"
 #include "ledger/crypto/digest.h"
@@ -140,6 +141,12 @@ class Purchase {
         }
         SANQUAN_TRY(check_max_price(session_, options_.max_price, order.record.price()));
         SANQUAN_TRY(order.buys_ownership() ? Status() : load_file_offer(order.record.listing()));
+        if (order.buys_ownership()) {
+            // An older node knows no editions.
+            const auto series = load_series_head(buyer_, order.record.asset());
+            offer_.is_series = series && series->is_live && series->count > 1;
+            offer_.terms.set_asset(order.record.asset());
+        }
         SANQUAN_TRY(open_output());
         return load_order(buyer_, order.id());
     }
@@ -238,6 +245,7 @@ class Purchase {
         SANQUAN_TRY(obtain_file());
         SANQUAN_TRY(await_delivery_record());
         SANQUAN_TRY(check_not_ended());
+        SANQUAN_TRY(obtain_other_editions());
         if (options_.inspect && status() == wire::DELIVERED) {
             return {};
         }
@@ -246,6 +254,24 @@ class Purchase {
             SANQUAN_TRY(advance_order(buyer_, order_, settling_operations(order_), wire::SETTLED));
         }
         return keep_voucher();
+    }
+
+    // No deposit stays behind to complain about, so all that the price buys must come before the acceptance.
+    Status obtain_other_editions() {
+        const bool buys_many = order_.buys_ownership()
+                                   ? offer_.is_series
+                                   : offer_.plan.history_ms() != 0 && !offer_.plan.subscription();
+        if (!buys_many || status() != wire::DELIVERED) {
+            return {};
+        }
+        if (folder_) {
+            return receive_ordered_editions(buyer_, order_, target_, *folder_);
+        }
+        session_.warn(
+            session_.say("This order buys several editions, and only one was checked. A folder as "
+                         "the output gets all of them.",
+                         "本订单包含多个版次，现仅核对其中一版。将输出指定为目录可获取全部版次。"));
+        return {};
     }
 
     // After a withdrawal of consent, a licence gives the cleaned content in place of the delivered one.

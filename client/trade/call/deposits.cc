@@ -57,7 +57,8 @@ Result<Order> take_back_deposit(Buyer& buyer, const std::string& id) {
     SANQUAN_TRY_ASSIGN(Order order, load_order(buyer, id));
     const auto is_owed = [&order] {
         return order.shown.deposit().ripe() &&
-               (order.is_disputed() || order.shown.deposit().refund_basis_points() > 0);
+               (order.is_disputed() || order.shown.deposit().refund_basis_points() > 0 ||
+                order.shown.account().periods_missed() > 0);
     };
     if (!is_owed()) {
         return order;

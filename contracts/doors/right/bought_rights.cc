@@ -5,6 +5,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/doors/right/guards.h"
+#include "contracts/market/orders/holding.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
@@ -33,6 +34,16 @@ bool loses_scope(const wire::GrantRecord& before, const wire::GrantRecord& after
 bool may_end_by_notice(const ReadView& view, const wire::GrantRecord& licence) {
     return !licence.order().empty() && exists<tables::OrderAgreement>(view, licence.order()) &&
            !peek_existing<tables::Order>(view, licence.order())->has_price();
+}
+
+// A renewal that moves forward keeps the length of its paid term.
+bool moves_with_its_term(const Passage& passage, const wire::GrantRecord& before,
+                         const wire::GrantRecord& after) {
+    return passage.context.has(Change::kOrdersHaveAccounts) && !before.order().empty() &&
+           before.valid_until_ms() -
+                   holding_record(passage.before(), before.order())->begins_ms() ==
+               after.valid_until_ms() -
+                   holding_record(passage.overlay, before.order())->begins_ms();
 }
 
 // An office that sold the licence, or earned from it, is a party like any other.
@@ -65,9 +76,10 @@ Verdict guard_changed_grant(Passage& passage, const Written<wire::GrantRecord>& 
         deposit_status(view, before.order()) == wire::DEPOSIT_RETURNED) {
         return kPass;
     }
-    const bool is_narrowed = !written.after || loses_scope(before, *written.after) ||
-                             (written.after->valid_until_ms() < before.valid_until_ms() &&
-                              !may_end_by_notice(view, before));
+    const bool is_narrowed =
+        !written.after || loses_scope(before, *written.after) ||
+        (written.after->valid_until_ms() < before.valid_until_ms() &&
+         !may_end_by_notice(view, before) && !moves_with_its_term(passage, before, *written.after));
     if (!is_narrowed || is_office_without_stake(view, context, before) ||
         holder_sold_out(passage, before)) {
         return kPass;

@@ -8,11 +8,15 @@
 #include "contracts/assets/edition_log.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/market/deposits/account.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
+#include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/money/deposit_records.h"
+#include "contracts/rights/calendar.h"
 #include "contracts/rights/earlier_content.h"
 #include "contracts/rights/editions.h"
 
@@ -36,22 +40,39 @@ std::uint32_t ordered_original(const ReadView& view, const wire::OrderRecord& or
     return edition ? edition->original() : 0;
 }
 
-// A refund or a revocation ends the editions too.
-std::uint64_t editions_end(const ReadView& view, const wire::OrderRecord& order) {
+// A refund or a revocation ends the editions too. UINT64_MAX if there was none.
+std::uint64_t ended_early_at(const ReadView& view, const wire::OrderRecord& order) {
     const auto grant = peek_existing<tables::Grant>(view, order.usage_grant());
-    return grant->revoked_ms() == 0 ? grant->valid_until_ms()
-                                    : std::min(grant->valid_until_ms(), grant->revoked_ms());
+    return grant->revoked_ms() == 0 ? UINT64_MAX : grant->revoked_ms();
 }
 
-// A renewal leaves no gap, whether the licence before it has gained time or was refunded. Its buyer could not fill one,
-// because every further renewal goes to the end of the holding.
-std::uint64_t editions_begin(const ReadView& view, const wire::OrderRecord& order) {
-    const auto place = holding_record(view, order.id());
-    return place->renews().empty() ? order.placed_ms()
-                                   : editions_end(view, *peek_order(view, place->renews()).record);
+// An order from before rules version 5 has no span of its own. It begins where the licence before it ended.
+Span span_of_subscription(const ReadView& view, const wire::OrderRecord& order) {
+    if (const auto account = find_account(view, order.id())) {
+        return {account->from_ms(), std::min(account->until_ms(), ended_early_at(view, order))};
+    }
+    const auto end_of = [&](const wire::OrderRecord& one) {
+        return std::min(peek_existing<tables::Grant>(view, one.usage_grant())->valid_until_ms(),
+                        ended_early_at(view, one));
+    };
+    const std::string renews = holding_record(view, order.id())->renews();
+    return {renews.empty() ? order.placed_ms() : end_of(*peek_order(view, renews).record),
+            end_of(order)};
 }
 
 }  // namespace
+
+bool is_open_to_inspection(const ReadView& view, const Context& now,
+                           const wire::OrderRecord& order) {
+    // SECURITY: a sealed order stays FUNDED until its key is out.
+    if (!now.has(Change::kInspectedInFull) || order.status() == wire::FUNDED ||
+        order.status() == wire::REFUNDED) {
+        return false;
+    }
+    const auto record = plan_of(view, order.listing());
+    return sells_ownership(order) ||
+           (record->plan().history_ms() != 0 && !record->plan().subscription());
+}
 
 IncludedEditions IncludedEditions::all(TimeMs since) {
     IncludedEditions included;
@@ -59,45 +80,65 @@ IncludedEditions IncludedEditions::all(TimeMs since) {
     return included;
 }
 
-IncludedEditions::Purchase IncludedEditions::purchase_of(const ReadView& view,
-                                                         const wire::OrderRecord& order) {
-    Purchase purchase{.ordered_ms = order.placed_ms(), .ordered = ordered_original(view, order)};
-    if (!order.usage_grant().empty() && plan_of(view, order.listing())->plan().subscription()) {
-        purchase.from_ms = editions_begin(view, order);
-        purchase.until_ms = editions_end(view, order);
-        if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED) {
-            purchase.paused_ms = complained_at(view, order).value;
-        }
+void IncludedEditions::add_order(const ReadView& view, const Context& now,
+                                 const wire::OrderRecord& order) {
+    const std::uint64_t placed = order.placed_ms();
+    const auto record = plan_of(view, order.listing());
+    const std::uint64_t history = record->plan().history_ms();
+    purchases_.push_back({.ordered_ms = placed,
+                          .from_ms = placed - std::min(placed, history),
+                          .until_ms = history == 0 ? 0 : placed + 1,
+                          .ordered = ordered_original(view, order)});
+    if (!record->plan().subscription() || order.usage_grant().empty()) {
+        return;
     }
-    return purchase;
+    const Span span = span_of_subscription(view, order);
+    Purchase purchase{.ordered_ms = placed, .from_ms = span.from, .until_ms = span.until};
+    if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED) {
+        purchase.paused_ms = complained_at(view, order).value;
+    }
+    purchases_.push_back(purchase);
+    if (const auto account = find_account(view, order.id())) {
+        purchase.from_ms = std::min(placed, span.from);
+        purchase.until_ms =
+            std::min(late_editions_end(view, now, order).value, ended_early_at(view, order));
+        purchase.dates = owed_dates(*account);
+        purchases_.push_back(purchase);
+    }
 }
 
-IncludedEditions IncludedEditions::of_order(const ReadView& view, const wire::OrderRecord& order) {
+IncludedEditions IncludedEditions::of_order(const ReadView& view, const Context& now,
+                                            const wire::OrderRecord& order) {
     IncludedEditions included;
     if (order.usage_grant().empty()) {
-        included.purchases_.push_back(purchase_of(view, order));
-        return included;
+        if (!is_open_to_inspection(view, now, order)) {
+            included.purchases_.push_back(
+                {.ordered_ms = order.placed_ms(), .ordered = ordered_original(view, order)});
+            return included;
+        }
+        if (sells_ownership(order)) {
+            return all(TimeMs{});
+        }
     }
-    std::string id = order.id();
-    for (std::size_t step = 0; step < kRenewalsBackMax && !id.empty(); ++step) {
-        const auto one = peek_order(view, id).record;
-        included.purchases_.push_back(purchase_of(view, *one));
-        const std::uint64_t placed = one->placed_ms();
-        if (const std::uint64_t history = plan_of(view, one->listing())->plan().history_ms();
-            history != 0) {
-            included.purchases_.push_back({.ordered_ms = placed,
-                                           .from_ms = placed - std::min(placed, history),
-                                           .until_ms = placed + 1});
+    included.add_order(view, now, order);
+    const bool inherits_all = !find_account(view, order.id());
+    std::string id = holding_record(view, order.id())->renews();
+    for (std::size_t step = 1; step < kRenewalsBackMax && !id.empty(); ++step) {
+        const auto earlier = peek_order(view, id).record;
+        if (inherits_all || ended_early_at(view, *earlier) == UINT64_MAX) {
+            included.add_order(view, now, *earlier);
         }
         id = holding_record(view, id)->renews();
     }
     return included;
 }
 
-IncludedEditions IncludedEditions::of_grant(const ReadView& view, const std::string& grant) {
+IncludedEditions IncludedEditions::of_grant(const ReadView& view, const Context& now,
+                                            const std::string& grant) {
     const auto licence = peek_existing<tables::Grant>(view, grant);
-    return licence->order().empty() ? all(TimeMs{licence->granted_ms()})
-                                    : of_order(view, *peek_order(view, licence->order()).record);
+    return licence->order().empty()
+               ? all(TimeMs{licence->granted_ms()})
+               : of_order(view, now, *peek_order(view, licence->order()).record);
 }
 
 Verdict IncludedEditions::check(const ReadView& view, const wire::EditionRecord& edition) const {
@@ -117,10 +158,12 @@ Verdict IncludedEditions::check(const ReadView& view, const wire::EditionRecord&
         return (edition.withdrawn_ms() == 0 || edition.withdrawn_ms() >= moment) &&
                (edition.replaced_ms() == 0 || edition.replaced_ms() >= moment);
     };
+    const std::uint64_t dated = edition_moment(view, edition).value;
     Code code = Code::kEditionNotIncluded;
     for (const Purchase& purchase : purchases_) {
         const bool is_ordered = purchase.ordered == edition.original();
-        const bool is_in_term = purchase.from_ms <= appeared && appeared < purchase.until_ms;
+        const bool is_in_term = purchase.from_ms <= appeared && appeared < purchase.until_ms &&
+                                purchase.dates.from <= dated && dated < purchase.dates.until;
         if (!was_on_sale(purchase.ordered_ms) || (!is_ordered && !is_in_term)) {
             continue;
         }

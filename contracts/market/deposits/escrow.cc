@@ -8,15 +8,19 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/working_days.h"
+#include "contracts/market/deposits/account.h"
+#include "contracts/market/deposits/account_payouts.h"
 #include "contracts/market/deposits/deposit_payouts.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/listings/fair_split.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
+#include "contracts/market/orders/later_renewals.h"
 #include "contracts/market/orders/refunds.h"
 #include "contracts/market/orders/stranded_orders.h"
-#include "contracts/money/balances.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
@@ -27,22 +31,13 @@
 #include "contracts/rights/split.h"
 #include "contracts/rights/stops.h"
 #include "ledger/model/escrow_keys.h"
+#include "ledger/model/holding_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
 Shared<wire::GrantRecord> licence_of_deposit(const ReadView& view, const wire::OrderRecord& order) {
     return peek_existing<tables::Grant>(view, order.usage_grant());
-}
-
-// Rounded down, and at most the whole amount.
-Amount fraction_of(Amount amount, std::uint64_t part, std::uint64_t whole) {
-    if (part >= whole) {
-        return amount;
-    }
-    const Amount each = amount.divided_by(whole);
-    const Amount remainder = *amount.minus(*each.times(whole));
-    return *each.times(part)->plus(remainder.times(part).value_or(Amount()).divided_by(whole));
 }
 
 // The price of the time that remains at `until` stays in escrow. Stopped time earns nothing, and neither does
@@ -74,6 +69,25 @@ bool is_subscription(const ReadView& view, const wire::OrderRecord& order) {
     return plan_of(view, order.listing())->plan().subscription();
 }
 
+// A renewal is usable at once, so calls of this order's term may have been made under it. One without a deposit counts none.
+bool was_called_under_renewal(const ReadView& view, const wire::OrderRecord& order) {
+    const std::uint64_t ends = licence_of_deposit(view, order)->valid_until_ms();
+    return std::ranges::any_of(later_renewals(view, order.id()), [&](const std::string& id) {
+        const std::uint64_t called = or_blank(find_account(view, id))->called_ms();
+        return find_deposit(view, id) ? called != 0 && called < ends
+                                      : peek_order(view, id).record->status() == wire::SETTLED;
+    });
+}
+
+// Whether the seller may still claim calls that decide about the order's deposit.
+bool has_open_meters(const ReadView& view, const wire::OrderRecord& order) {
+    const auto has_one = [&](const std::string& id) {
+        return or_blank(find_deposit(view, id))->open_meters() != 0;
+    };
+    return has_one(order.id()) || (find_account(view, order.id()) &&
+                                   std::ranges::any_of(later_renewals(view, order.id()), has_one));
+}
+
 // Without the exclusive case, a rival could shut everybody else out for a whole term at no cost. Without the last, a buyer
 // could make all its calls under a renewal, and have the first term back.
 bool has_served(const ReadView& view, const wire::OrderRecord& order,
@@ -81,6 +95,9 @@ bool has_served(const ReadView& view, const wire::OrderRecord& order,
     if (deposit.claimed() != 0 || licence_of_deposit(view, order)->exclusive() ||
         is_subscription(view, order)) {
         return true;
+    }
+    if (find_account(view, order.id())) {
+        return deposit.calls() == 0 && was_called_under_renewal(view, order);
     }
     const std::string renewal = deposit.calls() == 0 ? renewal_of(view, order.id()) : "";
     return !renewal.empty() && peek_order(view, renewal).record->status() == wire::SETTLED;
@@ -90,6 +107,9 @@ Amount months_due_of(const ReadView& view, const Context& context, const wire::O
                      const wire::DepositRecord& deposit) {
     if (!is_running(deposit.status()) || !is_subscription(view, order)) {
         return {};
+    }
+    if (has_span(view, order.id())) {
+        return releasable_months(view, context, order);
     }
     // Otherwise one edition during the complaint would earn the months without any.
     if (deposit.status() == wire::DEPOSIT_DISPUTED) {
@@ -104,24 +124,9 @@ Amount months_due_of(const ReadView& view, const Context& context, const wire::O
 // Money goes back only when the seller has had its time to claim the calls that it answered before they `ended`.
 TimeMs after_last_claims(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order, TimeMs ended) {
-    const std::uint64_t wait = find_deposit(view, order.id())->open_meters() == 0
-                                   ? 0
-                                   : parameter(view, context, Parameter::kMeterClaimMs);
+    const std::uint64_t wait =
+        has_open_meters(view, order) ? parameter(view, context, Parameter::kMeterClaimMs) : 0;
     return TimeMs{ended.value + std::min(wait, kUntilDecided - ended.value)};
-}
-
-// When a revocation, or an office's ruling on the asset, took the licence away. kUntilDecided if none did.
-// A buyer that is an owner or an office gains no refund by its own act.
-TimeMs licence_lost_at(const ReadView& view, const Context& context,
-                       const wire::OrderRecord& order) {
-    const auto licence = licence_of_deposit(view, order);
-    if (licence->revoked_ms() != 0 && licence->revoked_by() != order.buyer()) {
-        return TimeMs{licence->revoked_ms()};
-    }
-    const auto asset = peek_asset(view, order.asset());
-    const bool is_ruled = has_ended(asset->status()) && asset->appeal_ends_ms() != 0 &&
-                          !judges_asset(view, context, order.buyer(), order.asset());
-    return TimeMs{is_ruled ? asset->appeal_ends_ms() : kUntilDecided};
 }
 
 DepositFate fate_of_complaint(const ReadView& view, const Context& context,
@@ -145,9 +150,64 @@ void end_refunded_licence(Overlay& overlay, const Context& context,
         licence.set_revoked_by(order.buyer());
         store(overlay, keys::grant(order.usage_grant()), licence);
     }
+    move_renewals_forward(overlay, context, order);
+}
+
+// Both functions move the money for settle_deposit, and say whether the licence ends with that.
+bool settle_by_account(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                       wire::DepositRecord& deposit, std::uint32_t refund_basis_points,
+                       std::vector<Fact>& facts) {
+    const bool ends_early = refund_basis_points == kBasisPointsWhole;
+    if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        award_from_account(overlay, context, order, deposit, refund_basis_points, facts);
+        return ends_early;
+    }
+    const TimeMs lost =
+        ends_early ? licence_lost_at(overlay, context, order) : TimeMs{kUntilDecided};
+    return !close_account(overlay, context, order, deposit, lost, facts) || ends_early;
+}
+
+bool settle_rest(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+                 wire::DepositRecord& deposit, std::uint32_t refund_basis_points,
+                 std::vector<Fact>& facts) {
+    // A licence that was lost without a complaint is paid for the time that it had.
+    if (refund_basis_points != 0 && deposit.status() == wire::DEPOSIT_OPEN &&
+        deposit.calls() == 0 && has_served(overlay, order, deposit)) {
+        const Amount earned = earned_by_time(overlay, context, order, deposit,
+                                             licence_lost_at(overlay, context, order));
+        pay_from_deposit(overlay, context, order, deposit, earned, facts);
+    } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
+        pay_from_deposit(overlay, context, order, deposit,
+                         months_due_of(overlay, context, order, deposit), facts);
+    }
+    const Amount rest = rest_of_deposit(deposit);
+    const Amount kept = rest.share_rounded_up(kBasisPointsWhole - refund_basis_points);
+    // What the seller has refunded from its own balance is not returned a second time.
+    Amount due = *rest.minus(kept);
+    due = *due.minus(repay_prepaid(overlay, order, deposit, due, facts));
+    const Amount returned = std::min(due, refundable(overlay, order));
+    repay_refunds(overlay, context, order, deposit, *due.minus(returned), facts);
+    return_from_deposit(overlay, order, deposit, returned, facts);
+    if (deposit.status() != wire::DEPOSIT_DISPUTED) {
+        pay_from_deposit(overlay, context, order, deposit, kept, facts);
+    }
+    return kept.is_zero();
 }
 
 }  // namespace
+
+// A buyer that is an owner or an office gains no refund by its own act.
+TimeMs licence_lost_at(const ReadView& view, const Context& context,
+                       const wire::OrderRecord& order) {
+    const auto licence = licence_of_deposit(view, order);
+    if (licence->revoked_ms() != 0 && licence->revoked_by() != order.buyer()) {
+        return TimeMs{licence->revoked_ms()};
+    }
+    const auto asset = peek_asset(view, order.asset());
+    const bool is_ruled = has_ended(asset->status()) && asset->appeal_ends_ms() != 0 &&
+                          !judges_asset(view, context, order.buyer(), order.asset());
+    return TimeMs{is_ruled ? asset->appeal_ends_ms() : kUntilDecided};
+}
 
 bool becomes_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
     return context.has(Change::kPrepaymentsStayInEscrow) && order.has_price() &&
@@ -189,6 +249,11 @@ void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRec
                 : fraction_of(rest_of_deposit(deposit), calls, deposit.calls() - deposit.claimed());
         pay_from_deposit(overlay, context, *order, deposit, earned, facts);
     }
+    if (auto account = load<wire::OrderAccountRecord>(overlay, keys::order_account(order->id()));
+        account && (account->called_ms() == 0 || meter.opened_ms() < account->called_ms())) {
+        account->set_called_ms(meter.opened_ms());
+        store(overlay, keys::order_account(order->id()), *account);
+    }
     deposit.set_claimed(deposit.claimed() + std::min(calls, UINT64_MAX - deposit.claimed()));
     store_deposit(overlay, meter.order(), deposit, context.time);
 }
@@ -201,12 +266,41 @@ Amount months_due(const ReadView& view, const Context& context, const wire::Orde
 Outcome release_months(Overlay& overlay, const Context& context, const wire::OrderRecord& order) {
     wire::DepositRecord deposit = *find_deposit(overlay, order.id());
     Outcome outcome{order.id(), {fact("asset", order.asset())}};
-    pay_from_deposit(overlay, context, order, deposit,
-                     months_due_of(overlay, context, order, deposit), outcome.facts);
+    if (has_span(overlay, order.id())) {
+        pay_released_months(overlay, context, order, deposit, outcome.facts);
+    } else {
+        pay_from_deposit(overlay, context, order, deposit,
+                         months_due_of(overlay, context, order, deposit), outcome.facts);
+    }
     store_deposit(overlay, order.id(), deposit, context.time);
     outcome.facts.insert(outcome.facts.begin(),
                          fact("status", wire::DepositStatus_Name(deposit.status())));
     return outcome;
+}
+
+Amount earned_before(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                     TimeMs moment) {
+    if (order.usage_grant().empty()) {
+        return {};
+    }
+    if (has_span(view, order.id())) {
+        return reckon(view, context, order, moment).earned;
+    }
+    wire::DepositRecord untouched;
+    *untouched.mutable_price() = order.price();
+    return earned_by_time(view, context, order, untouched, moment);
+}
+
+Amount missed_price(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    if (!is_running(deposit_status(view, order.id())) || !has_span(view, order.id())) {
+        return {};
+    }
+    const Reckoning reckoning = reckon(view, context, order);
+    const bool is_over = context.time > deposit_fate(view, context, order).after;
+    const Amount kept = std::max(
+        amount_of(find_account(view, order.id())->released()),
+        is_over ? reckoning.earned : excess_of(amount_of(order.price()), reckoning.missed));
+    return excess_of(refundable(view, order), kept);
 }
 
 Amount part_in_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order,
@@ -232,6 +326,14 @@ TimeMs deposit_term_end(const ReadView& view, const Context& context,
     return TimeMs{paid_until(view, context, order.usage_grant(), licence)};
 }
 
+TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order) {
+    const TimeMs ends = deposit_term_end(view, context, order);
+    return ends.value != kUntilDecided && find_account(view, order.id())
+               ? reach_working_day(view, context, ends)
+               : ends;
+}
+
 DepositFate deposit_fate(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order) {
     const TimeMs ends = deposit_term_end(view, context, order);
@@ -249,9 +351,13 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
         return {kBasisPointsWhole,
                 TimeMs{kUntilDecided}};  // an appeal can still restore the licence
     }
+    // A stop may never end, and the price of the missed periods must not wait for that.
+    if (ends.value == kUntilDecided && has_span(view, order.id())) {
+        return {0, TimeMs{licence_of_deposit(view, order)->valid_until_ms()}};
+    }
     return !has_served(view, order, *deposit)
                ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
-               : DepositFate{0, ends};
+               : DepositFate{0, deposit_complaints_end(view, context, order)};
 }
 
 TimeMs disputed_claims_end(const ReadView& view, const Context& context,
@@ -259,40 +365,23 @@ TimeMs disputed_claims_end(const ReadView& view, const Context& context,
     return after_last_claims(view, context, order, complained_at(view, order));
 }
 
-void dispute_deposit(Overlay& overlay, const wire::OrderRecord& order) {
+Amount dispute_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order) {
     wire::DepositRecord deposit = *find_deposit(overlay, order.id());
+    const Amount disputed =
+        has_span(overlay, order.id())
+            ? fix_released_months(overlay, context, order)
+            : *rest_of_deposit(deposit).minus(months_due_of(overlay, context, order, deposit));
     deposit.set_status(wire::DEPOSIT_DISPUTED);
     store(overlay, keys::deposit(order.id()), deposit);
+    return disputed;
 }
 
 Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                        std::uint32_t refund_basis_points) {
     wire::DepositRecord deposit = *find_deposit(overlay, order.id());
-    const std::string& currency = order.price().currency();
     Outcome outcome{order.id(), {fact("asset", order.asset())}};
-    // A licence that was lost without a complaint is paid for the time that it had.
-    if (refund_basis_points != 0 && deposit.status() == wire::DEPOSIT_OPEN &&
-        deposit.calls() == 0 && has_served(overlay, order, deposit)) {
-        const Amount earned = earned_by_time(overlay, context, order, deposit,
-                                             licence_lost_at(overlay, context, order));
-        pay_from_deposit(overlay, context, order, deposit, earned, outcome.facts);
-    } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
-        pay_from_deposit(overlay, context, order, deposit,
-                         months_due_of(overlay, context, order, deposit), outcome.facts);
-    }
-    const Amount rest = rest_of_deposit(deposit);
-    const Amount kept = rest.share_rounded_up(kBasisPointsWhole - refund_basis_points);
-    // What the seller has refunded from its own balance is not returned a second time.
-    const Amount returned = std::min(*rest.minus(kept), refundable(overlay, order));
-    repay_refunds(overlay, context, order, deposit, *rest.minus(kept)->minus(returned),
-                  outcome.facts);
-    if (!returned.is_zero()) {
-        credit(overlay, order.buyer(), currency, returned);
-        deposit.mutable_refunded()->set_amount(
-            amount_of(deposit.refunded()).plus(returned)->encode());
-        outcome.facts.push_back(fact("refund", price_text(make_money(currency, returned))));
-    }
-    if (kept.is_zero()) {
+    const auto settle = has_span(overlay, order.id()) ? &settle_by_account : &settle_rest;
+    if (settle(overlay, context, order, deposit, refund_basis_points, outcome.facts)) {
         end_refunded_licence(overlay, context, order);
         deposit.set_status(wire::DEPOSIT_RETURNED);
     } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
@@ -301,8 +390,6 @@ Outcome settle_deposit(Overlay& overlay, const Context& context, const wire::Ord
                                   complained_at(overlay, order));
         }
         deposit.set_status(wire::DEPOSIT_OPEN);
-    } else {
-        pay_from_deposit(overlay, context, order, deposit, kept, outcome.facts);
     }
     store_deposit(overlay, order.id(), deposit, context.time);
     outcome.facts.insert(outcome.facts.begin(),

@@ -4,7 +4,7 @@
 //  2. A file can be inspected at its delivery. Its price is paid out when the buyer accepts, or has let its time to complain pass.
 //  3. Calls can be inspected only one by one, so their price stays in escrow as a deposit. Claims draw it down: a package by
 //     its calls, and a flat rate or an entry fee by time.
-//     A subscription's price is such a deposit too. It is released month by month, as long as editions come.
+//     A subscription's price is such a deposit too. Its account says what is earned and what goes back (account.h).
 //  4. The buyer can complain about the rest of a deposit until the licence's term ends. Calls and new editions pause meanwhile.
 //  5. Without a complaint the rest then goes to the seller and the other payees, unless no call was ever claimed.
 //     It also goes back if the licence is revoked, or an office ends the asset, before the term is over.
@@ -38,6 +38,13 @@ void draw_deposit(Overlay& overlay, const Context& context, const wire::MeterRec
 Amount months_due(const ReadView& view, const Context& context, const wire::OrderRecord& order);
 Outcome release_months(Overlay& overlay, const Context& context, const wire::OrderRecord& order);
 
+// The part of a subscription's price, drawn or not, that was earned by what was delivered before that moment.
+Amount earned_before(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                     TimeMs moment);
+
+// What a subscription's deposit will return for the periods that it has missed so far; zero for any other order.
+Amount missed_price(const ReadView& view, const Context& context, const wire::OrderRecord& order);
+
 // What the payee will still get from the order's deposit if all goes well; zero without one.
 Amount part_in_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                        const std::string& payee);
@@ -49,10 +56,18 @@ void advance_from_deposit(Overlay& overlay, const Context& context, const wire::
 TimeMs deposit_term_end(const ReadView& view, const Context& context,
                         const wire::OrderRecord& order);
 
+// The last moment to complain about the deposit: that end, which reaches a working day from rules version 5 on.
+TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order);
+
+// When a revocation, or an office's ruling on the asset, took the licence away. kUntilDecided if none did.
+TimeMs licence_lost_at(const ReadView& view, const Context& context,
+                       const wire::OrderRecord& order);
+
 // What SettleDeposit will do with the rest, unless somebody acts first.
 struct DepositFate {
-    std::uint32_t refund_basis_points = 0;
-    TimeMs after;  // kUntilDecided when the deposit waits for a decision
+    std::uint32_t refund_basis_points = 0;  // missed_price goes back even when this is 0
+    TimeMs after;                           // kUntilDecided when the deposit waits for a decision
 };
 
 // The order has an open or disputed deposit, here and below.
@@ -63,8 +78,8 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
 TimeMs disputed_claims_end(const ReadView& view, const Context& context,
                            const wire::OrderRecord& order);
 
-// Pauses the calls for a complaint.
-void dispute_deposit(Overlay& overlay, const wire::OrderRecord& order);
+// Pauses the calls for a complaint, and returns the sum that it concerns.
+Amount dispute_deposit(Overlay& overlay, const Context& context, const wire::OrderRecord& order);
 
 // Returns that part of the rest to the buyer; all of it ends the licence. What remains runs on after a complaint, and is paid
 // out after the term.

@@ -65,9 +65,9 @@ Verdict ComplainContract::check(const Preflighted<Operation>& stage, const ReadV
 Outcome ComplainContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     auto order = find_order(overlay, stage.operation.order()).record;
     const auto deposit = find_deposit(overlay, order.id());
-    const Amount earned = months_due(overlay, stage.context, order);
+    Amount disputed;
     if (deposit) {
-        dispute_deposit(overlay, order);
+        disputed = dispute_deposit(overlay, stage.context, order);
         forget_earlier_complaint(overlay, order);
     } else {
         order.set_status(wire::COMPLAINED);
@@ -77,7 +77,7 @@ Outcome ComplainContract::apply(const Checked<Operation>& stage, Overlay& overla
     if (stage.context.has(Change::kDisputePanels)) {
         wire::DisputeRecord dispute = dispute_of(overlay, order);
         if (deposit) {
-            dispute.mutable_price()->set_amount(rest_of_deposit(*deposit).minus(earned)->encode());
+            dispute.mutable_price()->set_amount(disputed.encode());
         }
         dispute.mutable_complaint()->set_evidence(stage.operation.evidence());
         dispute.mutable_complaint()->set_reason(stage.operation.reason());

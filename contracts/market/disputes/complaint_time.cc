@@ -10,7 +10,7 @@ namespace sanquan::contracts {
 TimeMs complaint_deadline(const ReadView& view, const Context& context,
                           const wire::OrderRecord& order) {
     if (order.status() == wire::SETTLED && is_running(deposit_status(view, order.id()))) {
-        return deposit_term_end(view, context, order);
+        return deposit_complaints_end(view, context, order);
     }
     const auto longer =
         context.has(Change::kPeriodsKept) ? peek<tables::ComplaintTime>(view, order.id()) : nullptr;

@@ -22,6 +22,7 @@
 #include "contracts/policy/statements.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/stops.h"
+#include "contracts/rights/succession.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -51,7 +52,8 @@ TimeMs hearing_ends(const ReadView& view, const Context& context, const wire::Or
 
 bool is_side(const Hearing& hearing) {
     const std::string& sender = hearing.context.sender;
-    return sender == hearing.order.buyer() || sender == hearing.order.seller();
+    return sender == hearing.order.buyer() || sender == hearing.order.seller() ||
+           sender == server_of(hearing.view, hearing.order);
 }
 
 // A refund comes out of every part of the price, so the owners are heard too.

@@ -12,6 +12,8 @@
 #include "contracts/core/records.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/orders/fixed_terms.h"
+#include "contracts/market/orders/later_renewals.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/clock.h"
@@ -91,7 +93,10 @@ Verdict check_renewed_order(const ReadView& view, const Context& context,
         return refuse(Code::kNotRenewable, {fact("renews", id), fact("listing", listing.id())},
                       {fact("listing", latest_successor(view, order->listing()))});
     }
-    return kPass;
+    // A package is worth its calls and not its time, so a buyer may add any number.
+    return context.has(Change::kOrdersHaveAccounts) && !most_uses(listing.terms().constraints())
+               ? require_room_to_renew(view, context, id)
+               : kPass;
 }
 
 // A sealed order names its content itself.
@@ -133,6 +138,8 @@ Holding holding_of(const ReadView& view, const Context& context, std::string_vie
             renewable_until = held.until_ms;
             holding.renews = held.order;
             holding.listing = held.listing;
+            holding.editions_until_ms =
+                std::min(held.until_ms, or_blank(find_account(view, held.order))->until_ms());
         }
     }
     if (has_unlimited_use) {

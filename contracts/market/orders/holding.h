@@ -30,6 +30,7 @@ struct HeldLicence {
 struct Holding {
     std::vector<HeldLicence> licences;       // oldest first, those that have ended too
     std::uint64_t until_ms = 0;              // when the last of them ends
+    std::uint64_t editions_until_ms = 0;     // when the span of `renews` ends; 0 if it has none
     std::optional<std::uint64_t> uses_left;  // of those that run, if all of them count uses
     std::string renews;   // the order that a renewal would continue; empty if there is none
     std::string listing;  // that order's listing, or its successor

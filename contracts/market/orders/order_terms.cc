@@ -7,6 +7,8 @@
 #include "contracts/core/rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_verdicts.h"
+#include "ledger/codec/holding.pb.h"
+#include "ledger/model/holding_keys.h"
 
 namespace sanquan::contracts {
 
@@ -74,6 +76,17 @@ Verdict check_delivered(const ReadView& view, const Context& context, const std:
     return refuse(Code::kContentNotRegistered,
                   {fact("asset", code), hex_fact("delivered", delivered)},
                   {hex_fact("delivered", batches.empty() ? registered : *batches.rbegin())});
+}
+
+void note_price_named(Overlay& overlay, const Context& context,
+                      const wire::NegotiationRecord& negotiation) {
+    if (context.has(Change::kOrdersHaveAccounts)) {
+        wire::PricedRecord record;
+        record.set_buyer(negotiation.consumer());
+        record.set_seller(negotiation.provider());
+        record.set_priced_ms(context.time.value);
+        store(overlay, keys::priced(negotiation.id()), record);
+    }
 }
 
 void hold_negotiation(Overlay& overlay, const Context& context, const std::string& order,

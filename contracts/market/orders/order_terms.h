@@ -30,6 +30,10 @@ TimeMs acceptance_deadline(const ReadView& view, const Context& context,
 Verdict check_delivered(const ReadView& view, const Context& context, const std::string& code,
                         const Bytes& delivered);
 
+// A price was just asked or offered. An order at that price has the VAT of this moment.
+void note_price_named(Overlay& overlay, const Context& context,
+                      const wire::NegotiationRecord& negotiation);
+
 // Remembers which negotiation the order uses, until one of the next two functions is called.
 void hold_negotiation(Overlay& overlay, const Context& context, const std::string& order,
                       const std::string& negotiation);

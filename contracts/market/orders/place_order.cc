@@ -14,6 +14,7 @@
 #include "contracts/market/market_gate.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/first_fee.h"
+#include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/market/orders/order_terms.h"
 #include "contracts/money/balances.h"
@@ -210,6 +211,7 @@ Outcome PlaceOrderContract::apply(const Checked<Operation>& stage, Overlay& over
     const Bytes key = keys::order(order.id());
     const auto placed = store_shared(overlay, key, std::move(order));
     join_holding(overlay, *placed, place_in_holding(overlay, stage.context, *listing, operation));
+    fix_terms(overlay, stage.context, *placed, operation);
     if (!operation.sealed_content().empty()) {
         seal_order(overlay, *placed, operation.sealed_content());
     }

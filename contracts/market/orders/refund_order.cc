@@ -54,6 +54,16 @@ void note_borne(wire::RefundRecord& record, const std::string& payer, Amount par
     entry.set_amount(Amount::decode(entry.amount())->plus(part)->encode());
 }
 
+// What was drawn ahead has already lowered the rest of a deposit for calls, so only the other part counts towards a return.
+void note_prepaid(Overlay& overlay, const wire::OrderRecord& order, Amount sum) {
+    auto account = load<wire::OrderAccountRecord>(overlay, keys::order_account(order.id()));
+    if (account && account->until_ms() == 0 && is_running(deposit_status(overlay, order.id()))) {
+        *account->mutable_prepaid() =
+            make_money(order.price().currency(), *amount_of(account->prepaid()).plus(sum));
+        store(overlay, keys::order_account(order.id()), *account);
+    }
+}
+
 }  // namespace
 
 Verdict RefundOrderContract::preflight(const Operation& operation, const Context& /*context*/) {
@@ -100,11 +110,13 @@ Outcome RefundOrderContract::apply(const Checked<Operation>& stage, Overlay& ove
                     {fact("asset", order->asset()), fact("refund", price_text(operation.money()))}};
     for (const auto& [payer, amount] : payers_of_refund(overlay, context, *order, sum)) {
         const wire::Money part = make_money(currency, amount);
-        if (const Amount lacking = shortfall_of(overlay, payer, part); !lacking.is_zero()) {
+        const Amount lacking = shortfall_of(overlay, payer, part);
+        if (!lacking.is_zero()) {
             advance_from_deposit(overlay, context, *order, payer, lacking, outcome.facts);
         }
         debit(overlay, payer, part);
         note_borne(record, payer, amount);
+        note_prepaid(overlay, *order, *amount.minus(lacking));
     }
     credit(overlay, order->buyer(), currency, sum);
     record.set_buyer(order->buyer());

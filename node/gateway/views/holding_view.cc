@@ -6,6 +6,7 @@
 
 #include "contracts/core/records.h"
 #include "contracts/market/listings/plans.h"
+#include "contracts/rights/succession.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/state_keys.h"
 #include "node/index/catalogue_entry.h"
@@ -44,8 +45,8 @@ json::object held_licence_json(const ReadView& view, const contracts::HeldLicenc
 bool was_given_by(const ReadView& view, const contracts::HeldLicence& licence,
                   const std::string& seller) {
     if (!licence.order.empty()) {
-        return contracts::peek<wire::OrderRecord>(view, keys::order(licence.order))->seller() ==
-               seller;
+        const auto order = contracts::peek<wire::OrderRecord>(view, keys::order(licence.order));
+        return order->seller() == seller || contracts::server_of(view, *order) == seller;
     }
     return contracts::peek<wire::GrantRecord>(view, keys::grant(licence.grant))->grantor() ==
            seller;
@@ -90,6 +91,9 @@ std::optional<json::object> holding_json(const ReadView& view, const contracts::
         {"listing", holding.listing},
         {"subscription", latest != holding.licences.rend() &&
                              contracts::plan_of(view, latest->listing)->plan().subscription()}};
+    if (holding.editions_until_ms != 0) {
+        shown["editions_until_ms"] = std::to_string(holding.editions_until_ms);
+    }
     add_uses_left(holding.uses_left, shown);
     shown["licences"] = std::move(licences);
     return shown;

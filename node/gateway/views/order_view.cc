@@ -24,6 +24,7 @@
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/hearing_view.h"
 #include "node/gateway/views/open_end.h"
+#include "node/gateway/views/order_account_view.h"
 #include "node/gateway/views/sealed_view.h"
 #include "node/reports/remedies.h"
 
@@ -83,6 +84,8 @@ json::object deposit_json(const ReadView& view, const contracts::Context& now,
         add_end("term_ends_ms", deposit_term_end(view, now, order), shown);
         add_end("settle_after_ms", fate.after, shown);
         shown["refund_basis_points"] = fate.refund_basis_points;
+        shown["returning"] = to_json(contracts::make_money(
+            order.price().currency(), contracts::missed_price(view, now, order)));
         shown["ripe"] = now.time > fate.after;
     }
     return shown;
@@ -96,6 +99,7 @@ void add_order_details(const ReadView& view, const contracts::Context& now,
     if (!host.empty()) {
         body["host"] = host;
     }
+    body["account"] = order_account_json(view, now, order);
     if (contracts::find_deposit(view, order.id())) {
         body["deposit"] = deposit_json(view, now, order);
     }

@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/invoices/months.h"
 #include "contracts/invoices/vat.h"
+#include "contracts/market/orders/fixed_terms.h"
 #include "ledger/model/invoice_keys.h"
 
 namespace sanquan::accounting {
@@ -83,10 +84,10 @@ Sum Item::vat() const {
 // A listing's rate is the one that the buyer saw. The usual rate is that of the payment, and a refund has its sale's.
 void Invoicing::find_rate(const Payment& payment, const std::string& issuer, Item& item) const {
     const auto& order = payment.order;
-    auto stated =
-        order && issuer == order->seller()
-            ? contracts::vat_before(source_.state, order->listing(), TimeMs{order->placed_ms()})
-            : std::nullopt;
+    auto stated = order && issuer == order->seller()
+                      ? contracts::vat_before(source_.state, order->listing(),
+                                              contracts::priced_at(source_.state, *order))
+                      : std::nullopt;
     if (!stated) {
         const bool returns_price = payment.gross < 0 && order && !order->paid().empty();
         stated = contracts::vat_before(source_.state, issuer,

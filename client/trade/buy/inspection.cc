@@ -1,0 +1,55 @@
+#include "client/trade/buy/inspection.h"
+
+#include <fmt/core.h>
+
+#include <cstdint>
+
+#include "client/lib/ledger_client.h"
+#include "client/trade/buy/editions.h"
+
+namespace sanquan::trade {
+namespace {
+
+Status receive_ordered_edition(Buyer& buyer, const Order& order, const ReceiveOptions& target,
+                               const Edition& edition) {
+    const Bytes& content = edition.record.content();
+    SANQUAN_TRY_ASSIGN(const auto file, IncomingFile::open(buyer, target.out, target.size_max));
+    SANQUAN_TRY_ASSIGN(const bool is_present, check_output(buyer, target, *file, content));
+    client::Download what = download_of(order);
+    what.edition = edition.number();
+    return is_present ? file->keep() : receive_file(buyer, target, *file, what, content);
+}
+
+}  // namespace
+
+Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveOptions& options,
+                                EditionFolder& folder) {
+    for (std::uint32_t after = 0;;) {
+        SANQUAN_TRY_ASSIGN(const EditionPage page,
+                           load_editions(buyer, order.record.asset(),
+                                         fmt::format("after={0}&limit=200&order={1}", after,
+                                                     client::percent_encode(order.id()))));
+        for (const Edition& edition : page.editions) {
+            // A seller need not keep what it has withdrawn or corrected.
+            if (edition.included != Code::kOk || edition.is_held_back() ||
+                edition.record.withdrawn_ms() != 0 || edition.record.replaced_by() != 0 ||
+                edition.record.content() == order.content) {
+                continue;
+            }
+            ReceiveOptions target = options;
+            target.out = folder.file_of(edition);
+            if (const Status received = receive_ordered_edition(buyer, order, target, edition);
+                !received) {
+                return fail(received.error().code,
+                            buyer.session.say("edition {0}: {1}", "第 {0} 版：{1}",
+                                              edition.number(), received.error().context));
+            }
+        }
+        if (page.next <= after) {
+            return {};
+        }
+        after = page.next;
+    }
+}
+
+}  // namespace sanquan::trade

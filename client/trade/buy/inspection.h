@@ -1,0 +1,14 @@
+// An order that is paid at once can buy many editions. Its buyer gets and checks them all before it accepts.
+#pragma once
+
+#include "client/trade/buy/edition_folder.h"
+#include "client/trade/buy/order.h"
+#include "client/trade/buy/receive.h"
+
+namespace sanquan::trade {
+
+// Downloads every edition that the delivered order opens. Fails if one does not come.
+Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveOptions& options,
+                                EditionFolder& folder);
+
+}  // namespace sanquan::trade

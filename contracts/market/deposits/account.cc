@@ -1,0 +1,228 @@
+#include "contracts/market/deposits/account.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+
+#include "contracts/core/checks.h"
+#include "contracts/core/records.h"
+#include "contracts/market/deposits/escrow.h"
+#include "contracts/market/market_rules.h"
+#include "contracts/market/orders/fixed_terms.h"
+#include "contracts/market/orders/holding.h"
+#include "contracts/money/deposit_records.h"
+#include "contracts/rights/calendar.h"
+#include "contracts/rights/clock.h"
+#include "contracts/rights/editions.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: the calendar knows the stops of the series' own editions. Only the latest ones are read for what else can bar them.
+constexpr std::size_t kRereadEditionsMax = 64;
+// BOUND: the periods that can have ended without being due.
+constexpr int kPeriodsInGraceMax = 128;
+
+Span dates_of_period(const wire::Calendar& calendar, std::uint64_t period) {
+    return {period_begin(calendar, period).value, period_begin(calendar, period + 1).value};
+}
+
+std::uint64_t common_ms(Span one, Span other) {
+    const std::uint64_t until = std::min(one.until, other.until);
+    return until - std::min(until, std::max(one.from, other.from));
+}
+
+Span dates_paid_for(const wire::OrderAccountRecord& account) {
+    return {account.dated_from_ms(),
+            account.dated_from_ms() + (account.until_ms() - account.from_ms())};
+}
+
+// Some periods, and how much of their time counts.
+struct PeriodSum {
+    std::uint64_t periods = 0;
+    std::uint64_t ms = 0;
+};
+
+PeriodSum promised_within(const ReadView& view, const wire::Calendar& calendar, Span dates) {
+    if (!has_periods(calendar) || dates.from >= dates.until) {
+        return {};
+    }
+    const std::uint64_t first = period_at(calendar, TimeMs{dates.from});
+    const std::uint64_t last = period_at(calendar, TimeMs{dates.until - 1});
+    PeriodSum sum;
+    // Only a calendar of days leaves periods out, so those of one piece are equally long.
+    const auto add = [&](std::uint64_t from, std::uint64_t end) {
+        if (from < end) {
+            const std::uint64_t promised = promised_periods(view, calendar, from, end);
+            const std::uint64_t ms = common_ms(
+                dates, {period_begin(calendar, from).value, period_begin(calendar, end).value});
+            sum.periods += promised;
+            sum.ms += ms - (ms / (end - from) * (end - from - promised));
+        }
+    };
+    add(first, first + 1);
+    add(first + 1, last);
+    add(std::max(last, first + 1), last + 1);
+    return sum;
+}
+
+bool was_obtainable(const ReadView& view, const wire::OrderRecord& order, std::uint32_t number) {
+    const auto edition = find_edition(view, order.asset(), number);
+    return edition && edition->status() == wire::EDITION_PUBLISHED &&
+           (edition->withdrawn_ms() == 0 || edition->withdrawn_ms() >= order.placed_ms()) &&
+           require_released(view, order.asset(), edition->content()).passed();
+}
+
+// kUntilDecided if the buyer could have none of the period's files.
+std::uint64_t obtainable_since(const ReadView& view, const wire::OrderRecord& order,
+                               const wire::PeriodEntry& entry) {
+    if (was_obtainable(view, order, entry.edition())) {
+        return entry.since_ms();
+    }
+    for (const std::uint32_t number : entry.others()) {
+        if (was_obtainable(view, order, number)) {
+            return find_edition(view, order.asset(), number)->published_ms();
+        }
+    }
+    return kUntilDecided;
+}
+
+// When the editions appear that no earlier order of the holding pays for.
+Span time_of_new_editions(const ReadView& view, const Context& context,
+                          const wire::OrderRecord& order, const wire::OrderAccountRecord& account) {
+    const std::string renews = holding_record(view, order.id())->renews();
+    const bool follows = !renews.empty() && has_span(view, renews) &&
+                         deposit_status(view, renews) != wire::DEPOSIT_RETURNED;
+    const TimeMs earlier_end =
+        follows ? late_editions_end(view, context, *peek_order(view, renews).record) : TimeMs{};
+    return {std::max(earlier_end.value, account.from_ms()), account.until_ms()};
+}
+
+// For each period with an obtainable edition, the milliseconds that it earns.
+std::map<std::uint64_t, std::uint64_t> obtained_periods(const ReadView& view,
+                                                        const Context& context,
+                                                        const wire::OrderRecord& order,
+                                                        TimeMs before) {
+    const auto account = find_account(view, order.id());
+    const wire::Calendar& calendar = account->calendar();
+    const Span paid = dates_paid_for(*account);
+    std::map<std::uint64_t, std::uint64_t> obtained;
+    const auto count = [&](std::uint64_t period, bool is_new) {
+        const Span counted{is_new ? 0 : paid.from, paid.until};
+        if (const std::uint64_t ms = common_ms(dates_of_period(calendar, period), counted);
+            ms != 0) {
+            obtained[period] = std::max(obtained[period], ms);
+        }
+    };
+    // The calendar does not know an edition from before rules version 5, or one that has no record.
+    const std::uint32_t delivered = std::max(holding_record(view, order.id())->edition(), 1U);
+    if (order.placed_ms() <= before.value && was_obtainable(view, order, delivered)) {
+        const TimeMs dated = edition_moment(view, *find_edition(view, order.asset(), delivered));
+        count(period_at(calendar, dated), !account->repeats_edition());
+    }
+    const Span fresh = time_of_new_editions(view, context, order, *account);
+    const auto entries =
+        filled_periods(view, order.asset(), calendar,
+                       std::min(account->first_period(), period_at(calendar, TimeMs{paid.from})),
+                       period_at(calendar, TimeMs{paid.until - 1}) + 1);
+    for (std::size_t i = 0; i < entries.size(); ++i) {
+        const std::uint64_t since = i + kRereadEditionsMax >= entries.size()
+                                        ? obtainable_since(view, order, entries[i])
+                                        : entries[i].since_ms();
+        if (since < before.value) {
+            count(entries[i].period(), fresh.from <= since && since < fresh.until);
+        }
+    }
+    return obtained;
+}
+
+std::uint64_t first_period_in_grace(const ReadView& view, const wire::Calendar& calendar,
+                                    TimeMs now) {
+    std::uint64_t period = period_at(calendar, now);
+    for (int back = 0;
+         back < kPeriodsInGraceMax && period > 0 && period_due(view, calendar, period - 1) > now;
+         ++back) {
+        --period;
+    }
+    return period;
+}
+
+Reckoning reckon_by_time(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order, Span span, TimeMs before) {
+    const Span run{span.from,
+                   std::clamp(std::min(context.time, before).value, span.from, span.until)};
+    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
+    const std::uint64_t stopped = std::min(
+        run.until - run.from, stopped_between(view, context, order.usage_grant(), *licence, run));
+    const auto price_of = [&](std::uint64_t ms) {
+        return fraction_of(amount_of(order.price()), ms, span.until - span.from);
+    };
+    const Amount earned = price_of(run.until - run.from - stopped);
+    return {.earned = earned, .missed = excess_of(price_of(run.until - run.from), earned)};
+}
+
+}  // namespace
+
+Amount fraction_of(Amount amount, std::uint64_t part, std::uint64_t whole) {
+    if (part >= whole) {
+        return amount;
+    }
+    const Amount each = amount.divided_by(whole);
+    const Amount remainder = *amount.minus(*each.times(whole));
+    return *each.times(part)->plus(remainder.times(part).value_or(Amount()).divided_by(whole));
+}
+
+Span owed_dates(const wire::OrderAccountRecord& account) {
+    const wire::Calendar& calendar = account.calendar();
+    if (!has_periods(calendar)) {
+        return {};
+    }
+    const Span paid = dates_paid_for(account);
+    return {dates_of_period(calendar, period_at(calendar, TimeMs{paid.from})).from,
+            dates_of_period(calendar, period_at(calendar, TimeMs{paid.until - 1})).until};
+}
+
+TimeMs late_editions_end(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    const std::uint64_t until = find_account(view, order.id())->until_ms();
+    const std::uint64_t gained =
+        deposit_term_end(view, context, order).value -
+        peek_existing<tables::Grant>(view, order.usage_grant())->valid_until_ms();
+    const std::uint64_t end = until + std::min(gained, kUntilDecided - until);
+    // A period whose price has gone back is no longer owed.
+    const std::uint64_t closed = or_blank(find_deposit(view, order.id()))->closed_ms();
+    return TimeMs{closed == 0 ? end : std::clamp(closed, until, end)};
+}
+
+Reckoning reckon(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                 TimeMs before) {
+    const auto account = find_account(view, order.id());
+    const wire::Calendar& calendar = account->calendar();
+    const Span paid = dates_paid_for(*account);
+    const PeriodSum owed = promised_within(view, calendar, paid);
+    if (owed.ms == 0) {
+        return reckon_by_time(view, context, order, {account->from_ms(), account->until_ms()},
+                              before);
+    }
+    const TimeMs end = late_editions_end(view, context, order);
+    const bool is_over = context.time >= end;
+    const std::uint64_t in_grace = first_period_in_grace(view, calendar, context.time);
+    const Span due{paid.from, std::min(paid.until, period_begin(calendar, in_grace).value)};
+    PeriodSum missed = is_over ? owed : promised_within(view, calendar, due);
+    PeriodSum obtained;
+    for (const auto& [period, ms] : obtained_periods(view, context, order, std::min(before, end))) {
+        obtained = {obtained.periods + 1, obtained.ms + ms};
+        if (is_over || period < in_grace) {
+            missed.periods -= std::min<std::uint64_t>(missed.periods, 1);
+            missed.ms -= std::min(missed.ms, ms);
+        }
+    }
+    const Amount price = amount_of(order.price());
+    return {.earned = fraction_of(price, obtained.ms, owed.ms),
+            .missed = excess_of(price, fraction_of(price, owed.ms - missed.ms, owed.ms)),
+            .periods_owed = owed.periods,
+            .periods_obtained = std::min(obtained.periods, owed.periods),
+            .periods_missed = missed.ms == 0 ? 0 : missed.periods};
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,50 @@
+// One account: a subscriber pays for what it could obtain. Pure.
+//
+//  1. An order is owed one term of promised periods, and gets the editions that appear in its span (orders/fixed_terms.h).
+//  2. Each owed period with an obtainable edition earns its part of the price. Where the seller's dates lag, each new
+//     period that appears in the span earns one instead. An irregular series earns by the time that was not stopped.
+//  3. What is earned is released month by month, and is then beyond complaint. The rest goes back when the licence ends.
+//  4. Refunds and rulings count towards what goes back.
+//
+// This file reckons, account_payouts.h moves the money, and delivery/included_editions.h answers for access.
+// Every function needs a settled order with a span.
+#pragma once
+
+#include <cstdint>
+
+#include "contracts/core/contract.h"
+#include "contracts/rights/stops.h"
+#include "ledger/base/amount.h"
+#include "ledger/codec/holding.pb.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+// Rounded down, and at most the whole amount.
+Amount fraction_of(Amount amount, std::uint64_t part, std::uint64_t whole);
+
+// What `amount` has more than `other`; zero if it has less.
+inline Amount excess_of(Amount amount, Amount other) {
+    return amount.minus(other).value_or(Amount());
+}
+
+// The dates of the owed periods, of which the first and the last may be owed only in part. Empty without a calendar.
+Span owed_dates(const wire::OrderAccountRecord& account);
+
+// Until when an owed period can still be made up: the span's end, with the time that the licence has gained.
+TimeMs late_editions_end(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order);
+
+struct Reckoning {
+    Amount earned;
+    Amount missed;  // the price of what is overdue
+    std::uint64_t periods_owed = 0;
+    std::uint64_t periods_obtained = 0;
+    std::uint64_t periods_missed = 0;
+};
+
+// Counts what the buyer could obtain before that moment.
+Reckoning reckon(const ReadView& view, const Context& context, const wire::OrderRecord& order,
+                 TimeMs before = TimeMs{kUntilDecided});
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,28 @@
+// What an order fixes when it is placed: its span, its calendar and the moment of its VAT. Pure.
+//
+// Its rights and price need no copy, because a listing's terms never change. contracts/market/deposits/account.h reckons with all this.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "contracts/core/contract.h"
+#include "ledger/codec/holding.pb.h"
+#include "ledger/codec/state_market.pb.h"
+
+namespace sanquan::contracts {
+
+// Null for a plain licence at its listed price, and for every order from before rules version 5.
+Shared<wire::OrderAccountRecord> find_account(const ReadView& view, std::string_view order);
+
+// Whether the order is a subscription that has fixed its span.
+bool has_span(const ReadView& view, std::string_view order);
+
+// Writes the record of an order that was just placed and has joined its holding, if it needs one.
+void fix_terms(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
+               const wire::PlaceOrder& placed);
+
+// The moment whose VAT holds for the order.
+TimeMs priced_at(const ReadView& view, const wire::OrderRecord& order);
+
+}  // namespace sanquan::contracts
