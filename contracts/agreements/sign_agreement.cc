@@ -8,8 +8,10 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/parties/commitments.h"
 #include "contracts/registry.h"
 #include "contracts/rights/asset_records.h"
+#include "ledger/model/agreement_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -55,6 +57,8 @@ Verdict SignAgreementContract::check(const Preflighted<Operation>& stage, const 
                                              "the party that received the offer"));
     SANQUAN_TRY_PASS(require_agreement_status(agreement, context.time, {wire::AGREEMENT_PROPOSED}));
     SANQUAN_TRY_PASS(check_offer_unchanged(agreement, view));
+    SANQUAN_TRY_PASS(require_commitment(view, context.time, agreement.proposer(),
+                                        keys::agreement(agreement.id())));
     Overlay scratch(view);
     return execute_legs(agreement, context, scratch);
 }

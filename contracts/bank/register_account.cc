@@ -6,6 +6,8 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/working_days.h"
+#include "contracts/parties/commitments.h"
 #include "ledger/model/bank_keys.h"
 
 namespace sanquan::contracts {
@@ -24,13 +26,19 @@ std::string paying_bank(const ReadView& view, TimeMs now, const wire::RegisterAc
 // In the result, `next` still waits.
 wire::BankAccountRecord present_accounts(const ReadView& view, const Context& context,
                                          ByteView currency) {
-    auto record = load<wire::BankAccountRecord>(view, keys::bank_account(context.sender, currency))
+    auto record = accounts_of(view, context.time, context.sender, currency)
                       .value_or(wire::BankAccountRecord());
     if (record.has_next() && record.next().from_ms() <= context.time.value) {
         *record.mutable_current() = record.next();
         record.clear_next();
     }
     return record;
+}
+
+TimeMs account_wait_end(const ReadView& view, const Context& context) {
+    return reach_working_day(
+        view, context,
+        TimeMs{context.time.value + parameter(view, context, Parameter::kAccountWaitMs)});
 }
 
 }  // namespace
@@ -67,8 +75,7 @@ Outcome RegisterAccountContract::apply(const Checked<Operation>& stage, Overlay&
         if (account.account() != operation.account()) {
             account.set_account(operation.account());
             account.set_from_ms(
-                context.time.value +
-                (is_change ? parameter(overlay, context, Parameter::kAccountWaitMs) : 0));
+                (is_change ? account_wait_end(overlay, context) : context.time).value);
         }
     }
     store(overlay, keys::bank_account(context.sender, operation.currency()), record);

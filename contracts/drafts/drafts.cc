@@ -1,5 +1,6 @@
 #include "contracts/drafts/drafts.h"
 
+#include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "ledger/model/state_keys.h"
@@ -34,6 +35,22 @@ std::set<std::string> parties_of(const wire::SubmitDraft& terms, const wire::Dra
     std::set<std::string> parties(terms.signers().begin(), terms.signers().end());
     parties.insert(draft.submitter());
     return parties;
+}
+
+std::set<std::string> recovered_by(const ReadView& view, const Context& context,
+                                   const wire::DraftRecord& draft) {
+    std::set<std::string> organisations;
+    if (!context.has(Change::kRecoveriesContested) ||
+        !holds_role(view, context, draft.submitter(), wire::INFORMATISATION_AUTHORITY)) {
+        return organisations;
+    }
+    const wire::SubmitDraft terms = terms_of(draft);
+    for (const wire::Operation& step : terms.operations()) {
+        if (step.has_claim_organisation() && context.time.value < terms.expires_ms()) {
+            organisations.insert(step.claim_organisation().id());
+        }
+    }
+    return organisations;
 }
 
 Context context_in_draft(const Context& context, const wire::DraftRecord& draft,

@@ -25,6 +25,10 @@ bool lacks_one_signature(const wire::SubmitDraft& terms, const wire::DraftRecord
 // The submitter and the signers.
 std::set<std::string> parties_of(const wire::SubmitDraft& terms, const wire::DraftRecord& draft);
 
+// The organisations whose keys the draft would replace, and which may object (contracts/parties/recovery.h).
+std::set<std::string> recovered_by(const ReadView& view, const Context& context,
+                                   const wire::DraftRecord& draft);
+
 // The context in which the last signature runs the draft's operation `index`. It refers to `draft` and `parties`.
 Context context_in_draft(const Context& context, const wire::DraftRecord& draft,
                          const std::set<std::string>& parties, int index);

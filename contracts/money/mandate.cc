@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/party_records.h"
 #include "contracts/core/records.h"
+#include "contracts/parties/commitments.h"
 #include "ledger/model/mandate_limits.h"
 #include "ledger/model/state_keys.h"
 
@@ -104,7 +105,12 @@ Nearest nearest_of(PartyRecords& records, const ReadView& view, const Context& c
         const std::string& id = index->mandates(position);
         const auto& mandate = records.mandate(position);
         const std::optional<Amount> left = total_left(id, totals.get());
-        const std::uint64_t ended = ended_ms(*mandate, *grantor);
+        std::uint64_t ended = ended_ms(*mandate, *grantor);
+        if (ended == 0 && context.has(Change::kCommitmentsEndWithKeys) &&
+            exists<tables::Commitment>(view, party, "mandate", id)) {
+            const auto end = commitment_end(view, party, keys::mandate(id));
+            ended = end && *end <= context.time ? end->value : 0;
+        }
         Fit fit = fit_of(mandate->terms(), ended != 0, context, side, deal.asset, deal.price);
         if (fit == Fit::kCovers && has_limits) {
             fit = fit_of_limits(*mandate, left, side, deal);

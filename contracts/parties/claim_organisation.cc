@@ -12,6 +12,7 @@
 #include "contracts/core/wire_versions.h"
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
+#include "contracts/parties/recovery.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -80,6 +81,7 @@ Verdict ClaimOrganisationContract::check(const Preflighted<Operation>& preflight
     }
     SANQUAN_TRY_PASS(check_claimed_kind(operation, context, view));
     SANQUAN_TRY_PASS(check_second_signature(operation, context, view));
+    SANQUAN_TRY_PASS(check_recovery(view, context, operation.id()));
     return check_new_keys(operation.keys(), operation.id(), {}, view, context);
 }
 
@@ -93,6 +95,9 @@ Outcome ClaimOrganisationContract::apply(const Checked<Operation>& checked, Over
     }
     // SECURITY: the thief may have added delivery keys and team keys, and sent buyers to a server of its own.
     end_keys_and_services(operation.id(), kClaimedAnew, context, overlay);
+    if (replaced > 0 && context.has(Change::kCommitmentsEndWithKeys)) {
+        note_recovery(overlay, context, operation.id());
+    }
     if (operation.kind() != wire::ORGANISATION_KIND_UNSPECIFIED) {
         organisation.set_kind(operation.kind());
     }

@@ -24,6 +24,11 @@ bool passes_freeze(const wire::RegisterAccount& change, const Context& /*context
     return change.account().empty();
 }
 
+// The office that replaces keys can also freeze, and must not silence the objection.
+bool passes_freeze(const wire::CancelDraft& /*objection*/, const Context& context) {
+    return context.has(Change::kRecoveriesContested);
+}
+
 }  // namespace
 
 bool may_send_while_frozen(const wire::Operation& operation, const Context& context) {

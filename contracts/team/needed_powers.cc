@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/policy/statements.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/codec/state_market.pb.h"
@@ -15,29 +16,33 @@ namespace {
 // SECURITY: any power in the row of these operations will do, whoever signs. Every other one needs an overload of Side::in.
 using SameForEverySide = Messages<
     wire::RegisterOrganisation, wire::ConfirmOrganisation, wire::AddKey, wire::AddDeliveryKey,
-    wire::AddTeamKey, wire::ChangeTeamKey, wire::SetThreshold, wire::ApprovePilotSector,
-    wire::GrantMandate, wire::RevokeMandate, wire::RequestPayout, wire::FilePayouts,
-    wire::CloseBankDay, wire::CorrectCredit, wire::SetVat, wire::RecordInvoice, wire::VoidInvoice,
-    wire::OpenTender, wire::SubmitBid, wire::RevealBid, wire::AwardTender, wire::CancelTender,
-    wire::SubmitProposal, wire::CastVote, wire::AddNodeKey, wire::RevokeNodeKey,
+    wire::AddTeamKey, wire::ChangeTeamKey, wire::KeepCommitments, wire::SetThreshold,
+    wire::ApprovePilotSector, wire::GrantMandate, wire::RevokeMandate, wire::RequestPayout,
+    wire::FilePayouts, wire::CloseBankDay, wire::CorrectCredit, wire::SetVat, wire::RecordInvoice,
+    wire::VoidInvoice, wire::OpenTender, wire::SubmitBid, wire::RevealBid, wire::AwardTender,
+    wire::CancelTender, wire::SubmitProposal, wire::CastVote, wire::AddNodeKey, wire::RevokeNodeKey,
     wire::ReplaceVoteKey, wire::RestartLedger, wire::ReportReadiness, wire::ChangeNodeAddress,
     wire::GrantRight, wire::RecordUse, wire::ObjectToAsset, wire::ResolveObjection,
     wire::AppealObjection, wire::CertifyAsset, wire::ReviewGrading, wire::AmendAsset,
     wire::RecordReview, wire::Freeze, wire::LiftFreeze, wire::RatifyFreeze, wire::DecideStop,
     wire::LicenseAsset, wire::AggregateAssets, wire::DeclareStageNotNeeded, wire::CreateListing,
     wire::PlaceOrder, wire::PublishService, wire::Deliver, wire::AcceptDelivery, wire::Complain,
-    wire::ResolveComplaint, wire::WithdrawComplaint, wire::RecordApplication, wire::IssueVoucher,
-    wire::TradeOwnership, wire::OrderOwnership, wire::TransferShares, wire::OfferHosting,
-    wire::HostAsset, wire::ReportDelivery, wire::MakePrivateOffer, wire::RefundOrder,
-    wire::OpenMeter, wire::ClaimMeter, wire::CloseMeter, wire::ConfirmCopy, wire::ReleaseKey,
-    wire::ProveBadChunk, wire::ProposeAgreement, wire::SignAgreement, wire::ShareRevenue,
-    wire::MakeCounterEntry, wire::SubmitDraft, wire::SignDraft, wire::CancelDraft>;
+    wire::WithdrawComplaint, wire::RecordApplication, wire::IssueVoucher, wire::TradeOwnership,
+    wire::OrderOwnership, wire::TransferShares, wire::OfferHosting, wire::HostAsset,
+    wire::ReportDelivery, wire::MakePrivateOffer, wire::RefundOrder, wire::OpenMeter,
+    wire::ClaimMeter, wire::CloseMeter, wire::ConfirmCopy, wire::ReleaseKey, wire::ProveBadChunk,
+    wire::ProposeAgreement, wire::SignAgreement, wire::ShareRevenue, wire::MakeCounterEntry,
+    wire::SubmitDraft, wire::SignDraft, wire::CancelDraft>;
 
 struct Side {
     const std::string& party;
     const std::string& sender;
     const ReadView& view;
     Height height;
+
+    [[nodiscard]] bool counts_effects() const {
+        return has(rules_at(view, height), Change::kKeysLimitedByEffects);
+    }
 
     [[nodiscard]] bool owns(const std::string& code) const {
         const auto asset = peek<tables::Asset>(view, code);
@@ -131,6 +136,28 @@ struct Side {
         return asset && asset->stage() >= wire::PROCESSED ? kPublish : kAll;
     }
 
+    // A side that signs a ruling concedes the case, and gives up its appeal.
+    [[nodiscard]] Powers in(const wire::ResolveComplaint& ruling) const {
+        return counts_effects() ? in_order(ruling.order()) : kAll;
+    }
+
+    [[nodiscard]] Powers in(const wire::ChangeSeries& step) const {
+        // SECURITY: a publisher goes on publishing after the key that allowed it has gone.
+        if (step.change() == wire::ALLOW_PUBLISHER) {
+            return counts_effects() ? kAdminister : kSell;
+        }
+        if (step.change() == wire::SAY_NO_DATA && counts_effects()) {
+            return kPublish;
+        }
+        return step.change() == wire::FORBID_PUBLISHER ? kSell : kDecide;
+    }
+
+    [[nodiscard]] Powers in(const wire::RenameOrganisation& change) const {
+        return toward(change.id());
+    }
+    [[nodiscard]] Powers in(const wire::SettleDebt& debt) const {
+        return toward(debt.member()) == kDecide ? kDecide : kPayout;
+    }
     [[nodiscard]] Powers in(const wire::ClaimOrganisation& claim) const {
         return toward(claim.id());
     }
@@ -197,11 +224,6 @@ struct Side {
     static Powers in(const wire::ChangeEdition& step) {
         return step.change() == wire::WITHDRAW_EDITION || step.change() == wire::APPEAL_EDITION
                    ? kPublish
-                   : kDecide;
-    }
-    static Powers in(const wire::ChangeSeries& step) {
-        return step.change() == wire::ALLOW_PUBLISHER || step.change() == wire::FORBID_PUBLISHER
-                   ? kSell
                    : kDecide;
     }
 };

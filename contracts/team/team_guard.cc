@@ -1,17 +1,17 @@
 #include "contracts/team/team_guard.h"
 
 #include <algorithm>
-#include <set>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/periods.h"
 #include "contracts/core/records.h"
 #include "contracts/drafts/drafts.h"
-#include "contracts/money/balances.h"
 #include "contracts/parties/delivery_keys.h"
 #include "contracts/parties/key_records.h"
 #include "contracts/parties/team_keys.h"
+#include "contracts/team/commitment_kinds.h"
+#include "contracts/team/effects.h"
 #include "contracts/team/needed_powers.h"
 #include "ledger/model/team_keys.h"
 
@@ -23,14 +23,17 @@ constexpr int kCurrenciesSpentMax = 64;
 
 Verdict require_key_power(const KeyWithPowers& key, const wire::Operation& operation,
                           const std::string& sender, const Context& context, const ReadView& view) {
-    const Powers needed =
-        needed_powers(operation, key.record->organisation(), sender, view, context.height);
-    if (key.has(needed)) {
-        return kPass;
-    }
-    return refuse(Code::kKeyLacksPower,
-                  {fact("label", key.team->label()), fact("powers", power_words(key.powers, ", "))},
-                  {fact("power", power_words(needed, " or "))});
+    return require_power(
+        key, needed_powers(operation, key.record->organisation(), sender, view, context.height));
+}
+
+// SECURITY: any employee may be the one who notices that the company is being taken over.
+bool objects_to_recovery(const wire::Operation& operation, const Context& context,
+                         const ReadView& view) {
+    const auto draft = operation.has_cancel_draft()
+                           ? peek<tables::Draft>(view, operation.cancel_draft().draft())
+                           : nullptr;
+    return draft && recovered_by(view, context, *draft).contains(context.sender);
 }
 
 Verdict require_drafted_powers(const KeyWithPowers& key, const wire::Operation& operation,
@@ -86,6 +89,37 @@ Verdict charge_team_key(ByteView key_id, const std::string& currency, Amount tak
     return kPass;
 }
 
+Verdict limit_team_key(Passage& passage, Overlay::Position start, const Bytes& id) {
+    const KeyWithPowers key = find_key(passage.overlay, id);
+    if (key.has(power::kAdminister)) {
+        return kPass;
+    }
+    if (passage.context.has(Change::kKeysLimitedByEffects)) {
+        SANQUAN_TRY_PASS(check_effect_powers(passage, key));
+    }
+    for (const auto& [currency, cost] :
+         costs_of_key(passage, start, key.record->organisation(), id)) {
+        SANQUAN_TRY_PASS(charge_team_key(id, currency, cost, passage.context, passage.overlay));
+    }
+    return kPass;
+}
+
+// A draft or a meter takes effect after this transaction, and must then still be within the powers of the sender's keys.
+void note_team_signers(const wire::Operation& operation, const Outcome& outcome,
+                       const Context& context, Overlay& overlay) {
+    if (!operation.has_submit_draft() && !operation.has_sign_draft() &&
+        !operation.has_open_meter()) {
+        return;
+    }
+    wire::DeliveryKeysRecord list;
+    for (const Bytes& id : team_signers_of(outcome.subject, context, overlay)) {
+        list.add_keys(id);
+    }
+    if (!list.keys().empty()) {
+        store(overlay, keys::team_signers(outcome.subject), list);
+    }
+}
+
 }  // namespace
 
 bool gives_up_key(const wire::Operation& operation, ByteView key_id) {
@@ -100,7 +134,8 @@ Verdict check_team_powers(const wire::Operation& operation, const Context& conte
             return refuse(Code::kKeyRevoked,
                           {fact("organisation", key.record->organisation()), hex_fact("key", id)});
         }
-        if (!key.has(power::kAdminister) && !gives_up_key(operation, id)) {
+        if (!key.has(power::kAdminister) && !gives_up_key(operation, id) &&
+            !objects_to_recovery(operation, context, view)) {
             SANQUAN_TRY_PASS(require_drafted_powers(key, operation, context, view));
             SANQUAN_TRY_PASS(require_key_power(key, operation, context.sender, context, view));
         }
@@ -108,43 +143,21 @@ Verdict check_team_powers(const wire::Operation& operation, const Context& conte
     return kPass;
 }
 
-Verdict charge_team_keys(const Context& context, Overlay& overlay, Overlay::Position start) {
-    // The steps of a draft are checked off, because each was charged by itself. So income from one pays for no other.
-    std::set<Bytes> written;
-    for (const RecordKey& key : overlay.unchecked_keys(start)) {
-        written.insert(key.joined());
+Verdict pass_team_guard(Passage& passage, Overlay::Position start) {
+    const Context& context = passage.context;
+    if (context.has(Change::kCommitmentsEndWithKeys)) {
+        SANQUAN_TRY_PASS(track_commitments(passage));
     }
+    if (context.team_keys.empty()) {
+        return kPass;
+    }
+    note_team_signers(passage.operation, passage.outcome, context, passage.overlay);
+    // A new passage also sees what the doors wrote, such as the permit for a copy.
+    Passage whole(passage.operation, context, passage.overlay, start, passage.outcome);
     for (const Bytes& id : context.team_keys) {
-        const KeyWithPowers key = find_key(overlay, id);
-        const Bytes prefix = keys::balance(key.record->organisation(), "");
-        for (const Bytes& balance : written) {
-            if (key.has(power::kAdminister) || !balance.starts_with(prefix)) {
-                continue;
-            }
-            const auto taken = balance_in(overlay.value_at(start, split_key(balance)))
-                                   .minus(balance_in(overlay.share(balance)));
-            if (taken && !taken->is_zero()) {
-                SANQUAN_TRY_PASS(
-                    charge_team_key(id, balance.substr(prefix.size()), *taken, context, overlay));
-            }
-        }
+        SANQUAN_TRY_PASS(limit_team_key(whole, start, id));
     }
     return kPass;
-}
-
-void note_team_signers(const wire::Operation& operation, const Outcome& outcome,
-                       const Context& context, Overlay& overlay) {
-    if (!operation.has_submit_draft() && !operation.has_sign_draft() &&
-        !operation.has_open_meter()) {
-        return;
-    }
-    wire::DeliveryKeysRecord list;
-    for (const Bytes& id : team_signers_of(outcome.subject, context, overlay)) {
-        list.add_keys(id);
-    }
-    if (!list.keys().empty()) {
-        store(overlay, keys::team_signers(outcome.subject), list);
-    }
 }
 
 }  // namespace sanquan::contracts

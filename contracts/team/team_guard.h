@@ -4,6 +4,7 @@
 #pragma once
 
 #include "contracts/core/contract.h"
+#include "contracts/doors/passage.h"
 #include "ledger/codec/transaction.pb.h"
 
 namespace sanquan::contracts {
@@ -15,11 +16,8 @@ bool gives_up_key(const wire::Operation& operation, ByteView key_id);
 Verdict check_team_powers(const wire::Operation& operation, const Context& context,
                           const ReadView& view);
 
-// Counts what has left the balances since `start` against each key's daily sum: kDailySumExceeded.
-Verdict charge_team_keys(const Context& context, Overlay& overlay, Overlay::Position start);
-
-// Remembers the sender's team keys with a draft or a meter, which takes effect after this transaction.
-void note_team_signers(const wire::Operation& operation, const Outcome& outcome,
-                       const Context& context, Overlay& overlay);
+// Judges what was written since `start`: its effects (effects.h), and what will act later (commitment_kinds.h).
+// kKeyLacksPower, kDailySumExceeded, kEndedWithKey.
+Verdict pass_team_guard(Passage& passage, Overlay::Position start);
 
 }  // namespace sanquan::contracts

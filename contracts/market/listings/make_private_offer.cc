@@ -7,6 +7,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/listings/fair_split.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/orders/order_terms.h"
 #include "ledger/model/holding_keys.h"
 #include "ledger/model/state_keys.h"
 
@@ -57,6 +58,7 @@ Outcome MakePrivateOfferContract::apply(const Checked<Operation>& stage, Overlay
     negotiation.set_state(wire::FINALIZED);
     *negotiation.mutable_price() = operation.price();
     store(overlay, keys::negotiation(negotiation.id()), negotiation);
+    note_price_named(overlay, context, negotiation);
     wire::PrivateOfferRecord offer;
     offer.set_buyer(operation.buyer());
     offer.set_seller(context.sender);

@@ -5,6 +5,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/listings/private_offers.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/market/orders/order_terms.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/state_keys.h"
 
@@ -147,6 +148,9 @@ Outcome NegotiateContract::apply(const Checked<Operation>& stage, Overlay& overl
     }
     negotiation.set_reason(operation.reason());
     store(overlay, keys::negotiation(negotiation.id()), negotiation);
+    if (operation.has_price()) {
+        note_price_named(overlay, stage.context, negotiation);
+    }
     return {negotiation.id(),
             {{"state", wire::NegotiationState_Name(negotiation.state())},
              {"price", price_text(negotiation.price())}}};

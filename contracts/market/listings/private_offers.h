@@ -5,6 +5,7 @@
 
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
+#include "contracts/parties/commitments.h"
 #include "ledger/codec/holding.pb.h"
 #include "ledger/model/holding_keys.h"
 
@@ -16,9 +17,12 @@ inline Shared<wire::PrivateOfferRecord> find_private_offer(const ReadView& view,
     return peek<tables::PrivateOffer>(view, negotiation);
 }
 
-// kOfferEnded.
+// For any negotiation that exists: kEndedWithKey, kOfferEnded.
 inline Verdict require_offer_open(const ReadView& view, const Context& context,
                                   std::string_view negotiation) {
+    SANQUAN_TRY_PASS(require_commitment(
+        view, context.time, peek_existing<tables::Negotiation>(view, negotiation)->provider(),
+        keys::negotiation(negotiation)));
     const auto offer = find_private_offer(view, negotiation);
     return !offer || context.time.value < offer->valid_until_ms()
                ? kPass

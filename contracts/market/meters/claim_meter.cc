@@ -48,7 +48,7 @@ Payout payout_of_meter(const ReadView& view, const wire::MeterRecord& meter, Amo
                      grant_chain(view, meter.grant()), view);
 }
 
-// Otherwise the former owners could go on earning for as long as the buyer leaves the meter open.
+// Otherwise the former owners, or the friend of a removed employee, could go on earning for as long as the buyer leaves the meter open.
 Verdict require_timely_claim(const ReadView& view, const wire::MeterRecord& meter, TimeMs time) {
     const TimeMs last{with_owners_change(view, meter).claim_until_ms()};
     return last.value == meter.claim_until_ms() || time <= last

@@ -6,6 +6,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/market/meters/meter_split.h"
 #include "contracts/market/meters/meters.h"
 #include "ledger/codec/split.pb.h"
 
@@ -28,7 +29,8 @@ bool is_past_owners_change(const ReadView& view, const wire::MeterRecord& meter,
 bool may_close_now(const ReadView& view, const wire::CloseMeter& operation,
                    const wire::MeterRecord& meter, TimeMs time) {
     return operation.all_claimed() || meter.claimed() == meter.calls() ||
-           time.value > meter.claim_until_ms() || is_past_owners_change(view, meter, time);
+           time.value > with_openers_end(view, meter).claim_until_ms() ||
+           is_past_owners_change(view, meter, time);
 }
 
 }  // namespace
@@ -51,8 +53,8 @@ Outcome CloseMeterContract::apply(const Checked<Operation>& stage, Overlay& over
     const TimeMs time = stage.context.time;
     wire::MeterRecord meter = meter_to_close(stage.operation, stage.context, overlay).record;
     if (!may_close_now(overlay, stage.operation, meter, time)) {
-        meter.set_claim_until_ms(time.value + (meter.claim_until_ms() - meter.until_ms()));
-        meter.set_until_ms(time.value);
+        meter = with_openers_end(overlay, meter);
+        end_meter_by(meter, time);
         store_meter(overlay, meter);
         return {meter.id(),
                 {fact("status", "ENDED"), fact("claim_until", TimeMs{meter.claim_until_ms()})}};

@@ -4,13 +4,17 @@
 #include <cstdint>
 #include <map>
 #include <string>
+#include <utility>
 #include <vector>
 
 #include "contracts/core/checks.h"
+#include "contracts/market/meters/meters.h"
+#include "contracts/parties/commitments.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/use_payment.h"
 #include "ledger/codec/state_ownership.pb.h"
+#include "ledger/model/meter_keys.h"
 #include "ledger/model/ownership_keys.h"
 #include "ledger/model/split_keys.h"
 
@@ -116,16 +120,24 @@ void note_owners_change(Overlay& overlay, const Context& context, const std::str
     store(overlay, key, record);
 }
 
+wire::MeterRecord with_openers_end(const ReadView& view, wire::MeterRecord meter) {
+    if (const auto end = commitment_end(view, meter.buyer(), keys::meter(meter.id()));
+        end && meter.status() == wire::METER_OPEN) {
+        end_meter_by(meter, *end);
+    }
+    return meter;
+}
+
 wire::MeterRecord with_owners_change(const ReadView& view, wire::MeterRecord meter) {
+    meter = with_openers_end(view, std::move(meter));
     // The calls of a package were paid for, and its settlement has fixed the payees.
     if (!meter.has_deposit() || meter.status() != wire::METER_OPEN) {
         return meter;
     }
     const OwnerChanges changes = owner_changes_of(view, meter.asset());
     const auto fixed = or_blank(peek<tables::MeterSplit>(view, meter.id()));
-    if (changes.count != fixed->changes() && changes.last_ms < meter.until_ms()) {
-        meter.set_claim_until_ms(changes.last_ms + (meter.claim_until_ms() - meter.until_ms()));
-        meter.set_until_ms(changes.last_ms);
+    if (changes.count != fixed->changes()) {
+        end_meter_by(meter, TimeMs{changes.last_ms});
     }
     return meter;
 }

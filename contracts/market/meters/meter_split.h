@@ -19,7 +19,9 @@ void fix_meter_split(Overlay& overlay, const Context& context, const wire::Meter
 void note_owners_change(Overlay& overlay, const Context& context, const std::string& code,
                         const wire::AssetRecord& before);
 
-// The meter, with its end and its time for claims brought forward if a change of owners has ended it.
+// The meter, with its end and its time for claims brought forward if it ends with the key that opened it.
+wire::MeterRecord with_openers_end(const ReadView& view, wire::MeterRecord meter);
+// The same, and also if a change of owners has ended it.
 wire::MeterRecord with_owners_change(const ReadView& view, wire::MeterRecord meter);
 
 // The split of an open meter with a deposit, from rules version 4 on.

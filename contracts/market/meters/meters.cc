@@ -31,6 +31,13 @@ Amount rest_of_deposit(const wire::MeterRecord& meter) {
     return *amount_of(meter.deposit()).minus(amount_of(meter.paid()));
 }
 
+void end_meter_by(wire::MeterRecord& meter, TimeMs end) {
+    if (end.value < meter.until_ms()) {
+        meter.set_claim_until_ms(end.value + (meter.claim_until_ms() - meter.until_ms()));
+        meter.set_until_ms(end.value);
+    }
+}
+
 void store_meter(Overlay& overlay, const wire::MeterRecord& meter) {
     store(overlay, keys::meter(meter.id()), meter);
     const bool is_open = meter.status() == wire::METER_OPEN;

@@ -20,6 +20,9 @@ Found<wire::MeterRecord> find_open_meter(const ReadView& view, const Context& co
 // The part of the deposit that no claim has taken.
 Amount rest_of_deposit(const wire::MeterRecord& meter);
 
+// Ends the calls at `end` unless they end earlier. The time for claims keeps its length.
+void end_meter_by(wire::MeterRecord& meter, TimeMs end);
+
 // Writes the record, and keeps its escrow and its entries in the parties' lists in step with it.
 void store_meter(Overlay& overlay, const wire::MeterRecord& meter);
 

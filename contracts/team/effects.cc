@@ -1,0 +1,217 @@
+#include "contracts/team/effects.h"
+
+#include <algorithm>
+#include <utility>
+
+#include "contracts/core/checks.h"
+#include "contracts/market/ownership/ownership_orders.h"
+#include "contracts/money/balances.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
+#include "contracts/team/commitment_kinds.h"
+#include "ledger/codec/edition.pb.h"
+#include "ledger/codec/escrow.pb.h"
+#include "ledger/codec/holding.pb.h"
+#include "ledger/codec/split.pb.h"
+#include "ledger/codec/state_content.pb.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// Each overload judges one table.
+struct EffectPowers {
+    const KeyWithPowers& key;
+    const std::string& party;
+
+    [[nodiscard]] Verdict title_if(bool gives_title) const {
+        return gives_title ? require_power(key, power::kAdminister) : kPass;
+    }
+
+    [[nodiscard]] Verdict publication_if(bool publishes) const {
+        return publishes ? require_power(key, power::kPublish) : kPass;
+    }
+
+    // Until then, new content only prepares the asset for sale.
+    static bool was_processed(const Passage& passage, ByteView code) {
+        return or_blank(peek<tables::Asset>(passage.before(), code))->stage() >= wire::PROCESSED;
+    }
+
+    Verdict operator()(const Passage& passage, const Written<wire::AssetRecord>& asset) const {
+        if (!asset.before) {
+            const auto product = peek<tables::Derivation>(passage.overlay, asset.id);
+            return title_if(product && product->operator_() == party &&
+                            (asset.after->owners_size() > 1 || share_of(*asset.after, party) == 0));
+        }
+        // Administrators signed an ordered sale, and its settlement only carries it out.
+        return title_if(share_of(*asset.after, party) < share_of(*asset.before, party) &&
+                        !passage.operation.has_settle_order());
+    }
+
+    // Nobody can complain about an asset after accepting it.
+    Verdict operator()(const Passage& /*passage*/, const Written<wire::OrderRecord>& order) const {
+        return title_if(sells_ownership(*order.after) && order.after->buyer() == party &&
+                        order.after->status() == wire::DELIVERY_ACCEPTED &&
+                        or_blank(order.before)->status() != wire::DELIVERY_ACCEPTED);
+    }
+
+    Verdict operator()(const Passage& /*passage*/,
+                       const Written<wire::CopyPermitRecord>& permit) const {
+        return title_if(or_blank(permit.after)->title() == wire::COPY_CONSENTED);
+    }
+
+    Verdict operator()(const Passage& /*passage*/, const Written<wire::GrantRecord>& grant) const {
+        const wire::GrantRecord& right = *grant.after;
+        return title_if(
+            !grant.before && right.order().empty() && right.holder() != party &&
+            (right.exclusive() || right.right() != wire::USAGE || right.delegation_depth() > 0));
+    }
+
+    Verdict operator()(const Passage& /*passage*/,
+                       const Written<wire::ListingRecord>& listing) const {
+        return title_if(is_put_on_sale(listing) && listing.after->terms().exclusive());
+    }
+
+    Verdict operator()(const Passage& passage,
+                       const Written<wire::NegotiationRecord>& talks) const {
+        return title_if(is_price_concluded(talks) && talks.after->provider() == party &&
+                        peek_existing<tables::Listing>(passage.overlay, talks.after->listing())
+                            ->terms()
+                            .exclusive());
+    }
+
+    // A source's owner that cosigns gives up its least price for good.
+    Verdict operator()(const Passage& passage,
+                       const Written<wire::WaiverRecord>& /*waiver*/) const {
+        return title_if(party != passage.context.sender);
+    }
+
+    // Edition 1 is the registered content, and an office's step may write the records of batches from before editions.
+    Verdict operator()(const Passage& passage, const Written<wire::EditionRecord>& edition) const {
+        return publication_if(!edition.before && edition.after->number() > 1 &&
+                              passage.context.signers.contains(edition.after->publisher()) &&
+                              was_processed(passage, edition.after->asset()));
+    }
+
+    Verdict operator()(const Passage& passage,
+                       const Written<wire::CollectionRecord>& batches) const {
+        return publication_if(passage.operation.has_record_collection() &&
+                              was_processed(passage, batches.id));
+    }
+};
+
+// A sum beyond the range exceeds every daily sum already.
+void add_cost(Amount& sum, Amount more) { sum = sum.plus(more).value_or(std::max(sum, more)); }
+
+Amount fall_of(Amount before, Amount after) { return before.minus(after).value_or(Amount()); }
+
+// BOUND: one operation's writes. The steps of a draft are charged one by one.
+Amount debits_since(const Overlay& overlay, Overlay::Position start, RecordKey balance) {
+    Amount debits;
+    Amount held = balance_in(overlay.value_at(start, balance));
+    for (Overlay::Position write = start + 1; write <= overlay.position(); ++write) {
+        const Amount next = balance_in(overlay.value_at(write, balance));
+        add_cost(debits, fall_of(std::exchange(held, next), next));
+    }
+    return debits;
+}
+
+Amount refund_borne_by(const wire::RefundRecord& refund, const std::string& party) {
+    const auto part = std::ranges::find(refund.borne(), party, &wire::SettlementPart::organisation);
+    return part == refund.borne().end() ? Amount() : *Amount::decode(part->amount());
+}
+
+// Each overload adds what one table shows.
+struct ClaimsGivenUp {
+    const std::string& party;
+    const Bytes& key_id;
+    std::map<std::string, Amount>& costs;
+
+    void add_escrow(const Passage& passage, ByteView order) const {
+        if (const auto escrow = peek<tables::Escrow>(passage.before(), order)) {
+            add_cost(costs[escrow->money().currency()], amount_of(escrow->money()));
+        }
+    }
+
+    // A refund counts once, whether it came from the balance or from a deposit.
+    Verdict operator()(const Passage& /*passage*/,
+                       const Written<wire::RefundRecord>& refund) const {
+        Amount& cost = costs[refund.after->refunded().currency()];
+        cost = std::max(cost, fall_of(refund_borne_by(*refund.after, party),
+                                      refund_borne_by(*or_blank(refund.before), party)));
+        return kPass;
+    }
+
+    Verdict operator()(const Passage& passage, const Written<wire::HearingRecord>& hearing) const {
+        const auto complaint =
+            or_blank(peek<tables::Commitment>(passage.overlay, party, keys::dispute(hearing.id)));
+        if (passage.operation.has_withdraw_complaint() && hearing.after->buyer() == party &&
+            std::ranges::count(complaint->keys(), key_id) == 0) {
+            add_escrow(passage, hearing.id);
+        }
+        return kPass;
+    }
+
+    // The rest of a deposit goes back to the buyer of a revoked licence.
+    Verdict operator()(const Passage& passage, const Written<wire::GrantRecord>& grant) const {
+        const wire::GrantRecord& licence = *grant.after;
+        if (passage.operation.has_revoke_right() &&
+            (licence.grantor() == party ||
+             share_of(*peek_asset(passage.overlay, licence.asset()), party) > 0)) {
+            add_escrow(passage, licence.order());
+        }
+        return kPass;
+    }
+};
+
+template <typename... Tables, typename Guard>
+Verdict pass_each_of(Passage& passage, const Guard& guard) {
+    Verdict verdict;
+    const auto passes = [&](Verdict one) {
+        verdict = std::move(one);
+        return verdict.passed();
+    };
+    return (passes(passage.each<Tables>(guard)) && ...) ? kPass : verdict;
+}
+
+}  // namespace
+
+Verdict require_power(const KeyWithPowers& key, Powers any_of) {
+    if (key.has(any_of)) {
+        return kPass;
+    }
+    return refuse(Code::kKeyLacksPower,
+                  {fact("label", key.team->label()), fact("powers", power_words(key.powers, ", "))},
+                  {fact("power", power_words(any_of, " or "))});
+}
+
+Verdict check_effect_powers(Passage& passage, const KeyWithPowers& key) {
+    return pass_each_of<tables::Asset, tables::Order, tables::CopyPermit, tables::PriceWaiver,
+                        tables::Grant, tables::Listing, tables::Negotiation, tables::Edition,
+                        tables::Collection>(passage, EffectPowers{key, key.record->organisation()});
+}
+
+std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position start,
+                                           const std::string& party, const Bytes& key_id) {
+    const Overlay& overlay = passage.overlay;
+    const bool is_gross = passage.context.has(Change::kKeysLimitedByEffects);
+    const std::string own = party + "/";
+    std::map<std::string, Amount> costs;
+    // The steps of a draft are checked off, because each was charged by itself. So income from one pays for no other.
+    for (const RecordKey& key : overlay.unchecked_keys(start)) {
+        if (key.table == StateTable::kBalance && key.id.starts_with(own)) {
+            costs[std::string(key.id.substr(own.size()))] =
+                is_gross ? debits_since(overlay, start, key)
+                         : fall_of(balance_in(overlay.value_at(start, key)),
+                                   balance_in(overlay.look_up(key)));
+        }
+    }
+    if (is_gross) {
+        const Verdict counted = pass_each_of<tables::Refund, tables::Hearing, tables::Grant>(
+            passage, ClaimsGivenUp{party, key_id, costs});
+        SANQUAN_ASSERT(counted.passed());
+    }
+    std::erase_if(costs, [](const auto& cost) { return cost.second.is_zero(); });
+    return costs;
+}
+
+}  // namespace sanquan::contracts
