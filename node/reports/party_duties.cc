@@ -6,10 +6,15 @@
 #include "contracts/core/records.h"
 #include "contracts/drafts/drafts.h"
 #include "contracts/governance/governance.h"
+#include "contracts/parties/commitments.h"
+#include "contracts/parties/recovery.h"
+#include "contracts/team/commitment_kinds.h"
 #include "contracts/tenders/tender.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/model/team_keys.h"
 #include "node/reports/agenda.h"
+#include "node/reports/commitments.h"
 #include "node/reports/proposal_words.h"
 
 namespace sanquan::reports {
@@ -29,14 +34,47 @@ bool any_has_new_keys(const ReadView& state, const Parties& parties, std::uint64
 }
 
 // The operation names only a line, and the second office must know whose money it takes.
-Cell correction_words(const ReadView& state, const std::string& bank,
+Cell correction_words(const ReadView& state, TimeMs now, const std::string& bank,
                       const wire::CorrectCredit& terms) {
     const auto member = contracts::load<wire::OrganisationRecord>(
-        state, keys::organisation(contracts::credit_named(state, bank, terms).member()));
+        state, keys::organisation(contracts::credit_drafted(state, now, bank, terms).member()));
     return member ? Cell("The bank asks to take back a credit from " +
                              text_cell(member->name()).text + ".",
                          "银行申请从" + member->name().zh() + "扣回一笔入账。")
                   : Cell();
+}
+
+// SECURITY: the present keys can object only to what they hear of.
+void add_recovery_warnings(Agenda& agenda, const std::string& id, const wire::DraftRecord& draft,
+                           const wire::SubmitDraft& terms) {
+    const contracts::Context& now = agenda.source.context;
+    for (const std::string& party : contracts::recovered_by(agenda.state, now, draft)) {
+        const bool is_overruled = contracts::overrules_objection(
+            agenda.state, now, party, contracts::parties_of(terms, draft));
+        // The last signature can come long before the draft expires, so the item has no deadline to rely on.
+        agenda.add(is_overruled ? Duty::kKeysContested : Duty::kKeysReplaced, party,
+                   {keys::draft(id), id});
+    }
+}
+
+// Nobody can withdraw an agreed price that has ended, so only an account stays listed for longer than news.
+Status add_ended_commitments(Agenda& agenda, const std::string& party) {
+    const TimeMs now{agenda.now_ms};
+    const auto add = [&](const Bytes& key, const Bytes& /*value*/) {
+        const std::string name = commitment_named_by(agenda.state, now, party, key);
+        const auto found = contracts::find_commitment(agenda.state, now, party, name);
+        const auto end =
+            found ? contracts::commitment_end(agenda.state, party, name) : std::nullopt;
+        if (found && end && *end <= now &&
+            (agenda.is_news(end->value) || name.starts_with("bank-account/"))) {
+            agenda.add(Duty::kEndedWithKey, party,
+                       {keys::recovery(party), name, found->asset, 0, {}, found->price});
+        }
+    };
+    for (const Bytes& prefix : commitment_prefixes(agenda.state, party)) {
+        SANQUAN_TRY(agenda.source.scan(prefix, add));
+    }
+    return {};
 }
 
 void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& draft) {
@@ -49,6 +87,7 @@ void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& d
         contracts::has_new_keys(agenda.state, draft.submitter(), draft.submitted_ms())) {
         return;
     }
+    add_recovery_warnings(agenda, id, draft, terms);
     Item item{keys::draft(id),
               id,
               {},
@@ -60,7 +99,8 @@ void add_draft(Agenda& agenda, const std::string& id, const wire::DraftRecord& d
         const wire::Money& price = only.has_correct_credit() ? only.correct_credit().money()
                                                              : only.trade_ownership().price();
         if (only.has_correct_credit()) {
-            item.about = correction_words(agenda.state, draft.submitter(), only.correct_credit());
+            item.about = correction_words(agenda.state, TimeMs{agenda.now_ms}, draft.submitter(),
+                                          only.correct_credit());
         }
         if (contracts::check_money(price).passed()) {
             item.price = price;
@@ -197,6 +237,9 @@ Status add_party_duties(Agenda& agenda) {
     SANQUAN_TRY(add_each(agenda, "mandate/", add_mandate));
     if (agenda.asks_about(agenda.governance.informatisation_authority())) {
         SANQUAN_TRY(add_each(agenda, "organisation/", add_organisation));
+    }
+    if (!agenda.party_in_question().empty()) {
+        SANQUAN_TRY(add_ended_commitments(agenda, agenda.party_in_question()));
     }
     return add_each(agenda, "key/", add_key);
 }

@@ -26,12 +26,60 @@ sanquan buy "$listing" -o bought.csv --as lake-ferry --profile buyer
 cmp rain.csv bought.csv
 refused DAILY_SUM_EXCEEDED sanquan buy "$listing" --reference again -o again.csv --as lake-ferry --profile buyer
 
+# A removal lists what ends with the key, and keeps what the administrator names.
+sanquan offer "$listing" --to lake-ferry --price 0.01:CNY --as lake-weather --profile seller
+sanquan team commitments Sales --as lake-weather | grep "listing/$listing.*500.00.*Sales"
+refused 'names no commitment' sanquan team remove Sales --keep L-1 --as lake-weather
+sanquan team remove Sales --keep "$listing" --as lake-weather --json |
+    jq -e '[.kept[].kind, .ended[].kind] == ["listing", "negotiation"]'
+sanquan waiting --as lake-weather | grep 'sanquan team keep negotiation/'
+refused DAILY_SUM_EXCEEDED sanquan buy "$listing" --reference cheap -o cheap.csv --as lake-ferry --profile buyer
+
 # A second key that nobody has added does not get in the way, and a signed file counts the employee's signature.
 sanquan team join lake-ferry --profile buyer
 sanquan team remove 'Purchasing 1' --out leave.tx --as lake-ferry --profile buyer
 sanquan submit leave.tx --profile buyer
 refused AUTHENTICATION_FAILED sanquan team list --as lake-ferry --profile buyer
 refused 'sanquan team list' sanquan team remove 'Purchasing 1' --as lake-ferry
+"""
+
+RECOVERY = r"""
+evidence=$(echo letter | sha256sum | cut -c1-64)
+sanquan bank open --holder Custody --branch Lake --balance 100.00:CNY --account 5300000000000001 --as settlement-bank
+account() { sanquan bank account --number 6222000011112222 --branch Harbour --holder 'Lake Holdings' --as lake-ferry; }
+if account; then false; fi
+sanquan org rename --id lake-ferry --name-en 'Lake Holdings' --evidence "$evidence" --also lake-ferry \
+    --as informatisation-authority
+account
+sanquan org issue-money --to lake-ferry --money 20.00:CNY --reference in-1 --as settlement-bank
+sanquan bank accounts account-X-LAKE-FERRY.json --as settlement-bank
+sanquan bank withdraw 10.00:CNY --as lake-ferry
+
+mkdir fresh
+sanquan team join lake-ferry --network net/client.toml -o fresh.json --profile fresh
+jq --arg evidence "$evidence" '{operations: [{claim_organisation:
+    {id: "X-LAKE-FERRY", keys: [.registration], threshold: 1, evidence: $evidence}}]}' fresh.json > claim.json
+drafted() {
+    sanquan draft submit --file claim.json --until +6d "$@" --as informatisation-authority --json > draft.json
+    draft=$(jq -r '.receipt.results[0].subject' draft.json)
+}
+drafted --reference one --signers leading-group-1
+sanquan waiting --as lake-ferry --profile buyer | grep "sanquan draft cancel --draft $draft"
+sanquan draft cancel --draft "$draft" --reason 'not ours' --as lake-ferry --profile buyer
+drafted --reference two --signers leading-group-1 --signers leading-group-2
+sanquan waiting --as lake-ferry | grep 'After your objection'
+for member in leading-group-1 leading-group-2; do
+    eval "$(sanquan waiting --as $member | grep -o 'sanquan draft sign --draft [^ ]* --content [^ ]*') --as $member"
+done
+
+# The payout waits until the new key has kept the account.
+sanquan waiting --as lake-ferry --profile fresh | grep 'Your payouts wait'
+sanquan bank payouts -o held.csv --as settlement-bank --json > held.json || true
+jq -e '.payouts == [] and (.left_out | length) == 1' held.json
+ended=$(sanquan team commitments --as lake-ferry --profile fresh --json | jq -r '.commitments[].commitment')
+sanquan team keep "$ended" --as lake-ferry --profile fresh
+sanquan bank payouts -o payouts.csv --as settlement-bank
+grep -a 'Lake Holdings' payouts.csv
 """
 
 
@@ -45,4 +93,9 @@ def employees_trade(bin_dir):
     run_commands(bin_dir, "employees", "".join(blocks("guides/team.md")[:2]) + f"port={free_ports(1)[0]}" + TRADE)
 
 
-CASES = [team_guide, employees_trade]
+def renamed_and_recovered(bin_dir):
+    """A company changes its name, objects to a recovery, is overruled, and is paid once it keeps its account."""
+    run_commands(bin_dir, "recovered", "".join(blocks("guides/team.md")[:2]) + RECOVERY)
+
+
+CASES = [team_guide, employees_trade, renamed_and_recovered]

@@ -1,10 +1,11 @@
-// `sanquan team list | add | change | remove`: the keys of an organisation's employees.
+// `sanquan team list | add | change | remove | commitments | keep`: the keys of an organisation's employees.
 #include <algorithm>
 #include <array>
 #include <boost/json/array.hpp>
 
 #include "client/api/answers.h"
 #include "client/cli/operations/commands.h"
+#include "client/cli/operations/commitments.h"
 #include "client/cli/operations/key_file.h"
 #include "client/cli/operations/send_transaction.h"
 #include "client/support/directory.h"
@@ -23,6 +24,7 @@ struct TeamFlags {
     std::string label;
     std::vector<std::string> powers;
     std::vector<std::string> daily;
+    std::vector<std::string> keep;
     std::string reason = "left the team";
     SendOptions sending;
 };
@@ -177,10 +179,116 @@ Status change_employee(Context& context, const TeamFlags& flags) {
     return send_team_operation(context, flags, "change_team_key", terms);
 }
 
+std::string commitments_under(const Context& context, const std::string& heading,
+                              const CommitmentList& list) {
+    return list.empty() ? std::string() : heading + "\n" + commitments_table(context, list);
+}
+
+json::array commitments_as_json(const CommitmentList& list) {
+    json::array shown;
+    for (const api::Commitment& one : list) {
+        shown.emplace_back(one.json());
+    }
+    return shown;
+}
+
+Status list_commitments(Context& context, const TeamFlags& flags) {
+    std::string key_id;
+    if (!flags.subject.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto person, load_employee(context, flags));
+        key_id = person.key_id();
+    }
+    SANQUAN_TRY_ASSIGN(const auto answer, load_commitments(context, flags.sending.as, key_id));
+    CommitmentList running;
+    CommitmentList ended;
+    for (const auto& one : answer.commitments()) {
+        (one.ended() ? ended : running).push_back(one);
+    }
+    const std::string text =
+        commitments_under(
+            context, context.say("These will end with their keys:", "以下事项将随经办密钥终止："),
+            running) +
+        commitments_under(
+            context,
+            context.say("These have ended with their keys; `sanquan team keep` restores them:",
+                        "以下事项已随经办密钥终止，可用 `sanquan team keep` 恢复："),
+            ended);
+    show(context, answer.json(),
+         text.empty() ? context.say("Nothing depends on an employee's key.\n",
+                                    "没有依附于员工密钥的未了事项。\n")
+                      : text);
+    return {};
+}
+
+Status send_with_commitments(Context& context, const TeamFlags& flags,
+                             std::vector<wire::Operation> operations, const CommitmentList& kept,
+                             const CommitmentList& ended) {
+    SendOptions sending = flags.sending;
+    sending.remark = [&](const std::string& /*subject*/) {
+        return Remark{
+            {{"kept", commitments_as_json(kept)}, {"ended", commitments_as_json(ended)}},
+            commitments_under(context, context.say("Kept:", "已保留："), kept) +
+                commitments_under(context,
+                                  context.say("Ended with the key; `sanquan team keep` restores "
+                                              "any but a meter or a change of account:",
+                                              "以下事项已随密钥终止；除计量账户和收款账户变更外，可"
+                                              "用 `sanquan team keep` 恢复："),
+                                  ended)};
+    };
+    return send_operations(context, std::move(operations), sending);
+}
+
+Status keep_commitments(Context& context, const TeamFlags& flags) {
+    SANQUAN_TRY_ASSIGN(const auto answer, load_commitments(context, flags.sending.as, {}));
+    CommitmentList all(answer.commitments().begin(), answer.commitments().end());
+    SANQUAN_TRY_ASSIGN(const auto kept, take_commitments(context, flags.keep, all));
+    if (kept.empty()) {
+        return fail(Code::kNotFound, context.say("you have no commitment of that kind to keep",
+                                                 "没有可保留的此类未了事项"));
+    }
+    return send_with_commitments(context, flags, keeping_operations(kept), kept, {});
+}
+
 Status remove_employee(Context& context, const TeamFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto person, load_employee(context, flags));
-    return send_team_operation(context, flags, "revoke_key",
-                               {{"key_id", person.key_id()}, {"reason", flags.reason}});
+    const auto answer = load_commitments(context, flags.sending.as, person.key_id());
+    // SECURITY: a removal must not wait for the list, which earlier nodes do not have.
+    CommitmentList ended;
+    if (answer) {
+        ended = CommitmentList(answer->commitments().begin(), answer->commitments().end());
+    } else if (!flags.keep.empty()) {
+        return tl::unexpected(answer.error());
+    } else {
+        context.warn(context.say("the node did not list what this key began",
+                                 "节点未能列出此密钥经办的未了事项"));
+    }
+    SANQUAN_TRY_ASSIGN(const auto kept, take_commitments(context, flags.keep, ended));
+    std::vector<wire::Operation> operations = keeping_operations(kept);
+    wire::RevokeKey& removal = *operations.emplace_back().mutable_revoke_key();
+    SANQUAN_TRY_ASSIGN(*removal.mutable_key_id(), from_hex(person.key_id()));
+    removal.set_reason(flags.reason);
+    return send_with_commitments(context, flags, std::move(operations), kept, ended);
+}
+
+void add_commitment_commands(Subcommand& team, Context& context,
+                             const std::shared_ptr<TeamFlags>& flags) {
+    auto* lister = team.add_command("commitments", "List what ends, or has ended, with a key",
+                                    "列出将随或已随密钥终止的未了事项",
+                                    "sanquan team commitments 'Sales 1' --as platform-company");
+    lister->add_options({{"employee", &flags->subject, "Only those of this label or key id",
+                          "仅列出该岗位或密钥编号的事项"},
+                         {"--as", &flags->sending.as, "Your organisation (alias or id)",
+                          "本方机构（别名或编号）", mandatory()}});
+    on_call(lister, context, [&context, flags] { return list_commitments(context, *flags); });
+
+    auto* keeper = team.add_command("keep", "Keep commitments, whichever key began them",
+                                    "保留未了事项，使其不随经办密钥终止",
+                                    "sanquan team keep listing --as platform-company");
+    keeper->add_options(
+        {{"commitments", &flags->keep, "Names from `team commitments`, or kinds such as listing",
+          "`team commitments` 列出的名称，或 listing 等类别", mandatory()}});
+    add_send_flags(keeper, flags->sending);
+    on_call(keeper, context, [&context, flags] { return keep_commitments(context, *flags); });
 }
 
 void add_team_terms(Subcommand& command, TeamFlags& flags, const OptionRule& rule) {
@@ -233,11 +341,16 @@ void add_team_commands(Subcommand& app, Context& context) {
     auto* remover =
         team->add_command("remove", "Revoke an employee's key for good", "永久吊销员工密钥",
                           "sanquan team remove 'Purchasing 1' --as platform-company");
-    remover->add_options({employee,
-                          {"--reason", &flags->reason, "Why; the ledger keeps it, so name nobody",
-                           "理由；将记入账本，请勿填写姓名"}});
+    remover->add_options(
+        {employee,
+         {"--reason", &flags->reason, "Why; the ledger keeps it, so name nobody",
+          "理由；将记入账本，请勿填写姓名"},
+         {"--keep", &flags->keep,
+          "A commitment that shall not end with the key, or a kind such as listing",
+          "不随密钥终止的未了事项，或 listing 等类别", one_value_each()}});
     add_send_flags(remover, flags->sending);
     on_call(remover, context, [&context, flags] { return remove_employee(context, *flags); });
+    add_commitment_commands(*team, context, flags);
 }
 
 }  // namespace sanquan::cli

@@ -176,3 +176,15 @@ test('a registered asset can go to a host later, and its licence downloads again
   await seller.sees('Buyers can download');
   await receives(buyer, MAY, () => press(edition(1), 'Download'));
 });
+
+test('the listing ends with the salesperson’s key, and the administrator keeps it', async () => {
+  const administrator = await openDesk(stage, SELLER, { address: '#/team' });
+  const { page, main } = administrator;
+  await press(page.locator('[data-test=person]', { hasText: 'sell' }), 'Remove');
+  await page.getByRole('dialog').locator('[data-test=commitment]', { hasText: 'Tea harvest' }).first().waitFor();
+  await administrator.act('Continue');
+  await main.getByRole('heading', { name: 'Ended with a key' }).waitFor();
+  for (const box of await main.locator('[data-test=commitment] input').all()) await box.check();
+  await administrator.act('Keep these');
+  await main.getByRole('heading', { name: 'Ended with a key' }).waitFor({ state: 'detached' });
+});

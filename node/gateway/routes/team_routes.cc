@@ -1,4 +1,4 @@
-// Whose a key is, and who works for an organisation.
+// Whose a key is, who works for an organisation, and what they began.
 #include <algorithm>
 #include <boost/json/array.hpp>
 
@@ -8,6 +8,7 @@
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/team_keys.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/commitment_view.h"
 #include "node/gateway/views/team_view.h"
 
 namespace sanquan::node {
@@ -23,13 +24,30 @@ Result<Answer> show_signing_key(const StateSnapshot& state, const Call& call) {
     return json_answer(stamp_of(state), std::move(key));
 }
 
-Result<Answer> show_team(const StateSnapshot& state, const Call& call, const Viewer& viewer) {
-    const std::string& id = call.value("id");
+Status check_team_reader(const std::string& id, const Viewer& viewer) {
     SANQUAN_TRY(check_organisation_id(id));
     if (!viewer.sees_everything && viewer.organisation != id) {
         return fail(Code::kForbidden,
                     "only the organisation and its supervisors may read its team");
     }
+    return {};
+}
+
+Result<Answer> show_commitments(const LedgerService& ledger, const Call& call,
+                                const Viewer& viewer) {
+    const std::string& id = call.value("id");
+    SANQUAN_TRY(check_team_reader(id, viewer));
+    const StateSnapshot state = ledger.state();
+    if (!contracts::find_organisation(*state.view, id)) {
+        return fail(Code::kNotFound, "organisation " + id);
+    }
+    SANQUAN_TRY_ASSIGN(auto body, commitments_json(ledger, call, id));
+    return json_answer(stamp_of(state), std::move(body));
+}
+
+Result<Answer> show_team(const StateSnapshot& state, const Call& call, const Viewer& viewer) {
+    const std::string& id = call.value("id");
+    SANQUAN_TRY(check_team_reader(id, viewer));
     const ReadView& view = *state.view;
     const auto organisation = contracts::find_organisation(view, id);
     if (!organisation) {
@@ -65,6 +83,12 @@ void add_team_routes(Router& router, const RouteContextPtr& context) {
                member_read(context, [context](const Call& call, const Viewer& viewer) {
                    return show_team(context->ledger.state(), call, viewer);
                }));
+    router.add({"GET",
+                "/v1/organisations/{id}/commitments",
+                {"key"},
+                member_list(router, context, [context](const Call& call, const Viewer& viewer) {
+                    return show_commitments(context->ledger, call, viewer);
+                })});
 }
 
 }  // namespace sanquan::node

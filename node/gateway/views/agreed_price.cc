@@ -1,5 +1,6 @@
 #include "node/gateway/views/agreed_price.h"
 
+#include <algorithm>
 #include <optional>
 
 #include "contracts/core/checks.h"
@@ -14,7 +15,10 @@ namespace sanquan::node {
 void add_offer_end(const ReadView& view, const std::string& negotiation,
                    boost::json::object& shown) {
     if (const auto offer = contracts::find_private_offer(view, negotiation)) {
-        shown["offer_until_ms"] = std::to_string(offer->valid_until_ms());
+        const TimeMs until{offer->valid_until_ms()};
+        const auto ended =
+            contracts::commitment_end(view, offer->seller(), keys::negotiation(negotiation));
+        shown["offer_until_ms"] = std::to_string(std::min(until, ended.value_or(until)).value);
     }
 }
 
@@ -33,7 +37,10 @@ Result<boost::json::value> find_agreed_price(const LedgerService& ledger, const 
         if (!record) {
             return agreed;
         }
-        if (read.listing() != listing || read.state() != wire::FINALIZED || read.used()) {
+        if (read.listing() != listing || read.state() != wire::FINALIZED || read.used() ||
+            contracts::require_commitment(*own.state().view, now, read.provider(),
+                                          keys::negotiation(read.id()))
+                .refused()) {
             continue;
         }
         const auto offer = contracts::find_private_offer(*own.state().view, read.id());

@@ -17,6 +17,7 @@ import { attest } from '../../shared/statements/statement';
 import { answerAgreement, decideBreach } from './actions/agreements';
 import { custodyActions, custodyLink } from './actions/bank';
 import { customerActions, customerLink, editionOf } from './actions/customers';
+import { keyActions, keyLink } from './actions/keys';
 import { decideStop, judgeAnswer, ratify } from './actions/stops';
 
 export interface Kind {
@@ -95,7 +96,8 @@ export function taskActions(task: Task): Action[] {
     'decide-stop': () => decideStop(subject),
     'judge-answer': () => judgeAnswer(subject),
     ...customerActions(task),
-    ...custodyActions(subject),
+    ...keyActions(subject),
+    ...custodyActions(subject, task.currency),
   };
   return actions[kind]?.() ?? [];
 }
@@ -130,7 +132,7 @@ function stopLink(stop: string): string {
 export function taskLink(task: Task): string | undefined {
   const { kind, subject, command } = task;
   if (isDispute(task)) return link('dispute', subject);
-  const special = customerLink(task) ?? custodyLink(kind, subject);
+  const special = customerLink(task) ?? keyLink(kind, subject) ?? custodyLink(kind, subject);
   if (special) return special;
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
     return link('order', subject);

@@ -4,6 +4,7 @@ import { subjects } from 'virtual:vocabulary';
 import { ref } from 'vue';
 import {
   downloadProof,
+  hasRules5,
   link,
   LoadState,
   me,
@@ -18,12 +19,15 @@ import {
   useLoad,
   word,
 } from '../../frame';
+import { isOffice } from '../../frame/offices';
 import PortalContact from '../../shared/accounts/PortalContact.vue';
 import RecordStops from '../../shared/assets/RecordStops.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import StatementList from '../../shared/statements/StatementList.vue';
 import { loadContent } from './content';
 import RecordContent from './RecordContent.vue';
+import { rename } from './rename';
 
 const key = route.id;
 const [table, ...rest] = key.split('/');
@@ -61,6 +65,7 @@ function prove() {
         <a v-if="id === me?.id" :href="link('team')">{{ t('人员与密钥', 'People and keys') }}</a>
         <a :href="link('asset', '', { owner: id })">{{ t('名下资产', 'Its assets') }}</a>
         <a :href="link('market', '', { party: id, day: 'all' })">{{ t('相关交易', 'Its trades') }}</a>
+        <ActionButtons v-if="hasRules5() && isOffice('INFORMATISATION_AUTHORITY')" :actions="[rename(id)]" />
       </template>
       <button class="button" :disabled="busy" @click="attempt(prove)">
         {{ t('下载凭证', 'Download the voucher') }}

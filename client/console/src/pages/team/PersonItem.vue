@@ -1,11 +1,13 @@
 <!-- One key: what it may do, what it has spent today, and the reader's buttons. -->
 <script setup lang="ts">
-import { computed } from 'vue';
+import { computed, shallowRef } from 'vue';
 import { may, money, t, type Money, type Person } from '../../frame';
 import { powerName, powersIn } from '../../frame/powers';
 import { credentials } from '../../frame/session';
 import { capital, listed } from '../../frame/signing/sentences/marks';
 import { checkCode } from '../../shared/accounts/new-keys';
+import { loadCommitments, type Commitments } from './commitments';
+import RemovalDialog from './RemovalDialog.vue';
 import { keyName, remove } from './team';
 
 const { person } = defineProps<{ person: Person }>();
@@ -16,6 +18,14 @@ const powers = computed(() => {
   if (held.includes('administer')) return t('管理员：全部权限，不设限额', 'Administrator: all powers, no limit');
   return capital(listed(held.map(powerName))) || t('仅限交付', 'Only delivers');
 });
+const begun = shallowRef<Commitments>();
+
+async function startRemoval() {
+  // SECURITY: a list that fails to load must not hold up the removal of a stolen key.
+  const found = await loadCommitments(person.key_id).catch(() => undefined);
+  if (found?.commitments.length) begun.value = found;
+  else await remove(person);
+}
 
 function spending(limit: Money) {
   const spent = money(
@@ -42,9 +52,10 @@ function spending(limit: Money) {
       <button v-if="may('administer') && person.kind === 'TEAM'" class="button" @click="$emit('change')">
         {{ t('修改', 'Change') }}
       </button>
-      <button v-if="isMine ? person.kind === 'TEAM' : may('administer')" class="button" @click="remove(person)">
+      <button v-if="isMine ? person.kind === 'TEAM' : may('administer')" class="button" @click="startRemoval">
         {{ isMine ? t('退出团队', 'Leave the team') : t('移除', 'Remove') }}
       </button>
     </div>
+    <RemovalDialog v-if="begun" :person="person" :begun="begun" :may-keep="!isMine" @close="begun = undefined" />
   </div>
 </template>

@@ -21,6 +21,7 @@ import LabelledInput from '../../shared/accounts/LabelledInput.vue';
 import LinkShare from '../../shared/accounts/LinkShare.vue';
 import NoticeKeyCard from '../../shared/notices/NoticeKeyCard.vue';
 import { myId } from '../../shared/records/records';
+import EndedCard from './EndedCard.vue';
 import KeyJournal from './KeyJournal.vue';
 import PersonItem from './PersonItem.vue';
 import { admitting, changing, everydayKey, type Editing } from './team';
@@ -85,6 +86,7 @@ watch(
           />
         </LoadState>
       </section>
+      <EndedCard />
       <KeyJournal v-if="team.data" :people="team.data" />
     </div>
     <div class="stack">

@@ -14,6 +14,7 @@ import { powersIn } from '../../frame/powers';
 import { makeKeptKey, signInKept, waitingKey } from '../../frame/signing/kept-keys';
 import { connect, keyState } from '../../frame/signing/keys';
 import { myId } from '../../shared/records/records';
+import { keeping } from './commitments';
 
 export type Terms = Pick<wire.AddTeamKey, 'label' | 'powers' | 'daily'>;
 
@@ -105,5 +106,5 @@ export const changing = ({ key_id, label, powers, daily }: Person): Editing => (
 });
 
 /** The reason is fixed, because people would write a name into it. */
-export const remove = ({ key_id }: Person) =>
-  transact([{ revoke_key: { key_id, reason: t('移出团队', 'Removed from the team') } }]);
+export const remove = ({ key_id }: Person, kept: string[] = []) =>
+  transact([...keeping(kept), { revoke_key: { key_id, reason: t('移出团队', 'Removed from the team') } }]);
