@@ -27,6 +27,13 @@ components:
         account: {type: string, description: The digest in force}
         next_account: {type: string, description: While a change waits}
         next_from: {type: integer}
+    DebtRow:
+      x-row: true
+      x-tables: {custody: [debts]}
+      required: [member, covered]
+      properties:
+        member: {type: string}
+        covered: {type: string, enum: ["yes", "no"]}
     WithdrawalRow:
       x-row: true
       x-tables: {custody: [payouts]}

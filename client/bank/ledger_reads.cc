@@ -121,6 +121,14 @@ Result<Customers> load_customers(const Clerk& clerk, const std::string& currency
         SANQUAN_TRY_ASSIGN(customer.account, from_hex(row.account()));
         SANQUAN_TRY_ASSIGN(customer.next_account, from_hex(row.next_account()));
     }
+    // The table exists only while somebody is in debt.
+    if (const auto table = books::table_rows(answer, "debts")) {
+        SANQUAN_TRY_ASSIGN(const auto debts, api::DebtRow::read_rows(*table));
+        for (const auto& debt : debts) {
+            customers[debt.member()].has_uncovered_debt =
+                debt.covered() == api::DebtRowCovered::kNo;
+        }
+    }
     return customers;
 }
 

@@ -15,6 +15,7 @@ namespace sanquan::bank {
 struct Customer {
     wire::Text names;
     bool is_frozen = false;
+    bool has_uncovered_debt = false;
     Bytes account;       // the digest in force
     Bytes next_account;  // while a change waits
 };

@@ -106,10 +106,20 @@ Result<Plan> plan_payouts(const Clerk& clerk, const PayoutFileOptions& options) 
             continue;
         }
         SANQUAN_TRY_ASSIGN(PayoutRow row, load_payee(clerk, folder, id, payout));
-        if (row.account.empty() || customers[payout.member()].is_frozen) {
-            report["why"] = row.account.empty() ? missing_payee_text(clerk, payout)
-                                                : clerk.session.say("The member is frozen.",
-                                                                    "该成员机构已被冻结。");
+        const Customer& customer = customers[payout.member()];
+        if (row.account.empty() || (customer.is_frozen && !customer.has_uncovered_debt)) {
+            report["why"] =
+                row.account.empty()
+                    ? missing_payee_text(clerk, payout)
+                    : clerk.session.say("The member is frozen, or must confirm its account.",
+                                        "该成员机构已被冻结，或须重新确认收款账户。");
+            left_out.push_back(std::move(report));
+        } else if (customer.has_uncovered_debt) {
+            report["why"] = clerk.session.say(
+                "The member owes a corrected credit. End the payout with `sanquan bank fail`, and "
+                "collect with `sanquan org settle-debt`.",
+                "该成员机构尚欠已更正的入账。请用 `sanquan bank fail` 终止出金，再用 `sanquan org "
+                "settle-debt` 扣收。");
             left_out.push_back(std::move(report));
         } else if (unfinished != 0 || std::ssize(rows) == kPayoutsPerFileMax) {
             ++more;

@@ -40,7 +40,8 @@ Verdict BookLineContract::check(const Preflighted<Operation>& stage, const ReadV
                        bank_sum_fact("balance", operation.balance())},
                       {bank_sum_fact("balance", next)});
     }
-    return require_meaning(view, context, currency, operation.change(), operation.meaning());
+    return require_meaning(view, context, currency, context.sender, operation.change(),
+                           operation.meaning());
 }
 
 Outcome BookLineContract::apply(const Checked<Operation>& stage, Overlay& overlay) {

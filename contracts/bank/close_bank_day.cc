@@ -47,7 +47,7 @@ Outcome CloseBankDayContract::apply(const Checked<Operation>& stage, Overlay& ov
     }
     book.head().set_closed_day(operation.day());
     book.head().set_closed_ms(context.time.value);
-    const wire::Cover cover = cover_of(overlay, context.time, currency);
+    const wire::Cover cover = cover_of(overlay, context.rules, context.time, currency);
     *result.mutable_custody() = book.head();
     *result.mutable_cover() = cover;
     *result.mutable_worst_shortfall() = make_money(

@@ -1,33 +1,25 @@
 // CorrectCredit 更正入金: the only way to take money from a member without its signature. It touches neither escrows nor
-// those whom the member has paid, so what was spent is the bank's loss until the member repays it.
+// those whom the member has paid, so what was spent becomes the member's debt (debts.h).
 #include <algorithm>
 #include <utility>
 
 #include "contracts/bank/corrections.h"
 #include "contracts/bank/custody.h"
 #include "contracts/bank/custody_book.h"
+#include "contracts/bank/debts.h"
 #include "contracts/bank/lines.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/working_days.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/supply.h"
 #include "ledger/model/bank_keys.h"
 
 namespace sanquan::contracts {
 namespace {
-
-std::string second_office(const ReadView& view, const Context& context) {
-    const auto found = std::ranges::find_if(context.signers, [&](const std::string& signer) {
-        return signer != context.sender &&
-               (regulates_banks(view, context, signer) ||
-                holds_role(view, context, signer, wire::EXCHANGE)) &&
-               require_active(view, context, signer).passed();
-    });
-    return found == context.signers.end() ? std::string() : *found;
-}
 
 Verdict require_correctable(const ReadView& view, const Context& context,
                             const wire::CorrectCredit& terms, const wire::CreditRecord& mistake) {
@@ -38,7 +30,9 @@ Verdict require_correctable(const ReadView& view, const Context& context,
     if (!mistake.correction().empty()) {
         return refuse(Code::kCreditCorrected, {fact("correction", mistake.correction())});
     }
-    const TimeMs end{mistake.time_ms() + parameter(view, context, Parameter::kCorrectionMs)};
+    const TimeMs end = reach_working_day(
+        view, context,
+        TimeMs{mistake.time_ms() + parameter(view, context, Parameter::kCorrectionMs)});
     if (context.time >= end) {
         return refuse(Code::kCorrectionLate, {fact("now", context.time)}, {fact("before", end)});
     }
@@ -78,7 +72,7 @@ void reopen_corrected_line(CustodyBook& book, const wire::CorrectCredit& terms,
 void correct_in_custody(Overlay& overlay, const Context& context, const std::string& id,
                         const wire::CorrectionRecord& correction) {
     const wire::CorrectCredit& terms = correction.terms();
-    CustodyBook book(overlay, context, terms.money().currency(), context.sender);
+    CustodyBook book(overlay, context, terms.money().currency(), correction.bank());
     const std::int64_t taken = bank_sum(correction.taken());
     book.take(correction.member(), taken);
     book.head().set_unrecovered(book.head().unrecovered() + bank_sum(terms.money()) - taken);
@@ -112,31 +106,35 @@ Verdict CorrectCreditContract::preflight(const Operation& operation, const Conte
 Verdict CorrectCreditContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto& [operation, context] = stage;
     const std::string& currency = operation.money().currency();
-    SANQUAN_TRY_PASS(require_role(view, context, wire::SETTLEMENT_BANK));
-    const wire::CreditRecord mistake = credit_named(view, context.sender, operation);
+    const std::string bank = bank_meant(operation, context.sender);
+    SANQUAN_TRY_PASS(require_keeper(view, context, bank));
+    const wire::CreditRecord mistake = credit_named(view, bank, operation);
     SANQUAN_TRY_PASS(require_correctable(view, context, operation, mistake));
     if (second_office(view, context).empty()) {
         return refuse(Code::kSecondOfficeRequired, {fact("sender", context.sender)});
     }
     SANQUAN_TRY_PASS(require_new(view, keys::correction(make_id("K", context))));
-    // Without a line or a payout to put right, a correction that takes nothing would only waste the one chance.
-    return operation.reference().empty()
-               ? require_custody(view, currency, context.sender)
-               : require_funds(view, mistake.member(), make_money(currency, Amount(1)));
+    if (!operation.reference().empty() && !context.has(Change::kCorrectionsLeaveDebts)) {
+        // Without a line or a payout to put right, a correction that takes nothing would only waste the one chance.
+        return require_funds(view, mistake.member(), make_money(currency, Amount(1)));
+    }
+    SANQUAN_TRY_PASS(require_room_for_debt(view, mistake.member(), currency));
+    return operation.reference().empty() ? require_custody(view, currency, bank) : kPass;
 }
 
 Outcome CorrectCreditContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [operation, context] = stage;
     const std::string id = make_id("K", context);
     const std::string& currency = operation.money().currency();
-    wire::CreditRecord mistake = credit_named(overlay, context.sender, operation);
+    wire::CreditRecord mistake =
+        credit_named(overlay, bank_meant(operation, context.sender), operation);
     const Amount wanted = amount_of(operation.money());
     const Amount taken = std::min(wanted, balance_of(overlay, mistake.member(), currency));
     const Bytes last_key = keys::last_correction(mistake.member());
     auto last = load<wire::ReferenceRecord>(overlay, last_key).value_or(wire::ReferenceRecord());
 
     wire::CorrectionRecord correction;
-    correction.set_bank(context.sender);
+    correction.set_bank(bank_meant(operation, context.sender));
     correction.set_office(second_office(overlay, context));
     correction.set_member(mistake.member());
     *correction.mutable_terms() = operation;
@@ -152,7 +150,10 @@ Outcome CorrectCreditContract::apply(const Checked<Operation>& stage, Overlay& o
     } else {
         redeem_from(overlay, mistake.member(), correction.taken());
         mistake.set_correction(id);
-        store(overlay, keys::credit(context.sender, operation.reference()), mistake);
+        store(overlay, keys::credit(correction.bank(), operation.reference()), mistake);
+    }
+    if (context.has(Change::kCorrectionsLeaveDebts)) {
+        note_debt(overlay, id, correction);
     }
     // The door for stops opens the appeal, and says what was taken.
     return {id, {fact("unrecovered", *wanted.minus(taken))}};

@@ -2,6 +2,7 @@
 
 #include "contracts/bank/custody.h"
 #include "contracts/bank/custody_book.h"
+#include "contracts/bank/debts.h"
 #include "contracts/core/records.h"
 #include "contracts/money/supply.h"
 #include "ledger/codec/state_party.pb.h"
@@ -20,6 +21,14 @@ wire::CreditRecord credit_named(const ReadView& view, const std::string& bank,
         return payout && payout->bank() == bank ? payout->credit() : wire::CreditRecord();
     }
     return *or_blank(peek<tables::Credit>(view, bank, terms.reference()));
+}
+
+wire::CreditRecord credit_drafted(const ReadView& view, TimeMs now, const std::string& submitter,
+                                  const wire::CorrectCredit& terms) {
+    const std::string bank = bank_meant(terms, submitter);
+    return bank == submitter || succeeds_bank(view, now, submitter, bank)
+               ? credit_named(view, bank, terms)
+               : wire::CreditRecord();
 }
 
 std::vector<Bytes> corrections_of(const ReadView& view, ByteView member) {
@@ -48,6 +57,7 @@ void overrule_correction(Overlay& overlay, const Context& context, ByteView key)
     auto correction = load_existing<wire::CorrectionRecord>(overlay, key);
     correction.set_overruled_ms(context.time.value);
     store(overlay, key, correction);
+    note_debt(overlay, std::string(key.substr(key.find('/') + 1)), correction);
     if (!correction.terms().reference().empty()) {
         issue_to(overlay, correction.member(), correction.taken(), context.time);
         return;

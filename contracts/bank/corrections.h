@@ -13,6 +13,10 @@ namespace sanquan::contracts {
 wire::CreditRecord credit_named(const ReadView& view, const std::string& bank,
                                 const wire::CorrectCredit& terms);
 
+// The same for a drafted correction. SECURITY: it finds only credits in an account that the submitter keeps.
+wire::CreditRecord credit_drafted(const ReadView& view, TimeMs now, const std::string& submitter,
+                                  const wire::CorrectCredit& terms);
+
 // The keys of the member's latest corrections.
 std::vector<Bytes> corrections_of(const ReadView& view, ByteView member);
 

@@ -22,6 +22,10 @@ bool is_bank_in_office(const ReadView& view, TimeMs now, ByteView bank) {
     return role && (role->valid_until_ms() == 0 || now.value < role->valid_until_ms());
 }
 
+bool succeeds_bank(const ReadView& view, TimeMs now, ByteView successor, ByteView bank) {
+    return is_bank_in_office(view, now, successor) && !is_bank_in_office(view, now, bank);
+}
+
 bool regulates_banks(const ReadView& view, const Context& context, ByteView organisation) {
     return holds_role(view, context, organisation, wire::INFORMATISATION_AUTHORITY) ||
            holds_role(view, context, organisation, wire::OFFICE) ||
@@ -39,13 +43,16 @@ std::vector<wire::CustodyRecord> custody_accounts(const ReadView& view, ByteView
     return accounts;
 }
 
-wire::Cover cover_of(const ReadView& view, TimeMs now, ByteView currency) {
+wire::Cover cover_of(const ReadView& view, RulesVersion rules, TimeMs now, ByteView currency) {
     wire::Cover cover;
     for (const wire::CustodyRecord& account : custody_accounts(view, currency)) {
         cover.set_held(cover.held() + account.held());
         // Nobody vouches for a dismissed bank's balance, and its successor's would count the same money again.
-        if (is_bank_in_office(view, now, account.bank())) {
+        const bool is_in_office = is_bank_in_office(view, now, account.bank());
+        if (is_in_office) {
             cover.set_funds(cover.funds() + account.balance());
+        }
+        if (is_in_office || has(rules, Change::kDismissedBanksLinesOwed)) {
             cover.set_waiting_in(cover.waiting_in() + account.waiting_in());
         }
     }
@@ -120,6 +127,30 @@ Fact bank_sum_fact(std::string_view name, std::int64_t sum) {
 Fact bank_day_fact(std::string_view name, std::uint64_t day) {
     const std::string time = iso_time(TimeMs{day * 86'400'000});
     return fact(name, time.substr(0, time.find('T')));
+}
+
+std::string second_office(const ReadView& view, const Context& context) {
+    const auto found = std::ranges::find_if(context.signers, [&](const std::string& signer) {
+        return signer != context.sender &&
+               (regulates_banks(view, context, signer) ||
+                holds_role(view, context, signer, wire::EXCHANGE)) &&
+               require_active(view, context, signer).passed();
+    });
+    return found == context.signers.end() ? std::string() : *found;
+}
+
+Verdict require_keeper(const ReadView& view, const Context& context, const std::string& bank) {
+    SANQUAN_TRY_PASS(require_role(view, context, wire::SETTLEMENT_BANK));
+    if (bank == context.sender) {
+        return kPass;
+    }
+    SANQUAN_TRY_PASS(require_registered(view, bank));
+    if (is_bank_in_office(view, context.time, bank)) {
+        return refuse(Code::kBankInOffice, {fact("bank", bank)});
+    }
+    return second_office(view, context).empty()
+               ? refuse(Code::kSecondOfficeRequired, {fact("sender", context.sender)})
+               : kPass;
 }
 
 }  // namespace sanquan::contracts

@@ -8,6 +8,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/money/supply.h"
 #include "ledger/model/bank_keys.h"
 
 namespace sanquan::contracts {
@@ -28,13 +29,16 @@ Verdict FilePayoutsContract::check(const Preflighted<Operation>& stage, const Re
                       {fact("file", head->files() + 1)});
     }
     for (const std::string& id : operation.payouts()) {
-        SANQUAN_TRY_PASS(require_own_payout(view, context, operation.currency(), id));
+        SANQUAN_TRY_PASS(require_own_payout(view, context.sender, operation.currency(), id));
         const auto payout = peek_existing<tables::Payout>(view, id);
         if (payout->status() != wire::PAYOUT_REQUESTED) {
             return refuse_payout_status(id, *payout);
         }
         if (!payout->member().empty()) {
             SANQUAN_TRY_PASS(require_active(view, context, payout->member()));
+            // The mistaken credit may have been in this payout when it was corrected.
+            SANQUAN_TRY_PASS(require_debt_covered(view, context, payout->member(),
+                                                  make_money(operation.currency(), Amount())));
         }
     }
     return kPass;

@@ -26,12 +26,12 @@ bool names_payouts(wire::LineKind kind) {
     return kind == wire::LINE_PAYOUT || kind == wire::LINE_PAYOUT_RETURNED;
 }
 
-Verdict require_named_payouts(const ReadView& view, const Context& context, ByteView currency,
+Verdict require_named_payouts(const ReadView& view, ByteView bank, ByteView currency,
                               std::int64_t sum, const wire::LineMeaning& meaning) {
     const bool is_return = meaning.kind() == wire::LINE_PAYOUT_RETURNED;
     std::int64_t total = 0;
     for (const std::string& id : meaning.payouts()) {
-        SANQUAN_TRY_PASS(require_own_payout(view, context, currency, id));
+        SANQUAN_TRY_PASS(require_own_payout(view, bank, currency, id));
         const auto payout = peek_existing<tables::Payout>(view, id);
         const bool was_sent =
             payout->status() == wire::PAYOUT_FILED || payout->status() == wire::PAYOUT_CONFIRMED;
@@ -85,7 +85,7 @@ Verdict check_meaning(const wire::LineMeaning& meaning) {
 }
 
 Verdict require_meaning(const ReadView& view, const Context& context, ByteView currency,
-                        std::int64_t sum, const wire::LineMeaning& meaning) {
+                        ByteView bank, std::int64_t sum, const wire::LineMeaning& meaning) {
     const wire::LineKind kind = meaning.kind();
     if (kind == wire::LINE_DEPOSIT || kind == wire::LINE_SENT_BACK) {
         if (sum < 0) {
@@ -95,15 +95,14 @@ Verdict require_meaning(const ReadView& view, const Context& context, ByteView c
                                           : require_new(view, keys::payout(new_payout_id(context)));
     }
     if (kind == wire::LINE_REVERSAL) {
-        const auto other = peek<wire::BankLineRecord>(
-            view, keys::bank_line(currency, context.sender, meaning.reverses()));
+        const auto other =
+            peek<wire::BankLineRecord>(view, keys::bank_line(currency, bank, meaning.reverses()));
         if (!other || other->entry().meaning().kind() != wire::LINE_DEPOSIT) {
             SANQUAN_TRY_PASS(require_loose_line(other.get(), meaning.reverses()));
         }
         return require_line_sum(currency, sum, -other->open());
     }
-    return names_payouts(kind) ? require_named_payouts(view, context, currency, sum, meaning)
-                               : kPass;
+    return names_payouts(kind) ? require_named_payouts(view, bank, currency, sum, meaning) : kPass;
 }
 
 Verdict require_loose_line(const wire::BankLineRecord* line, std::uint64_t number) {

@@ -10,9 +10,9 @@ namespace sanquan::contracts {
 // The meaning has the fields of its kind, and no others.
 Verdict check_meaning(const wire::LineMeaning& meaning);
 
-// A line of that sum in the sender's account can have this meaning.
+// A line of that sum in the bank's account can have this meaning.
 Verdict require_meaning(const ReadView& view, const Context& context, ByteView currency,
-                        std::int64_t sum, const wire::LineMeaning& meaning);
+                        ByteView bank, std::int64_t sum, const wire::LineMeaning& meaning);
 
 // The line is booked, and neither a member nor another line depends on its meaning: kLineUnknown, kLineResolved.
 Verdict require_loose_line(const wire::BankLineRecord* line, std::uint64_t number);

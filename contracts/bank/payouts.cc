@@ -27,10 +27,9 @@ Verdict check_payout_list(const google::protobuf::RepeatedPtrField<std::string>&
                : refuse(Code::kNotCanonical, {field});
 }
 
-Verdict require_own_payout(const ReadView& view, const Context& context, ByteView currency,
-                           ByteView id) {
+Verdict require_own_payout(const ReadView& view, ByteView bank, ByteView currency, ByteView id) {
     const auto payout = peek<tables::Payout>(view, id);
-    return payout && payout->bank() == context.sender && payout->money().currency() == currency
+    return payout && payout->bank() == bank && payout->money().currency() == currency
                ? kPass
                : refuse(Code::kPayoutUnknown, {fact("payout", id)});
 }

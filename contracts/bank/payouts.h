@@ -12,9 +12,8 @@ std::string new_payout_id(const Context& context);
 // One to kPayoutsPerFileMax ids, strictly ascending.
 Verdict check_payout_list(const google::protobuf::RepeatedPtrField<std::string>& ids);
 
-// The sender's account in that currency pays it: kPayoutUnknown.
-Verdict require_own_payout(const ReadView& view, const Context& context, ByteView currency,
-                           ByteView id);
+// The bank's account in that currency pays it: kPayoutUnknown.
+Verdict require_own_payout(const ReadView& view, ByteView bank, ByteView currency, ByteView id);
 
 Verdict refuse_payout_status(ByteView id, const wire::PayoutRecord& payout);
 

@@ -9,6 +9,8 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/money/balances.h"
+#include "contracts/money/supply.h"
+#include "contracts/parties/commitments.h"
 #include "ledger/model/bank_keys.h"
 
 namespace sanquan::contracts {
@@ -36,7 +38,7 @@ Verdict RequestPayoutContract::check(const Preflighted<Operation>& stage, const 
     const std::string& currency = operation.money().currency();
     SANQUAN_TRY_PASS(
         require_unused_reference(view, context, kPayoutReference, operation.reference()));
-    const auto accounts = peek<tables::BankAccount>(view, context.sender, currency);
+    const auto accounts = accounts_of(view, context.time, context.sender, currency);
     const Fact command = fact("command", "sanquan bank account");
     if (!accounts) {
         return refuse(Code::kAccountUnregistered, {fact("currency", currency)}, {command});
@@ -47,13 +49,15 @@ Verdict RequestPayoutContract::check(const Preflighted<Operation>& stage, const 
     }
     SANQUAN_TRY_PASS(require_custody(view, currency, bank));
     SANQUAN_TRY_PASS(require_new(view, keys::payout(new_payout_id(context))));
-    return require_funds(view, context.sender, operation.money());
+    SANQUAN_TRY_PASS(require_funds(view, context.sender, operation.money()));
+    return require_debt_covered(view, context, context.sender, operation.money());
 }
 
 Outcome RequestPayoutContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [operation, context] = stage;
     const std::string& currency = operation.money().currency();
-    const auto accounts = peek_existing<tables::BankAccount>(overlay, context.sender, currency);
+    const auto accounts = accounts_of(overlay, context.time, context.sender, currency);
+    SANQUAN_ASSERT(accounts.has_value());
     const wire::RegisteredAccount& account = account_in_force(*accounts, context.time);
     wire::PayoutRecord payout;
     payout.set_member(context.sender);

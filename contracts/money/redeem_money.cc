@@ -29,7 +29,8 @@ Verdict RedeemMoneyContract::check(const Preflighted<Operation>& preflighted,
     SANQUAN_TRY_PASS(require_registered(view, operation.from()));
     SANQUAN_TRY_PASS(require_signer(view, context, operation.from()));
     SANQUAN_TRY_PASS(require_currency(view, operation.money().currency()));
-    return require_funds(view, operation.from(), operation.money());
+    SANQUAN_TRY_PASS(require_funds(view, operation.from(), operation.money()));
+    return require_debt_covered(view, context, operation.from(), operation.money());
 }
 
 Outcome RedeemMoneyContract::apply(const Checked<Operation>& checked, Overlay& overlay) {

@@ -1,6 +1,7 @@
 #include "contracts/money/supply.h"
 
 #include "contracts/core/checks.h"
+#include "contracts/core/explain.h"
 #include "contracts/core/records.h"
 #include "contracts/money/balances.h"
 #include "ledger/codec/state_party.pb.h"
@@ -48,6 +49,24 @@ void redeem_from(Overlay& overlay, ByteView member, const wire::Money& money) {
     supply.redeemed = *redeemed;
     set_supply(overlay, money.currency(), supply);
     debit(overlay, member, money);
+}
+
+Verdict require_debt_covered(const ReadView& view, const Context& context,
+                             const std::string& member, const wire::Money& leaving) {
+    const std::string& currency = leaving.currency();
+    const auto debt = context.has(Change::kCorrectionsLeaveDebts)
+                          ? peek<tables::BankDebt>(view, member, currency)
+                          : nullptr;
+    if (!debt) {
+        return kPass;
+    }
+    const Result<Amount> spare = balance_of(view, member, currency).minus(amount_of(debt->owed()));
+    return spare && amount_of(leaving) <= *spare
+               ? kPass
+               : refuse(Code::kDebtToBank,
+                        {fact("member", member), fact("currency", currency),
+                         fact("debt", amount_of(debt->owed()))},
+                        {fact("amount_at_most", spare.value_or(Amount()))});
 }
 
 }  // namespace sanquan::contracts

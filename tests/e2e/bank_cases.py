@@ -8,6 +8,7 @@ import json
 import pathlib
 import shutil
 import subprocess
+import time
 from collections.abc import Callable
 from typing import Any
 
@@ -157,16 +158,47 @@ def work_by_hand(branch: Branch) -> None:
     branch.refused("not the registered name", "accounts", branch.account_file)
 
 
+def leave_a_debt(branch: Branch) -> str:
+    """Corrects a credit that lies in a payout, and returns that payout."""
+    payout = branch.withdraw("507.00")
+    branch.run("correct", 2, "--reason", "not theirs", "--also", "data-exchange")
+    said = branch.network.cli("bank", "payouts", "-o", str(branch.here / "held.csv"), "--as", BANK, check=False)
+    expect(f"the debtor's payout is left out: {said}", "owes a corrected credit" in said.stdout + said.stderr)
+    return payout
+
+
+def replace_the_bank(branch: Branch, payout: str) -> None:
+    cli, heir = branch.network.cli, "secrecy-authority"
+    for change, terms in (("grant_role", {"organisation": "X-SECRECY-AUTHORITY"}),
+                          ("revoke_role", {"organisation": "X-SETTLEMENT-BANK", "reason": "it leaves"})):
+        proposal = {"reference": change, "reason": "a new bank", "voting_ends_ms": str(int(time.time() * 1000) + 1_800_000),
+                    change: {**terms, "role": "SETTLEMENT_BANK"}}
+        sent = cli("--json", "submit", "-", stdin=json.dumps({"as": "X-LEADING-GROUP-1", "operations": [{"submit_proposal": proposal}]}))
+        for leader in ("leading-group-1", "leading-group-2"):
+            cli("govern", "vote", "--proposal", json.loads(sent.stdout)["receipt"]["results"][0]["subject"], "--approve", "--as", leader)
+    branch.run("open", "--account", CUSTODY, "--holder", "Custody", "--branch", "Hill", "--balance", f"{branch.bank.balance}:CNY", who=heir)
+    branch.run("cancel", payout, who=MEMBER)
+    cli("org", "settle-debt", "--member", MEMBER, "--currency", "CNY", "--as", heir)
+    inherited = ("--bank", BANK, "--folder", branch.here / "successor")
+    expect("the successor sees what waits", len(branch.run("waiting", *inherited, who=heir)["lines"]) == 3)
+    branch.run("assign", 1, "--to", MEMBER, "--also", "data-exchange", *inherited, who=heir)
+    branch.run("correct", 1, "--money", "1.00", "--reason", "too much", "--also", "data-exchange", *inherited, who=heir)
+    sums = {row["item"]: row["amount"] for row in branch.run("reconcile", who=heir)["tables"][0]["rows"]}
+    expect(f"nothing is lost with the bank: {sums}", (sums["balances"], sums["surplus"]) == ("50600", "9900"))
+
+
 def bank_days(bin_dir: str) -> None:
-    """Repeated, late, reversed and returned transfers reconcile, also after the bank has lost its folder."""
+    """Repeated, late, reversed and returned transfers reconcile, also after the bank has lost its folder, or its office."""
     with Network(bin_dir, validators=1, kind="demo") as network:
         branch = Branch(network)
         deposits(branch)
         accounts(branch)
         lost_files(branch)
         work_by_hand(branch)
+        payout = leave_a_debt(branch)
         for report in ("custody", "reconciliation"):
             check_report_rows(Reader(network), f"/v1/reports/{report}", "X-SETTLEMENT-BANK")
+        replace_the_bank(branch, payout)
         expect("the files are private", all(path.stat().st_mode & 0o077 == 0 for path in (branch.payouts, *branch.folder.rglob("*"))))
         network.validators[0].stop()
         stored = b"".join(path.read_bytes() for path in (network.root / "nodes").rglob("*") if path.is_file())

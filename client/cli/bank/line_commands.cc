@@ -19,6 +19,7 @@ namespace {
 
 struct BankLineFlags : BankFlags {
     std::uint64_t line = 0;
+    std::string dismissed;
     std::string from;
     std::string member;
     std::vector<std::string> payouts;
@@ -32,12 +33,24 @@ struct BankLineFlags : BankFlags {
     std::string reason;
 };
 
+// With --bank, it reads the account of that dismissed bank.
+Result<bank::Clerk> open_line_clerk(Context& context, const BankLineFlags& flags) {
+    SANQUAN_TRY_ASSIGN(auto clerk, open_clerk(context, flags));
+    if (!flags.dismissed.empty()) {
+        SANQUAN_TRY_ASSIGN(clerk.bank, organisation_named(context, flags.dismissed));
+        if (flags.folder.empty()) {
+            clerk.folder = bank::default_folder(context, clerk.bank);
+        }
+    }
+    return clerk;
+}
+
 // Only the commands that fit some line of the report.
 std::string waiting_advice(const Context& context, const BankLineFlags& flags,
                            const api::ClerkLines& report) {
-    const std::string options = flag_with("as", flags.sending.as) +
-                                flag_with("currency", flags.currency) +
-                                flag_with("folder", flags.folder.string());
+    const std::string options =
+        flag_with("as", flags.sending.as) + flag_with("bank", flags.dismissed) +
+        flag_with("currency", flags.currency) + flag_with("folder", flags.folder.string());
     std::set<std::string> advice;
     for (const auto& line : report.lines()) {
         if (line.cause() == "reversed_deposit") {
@@ -54,6 +67,10 @@ std::string waiting_advice(const Context& context, const BankLineFlags& flags,
         } else if (line.amount().starts_with('-')) {
             advice.insert(context.say("To explain a debit: sanquan bank assign --help\n",
                                       "认定支出：sanquan bank assign --help\n"));
+        } else if (!flags.dismissed.empty()) {
+            advice.insert(context.say(
+                "To credit a line: sanquan bank assign LINE --to MEMBER --also OFFICE{0}\n",
+                "入账：sanquan bank assign 序号 --to 成员机构 --also 复核机构{0}\n", options));
         } else {
             advice.insert(
                 context.say("To credit a line: sanquan bank assign LINE --to MEMBER{0}\nTo send it "
@@ -68,7 +85,7 @@ std::string waiting_advice(const Context& context, const BankLineFlags& flags,
 }
 
 Status run_bank_waiting(Context& context, const BankLineFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
+    SANQUAN_TRY_ASSIGN(const auto clerk, open_line_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const auto report, api::ClerkLines::read(bank::load_waiting(clerk)));
     show(context, report.json(),
          bank_lines_text(context, report) + waiting_advice(context, flags, report));
@@ -76,7 +93,7 @@ Status run_bank_waiting(Context& context, const BankLineFlags& flags) {
 }
 
 Status run_bank_lines(Context& context, const BankLineFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
+    SANQUAN_TRY_ASSIGN(const auto clerk, open_line_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const std::uint32_t day, typed_bank_day(context, flags.from));
     SANQUAN_TRY_ASSIGN(const auto report, api::ClerkLines::read(bank::load_booked(clerk, day)));
     std::string lines = bank_lines_text(context, report);
@@ -147,7 +164,7 @@ Status send_resolution(Context& context, const bank::Clerk& clerk, const wire::O
 }
 
 Status run_bank_assign(Context& context, const BankLineFlags& flags) {
-    SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
+    SANQUAN_TRY_ASSIGN(const auto clerk, open_line_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const auto head, bank::load_custody(clerk));
     SANQUAN_TRY_ASSIGN(const auto line,
                        bank::load_line(clerk, head.terms().currency(), flags.line));
@@ -155,6 +172,7 @@ Status run_bank_assign(Context& context, const BankLineFlags& flags) {
     wire::ResolveLine& resolve = *operation.mutable_resolve_line();
     resolve.set_currency(head.terms().currency());
     resolve.set_line(flags.line);
+    resolve.set_bank(flags.dismissed.empty() ? "" : clerk.bank);
     SANQUAN_TRY_ASSIGN(*resolve.mutable_meaning(),
                        assigned_meaning(context, clerk, flags, line.entry()));
     if (flags.reverses != 0) {
@@ -213,7 +231,7 @@ Status run_bank_correct(Context& context, const BankLineFlags& flags) {
                     context.say("name the credit by its line, by --reference or by --payout",
                                 "请用流水序号、--reference 或 --payout 指定要更正的入账"));
     }
-    SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
+    SANQUAN_TRY_ASSIGN(const auto clerk, open_line_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(wire::Money money, load_credited_sum(clerk, flags));
     if (money.currency().empty()) {
         return fail(Code::kCreditUnknown,
@@ -228,6 +246,7 @@ Status run_bank_correct(Context& context, const BankLineFlags& flags) {
     wire::CorrectCredit& correction = *operation.mutable_correct_credit();
     *correction.mutable_money() = money;
     correction.set_line(flags.line);
+    correction.set_bank(flags.dismissed.empty() ? "" : clerk.bank);
     correction.set_reference(flags.reference);
     correction.set_payout(flags.payout);
     correction.set_reason(flags.reason);
@@ -279,6 +298,11 @@ void add_bank_line_commands(Subcommand& group, Context& context) {
                          const char* example, Status (*run)(Context&, const BankLineFlags&)) {
         auto* command = group.add_command(name, english, chinese, example);
         add_bank_flags(command, *flags);
+        if (run != run_bank_return) {
+            command->add_options(
+                {{"--bank", &flags->dismissed, "Work on the account of this dismissed bank",
+                  "处理该已解任银行的账户"}});
+        }
         on_call(command, context, [&context, flags, run] { return run(context, *flags); });
         return command;
     };

@@ -71,6 +71,7 @@ class Editions(Blocking[AsyncEditions]):
     approve = blocking(AsyncEditions.approve)
     appeal = blocking(AsyncEditions.appeal)
     review_each = blocking(AsyncEditions.review_each)
+    no_data = blocking(AsyncEditions.no_data)
     review_none = blocking(AsyncEditions.review_none)
     allow = blocking(AsyncEditions.allow)
     forbid = blocking(AsyncEditions.forbid)
@@ -127,6 +128,7 @@ class Books(Blocking[AsyncBooks]):
     void_invoice = blocking(AsyncBooks.void_invoice)
     request_payout = blocking(AsyncBooks.request_payout)
     cancel_payout = blocking(AsyncBooks.cancel_payout)
+    settle_debt = blocking(AsyncBooks.settle_debt)
     payouts = blocking(AsyncBooks.payouts)
 
 

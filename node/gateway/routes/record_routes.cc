@@ -33,7 +33,7 @@ Result<json::value> record_json(const Chain& chain, const StateSnapshot& state, 
         add_offer_end(*state.view, shape_of(key).id, shown);
     }
     if (const auto* draft = dynamic_cast<const wire::DraftRecord*>(record.get())) {
-        add_corrected_credits(*state.view, *draft, shown);
+        add_corrected_credits(state, *draft, shown);
     }
     if (const auto* agreement = dynamic_cast<const wire::AgreementRecord*>(record.get())) {
         shown["effective_status"] =

@@ -5,7 +5,9 @@
 #include <cstdint>
 
 #include "contracts/bank/corrections.h"
+#include "contracts/bank/custody.h"
 #include "contracts/core/records.h"
+#include "contracts/core/versions.h"
 #include "contracts/drafts/drafts.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/model/bank_keys.h"
@@ -51,7 +53,7 @@ Result<std::string> cursor_before_day(const ReadView& state, const Bytes& prefix
     return keys::sortable(earlier);
 }
 
-void add_corrected_credits(const ReadView& state, const wire::DraftRecord& draft,
+void add_corrected_credits(const StateSnapshot& state, const wire::DraftRecord& draft,
                            boost::json::object& shown) {
     const wire::SubmitDraft terms = contracts::terms_of(draft);
     if (std::ranges::none_of(terms.operations(), &wire::Operation::has_correct_credit)) {
@@ -59,12 +61,32 @@ void add_corrected_credits(const ReadView& state, const wire::DraftRecord& draft
     }
     boost::json::array& credits = shown["credits"].emplace_array();
     for (const wire::Operation& operation : terms.operations()) {
-        // SECURITY: only the submitter's own credits are found, so a draft reveals nothing of another bank.
-        const wire::CreditRecord credit =
-            contracts::credit_named(state, draft.submitter(), operation.correct_credit());
+        const wire::CreditRecord credit = contracts::credit_drafted(
+            *state.view, state.time, draft.submitter(), operation.correct_credit());
         credits.push_back(credit.member().empty() ? boost::json::value()
                                                   : boost::json::value(to_json(credit)));
     }
+}
+
+bool is_inherited_record(const StateSnapshot& state, const KeyShape& shape, const Viewer& viewer) {
+    const ReadView& view = *state.view;
+    std::string bank;
+    if (shape.type == "correction") {
+        bank = contracts::or_blank(
+                   contracts::peek<wire::CorrectionRecord>(view, keys::correction(shape.id)))
+                   ->bank();
+    } else if (shape.type == "payout") {
+        bank =
+            contracts::or_blank(contracts::peek<wire::PayoutRecord>(view, keys::payout(shape.id)))
+                ->bank();
+    } else if ((shape.type == "bank-line" || shape.type == "bank-waiting" ||
+                shape.type == "credit" || shape.type == "payout-open") &&
+               !shape.parties.empty()) {
+        bank = shape.parties.front();
+    }
+    return !bank.empty() && contracts::succeeds_bank(view, state.time, viewer.organisation, bank) &&
+           contracts::has(contracts::rules_at(view, state.height.next()),
+                          contracts::Change::kDismissedBanksLinesOwed);
 }
 
 }  // namespace sanquan::node

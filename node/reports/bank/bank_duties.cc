@@ -5,6 +5,8 @@
 #include "contracts/bank/custody.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/money/balances.h"
+#include "contracts/parties/commitments.h"
 #include "ledger/model/bank_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/bank/accounts.h"
@@ -55,7 +57,10 @@ void add_clerk_duties(Agenda& agenda, const wire::CustodyRecord& account, const 
 
 void add_payout_news(Agenda& agenda, const std::string& id, const wire::PayoutRecord& payout) {
     Item item{.key = keys::payout(id), .subject = id, .price = payout.money()};
-    if (is_open_payout(payout) && payout.due_ms() <= agenda.now_ms) {
+    if (payout.status() == wire::PAYOUT_REQUESTED &&
+        contracts::require_payout_account(agenda.state, TimeMs{agenda.now_ms}, payout).refused()) {
+        agenda.add(Duty::kPayoutHeld, payout.member(), item);
+    } else if (is_open_payout(payout) && payout.due_ms() <= agenda.now_ms) {
         item.deadline_ms = payout.due_ms();
         agenda.add(Duty::kPayoutOverdue, agenda.governance.informatisation_authority(), item);
     } else if ((payout.status() == wire::PAYOUT_FAILED ||
@@ -71,9 +76,12 @@ Status add_account_changes(Agenda& agenda) {
     const std::string& party = agenda.party_in_question();
     return agenda.source.each<wire::BankAccountRecord>(
         party.empty() ? "bank-account/" : keys::bank_account(party, ""),
-        [&](const std::string& rest, const wire::BankAccountRecord& account) {
+        [&](const std::string& rest, const wire::BankAccountRecord& stored) {
             const std::string member = party.empty() ? rest.substr(0, rest.find('/')) : party;
             const std::string currency = rest.substr(rest.find('/') + 1);
+            const auto account =
+                contracts::accounts_of(agenda.state, TimeMs{agenda.now_ms}, member, currency)
+                    .value_or(stored);
             if (account.next().from_ms() > agenda.now_ms) {
                 agenda.add(
                     Duty::kAccountChange, member,
@@ -82,12 +90,53 @@ Status add_account_changes(Agenda& agenda) {
         });
 }
 
+// Tells every bank in office that keeps an account in the item's currency.
+void add_for_banks(Agenda& agenda, Duty duty, const std::string& currency, const Item& item) {
+    for (const wire::CustodyRecord& account : contracts::custody_accounts(agenda.state, currency)) {
+        if (contracts::is_bank_in_office(agenda.state, TimeMs{agenda.now_ms}, account.bank())) {
+            agenda.add(duty, account.bank(), item);
+        }
+    }
+}
+
+void add_inherited_lines(Agenda& agenda, const wire::CustodyRecord& account) {
+    const Amount waiting = contracts::positive_part(account.waiting_in() + account.waiting_out());
+    if (!waiting.is_zero() &&
+        agenda.source.context.has(contracts::Change::kDismissedBanksLinesOwed) &&
+        !contracts::is_bank_in_office(agenda.state, TimeMs{agenda.now_ms}, account.bank())) {
+        const std::string& currency = account.terms().currency();
+        add_for_banks(agenda, Duty::kInheritedLines, currency,
+                      {.key = keys::bank_line(currency, account.bank(), 1),
+                       .subject = account.bank(),
+                       .price = contracts::make_money(currency, waiting)});
+    }
+}
+
+// The banks hear of a debt when there is something to collect.
+Status add_debts(Agenda& agenda) {
+    return agenda.source.each<wire::DebtRecord>(
+        "bank-debt/", [&](const std::string& /*rest*/, const wire::DebtRecord& debt) {
+            const std::string& currency = debt.owed().currency();
+            const Item item{.key = keys::bank_debt(debt.member(), currency),
+                            .subject = debt.member(),
+                            .price = debt.owed()};
+            agenda.add(Duty::kBankDebt, debt.member(), item);
+            if (!contracts::balance_of(agenda.state, debt.member(), currency).is_zero()) {
+                add_for_banks(agenda, Duty::kBankDebt, currency, item);
+            }
+        });
+}
+
 }  // namespace
 
 Status add_bank_duties(Agenda& agenda) {
+    SANQUAN_TRY(add_debts(agenda));
     SANQUAN_TRY_ASSIGN(auto accounts, load_custody_accounts(agenda.source, {}));
     if (accounts.empty()) {
         return {};
+    }
+    for (const wire::CustodyRecord& account : accounts) {
+        add_inherited_lines(agenda, account);
     }
     std::erase_if(accounts, [&](const wire::CustodyRecord& account) {
         return !agenda.asks_about(account.bank()) ||

@@ -10,6 +10,9 @@
 #include "contracts/assets/named_stops.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/money/balances.h"
+#include "contracts/money/supply.h"
+#include "contracts/parties/commitments.h"
 #include "contracts/policy/stop_cases.h"
 #include "ledger/model/bank_keys.h"
 #include "ledger/model/payment_reference.h"
@@ -74,13 +77,14 @@ Table pay_in_table(const CustodyQuestion& asked, const CustodyAccounts& accounts
 }
 
 std::vector<Cell> customer_cells(const Source& source, const std::string& member,
-                                 const std::string& currency) {
+                                 const std::string& currency, bool has_held_payout) {
     const contracts::Context& now = source.context;
     const bool is_frozen =
+        has_held_payout ||
         !contracts::require_not_frozen(source.state, now, keys::organisation(member)).passed();
     std::vector<Cell> row{currency, member, payment_reference(member), yes_or_no(is_frozen)};
     const Bytes key = keys::bank_account(member, currency);
-    const auto record = contracts::load<wire::BankAccountRecord>(source.state, key);
+    const auto record = contracts::accounts_of(source.state, now.time, member, currency);
     if (record && may_read(source, key)) {
         const wire::RegisteredAccount& account = account_in_force(*record, now.time);
         row.insert(row.end(), {account.bank(), to_hex(account.account())});
@@ -89,6 +93,14 @@ std::vector<Cell> customer_cells(const Source& source, const std::string& member
         }
     }
     return row;
+}
+
+bool is_held_back(const Source& source, const wire::PayoutRecord& payout) {
+    return contracts::require_payout_account(source.state, source.context.time, payout).refused() ||
+           contracts::require_debt_covered(
+               source.state, source.context, payout.member(),
+               contracts::make_money(payout.money().currency(), Amount()))
+               .refused();
 }
 
 Result<Table> customer_table(const CustodyQuestion& asked) {
@@ -103,9 +115,19 @@ Result<Table> customer_table(const CustodyQuestion& asked) {
                  {"next_bank", "变更后付款银行", kParty},
                  {"next_account", "变更后账户摘要"},
                  {"next_from", "变更生效时间", kTime}}};
+    // A bank's program leaves out the payouts of the frozen. One payout that is held back would fail its whole file.
+    std::set<Bytes> held;
+    const auto note = [&](const std::string& /*id*/, const wire::PayoutRecord& payout) {
+        if (payout.status() == wire::PAYOUT_REQUESTED && is_held_back(asked.source, payout)) {
+            held.insert(keys::bank_account(payout.member(), payout.money().currency()));
+        }
+    };
+    SANQUAN_TRY(each_payout(asked.source, asked.member, note));
     const auto add = [&](const std::string& member) {
         for (const std::string& currency : asked.currencies) {
-            table.rows.push_back(customer_cells(asked.source, member, currency));
+            table.rows.push_back(
+                customer_cells(asked.source, member, currency,
+                               held.contains(keys::bank_account(member, currency))));
             table.rows.back().resize(table.columns.size());
         }
     };
@@ -217,6 +239,29 @@ Result<Table> correction_table(const CustodyQuestion& asked) {
                        {"appeal_before", "申诉期限", kTime}}});
 }
 
+Result<Table> debt_table(const CustodyQuestion& asked, const std::string& only_currency) {
+    const Source& source = asked.source;
+    Table table{"debts",
+                "对银行的欠款",
+                {{"currency", "币种"},
+                 {"member", "机构", kParty},
+                 {"debt", "欠款", kMoney},
+                 {"covered", "余额足以清偿"}}};
+    SANQUAN_TRY(source.each<wire::DebtRecord>(
+        asked.member.empty() ? "bank-debt/" : keys::bank_debt(asked.member, ""),
+        [&](const std::string& /*rest*/, const wire::DebtRecord& debt) {
+            const std::string& currency = debt.owed().currency();
+            const Amount owed = contracts::amount_of(debt.owed());
+            if ((only_currency.empty() || only_currency == currency) &&
+                may_read(source, keys::bank_debt(debt.member(), currency))) {
+                table.rows.push_back({currency, debt.member(), owed,
+                                      yes_or_no(contracts::balance_of(source.state, debt.member(),
+                                                                      currency) >= owed)});
+            }
+        }));
+    return table;
+}
+
 }  // namespace
 
 Result<Tables> custody(const Source& source, const Options& options) {
@@ -234,7 +279,12 @@ Result<Tables> custody(const Source& source, const Options& options) {
     SANQUAN_TRY_ASSIGN(const Table members, customer_table(asked));
     SANQUAN_TRY_ASSIGN(const Table payouts, payout_table(asked));
     SANQUAN_TRY_ASSIGN(const Table corrections, correction_table(asked));
-    return Tables{pay_in_table(asked, accounts), members, payouts, corrections};
+    Tables tables{pay_in_table(asked, accounts), members, payouts, corrections};
+    SANQUAN_TRY_ASSIGN(Table debts, debt_table(asked, options.currency));
+    if (!debts.rows.empty()) {
+        tables.push_back(std::move(debts));
+    }
+    return tables;
 }
 
 }  // namespace sanquan::reports

@@ -143,7 +143,8 @@ Result<Tables> reconciliation(const Source& source, const Options& options) {
     Table result = sum_table("reconciliation", "资金对账");
     Table difference = sum_table("difference", "差额构成");
     for (const auto& [currency, found] : places) {
-        const wire::Cover cover = contracts::cover_of(source.state, source.context.time, currency);
+        const wire::Cover cover =
+            contracts::cover_of(source.state, source.context.rules, source.context.time, currency);
         SANQUAN_TRY_ASSIGN(const auto lines, cover_lines(cover, found));
         add_sum_lines(currency, lines, result);
         add_sum_lines(currency,

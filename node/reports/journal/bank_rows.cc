@@ -2,6 +2,7 @@
 
 #include <cstdlib>
 
+#include "contracts/bank/custody.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "ledger/display/time_text.h"
@@ -30,9 +31,9 @@ void read_payout(const std::string& id, const ReadView& state, Row& row) {
     add_party(row, payout.bank());
 }
 
-void read_bank_line(const std::string& currency, std::uint64_t number, const ReadView& state,
-                    Row& row) {
-    row.subject = keys::bank_line(currency, row.sender, number);
+void read_bank_line(const std::string& currency, const std::string& bank, std::uint64_t number,
+                    const ReadView& state, Row& row) {
+    row.subject = keys::bank_line(currency, bank, number);
     const auto line = bank_record<wire::BankLineRecord>(state, row.subject);
     const wire::LineMeaning& meaning = line.entry().meaning();
     // SECURITY: the row of a whole batch names no member, because each would learn of the others.
@@ -85,14 +86,20 @@ void read_registration(const wire::RegisterAccount& terms, const ReadView& state
 void read_banking(const wire::Operation& operation, const ReadView& state, Row& row) {
     const std::string made = row.subject;
     if (operation.has_book_line()) {
-        read_bank_line(operation.book_line().currency(), operation.book_line().line(), state, row);
+        read_bank_line(operation.book_line().currency(), row.sender, operation.book_line().line(),
+                       state, row);
     } else if (operation.has_resolve_line()) {
         const wire::ResolveLine& terms = operation.resolve_line();
-        read_bank_line(terms.currency(), terms.line(), state, row);
+        read_bank_line(terms.currency(), contracts::bank_meant(terms, row.sender), terms.line(),
+                       state, row);
+        add_party(row, terms.bank());
     } else if (operation.has_request_payout() || operation.has_end_payout()) {
         read_payout(made, state, row);
     } else if (operation.has_correct_credit()) {
         read_correction(made, state, row);
+    } else if (operation.has_settle_debt()) {
+        read_correction(made, state, row);
+        row.detail = "CORRECTION_SETTLED";
     } else if (operation.has_decide_stop()) {
         const std::string& stop = operation.decide_stop().subject();
         read_correction(stop.substr(stop.rfind('/') + 1), state, row);

@@ -128,7 +128,7 @@ TEST_CASE("a custody account adds up after any steps, and damage to it is found"
     World& world = bank.world();
     for (int i = 0; i < 6'000; ++i) {
         bank.step();
-        REQUIRE(bank_sum(cover_of(world.state(), world.time(), "CNY").supply()) ==
+        REQUIRE(bank_sum(cover_of(world.state(), world.rules(), world.time(), "CNY").supply()) ==
                 bank.head().issued());
     }
     CHECK(bank.kinds_accepted() == 9);

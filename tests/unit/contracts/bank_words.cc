@@ -31,7 +31,7 @@ Vocabulary bank_words() {
     using Words = std::vector<std::string>;
     Vocabulary words;
     words.questions["surplus"] = [](const World& world, const Words&) {
-        return signed_surplus(cover_of(world.state(), world.time(), "CNY"));
+        return signed_surplus(cover_of(world.state(), world.rules(), world.time(), "CNY"));
     };
     words.questions["line"] = [](const World& world, const Words& given) {
         return wire::LineKind_Name(meaning_of_line(world, given.at(0)).kind());

@@ -56,6 +56,10 @@ class AsyncBooks:
         """Returns the sum to your balance, unless the bank has put the payout into a file."""
         return await self._client.send({"end_payout": {"payout": payout}})
 
+    async def settle_debt(self, currency: str = "CNY") -> Outcome:
+        """Repays a corrected credit from your free balance, as far as that reaches. The debt holds back payouts until then."""
+        return await self._client.send({"settle_debt": {"member": self._session.organisation, "currency": currency}})
+
     async def payouts(self, /, **query: object) -> Table:
         """Your open payouts, and then the newest others."""
         return (await self._client.report("custody", **query))["payouts"]

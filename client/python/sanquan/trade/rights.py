@@ -51,10 +51,11 @@ class AsyncRights:
                     start: datetime | None = None, actions: Sequence[wire.Action] | None = None,
                     constraints: Sequence[wire.Constraint] = (), exclusive: bool = False, parent: HasId | str = "",
                     owners_basis_points: int = 0, price_min: Price | None = None, call_price_min: Price | None = None,
-                    per_calls: int = 1) -> Grant:
+                    per_calls: int = 1, lowers_terms: bool = False) -> Grant:
         """Gives a right that starts now. By default an operator may do all that selling needs, and a user may USE.
 
         `call_price_min` is the least that an operator may ask for `per_calls` calls.
+        A lower share or least price than in a running grant to this holder needs `lowers_terms`; otherwise GRANT_LOWERS_TERMS.
         """
         now, holder = await self._session.now_ms(), self._client.profile.organisation_id(holder)
         terms: wire.GrantRight = {
@@ -62,6 +63,8 @@ class AsyncRights:
             "valid_until_ms": end_ms(until, now), "constraints": list(constraints), "exclusive": exclusive, "parent": id_of(parent),
             "actions": sorted_actions((("USE",) if right == "USAGE" else OPERATING_ACTIONS) if actions is None else actions),
             "owners_basis_points": owners_basis_points}
+        if lowers_terms:
+            terms["lowers_terms"] = True
         if price_min is not None:
             terms["price_min"] = (await self._session.currencies.read(price_min)).to_wire()
         if call_price_min is not None:

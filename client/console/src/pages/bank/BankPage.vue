@@ -2,7 +2,20 @@
 <script setup lang="ts">
 import type { api } from '@sanquan/client';
 import { computed } from 'vue';
-import { hasRules4, link, LoadState, may, me, revision, route, SignInPrompt, t, useLoad, visible } from '../../frame';
+import {
+  hasRules4,
+  link,
+  LoadState,
+  may,
+  me,
+  revision,
+  route,
+  SignInPrompt,
+  t,
+  useLoad,
+  visible,
+  hasRules5,
+} from '../../frame';
 import { isOffice } from '../../frame/offices';
 import '../../shared/accounts/accounts.css';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
@@ -12,6 +25,7 @@ import { loadRecords, myId } from '../../shared/records/records';
 import CorrectionsTab from './CorrectionsTab.vue';
 import DaysTab from './DaysTab.vue';
 import { changeCustody, openCustody } from './opening';
+import InheritedLines from './InheritedLines.vue';
 import OwnComputer from './OwnComputer.vue';
 import PayoutsTab from './PayoutsTab.vue';
 import StatementImport from './StatementImport.vue';
@@ -77,6 +91,7 @@ const titleOf = (id: string) =>
             >{{ code }}</a
           >
         </nav>
+        <InheritedLines v-if="tab === 'waiting' && isBank && hasRules5()" :currency="currency" />
         <nav class="desk-tabs no-print" :aria-label="t('存管栏目', 'Custody sections')">
           <a
             v-for="id in tabs"
@@ -86,6 +101,7 @@ const titleOf = (id: string) =>
             >{{ titleOf(id) }}</a
           >
         </nav>
+        <InheritedLines v-if="tab === 'waiting' && isBank && hasRules5()" :currency="currency" />
         <OwnComputer v-if="own && tab === 'statement'"><StatementImport :head="own" /></OwnComputer>
         <OwnComputer v-else-if="tab === 'waiting'"><WaitingLines :currency="currency" /></OwnComputer>
         <PayoutsTab v-else-if="tab === 'payouts'" :currency="currency" :is-bank="isBank" />

@@ -45,12 +45,21 @@ function meaningFields(isDebit: boolean, suggested?: string): Field[] {
   ];
 }
 
-export const assignLine = (currency: string, { number, amount, suggested }: Omit<Line, 'day'>) =>
+const officeField = (): Field => ({
+  name: 'office',
+  kind: 'party',
+  label: t('会签机构', 'Second office'),
+  initial: officesWith('INFORMATISATION_AUTHORITY')[0],
+});
+
+/** `bank` is the dismissed bank at which the line waits. */
+export const assignLine = (currency: string, { number, amount, suggested }: Omit<Line, 'day'>, bank?: string) =>
   action(t('认定', 'Assign'), () => ({
-    fields: meaningFields(amount.startsWith('-'), suggested),
+    fields: [...meaningFields(amount.startsWith('-'), suggested), ...(bank ? [officeField()] : [])],
+    signers: bank ? ({ office }: Answers) => [office] : undefined,
     operations({ kind, member, payouts, reverses }) {
       const meaning = { kind, member, payouts: payoutsIn(payouts), reverses: reverses || '0' } as wire.LineMeaning;
-      return [{ resolve_line: { currency, line: number, meaning } }];
+      return [{ resolve_line: { currency, line: number, meaning, bank } }];
     },
   }));
 
@@ -65,16 +74,7 @@ function correctionForm(currency: string, fields: Field[], credit: (answers: Ans
       '每笔入账只能更正一次，会员可以申诉。理由将记入账本，请勿填写账号或付款人姓名。',
       'A credit can be corrected once, and the member can appeal. The reason goes on the ledger, so leave out account numbers and payers’ names.',
     ),
-    fields: [
-      ...fields,
-      {
-        name: 'office',
-        kind: 'party',
-        label: t('会签机构', 'Second office'),
-        initial: officesWith('INFORMATISATION_AUTHORITY')[0],
-      },
-      reasonField(),
-    ],
+    fields: [...fields, officeField(), reasonField()],
     signers: ({ office }) => [office],
     operations: (answers) => [
       {

@@ -57,6 +57,9 @@ export const isOpenPayout = ({ status }: Payout) => status === 'requested' || st
 export const cancelPayout = (payout: string) =>
   action(t('撤销出金', 'Cancel the payout'), () => just({ end_payout: { payout } }));
 
+export const settleDebt = (member: string, currency: string) =>
+  action(t('以余额清偿', 'Settle from the balance'), () => just({ settle_debt: { member, currency } }));
+
 export const failPayout = (payout: string) =>
   action(t('标记为失败', 'Mark as failed'), () =>
     withReason(

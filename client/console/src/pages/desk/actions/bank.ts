@@ -1,9 +1,10 @@
 // The tasks of a custody account: where each is done, and the few that the desk does itself.
 import { link } from '../../../frame';
-import { judgePayout } from '../../../shared/accounts/custody';
+import { judgePayout, settleDebt } from '../../../shared/accounts/custody';
 import { appealStop } from '../../../shared/assets/appeal';
 
-export const custodyActions = (subject: string) => ({
+export const custodyActions = (subject: string, currency = '') => ({
+  'bank-debt': () => [settleDebt(subject, currency)],
   'credit-corrected': () => [appealStop(subject)],
   'payout-overdue': () => judgePayout(subject),
 });
@@ -12,6 +13,8 @@ export function custodyLink(kind: string, subject: string): string | undefined {
   const tab = (name: string) => link('bank', name, { currency: subject });
   return {
     'bank-lines': tab('waiting'),
+    'inherited-lines': link('bank', 'waiting'),
+    'bank-debt': link('money'),
     'file-payouts': tab('payouts'),
     'confirm-payouts': tab('statement'),
     'sign-day': tab('days'),
