@@ -83,9 +83,14 @@ Shared<wire::PactRecord> running_pact(const ReadView& view, const Context& conte
                : nullptr;
 }
 
-bool undercuts(const wire::Money& price, const wire::Money& agreed) {
-    return !amount_of(agreed).is_zero() &&
-           (price.currency() != agreed.currency() || amount_of(price) < amount_of(agreed));
+// Null if all owners sign.
+Shared<wire::PactRecord> binding_pact(const ReadView& view, const Context& context,
+                                      const std::string& code, const wire::AssetRecord& asset) {
+    const bool is_unanimous =
+        std::ranges::all_of(asset.owners(), [&](const wire::OwnershipShare& owner) {
+            return context.signers.contains(owner.organisation());
+        });
+    return is_unanimous ? nullptr : running_pact(view, context, code, asset);
 }
 
 }  // namespace
@@ -93,11 +98,7 @@ bool undercuts(const wire::Money& price, const wire::Money& agreed) {
 Verdict require_pact_kept(const ReadView& view, const Context& context,
                           const wire::GrantRight& grant, bool can_earn) {
     const auto asset = peek_asset(view, grant.asset());
-    const bool is_unanimous =
-        std::ranges::all_of(asset->owners(), [&](const wire::OwnershipShare& owner) {
-            return context.signers.contains(owner.organisation());
-        });
-    const auto pact = is_unanimous ? nullptr : running_pact(view, context, grant.asset(), *asset);
+    const auto pact = binding_pact(view, context, grant.asset(), *asset);
     if (!pact) {
         return kPass;
     }
@@ -127,6 +128,16 @@ Verdict require_pact_kept(const ReadView& view, const Context& context,
                       remedies(pact->call_price_min()));
     }
     return kPass;
+}
+
+Verdict require_pact_allows_gift(const ReadView& view, const Context& context,
+                                 const std::string& code) {
+    const auto pact = binding_pact(view, context, code, *peek_asset(view, code));
+    return pact && (undercuts({}, pact->price_min()) || undercuts({}, pact->call_price_min()))
+               ? refuse(Code::kBelowLeastPrice, {fact("asset", code)},
+                        {fact("signature_of", "every owner"),
+                         fact("not_before", TimeMs{pact->until_ms()})})
+               : kPass;
 }
 
 void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,

@@ -5,6 +5,7 @@
 // the co-owners get is divided by ownership, whatever the parts are called.
 #pragma once
 
+#include <string>
 #include <vector>
 
 #include "contracts/core/contract.h"
@@ -20,6 +21,10 @@ Verdict require_pact_kept(const ReadView& view, const Context& context,
 // For such a grant: enters in `promise` who signed and who did not, and stores the pact if all did.
 void note_majority(Overlay& overlay, const Context& context, const wire::GrantRight& grant,
                    wire::PromiseRecord& promise);
+
+// Only all owners together give away data whose pact has a least price: kBelowLeastPrice.
+Verdict require_pact_allows_gift(const ReadView& view, const Context& context,
+                                 const std::string& code);
 
 // Whether one of today's owners did not sign the stake's grant.
 bool has_minority(const Stake& stake);

@@ -7,6 +7,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/earlier_terms.h"
 #include "contracts/rights/least_call_price.h"
 #include "contracts/rights/majority.h"
 #include "contracts/rights/minority.h"
@@ -163,7 +164,9 @@ Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& contex
             SANQUAN_TRY_PASS(check_licence_price(grant, stake));
         }
     }
-    return kPass;
+    return grant.parent().empty() && can_earn(grant)
+               ? require_earlier_terms_kept(view, context, grant)
+               : kPass;
 }
 
 void write_revenue_terms(const wire::GrantRight& grant, const std::string& id,
@@ -191,6 +194,11 @@ void write_revenue_terms(const wire::GrantRight& grant, const std::string& id,
     if (context.has(Change::kPromisedSharesPaid)) {
         write_promise(grant, id, context, overlay);
     }
+}
+
+bool undercuts(const wire::Money& price, const wire::Money& agreed) {
+    return !amount_of(agreed).is_zero() &&
+           (price.currency() != agreed.currency() || amount_of(price) < amount_of(agreed));
 }
 
 }  // namespace sanquan::contracts

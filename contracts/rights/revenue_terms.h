@@ -31,11 +31,14 @@ std::uint32_t outvoted_share(const Stake& stake, const std::string& owner);
 std::vector<Stake> stakes_in(const ReadView& view, const std::string& asset,
                              const std::string& grant);
 
+// Whether a least price was agreed, and `price` is lower or in another currency.
+bool undercuts(const wire::Money& price, const wire::Money& agreed);
+
 // kBelowLeastPrice, also for another currency or no price at all.
 Verdict require_least_price(const std::vector<Stake>& stakes, const wire::Money& price);
 
 // For a grant outside an order: its own terms are valid, and a licence asks for every least price
-// above it. kRevenueTermsInvalid, kOwnerShareTooLow, kBelowLeastPrice.
+// above it. kRevenueTermsInvalid, kOwnerShareTooLow, kBelowLeastPrice, kGrantLowersTerms.
 Verdict check_revenue_terms(const wire::GrantRight& grant, const Context& context,
                             const ReadView& view);
 

@@ -298,6 +298,13 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
         add_operator_line(context, sale, lines);
         return;
     }
+    if (sale.granted && trade::needs_co_owners_again(sale)) {
+        lines.emplace_back(context.say("replaces", "原条件"),
+                           context.say("the owners' share of {0}, and the least price: {1}",
+                                       "所有权人分成 {0}，最低价：{1}",
+                                       percent_text(sale.granted->owners_basis_points()),
+                                       price_text(context, sale.granted->price_min())));
+    }
     add_present_listing(context, sale, lines);
     add_meanwhile(context, party, sale, lines);
     lines.emplace_back(context.say("licence", "许可"), licence_text(context, listing));

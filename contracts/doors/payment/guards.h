@@ -6,6 +6,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
 #include "ledger/codec/state_party.pb.h"
+#include "ledger/codec/state_policy.pb.h"
 
 namespace sanquan::contracts::payment {
 
@@ -29,5 +30,9 @@ void count_open_meter(Passage& passage, const Written<wire::MeterRecord>& meter)
 
 // An agreement lists what each payee has received, so that it can return that much.
 Verdict enter_draw_in_agreement(Passage& passage, const Written<wire::DepositRecord>& deposit);
+
+// The owners of a least price sign for the open channel and for a sample: kBelowLeastPrice.
+Verdict guard_open_channel(Passage& passage, const Written<wire::ChannelRecord>& channel);
+Verdict guard_sample(Passage& passage, const Written<wire::StatementRecord>& statement);
 
 }  // namespace sanquan::contracts::payment

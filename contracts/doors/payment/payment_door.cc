@@ -22,6 +22,10 @@ Verdict pass_payment_door(Passage& passage) {
         }));
     SANQUAN_TRY_PASS(passage.each<tables::Objection>(payment::note_objection));
     SANQUAN_TRY_PASS(passage.each<tables::Parameter>(payment::note_parameter));
+    if (passage.context.has(Change::kLeastPriceBindsPublication)) {
+        SANQUAN_TRY_PASS(passage.each<tables::Channel>(payment::guard_open_channel));
+        SANQUAN_TRY_PASS(passage.each<tables::Statement>(payment::guard_sample));
+    }
     bool has_meter_moved = false;
     SANQUAN_TRY_PASS(passage.each<tables::Meter>(
         [&](Passage& same, const Written<wire::MeterRecord>& meter) -> Verdict {

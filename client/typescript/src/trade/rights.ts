@@ -41,6 +41,8 @@ export interface GrantOptions {
   /** The least that an operator may ask for `perCalls` calls, which is one by default. */
   callPriceMin?: Price;
   perCalls?: number;
+  /** Accepts a lower share or least price than a running grant to this holder gives; otherwise GRANT_LOWERS_TERMS. */
+  lowersTerms?: boolean;
 }
 
 export const OPERATING_ACTIONS: Action[] = ["AGGREGATE", "PROCESS", "LIST", "PRICE", "SUBLICENSE"];
@@ -73,6 +75,7 @@ export class Rights {
         price_min: (await this.session.optionalMoney(options.priceMin))?.toJSON(),
         call_price_min: (await this.session.optionalMoney(options.callPriceMin))?.toJSON(),
         per_calls: options.perCalls,
+        lowers_terms: options.lowersTerms,
       },
     });
     await this.session.getAfter(outcome, "/v1/rights", { asset, holder });

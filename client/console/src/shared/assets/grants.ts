@@ -14,6 +14,7 @@ import {
   type Form,
 } from '../forms/form';
 import { loadRecords, type Asset, type Grant } from '../records/records';
+import { loadEarlierTerms } from './earlier-terms';
 
 // A browser's clock may run ahead of the ledger's, and the grant should be usable at once.
 const CLOCK_MARGIN_MS = 60_000;
@@ -86,13 +87,15 @@ export async function operationForm(asset: Asset): Promise<Form> {
     name: 'calls',
     optional: true,
   };
-  return grantForm(
+  const earlier = await loadEarlierTerms(asset.code);
+  const form = grantForm(
     asset,
     [
       ...holder,
       share,
       { ...priceField('CNY', t('最低售价', 'Lowest price')), optional: true },
       ...(hasRules4() ? [calls] : []),
+      earlier.field,
     ],
     (answers) => ({
       right: 'OPERATION_MANAGEMENT',
@@ -100,8 +103,10 @@ export async function operationForm(asset: Asset): Promise<Form> {
       owners_basis_points: basisPoints(answers.share),
       price_min: answers.price ? parseMoney(answers.price, 'CNY') : undefined,
       ...(answers.calls && { call_price_min: parseMoney(answers.calls, 'CNY'), per_calls: PER_CALLS }),
+      ...(answers.lowers === 'yes' && { lowers_terms: true }),
     }),
   );
+  return { ...form, preview: earlier.preview };
 }
 
 export const grantActions = (asset: Asset) => [
