@@ -1,8 +1,11 @@
 // Who gives which bytes to whom, and on what terms?
 #include <algorithm>
+#include <vector>
 
 #include "contracts/access/questions.h"
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/gate/hosting.h"
 #include "contracts/gate/licensee.h"
 #include "contracts/market/delivery/sealed_orders.h"
 #include "contracts/market/market_rules.h"
@@ -13,6 +16,7 @@
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/earlier_content.h"
+#include "contracts/rights/succession.h"
 #include "contracts/rights/use_chain.h"
 
 namespace sanquan::contracts::questions {
@@ -92,6 +96,37 @@ std::optional<AccessTerms> terms_of_meter(const ReadView& view, const Context& n
     return terms;
 }
 
+// After the sale of a series, the seller and each heir may serve. The buyer is sent to the one in whose time the edition
+// appeared, because only that one is sure to have the file. Once it no longer serves, the last heir does.
+AccessTerms with_server(const ReadView& view, const Context& now, const AccessQuestion& question,
+                        AccessTerms terms) {
+    if (!now.has(Change::kSubscribersFollowSeries) || terms.order.empty() || terms.must_deliver) {
+        return terms;
+    }
+    const auto order = peek_existing<tables::Order>(view, terms.order);
+    std::vector<Heir> servers = heirs_of(view, *order);
+    if (servers.empty()) {
+        return terms;
+    }
+    servers.insert(servers.begin(), {order->seller()});
+    std::string keeper = order->seller();
+    for (const Heir& server : servers) {
+        const bool asks_as_buyer = question.asker == terms.holder && !question.only_delivers;
+        if (!asks_as_buyer && asks_for(view, question, server.organisation, terms.asset)) {
+            terms.seller = server.organisation;
+            return terms;
+        }
+        if (question.edition > server.editions) {
+            keeper = server.organisation;
+        }
+    }
+    const bool still_serves = require_active(view, now, keeper).passed() &&
+                              service_for(view, now, keeper, terms.asset) &&
+                              !undeliverable_mark(view, now, keeper, terms.asset);
+    terms.seller = still_serves ? keeper : servers.back().organisation;
+    return terms;
+}
+
 }  // namespace
 
 std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context& now,
@@ -101,16 +136,18 @@ std::optional<AccessTerms> terms_of_licence(const ReadView& view, const Context&
     }
     if (question.order.empty()) {
         return require_grant(view, question.grant).passed()
-                   ? std::optional(terms_of_grant(view, now, question.grant))
+                   ? std::optional(with_server(view, now, question,
+                                               terms_of_grant(view, now, question.grant)))
                    : std::nullopt;
     }
     const auto [order, verdict] = find_order(view, question.order);
     if (verdict.refused()) {
         return std::nullopt;
     }
-    return order.status() == wire::SETTLED && !sells_ownership(order)
-               ? terms_of_grant(view, now, order.usage_grant())
-               : terms_of_order(view, now, order);
+    return with_server(view, now, question,
+                       order.status() == wire::SETTLED && !sells_ownership(order)
+                           ? terms_of_grant(view, now, order.usage_grant())
+                           : terms_of_order(view, now, order));
 }
 
 bool is_in_open_channel(const ReadView& view, const std::string& code) {

@@ -16,12 +16,14 @@
 #include "contracts/market/ownership/ownership_orders.h"
 #include "contracts/money/balances.h"
 #include "contracts/odrl/odrl.h"
+#include "contracts/parties/commitments.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grants.h"
 #include "contracts/rights/paid.h"
 #include "contracts/rights/reservation.h"
 #include "contracts/rights/sources.h"
 #include "contracts/rights/stops.h"
+#include "contracts/rights/succession.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/asset_code.h"
@@ -115,7 +117,12 @@ bool has_stake_in(const ReadView& view, const wire::OrderRecord& order,
     const bool was_owner = std::any_of(split.begin(), split.end(), [&](const auto& share) {
         return share.part() == wire::OWNER && share.organisation() == organisation;
     });
-    return was_owner || is_party(view, order, organisation);
+    const auto took_over = [&](const OrderHandover& handover) {
+        return std::ranges::count(handover.record.split().owners(), organisation,
+                                  &wire::OwnershipShare::organisation) > 0;
+    };
+    return was_owner || is_party(view, order, organisation) ||
+           std::ranges::any_of(handovers_of(view, order), took_over);
 }
 
 bool is_stand_in(const ReadView& view, const Context& context, const std::string& organisation) {
@@ -175,6 +182,8 @@ Verdict require_open(const ReadView& view, const Context& context,
                       {fact("block_time before", TimeMs{listing.terms().valid_until_ms()})});
     }
     SANQUAN_TRY_PASS(require_not_frozen(view, context, keys::listing(listing.id())));
+    SANQUAN_TRY_PASS(
+        require_commitment(view, context.time, listing.seller(), keys::listing(listing.id())));
     return require_active(view, context, listing.seller());
 }
 

@@ -6,6 +6,7 @@
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
+#include "contracts/rights/succession.h"
 #include "ledger/model/right_keys.h"
 
 namespace sanquan::contracts {
@@ -29,6 +30,11 @@ std::uint64_t uses_at(const ReadView& view, const GrantLink& link) {
 }
 
 std::string seller_of_use(const ReadView& view, const wire::GrantRecord& grant) {
+    if (!grant.order().empty() && exists<tables::Succession>(view, grant.asset())) {
+        if (const auto order = peek<tables::Order>(view, grant.order())) {
+            return server_of(view, *order);
+        }
+    }
     const wire::AssetRecord asset = load_asset(view, grant.asset());
     const bool is_grantor = !grant.parent().empty() || share_of(asset, grant.grantor()) > 0;
     return is_grantor ? grant.grantor() : largest_owner(asset);

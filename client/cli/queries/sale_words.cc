@@ -73,6 +73,11 @@ void add_right_burdens(const Context& context, const api::SaleTerms& sale, Burde
         list.emplace_back(
             context.say("deliveries that will become licences", "已交付的订单，结算后成为许可"));
     }
+    if (sale.subscribers_follow()) {
+        list.emplace_back(context.say(
+            "the seller's subscribers, whom the new owner serves for the rest of their price",
+            "卖方的订阅客户：由新所有权人继续交付并取得剩余价款"));
+    }
 }
 
 void add_source_burdens(const Context& context, const api::SaleTerms& sale, BurdenList& list) {

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "contracts/doors/passage.h"
+#include "contracts/market/ownership/seller_powers.h"
 #include "ledger/codec/agreement.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 
@@ -26,9 +27,13 @@ Verdict check_displacement(Passage& passage, const Handover& handover);
 Verdict guard_reserved_assets(Passage& passage);
 
 // sellers.cc: they lose the rights, the income and the post that their shares no longer justify.
+SharesSold shares_sold_by(const std::string& seller, const Handover& handover);
 void take_sellers_rights(Passage& passage, const Handover& handover);
 void pass_officers_post(Passage& passage, const Handover& handover);
 Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRecord>& agreement);
+
+// series_sale.cc: subscribers follow a series whose control passes.
+Verdict pass_subscribers_on(Passage& passage, const Handover& handover);
 
 // product_sale.cc: the sale of a product pledges its sources, and a later revocation spares it.
 void pledge_sources(Passage& passage, const Handover& handover);

@@ -67,6 +67,7 @@ Verdict guard_owners(Passage& passage, const Written<wire::AssetRecord>& asset) 
     if (exists<tables::Grants>(passage.overlay, handover.code)) {
         SANQUAN_TRY_PASS(guard_source_owners(passage, handover));
         take_sellers_rights(passage, handover);
+        SANQUAN_TRY_PASS(pass_subscribers_on(passage, handover));
         if (passage.context.has(Change::kMetersKeepTheirSplit)) {
             note_owners_change(passage.overlay, passage.context, handover.code, handover.before);
         }

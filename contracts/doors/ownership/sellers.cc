@@ -17,11 +17,6 @@
 namespace sanquan::contracts {
 namespace {
 
-SharesSold shares_sold_by(const std::string& seller, const Handover& handover) {
-    return {share_of(handover.before, seller), share_of(handover.after, seller),
-            share_of(handover.after, handover.buyer)};
-}
-
 // The officer reads all trades and can stop them, so the post follows control. Empty if it stays where it is.
 std::string next_officer(const Passage& passage, const Handover& handover) {
     const std::uint64_t majority =
@@ -106,6 +101,11 @@ Verdict guard_sold_cooperation(Passage& passage, const Written<wire::AgreementRe
     }
     return refuse(Code::kRevenueSold, {fact("asset", licence->asset())},
                   {fact("signature_of", "the owners")});
+}
+
+SharesSold shares_sold_by(const std::string& seller, const Handover& handover) {
+    return {share_of(handover.before, seller), share_of(handover.after, seller),
+            share_of(handover.after, handover.buyer)};
 }
 
 }  // namespace sanquan::contracts

@@ -30,7 +30,9 @@ Verdict enter_draw_in_agreement(Passage& passage, const Written<wire::DepositRec
     wire::AgreementRecord agreement = find_agreement(passage.overlay, link->subject()).record;
     for (int i = 0; i < deposit.after->paid_size(); ++i) {
         const wire::SettlementPart& part = deposit.after->paid(i);
-        const Amount earlier = *Amount::decode(deposit.before->paid(i).amount());
+        const Amount earlier = i < deposit.before->paid_size()
+                                   ? *Amount::decode(deposit.before->paid(i).amount())
+                                   : Amount();
         auto& entry = entry_between(agreement, deposit.after->buyer(), part.organisation(),
                                     deposit.after->price().currency());
         SANQUAN_TRY_PASS(

@@ -8,7 +8,6 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/records.h"
-#include "contracts/market/listings/fair_split.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
 #include "contracts/money/deposit_records.h"
@@ -20,16 +19,23 @@
 namespace sanquan::contracts {
 namespace {
 
+// The owners who took over a series join the deposit's payees.
+void add_new_payees(wire::DepositRecord& deposit, const Parts& parts) {
+    for (auto i = static_cast<std::size_t>(deposit.paid_size()); i < parts.size(); ++i) {
+        (*deposit.add_paid() = parts[i]).clear_amount();
+    }
+}
+
 // One for each share of the deposit.
 std::vector<Amount> outstanding_parts(const ReadView& view, const Context& context,
                                       const wire::OrderRecord& order,
                                       const wire::DepositRecord& deposit) {
     const Amount total = *amount_of(deposit.price()).minus(amount_of(deposit.refunded()));
     std::vector<Amount> parts;
-    for (const wire::SettlementPart& due : parts_of_order(view, context, order, total)) {
-        const Bytes& paid = deposit.paid(static_cast<int>(parts.size())).amount();
-        parts.push_back(
-            Amount::decode(due.amount())->minus(*Amount::decode(paid)).value_or(Amount()));
+    const Parts dues = parts_of_deposit(view, context, order, total);
+    for (const wire::SettlementPart& paid : deposit.paid()) {
+        const Amount due = *Amount::decode(dues[parts.size()].amount());
+        parts.push_back(due.minus(*Amount::decode(paid.amount())).value_or(Amount()));
     }
     return parts;
 }
@@ -62,7 +68,8 @@ void pay_from_deposit(Overlay& overlay, const Context& context, const wire::Orde
     const Amount total = *amount_of(deposit.drawn()).plus(amount);
     deposit.mutable_drawn()->set_amount(total.encode());
     facts.push_back(fact("drawn", price_text(make_money(currency, amount))));
-    const Parts dues = parts_of_order(overlay, context, order, total);
+    const Parts dues = parts_of_deposit(overlay, context, order, total);
+    add_new_payees(deposit, dues);
     // The seller chose the size of the claim, so it waits when there is not enough for all.
     for (const bool is_seller : {false, true}) {
         for (int i = 0; i < deposit.paid_size(); ++i) {

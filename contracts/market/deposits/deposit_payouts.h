@@ -5,6 +5,7 @@
 #include <vector>
 
 #include "contracts/core/contract.h"
+#include "contracts/market/deposits/tenures.h"
 #include "ledger/base/amount.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/codec/state_market.pb.h"

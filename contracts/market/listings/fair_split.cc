@@ -109,4 +109,9 @@ Parts parts_of_order(const ReadView& view, const Context& context, const wire::O
     return stored ? parts_by(*stored) : parts_by(written_split(*listing));
 }
 
+wire::Split split_of_listing(const ReadView& view, const std::string& listing) {
+    const auto stored = peek<tables::ListingSplit>(view, listing);
+    return stored ? *stored : written_split(*peek_existing<tables::Listing>(view, listing));
+}
+
 }  // namespace sanquan::contracts

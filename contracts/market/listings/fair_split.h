@@ -26,4 +26,7 @@ void store_listing_split(Overlay& overlay, const Context& context,
 Parts parts_of_order(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                      Amount amount);
 
+// The split by which the listing's orders pay.
+wire::Split split_of_listing(const ReadView& view, const std::string& listing);
+
 }  // namespace sanquan::contracts

@@ -9,6 +9,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/rules.h"
+#include "contracts/core/working_days.h"
 #include "contracts/gate/hosting.h"
 #include "contracts/market/delivery/sealed_orders.h"
 #include "contracts/market/listings/sealed_offer.h"
@@ -102,7 +103,8 @@ wire::OrderRecord order_for_asset(const wire::OrderOwnership& operation, const C
     order.set_status(wire::FUNDED);
     *order.mutable_price() = operation.price();
     order.set_placed_ms(context.time.value);
-    order.set_delivery_deadline_ms(context.time.value + periods.delivery_ms);
+    order.set_delivery_deadline_ms(
+        reach_working_day(view, context, TimeMs{context.time.value + periods.delivery_ms}).value);
     order.set_acceptance_deadline_ms(order.delivery_deadline_ms() + periods.acceptance_ms);
     return order;
 }

@@ -9,6 +9,7 @@
 #include "contracts/market/orders/stranded_orders.h"
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/rights_query.h"
+#include "contracts/rights/succession.h"
 #include "ledger/base/limits.h"
 #include "ledger/codec/canonical.h"
 #include "ledger/codec/json_format.h"
@@ -61,6 +62,7 @@ bool may_read_trade(const RouteContext& context, const StateSnapshot& state,
                     const wire::OrderRecord& order, const MaybeViewer& viewer) {
     if (viewer && viewer->only_delivers) {
         return order.seller() == viewer->organisation ||
+               contracts::server_of(*state.view, order) == viewer->organisation ||
                is_host_of(state, context.ledger.chain(), order, *viewer);
     }
     return hears_dispute(state, order, viewer) || sees(state, order, order.asset(), viewer);

@@ -11,6 +11,7 @@
 #include "contracts/market/ownership/seller_powers.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_ties.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/grant_chain.h"
 #include "contracts/rights/revision.h"
 #include "ledger/codec/state_ownership.pb.h"
@@ -123,6 +124,10 @@ boost::json::object sale_json(const ReadView& view, const contracts::BlockContex
     body["reserved"] = has_content && contracts::reserving_order(view, asset) != nullptr;
     body["former_owner_may_object"] = former_owner_may_object(view, code);
     body["shares_content"] = !contracts::copies_of(view, code).empty();
+    if (block.has(contracts::Change::kSubscribersFollowSeries) &&
+        contracts::is_live_data(view, code)) {
+        body["subscribers_follow"] = true;
+    }
     add_remaining_rights(sold, context, code, body);
     add_owners_rights(view, context, code, body);
     add_sources(view, context, code, body);

@@ -56,6 +56,10 @@ Vocabulary server_words() {
         const Access access = ask_access(world, arguments);
         return access.terms ? access_terms_text(*access.terms) : "none";
     };
+    words.questions["server"] = [](const World& world, const std::vector<std::string>& arguments) {
+        const Access access = ask_access(world, arguments);
+        return access.terms ? access.terms->seller : "none";
+    };
     words.questions["service"] = [](const World& world, const std::vector<std::string>& arguments) {
         const auto service = service_of(world.state(), world.context(), arguments.at(0));
         return service ? service->address() : "none";

@@ -28,6 +28,11 @@ export function burdensOf(terms: SaleTerms): string[] {
         'A buyer has ordered the asset, and nobody else can buy it until that order ends',
       ),
     terms.open_deliveries && t('尚有已交付而未结算的订单', 'Some delivered orders are not settled'),
+    terms.subscribers_follow &&
+      t(
+        '卖方的订阅客户由新所有权人继续交付，剩余价款归新所有权人',
+        'The new owner serves the seller’s subscribers, and earns the rest of their price',
+      ),
     terms.sources_basis_points &&
       t(`来源数据的所有权人从每笔收入中分得 ${share}`, `The owners of its sources take ${share} of every price`),
     terms.sources?.some(({ revocable }) => revocable) &&

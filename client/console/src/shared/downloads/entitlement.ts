@@ -46,8 +46,9 @@ export async function sourceOf(
   if (!grant) return { ...file, order: id };
   const earlier = recall('use', editionId(id, edition));
   if (earlier && (await accessCode(grant, earlier, edition)) === 'OK') return { ...file, grant, use: earlier };
-  const code = await accessCode(grant, undefined, edition);
-  if (code === 'OK') return { ...file, grant };
+  // After the sale of a series, its new owner serves the later editions.
+  const { code, seller: server = seller } = await get<api.AccessAnswer>('/v1/access', { grant, edition });
+  if (code === 'OK') return { ...file, seller: server, grant };
   if (code !== 'ACCESS_USE_NEEDED') throw new Error(explain(code));
   await beforePaying();
   const use = await spendUse(order, editionId(id, edition));
