@@ -199,7 +199,7 @@ Verdict track_payout(Passage& passage, const Written<wire::PayoutRecord>& payout
 // A complaint outlives its key. The note only tells who may withdraw it free of charge (effects.h).
 Verdict track_complaint(Passage& passage, const Written<wire::DisputeRecord>& dispute) {
     return passage.operation.has_complain()
-               ? begin_commitment(passage, dispute.after->buyer(), keys::dispute(dispute.id))
+               ? begin_commitment(passage, passage.context.sender, keys::dispute(dispute.id))
                : kPass;
 }
 
