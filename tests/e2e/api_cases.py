@@ -229,6 +229,7 @@ def read_everything(api, market):
     api.good("GET", f"/v1/access?order={market.order}&asset={asset}", who=cast.PLATFORM)
     team = api.good("GET", f"/v1/organisations/{cast.PLATFORM}/team", who=cast.PLATFORM).json()
     key = team["people"][0]["key_id"]
+    api.good("GET", f"/v1/organisations/{cast.PLATFORM}/commitments?key={key}", who=cast.PLATFORM)
     for target in (f"/v1/keys/{key}", "/v1/hosts", f"/v1/hosts/{cast.PLATFORM}/assets", f"/v1/hosts/{cast.PLATFORM}/uploader?key={key}"):
         api.good("GET", target, who=cast.PLATFORM)
     api.good("GET", f"/v1/services/{cast.PLATFORM}")

@@ -145,6 +145,15 @@ TEST_CASE("a delivery key publishes editions only while the owners allow that",
     CHECK(admitted({publish}));
     CHECK_FALSE(admitted({publish, sanquan::testing::issue("X-OW", 5, "a")}));
 
+    wire::Operation quiet;
+    quiet.mutable_change_series()->set_asset("A");
+    quiet.mutable_change_series()->set_change(wire::SAY_NO_DATA);
+    CHECK_FALSE(admitted({quiet}));
+    quiet.mutable_change_series()->set_date("2026-12-28");
+    CHECK(admitted({quiet}));
+    quiet.mutable_change_series()->set_change(wire::ALLOW_PUBLISHER);
+    CHECK_FALSE(admitted({quiet}));
+
     wire::Operation bare = publish;
     bare.mutable_record_collection()->clear_edition();
     CHECK_FALSE(admitted({bare}));

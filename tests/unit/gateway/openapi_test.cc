@@ -194,6 +194,8 @@ Asked target_of(const std::string& path, const std::string& id, const KeyId& key
         {"/v1/organisations/{id}", {"/v1/organisations/X-AUDITOR", "/v1/organisations/X-NOBODY"}},
         {"/v1/organisations/{id}/team",
          {"/v1/organisations/X-AUDITOR/team", "/v1/organisations/X-NOBODY/team"}},
+        {"/v1/organisations/{id}/commitments",
+         {"/v1/organisations/X-AUDITOR/commitments", "/v1/organisations/X-NOBODY/commitments"}},
         {"/v1/keys/{key_id}", {"/v1/keys/" + key.hex(), "/v1/keys/" + std::string(32, 'a')}},
         {"/v1/balances/{organisation}", {"/v1/balances/X-AUDITOR", "/v1/balances/nobody"}},
         {"/v1/alert-cases/{id}", {"/v1/alert-cases/1.0.0.0-10", "/v1/alert-cases/none"}},
