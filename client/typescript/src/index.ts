@@ -76,4 +76,4 @@ export {
 export type { Duration } from "./trade/values.js";
 export { type RawVat, readVat, type Vat, vatOperation, withVat } from "./trade/vat.js";
 export { type BuildOptions, type Operation, Transaction } from "./transaction.js";
-export { refundReferences } from "./trade/refund_references.js";
+export * as references from "./payment_references.js";

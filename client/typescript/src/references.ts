@@ -4,6 +4,7 @@ import { toHex } from "./bytes.js";
 import { check } from "./error.js";
 import type { Status } from "./http/answers.js";
 import { type Nodes, parseJson } from "./http/nodes.js";
+import * as references from "./payment_references.js";
 import type { Operation } from "./transaction.js";
 
 const FIRST_RULES = 3;
@@ -39,7 +40,7 @@ export async function withUseReferences(nodes: Nodes, operations: Operation[]): 
   }
   return operations.map((one) =>
     one?.record_use?.paid && !one.record_use.reference
-      ? { ...one, record_use: { ...one.record_use, reference: `use-${toHex(randomBytes(12))}` } }
+      ? { ...one, record_use: { ...one.record_use, reference: references.paidUse(toHex(randomBytes(12))) } }
       : one,
   );
 }

@@ -15,6 +15,7 @@ import { settlingOperations } from "../trade/purchase_operations.js";
 import { countedUses } from "../trade/renewals.js";
 import { hasCode, type Session } from "../trade/session.js";
 import { type Duration, durationMs } from "../trade/values.js";
+import * as references from "../payment_references.js";
 import type { Operation } from "../transaction.js";
 
 export interface ApiOptions {
@@ -106,7 +107,9 @@ async function referenceOfCalls(session: Session, listing: Listing): Promise<str
   const own = await ownPurchase(session, listing);
   const isFirst = !own.order && !own.already_bought;
   // A licence from another listing of the asset has other routes and prices, or is for its file.
-  return isFirst || (await isSamePlan(session, listing, own.listing)) ? own.reference : `call-${listing.id}`;
+  return isFirst || (await isSamePlan(session, listing, own.listing))
+    ? own.reference
+    : references.callLicence(listing.id);
 }
 
 /** The order that we have with its listing, or otherwise the listing and the price of a new one. */
@@ -152,7 +155,7 @@ export async function openMeter(session: Session, named: Listing, options: ApiOp
   const order = held ?? (await new Orders(session).create(named, { reference, purpose, maxPrice: price }));
   const key = generateKey(keyAlgorithm(client.chain));
   const open_meter = {
-    reference: `meter-${randomBytes(12).toString("hex")}`,
+    reference: references.meter(randomBytes(12).toString("hex")),
     order: order.id,
     calls: String(calls),
     deposit: deposit?.toJSON(),

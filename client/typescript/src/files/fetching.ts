@@ -10,6 +10,7 @@ import type { Edition } from "../trade/series.js";
 import { hasCode, type Session } from "../trade/session.js";
 import { type Access, AccessFinder, checkAccess, USE_NEEDED, restsOnKey } from "./access.js";
 import type { Destination, DownloadOptions } from "./destination.js";
+import * as references from "../payment_references.js";
 import { Download, type Source } from "./service.js";
 
 export interface FetchOptions extends DownloadOptions {
@@ -123,7 +124,7 @@ export class Fetcher {
   private async spendUse(source: Source, grant: string): Promise<string> {
     const { order = "", constraints = [] } = (await this.session.record<api.GrantRecord>(`grant/${grant}`)) ?? {};
     const purpose = this.options.purpose || (order && (await new Orders(this.session).get(order)).purpose);
-    const reference = source.use ?? `fetch-${randomBytes(12).toString("hex")}`;
+    const reference = source.use ?? references.paidFetch(randomBytes(12).toString("hex"));
     const use = useOperation(grant, { constraints }, { purpose, reference });
     await checkPrice(this.session, await this.session.optionalMoney(use.record_use.paid), this.options.maxPrice);
     await new Download(this.session, source, this.destination).probe();

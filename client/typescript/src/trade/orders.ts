@@ -9,10 +9,10 @@ import { type Complaint, type Deposit, readComplaint, readDeposit } from "./escr
 import { optionalHolding } from "./holdings.js";
 import { Listings } from "./listings.js";
 import { Money, type Price } from "./money.js";
-import { orderOperation, renewalReference } from "./purchase_operations.js";
+import { orderOperation } from "./purchase_operations.js";
 import { checkPrice, checkQuote, loadQuote, ownPurchase, type Quote } from "./quotes.js";
-import { refundReferences } from "./refund_references.js";
 import { firstUse, hasCode, type Plea, readAll, type Session, subjectOf } from "./session.js";
+import * as references from "../payment_references.js";
 import { type Duration, durationMs, type Id, idOf, optionalTimeOf, segment, timeOf } from "./values.js";
 
 export type OrderStatus = Exclude<decoded.OrderStatus, "ORDER_STATUS_UNSPECIFIED">;
@@ -112,7 +112,7 @@ export async function defaultReference(session: Session, listing: Id): Promise<s
 /** The reference under which every program renews an order, and the renewal that has it. Cancelled ones are passed over. */
 export async function renewalOf(session: Session, order: string): Promise<{ reference: string; placed?: Order }> {
   for (let attempt = 1; ; attempt++) {
-    const reference = renewalReference(order, attempt);
+    const reference = references.renewal(order, attempt);
     const placed = await new Orders(session).byReference(reference);
     if (placed?.status !== "REFUNDED") return { reference, placed };
   }
@@ -245,7 +245,8 @@ export class Orders {
     const sum = (await this.session.optionalMoney(money)) ?? refundable;
     check(sum?.minor, "BAD_AMOUNT", `a refund must be above zero, and order ${id} has ${refundable ?? "nothing"} left`);
     const part = money === undefined ? undefined : sum.toJSON();
-    const [chosen, ...earlier] = reference === undefined ? refundReferences(id, part) : [reference];
+    const usual = part ? references.refund(id, part.amount, part.currency) : [references.refundOfRest(id)];
+    const [chosen, ...earlier] = reference === undefined ? usual : [reference];
     for (const spelling of earlier) if ((await this.session.referenced("refund", spelling)) === id) return this.get(id);
     const refund_order = { reference: chosen, order: id, money: sum.toJSON(), reason };
     const outcome = await this.session.send({ refund_order }).catch((error) => {

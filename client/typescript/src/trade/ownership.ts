@@ -8,6 +8,7 @@ import type * as api from "../generated/answers.js";
 import type { Price } from "./money.js";
 import { checkPrice, type Order, Orders } from "./orders.js";
 import { type Session, subjectOf } from "./session.js";
+import * as references from "../payment_references.js";
 import { type Duration, endMs, segment } from "./values.js";
 
 export interface OwnershipOffer {
@@ -28,7 +29,7 @@ export class Ownership {
     const [seller, path] = [this.session.organisation, `/v1/assets/${segment(asset)}`];
     const { owners } = (await this.session.get<api.Asset>(path)).asset;
     const { content, grants } = await this.session.get<api.SaleTerms>(`${path}/sale`);
-    const reference = `sale-${toHex(randomBytes(12))}`;
+    const reference = references.ownershipSale(toHex(randomBytes(12)));
     const sale = { asset, seller, buyer, content, grants, exchange, sealed, client_reference: reference };
     const parties = new Set([buyer, ...owners.map(({ organisation }) => organisation)]);
     const submit_draft = {

@@ -44,10 +44,7 @@ export function orderOperation(
   };
 }
 
-/** The reference under which every program renews an order. Each cancelled renewal uses up one `attempt`. */
-export function renewalReference(order: string, attempt = 1): string {
-  return attempt === 1 ? `renew-${order}` : `renew-${order}-${attempt}`;
-}
+export { renewal as renewalReference } from "../payment_references.js";
 
 /** The steps that a delivered order still lacks. `received` is the fingerprint that the buyer has checked. */
 export function settlingOperations({ id, status }: { id: string; status: string }, received?: string): Operation[] {

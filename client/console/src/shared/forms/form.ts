@@ -1,5 +1,5 @@
 // An action is a button that asks a few questions and turns the answers into operations.
-import type { wire } from '@sanquan/client';
+import { references, type wire } from '@sanquan/client';
 import { shallowRef, type VNode } from 'vue';
 import { askSignIn, go, ledgerTime, me, money, parseMoney, t, transact, word, type Money } from '../../frame';
 import { myId } from '../records/records';
@@ -84,7 +84,7 @@ export const answersTo = (answers: Answers, name: string) =>
 export const choicesOf = (...values: string[]) => values.map((value) => ({ value, label: word(value) }));
 
 /** Make one when a form opens: the ledger refuses a repeated reference, so sending the form twice never pays twice. */
-export const makeReference = () => `web-${crypto.getRandomValues(new BigUint64Array(1))[0].toString(36)}`;
+export const makeReference = () => references.webForm(crypto.getRandomValues(new BigUint64Array(1))[0].toString(36));
 
 export const reasonField = (): Field => ({ name: 'reason', label: t('理由', 'Reason') });
 

@@ -1,5 +1,5 @@
 // What a buyer already has of a listing's asset. The node remembers purchases, so every program finds the same order.
-import type { api } from '@sanquan/client';
+import { references, type api } from '@sanquan/client';
 import { get, Problem } from '../../frame';
 import { accessCode } from '../downloads/entitlement';
 import { loadOrderView } from '../orders/view';
@@ -40,8 +40,8 @@ export const findOrder = (buyer: string, reference: string) =>
 /** It counts as the node does for `sanquan buy` (node/gateway/views/own_purchase.cc). */
 async function unusedReference(buyer: string, asset: string): Promise<string> {
   let number = 1;
-  while (number < RECORDS_MAX && (await findOrder(buyer, `buy-${asset}-${number}`))) number++;
-  return `buy-${asset}-${number}`;
+  while (number < RECORDS_MAX && (await findOrder(buyer, references.purchase(asset, String(number))))) number++;
+  return references.purchase(asset, String(number));
 }
 
 export async function loadHolding(listing: string, buyer: string): Promise<Holding> {

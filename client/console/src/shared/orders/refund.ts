@@ -1,5 +1,5 @@
 // A seller gives back some or all of a settled order's price.
-import { refundReferences } from '@sanquan/client';
+import { references } from '@sanquan/client';
 import { ref } from 'vue';
 import { money, parseMoney, partyName, Problem, t } from '../../frame';
 import { action, answersTo, makeReference, reasonField, sumAnswer, sumField } from '../forms/form';
@@ -33,7 +33,7 @@ async function isUsed(reference: string): Promise<boolean> {
 /** A colleague or a program may have made this refund already, so the same sum goes back again only on request. */
 function repeatGuard(order: string, currency: string) {
   const [repeated, fresh] = [ref<string>(), makeReference()];
-  const spellings = ({ price }: Answers) => refundReferences(order, parseMoney(price, currency));
+  const spellings = ({ price }: Answers) => references.refund(order, parseMoney(price, currency).amount, currency);
   const field: Field = {
     name: 'again',
     label: t('再次退还相同金额', 'Pay it a second time'),
