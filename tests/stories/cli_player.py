@@ -30,6 +30,9 @@ def ask(environment, wish, *options):
                        "SKEW_SECONDS": str(wish["clock_ms"] // 1000)}
     done = subprocess.run(command, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE, text=True, check=False, timeout=90)
     if done.returncode == 0:
+        if wish["job"] == "call":  # its meter would keep the rest of the package from the other programs
+            subprocess.run([programs / "sanquan", "meters", "close", wish["listing"], "--as", environment["SANQUAN_MEMBER"]],
+                           env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.DEVNULL, check=True, timeout=90)
         return {"code": "OK", "text": done.stdout}
     error = json.loads(done.stdout)["error"]
     return {"code": error["code"], "text": error["detail"]}

@@ -30,7 +30,7 @@ def sell_all(trade, stories, port):
     batches = {}
     for story in stories:
         (trade.home(SELLER) / story.name).write_bytes(data_of(story))
-        options = ("--price", story.price, *story.options, *api * story.sells_calls)
+        options = ("--price", story.price, *story.options, *("--title", story.name, *api) * story.sells_calls)
         batches.setdefault(options, []).append(story.name)
 
     def sell():
@@ -60,9 +60,13 @@ class Market:
         sales = sell_all(trade, stories, api_port)
         self.wares = {story.name: make_ware(trade, story, sales[story.name]) for story in stories}
         self.line = SellerLine(trade.network.directory / "line", trade.serve().address)
-        trade.run(SELLER, "org", "publish-service", "--address", self.line.address, "--tls-key", self.line.pin)
         self._auditor = Keys(trade.network).context(AUDITOR)
         self._submitting = threading.Lock()
+
+    def publish_line(self):
+        """From now on, buyers reach the seller through the line, which carries files but no calls."""
+        self.trade.run(SELLER, "org", "publish-service", "--address", self.line.address, "--tls-key", self.line.pin)
+        return self.line
 
     def get(self, path):
         address = self.trade.network.validators[0].address("client")

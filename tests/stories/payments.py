@@ -27,6 +27,7 @@ WISH = {"max_price": None, "anew": None, "clock_ms": 0, "patience_ms": 30_000}
 class Rain(BaseHTTPRequestHandler):
     def do_GET(self):
         self.send_response_only(200)
+        self.send_header("Content-Length", "5")
         self.end_headers()
         self.wfile.write(b"12 mm")
 
@@ -64,13 +65,15 @@ class Round:
         self.costs(0, self.sellers[:1], {**wish, "money": "3.00:CNY"})
         self.costs(2_300 - PRICE, self.sellers, {**wish, "money": None})
 
-    def play(self):
+    def files(self):
         ware = self.market.wares[f"file_{self.name}"]
         self.order("buy", ware)
         self.order("renew", ware)
         orders = self.market.orders(ware)
         expect(f"two orders are settled: {orders}", [order["status"] for order in orders] == ["SETTLED"] * 2)
         self.refunds(orders[0]["id"])
+
+    def calls(self):
         if calls := self.market.wares.get(f"calls_{self.name}"):
             self.costs(PRICE, [one for one in self.buyers if one.name != "console"], {"job": "call", "listing": calls.listings[0]})
 
@@ -84,10 +87,13 @@ def main(programs, *chosen):
         threading.Thread(target=service.serve_forever, daemon=True).start()
         buyers, sellers = ([stack.enter_context(Player(trade, name, alias)) for name in names] for alias in (BUYER, SELLER))
         market = Market(trade, stories, service.server_port)
-        stack.enter_context(market.line)
-        for first, name in enumerate(names):
-            Round(market, buyers[first:] + buyers[:first], sellers[first:] + sellers[:first]).play()
-            print(f"Each payment that {name} began was made once.", flush=True)
+        rounds = [Round(market, buyers[first:] + buyers[:first], sellers[first:] + sellers[:first]) for first in range(len(names))]
+        for one in rounds:
+            one.calls()
+        stack.enter_context(market.publish_line())
+        for one in rounds:
+            one.files()
+            print(f"Each payment that {one.name} began was made once.", flush=True)
 
 
 if __name__ == "__main__":

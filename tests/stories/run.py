@@ -60,7 +60,7 @@ def main():
             trade.join(f"{name}-buyer", deposit="50,000.00:CNY")
         players = [stack.enter_context(Player(trade, name, f"{name}-buyer")) for name in options.players]
         market = Market(trade, stories, *free_ports(1))  # no story makes a call
-        stack.enter_context(market.line)
+        stack.enter_context(market.publish_line())
         for story in stories:
             began = time.monotonic()
             failures = play(market, story, players)
