@@ -95,8 +95,9 @@ void print_game(const Game& game, bool with_refusals) {
 }
 
 // A failed assertion in a rule would stop every node, so it is a finding too and needs its seed.
+std::string last_words;
+
 Game begin_game(const Playbook& book, const Options& options, std::uint64_t seed) {
-    static std::string last_words;
     last_words =
         game::fill("To repeat this: sanquan_referee --rules % --seeds %\n", {options.rules, seed});
     std::signal(SIGABRT, [](int) {
@@ -213,7 +214,8 @@ int main(int argc, char** argv) {
     try {
         return sanquan::referee::players::run_program({argv + 1, argv + argc});
     } catch (const std::exception& error) {
-        std::cerr << "sanquan_referee: " << error.what() << '\n';
+        std::cerr << "sanquan_referee: " << error.what() << '\n'
+                  << sanquan::referee::players::last_words;
         return 2;
     }
 }
