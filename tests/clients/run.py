@@ -15,7 +15,7 @@ os.environ["SANQUAN_BIN"] = os.path.abspath(sys.argv[1])
 if "--as" in sys.argv:
     other_systems.simulate(sys.argv.pop(sys.argv.index("--as") + 1))
     sys.argv.remove("--as")
-GROUPS = {"--trade": ["trade_test", "calls_test", "series_test"], "--suite": ["suite_test"],
+GROUPS = {"--trade": ["trade_test", "calls_test", "series_test", "calendar_test"], "--suite": ["suite_test"],
           "--files": ["systems_test.Files", "editions_test"]}
 USUAL = ["offline_test", "faults_test", "history_test", "totals_test", "links_test", "rest_test", "editions_test", "ledger_test",
          "examples_test", "systems_test"]

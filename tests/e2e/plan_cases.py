@@ -176,7 +176,7 @@ def plan_on_several_machines(bin_dir):
             return run(f"sanquan --json --profile mine {command} --as {alias}", alias, refused)
 
         def enact(row):
-            proposal = re.search(r"GP-[\w-]+", act("bank", f"govern code-list {row}"))[0]
+            proposal = re.search(r"GP-[\w-]+", act("bank", f"govern {row}"))[0]
             for leader in ("data-office", "transport"):
                 act(leader, f"govern vote --proposal {proposal} --approve")
 
@@ -187,11 +187,12 @@ def plan_on_several_machines(bin_dir):
             expect(f"ten working days end with {last_day}: {json.loads(receipt)}", f"{last_day}T16:00:00" in receipt)
 
         expect_notice(1, day(10))
-        enact(f"holiday {day(7)}..{day(8)}")
+        enact(f"holidays {day(7)} {day(8)}")
         expect_notice(2, day(14))
-        enact(f"workday {day(5)} --retire")
+        enact(f"code-list workday {day(5)} --retire")
         expect_notice(3, day(15))
         act("bank", f"govern code-list holiday {today}", refused="after today")
+        act("bank", f"govern holidays {day(20)} --workday spring", refused="'spring'")
         act("bank", "govern code-list holiday spring", refused="use a date")
         act("bank", f"govern code-list holiday {day(1)} --sector J01", refused="one calendar")
         act("bank", f"govern code-list holiday {day(1)} --at-height 9999", refused="at once")

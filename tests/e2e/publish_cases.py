@@ -1,5 +1,6 @@
 """`sanquan publish`, and what `sanquan serve` keeps, marks and deletes."""
 
+import datetime
 import json
 import pathlib
 import shutil
@@ -13,12 +14,12 @@ from trade_fixture import BUYER, SELLER, Json, Trade
 
 
 class Series:
-    """A daily series on sale, whose seller overwrites one file."""
+    """A series on sale, whose seller overwrites one file."""
 
-    def __init__(self, trade: Trade) -> None:
+    def __init__(self, trade: Trade, updates: str = "daily", *flags: str) -> None:
         self.trade, self.file = trade, trade.home(SELLER) / "rain.csv"
         self.file.write_text("day 1\n")
-        sale = trade.sell(self.file, "--updates", "daily")
+        sale = trade.sell(self.file, "--updates", updates, *flags)
         self.asset, self.listing = str(sale["asset"]), str(sale["listing"])
         self.folder = trade.home(SELLER) / "serve" / trade.id_of(SELLER)
 
@@ -79,7 +80,11 @@ def publishes_from_a_server(series: Series) -> Service:
     refused = on_server("publish", series.asset, series.file)
     expect(f"a server needs the owners' leave: {refused}", refused["error"]["code"] == "DELIVERY_KEY_ONLY")
     trade.run(SELLER, "edition", "allow", series.asset, SELLER, "--server")
-    expect("then it publishes", on_server("publish", series.asset, series.file)["edition"]["number"] == 5)
+    edition = on_server("publish", series.asset, series.file)["edition"]
+    expect("then it publishes", edition["number"] == 5)
+    quiet = str(datetime.date.fromisoformat(edition["date"]) - datetime.timedelta(days=3))
+    on_server("publish", series.asset, "--no-data", "--date", quiet)
+    expect("and says that a day has no data", f"no data: {quiet}." in trade.run(BUYER, "edition", "list", series.asset).stdout)
     expect("and may clean", on_server("serve", "clean")["copies"] == [])
     trade.services.append(Service(trade.program, server, SELLER).__enter__())
     expect("it has old and new editions", (series.fetch(1), series.fetch(5)) == ("day 1\n", "day 4\n"))
@@ -91,7 +96,8 @@ def publish_and_serve(bin_dir: str) -> None:
     with fast_clock(bin_dir, hours=32 * 24) as advance, Trade(bin_dir) as trade:
         series, service = Series(trade), trade.serve("--address", f"127.0.0.1:{free_ports(1)[0]}")
         trade.run(BUYER, "buy", series.listing, "-o", "first.csv")
-        second, third = series.publish("day 2\n"), series.publish("day 3\n")
+        # This one will be stopped. It has a period of its own, because further files for that period wait for the office.
+        second, third = series.publish("day 2\n", "--date", "2024-03-04"), series.publish("day 3\n")
         again = series.publish("day 3\n")
         expect(f"a repeat adds nothing: {again}", (again["outcome"], again["edition"]["number"]) == ("repeated", 3))
         expect("each edition arrives", [series.fetch(number) for number in (1, 2, 3)] == ["day 1\n", "day 2\n", "day 3\n"])
@@ -134,4 +140,25 @@ def corrected_file(bin_dir: str) -> None:
         expect("both are kept", trade.answer(SELLER, "serve", "clean")["kept"] == 2)
 
 
-CASES = [publish_and_serve, corrected_file]
+def dated_editions(bin_dir: str) -> None:
+    """An old day never becomes the newest, a second file is remarked on, and a day can say that it has no data."""
+    with Trade(bin_dir) as trade:
+        # All dates are in the past, so that the day of the test plays no part. 2024-03-04 was a Monday.
+        series = Series(trade, "working-days", "--date", "2024-03-04")
+        trade.serve("--address", f"127.0.0.1:{free_ports(1)[0]}")
+        trade.run(BUYER, "buy", series.listing, "-o", "first.csv")
+        series.publish("Friday\n", "--date", "2024-03-08")
+        expect("an old day is remarked on", series.publish("Tuesday\n", "--date", "2024-03-05")["older_than"] == 2)
+        tried = series.publish("Tuesday again\n", "--date", "2024-03-05", "--dry-run")
+        expect(f"so is a second file, before it is signed: {tried}", tried["same_period_as"] == 3)
+        newest = trade.home(BUYER) / "newest.csv"
+        trade.run(BUYER, "fetch", series.asset, "-o", newest)
+        expect("the newest follows the date", newest.read_text() == "Friday\n")
+        trade.run(SELLER, "publish", series.asset, "--no-data", "--date", "2024-03-06")
+        for date, code in (("2024-03-05", "PERIOD_FILLED"), ("2024-03-09", "NO_SUCH_PERIOD")):
+            said = trade.run(SELLER, "--json", "publish", series.asset, "--no-data", "--date", date, code=3).stdout
+            expect(f"{date} cannot say so: {said}", json.loads(said)["code"] == code)
+        trade.run(SELLER, "publish", series.asset, code=2)
+
+
+CASES = [publish_and_serve, corrected_file, dated_editions]

@@ -56,6 +56,10 @@ Findings check_nodes(Context& context, const std::vector<NodeState>& states);
 // The rules version, if it is not the newest, and each duty of `--strict` that is off.
 Findings check_protections(const Chain& chain, const std::vector<NodeState>& states);
 
+// Adds a note if a production network lacks the holidays of the coming weeks' year.
+void check_holiday_list(const Chain& chain, const std::vector<NodeState>& states, TimeMs now,
+                        Findings& findings);
+
 // `name` is that of the node's folder, and `silent` is the node among `states`.
 Finding explain_silence(const std::filesystem::path& directory, const std::string& name,
                         const LocalNode& node, const NodeState& silent,

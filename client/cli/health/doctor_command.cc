@@ -7,6 +7,7 @@
 #include "client/cli/health/history_report.h"
 #include "client/cli/health/survey.h"
 #include "client/cli/shell/command.h"
+#include "client/lib/transaction_builder.h"
 
 namespace sanquan::cli {
 namespace {
@@ -24,6 +25,7 @@ Status doctor(Context& context) {
     for (auto& finding : check_protections(profile->chain, states)) {
         findings.push_back(std::move(finding));
     }
+    check_holiday_list(profile->chain, states, client::now_ms(), findings);
     json::array list;
     std::string text;
     std::size_t serious = 0;

@@ -5,9 +5,11 @@
 #include <boost/json/array.hpp>
 #include <memory>
 
+#include "client/cli/founding/holiday_reach.h"
 #include "client/cli/founding/plan_file.h"
 #include "client/cli/founding/plan_parameters.h"
 #include "client/cli/network/commands.h"
+#include "client/lib/transaction_builder.h"
 
 namespace sanquan::cli {
 namespace {
@@ -16,6 +18,14 @@ struct PlanCommandFlags {
     std::size_t validators = 4;
     fs::path check;
 };
+
+std::string year_unplanned(const NetworkPlan& plan) {
+    std::vector<std::string> spans = plan.calendar;
+    for (std::string& entry : spans) {
+        entry.erase(0, entry.find('.') + 1);  // the name of its list
+    }
+    return year_without_holidays(spans, client::now_ms());
+}
 
 Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags) {
     if (flags.check.empty()) {
@@ -31,6 +41,9 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
     if (!options.demo && plan.calendar.empty()) {
         text += context.say("It lists no holidays, so periods count every Monday to Friday.\n",
                             "方案未列出节假日，周一至周五均计为工作日。\n");
+    } else if (const std::string year = year_unplanned(plan); !options.demo && !year.empty()) {
+        text += context.say("It lists no holidays of {0}, so a deadline can end during one.\n",
+                            "方案未列出 {0} 年的节假日，期限可能在假期内届满。\n", year);
     }
     text += parameters_text(context, options);
     if (!options.demo) {

@@ -13,6 +13,7 @@ void add_statement_queries(Subcommand& app, Context& context);
 void add_row_queries(Subcommand& app, Context& context);
 // `govern require`, `govern code-list`, `govern form` and `govern policy`.
 void add_row_proposals(Subcommand& app, Context& context);
+void add_holiday_proposal(Subcommand& govern, Context& context);
 // `tender surrender` and `tender revoke`.
 void add_franchise_commands(Subcommand& app, Context& context);
 // `commitment make` and `commitment check`.

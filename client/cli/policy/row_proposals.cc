@@ -246,6 +246,7 @@ void add_row_proposals(Subcommand& app, Context& context) {
     Subcommand& govern = *app.get_subcommand("govern");
     add_require(govern, context);
     add_code_list(govern, context);
+    add_holiday_proposal(govern, context);
     add_threshold(govern, context);
     add_form(govern, context);
     add_policy(govern, context);

@@ -43,6 +43,20 @@ std::string publishers_line(const Context& context, const api::Series& series) {
                                        "所有权人指定的发布方：{0}。\n", names);
 }
 
+std::string no_data_line(const Context& context, const api::Series& series) {
+    // Days and months are China's, wherever the reader is.
+    const bool has_whole_days = series.calendar().length_ms() % 86'400'000 == 0;
+    std::string periods;
+    for (const std::uint64_t begins : series.no_data_ms()) {
+        append_clause(
+            context, periods,
+            has_whole_days ? date_text({begins}, Zone()) : time_text({begins}, context.zone));
+    }
+    return periods.empty() ? periods
+                           : context.say("The seller says that these periods have no data: {0}.\n",
+                                         "卖方声明以下周期无数据：{0}。\n", periods);
+}
+
 std::string included_words(const Context& context, const wire::Plan& plan) {
     if (plan.history_ms() == UINT64_MAX) {
         return plan.subscription()
@@ -125,7 +139,7 @@ std::string series_outlook(const Context& context, const api::Series& series) {
             context.say("Each edition first goes to: {0}.\n", "每个版次须先经以下部门审查：{0}。\n",
                         value_text(context, "role", json::array(offices.begin(), offices.end())));
     }
-    return lines + publishers_line(context, series);
+    return lines + no_data_line(context, series) + publishers_line(context, series);
 }
 
 std::string plan_text(const Context& context, const wire::Plan& plan) {
@@ -196,7 +210,7 @@ std::string edition_page(const Context& context, const api::Edition& edition) {
                     paint(context, 'b', edition_state_text(context, edition)));
     json::object shown = edition.json();
     for (const char* told : {"asset", "number", "status", "state", "replaces", "replaced_by",
-                             "original", "latest", "late"}) {
+                             "original", "latest", "late", "dated_ms"}) {
         shown.stable_erase(told);
     }
     if (edition.size() == 0) {

@@ -11,6 +11,7 @@
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/series_sale.h"
 #include "ledger/display/time_text.h"
+#include "ledger/model/day_span.h"
 
 namespace sanquan::cli {
 namespace {
@@ -132,7 +133,7 @@ void add_series_lines(const Context& context, const trade::Sale& sale, PreviewLi
     if (is_new || trade::will_revise_frequency(sale)) {
         lines.emplace_back(
             context.say("updates", "更新频率"),
-            sale.terms.frequency.starts_with("R/")
+            sale.terms.frequency.starts_with("R/") || sale.terms.frequency == kWorkingDaysFrequency
                 ? context.say("{0} ({1}); buyers see whether editions come on time",
                               "{0}（{1}）；买方可看到各版次是否按时发布",
                               visible(sale.options.updates.text), sale.terms.frequency)

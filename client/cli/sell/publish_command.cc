@@ -30,6 +30,7 @@ struct PublishFlags {
     std::string as;
     std::vector<std::string> also;
     bool yes = false;
+    bool no_data = false;
 };
 
 // What a correction of a one-off file means for those who have paid, and for those who would.
@@ -194,11 +195,44 @@ std::string recorded_text(const Context& context, const PublishFlags& flags,
     return said;
 }
 
+std::string calendar_remarks(const Context& context, const Publication& done) {
+    std::string said;
+    if (done.same_period_as != 0) {
+        said += context.say(
+            "Its period already has edition {0}, so buyers get both files. A correction needs "
+            "--replaces {0}.\n",
+            "该周期已有第 {0} 版，买方将获得两份文件。如属更正，须使用 --replaces {0}。\n",
+            done.same_period_as);
+    }
+    if (done.older_than != 0) {
+        said += context.say("Its date is older than that of edition {0}, which stays the newest.\n",
+                            "其数据日期早于第 {0} 版，最新版次仍为第 {0} 版。\n", done.older_than);
+    }
+    return said;
+}
+
+std::string raw_data_remark(const Context& context, const Publication& done) {
+    for (const auto& result : done.receipt.results()) {
+        for (const auto& fact : result.facts()) {
+            if (fact.name() == "stays_raw") {
+                return context.say(
+                    "This is still raw public data, which is served only in the open channel. To "
+                    "sell it, record a real processing:\n  {0}\n",
+                    "更正后仍属原始公共数据，只能通过开放渠道提供。如需出售，请记录实际的加工处理："
+                    "\n  {0}\n",
+                    "sanquan submit --example process_asset");
+            }
+        }
+    }
+    return "";
+}
+
 std::string publication_text(const Context& context, const PublishFlags& flags,
                              const Publication& done) {
     switch (done.outcome) {
         case PublishOutcome::kRecorded:
-            return recorded_text(context, flags, done) + edition_state_text(context, flags, done);
+            return recorded_text(context, flags, done) + raw_data_remark(context, done) +
+                   edition_state_text(context, flags, done);
         case PublishOutcome::kRepeated:
             return repeat_text(context, flags, done) + edition_state_text(context, flags, done);
         case PublishOutcome::kRefused:
@@ -255,11 +289,50 @@ void warn_of_other_service(Context& context, const PublishFlags& flags,
                   visible(service->address)));
 }
 
+Status check_file_or_no_data(const Context& context, const PublishFlags& flags) {
+    const trade::PublishRequest& request = flags.request;
+    if (flags.no_data && (!request.file.empty() || request.replaces != 0 || !request.note.empty() ||
+                          request.is_dry_run)) {
+        return fail(Code::kBadRequest,
+                    context.say("--no-data cannot go with a file, --replaces, --note or --dry-run",
+                                "--no-data 不能与文件、--replaces、--note 或 --dry-run 同用"));
+    }
+    if (!flags.no_data && request.file.empty()) {
+        return fail(Code::kBadRequest, context.say("give the file to publish, or --no-data",
+                                                   "请给出要发布的文件，或使用 --no-data"));
+    }
+    return {};
+}
+
+Status publish_no_data(Context& context, const trade::SellerLedger& seller,
+                       const trade::PublishRequest& request) {
+    SANQUAN_TRY_ASSIGN(const auto sent, trade::say_no_data(context, seller, request));
+    boost::json::object shown = sent.answer;
+    shown["asset"] = request.asset;
+    shown["code"] = text(sent.refusal);
+    shown["outcome"] = publish_outcome_word(sent.refusal == Code::kOk ? PublishOutcome::kRecorded
+                                                                      : PublishOutcome::kRefused);
+    if (sent.refusal != Code::kOk) {
+        context.exit = ExitCode::kRefused;
+        show(context, shown, receipt_text(context, sent.answer));
+        return {};
+    }
+    show(context, shown,
+         context.say(
+             "Buyers of {0} now see that this period has no data. Subscribers do not pay for it.\n",
+             "已向 {0} 的买方声明本期无数据。订阅方无须为本期付费。\n", request.asset));
+    return {};
+}
+
 Status publish_file(Context& context, const PublishFlags& flags) {
+    SANQUAN_TRY(check_file_or_no_data(context, flags));
     SANQUAN_TRY_ASSIGN(const auto seller, trade::connect_seller_ledger(context, flags.as));
     trade::PublishRequest request = flags.request;
     for (const std::string& owner : flags.also) {
         SANQUAN_TRY_ASSIGN(request.also.emplace_back(), organisation_named(context, owner));
+    }
+    if (flags.no_data) {
+        return publish_no_data(context, seller, request);
     }
     request.agrees_to_correct = [&] { return agrees_to_correct(context, *seller.ledger, flags); };
     SANQUAN_TRY_ASSIGN(const auto done, trade::publish_edition(context, seller, request));
@@ -276,7 +349,13 @@ Status publish_file(Context& context, const PublishFlags& flags) {
     if (done.outcome != PublishOutcome::kRepeated && !done.receipt.empty()) {
         shown["receipt"] = done.receipt.json();
     }
-    show(context, shown, publication_text(context, flags, done));
+    if (done.same_period_as != 0) {
+        shown["same_period_as"] = done.same_period_as;
+    }
+    if (done.older_than != 0) {
+        shown["older_than"] = done.older_than;
+    }
+    show(context, shown, publication_text(context, flags, done) + calendar_remarks(context, done));
     if (done.outcome == PublishOutcome::kRefused || is_barred) {
         context.exit = ExitCode::kRefused;
     } else if (done.is_copy_new && !seller.is_server) {
@@ -306,7 +385,7 @@ void add_publish_command(Subcommand& app, Context& context) {
     command->add_options({
         {"asset", &request.asset, "The asset's code", "资产编码", mandatory()},
         {"file", &request.file, "A file, a folder to pack as a ZIP file, or s3://STORE/OBJECT",
-         "文件、要打包为 ZIP 的目录，或 s3://存储名/对象名", mandatory()},
+         "文件、要打包为 ZIP 的目录，或 s3://存储名/对象名"},
         {"--as", &flags->as, "An owner, or a publisher that the owners named (alias or id)",
          "所有权人或其指定的发布方（别名或编号）", mandatory()},
         {"--replaces", &request.replaces, "The number of the edition that it corrects",
@@ -314,6 +393,9 @@ void add_publish_command(Subcommand& app, Context& context) {
         {"--date", &request.date,
          "The date that the data is about (default: from the file's name, or today)",
          "数据日期（默认取自文件名，否则为今天）"},
+        {"--no-data", &flags->no_data,
+         "Say that the date's period has no data, instead of giving a file (rules version 5)",
+         "不提供文件，声明该日期所在周期无数据（第 5 版规则）"},
         {"--note", &request.note, "What buyers should know about this edition",
          "供买方阅读的版次说明"},
         {"--standard", &request.standard,

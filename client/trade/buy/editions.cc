@@ -17,10 +17,16 @@ Result<Edition> read_edition(const api::Edition& shown) {
     Edition edition;
     SANQUAN_TRY(read_record(shown.json(), edition.record));
     edition.state = find_code(shown.state()).value_or(Code::kBadAnswer);
+    edition.dated_ms = shown.dated_ms();
     if (shown.has_included()) {
         edition.included = find_code(shown.included()).value_or(Code::kBadAnswer);
     }
     return edition;
+}
+
+bool is_newer_edition(const Edition& one, const Edition& other) {
+    return std::pair(one.dated_ms, one.record.original()) >
+           std::pair(other.dated_ms, other.record.original());
 }
 
 }  // namespace
@@ -62,7 +68,8 @@ Result<SeriesHead> load_series_head(Buyer& buyer, const std::string& asset) {
     return page.series;
 }
 
-// A correction has a higher number than its original, so the search ends at the best original so far.
+// A correction has a higher number than its original, and nothing counts as later than its recording. So the search ends
+// once it has passed the best original so far, and the editions that were recorded after its date.
 Result<std::optional<Edition>> find_newest_edition(Buyer& buyer, const std::string& asset,
                                                    const std::string& grant) {
     std::optional<Edition> best;
@@ -73,15 +80,17 @@ Result<std::optional<Edition>> find_newest_edition(Buyer& buyer, const std::stri
             const bool is_unknown = page.error().code == Code::kNotFound;
             return is_unknown ? Result<std::optional<Edition>>(best) : tl::unexpected(page.error());
         }
-        for (Edition& edition : page->editions) {
+        for (const Edition& edition : page->editions) {
             const bool is_offered = !edition.is_held_back() && edition.included == Code::kOk &&
                                     (!grant.empty() || edition.record.withdrawn_ms() == 0);
-            if (is_offered && (!best || edition.record.original() > best->record.original())) {
-                best = std::move(edition);
+            if (is_offered && (!best || is_newer_edition(edition, *best))) {
+                best = edition;
             }
         }
-        if (page->next == 0 || page->next >= before ||
-            (best && page->next <= best->record.original())) {
+        if (page->next == 0 || page->next >= before || page->editions.empty() ||
+            (best && page->next <= best->record.original() &&
+             (best->dated_ms == 0 ||
+              page->editions.back().record.recorded_ms() <= best->dated_ms))) {
             return best;
         }
         before = page->next;

@@ -13,8 +13,9 @@ namespace sanquan::trade {
 
 struct Edition {
     wire::EditionRecord record;
-    Code state = Code::kOk;     // whether anybody may have it now
-    Code included = Code::kOk;  // in the licence that was asked about
+    Code state = Code::kOk;      // whether anybody may have it now
+    Code included = Code::kOk;   // in the licence that was asked about
+    std::uint64_t dated_ms = 0;  // the newest edition has the highest; 0 before rules version 5
 
     [[nodiscard]] std::uint32_t number() const { return record.number(); }
     [[nodiscard]] bool is_stopped() const {

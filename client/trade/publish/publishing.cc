@@ -9,7 +9,6 @@
 #include <utility>
 #include <vector>
 
-#include "client/lib/download_request.h"
 #include "client/lib/ledger_client.h"
 #include "client/seller/kept_editions.h"
 #include "client/seller/samples.h"
@@ -22,6 +21,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/digest.h"
 #include "ledger/crypto/random.h"
+#include "ledger/display/time_text.h"
 #include "ledger/model/dataset_rules.h"
 
 namespace sanquan::trade {
@@ -29,6 +29,33 @@ namespace {
 
 // BOUND: a run reads only the newest editions. The ledger itself recognises the repeat of an older one with its date.
 constexpr const char* kRecentEditions = "/editions?newest=true&limit=100";
+
+Status check_publish_request(const Session& session, const PublishRequest& request) {
+    if (!seller::is_plain_code(request.asset)) {
+        return fail(
+            Code::kBadAssetCode,
+            session.say("'{0}' is not an asset's code; write `sanquan publish ASSET FILE`",
+                        "'{0}' 不是资产编码；请写作 `sanquan publish 资产 文件`", request.asset));
+    }
+    if (!request.date.empty() && !is_dataset_date(request.date)) {
+        return fail(Code::kBadRequest,
+                    session.say("--date '{0}': write 2027-01-31, 2027-01 or 2027-01-31T08:00:00Z",
+                                "--date '{0}'：请写作 2027-01-31、2027-01 或 2027-01-31T08:00:00Z",
+                                request.date));
+    }
+    return {};
+}
+
+std::uint64_t edition_in_fact(const api::Receipt& receipt, const char* name) {
+    for (const auto& result : receipt.results()) {
+        for (const auto& fact : result.facts()) {
+            if (fact.name() == name) {
+                return parse_whole<std::uint64_t>(fact.value()).value_or(0);
+            }
+        }
+    }
+    return 0;
+}
 
 class PublishRun {
   public:
@@ -228,6 +255,11 @@ class PublishRun {
         return operation;
     }
 
+    void note_remarks(const api::Receipt& receipt) {
+        result_.same_period_as = edition_in_fact(receipt, "same_period_as");
+        result_.older_than = edition_in_fact(receipt, "older_than");
+    }
+
     // A job that is refused every hour would fill the regulator's journal. A trial takes neither cosigners nor a delivery key.
     Status try_out(const wire::Operation& operation) {
         if (is_server_ || !request_.also.empty()) {
@@ -237,6 +269,7 @@ class PublishRun {
                                         {"operations", boost::json::array({to_json(operation)})}};
         SANQUAN_TRY_ASSIGN(const auto answer,
                            api::DryRun::read(ledger_.post("/v1/transactions:dry-run", trial)));
+        note_remarks(answer.receipt());
         const auto results = answer.receipt().results();
         const auto code =
             find_code(results.empty() ? answer.receipt().code() : results.front().code());
@@ -260,16 +293,11 @@ class PublishRun {
 
     // The edition that the receipt names. A file that was processed without a note has no edition's record.
     Result<api::Edition> load_named_edition() {
-        std::string number;
-        for (const auto& result : result_.receipt.results()) {
-            for (const auto& fact : result.facts()) {
-                number = fact.name() == "edition" ? fact.value() : number;
-            }
-        }
-        const auto answer = api::EditionAnswer::read(
-            ledger_.get(path_ + "/editions/" + client::encode_segment(number)));
+        const std::uint64_t number = edition_in_fact(result_.receipt, "edition");
+        const auto answer =
+            api::EditionAnswer::read(ledger_.get(path_ + "/editions/" + std::to_string(number)));
         if (!answer && answer.error().code == Code::kNotFound) {
-            return planned_edition(parse_whole<std::uint64_t>(number).value_or(0));
+            return planned_edition(number);
         }
         SANQUAN_TRY(answer);
         return answer->edition();
@@ -278,6 +306,7 @@ class PublishRun {
     Status take_answer(const api::View& answer, const api::Receipt& receipt, Code code) {
         result_.answer = answer.json();
         result_.receipt = receipt;
+        note_remarks(receipt);
         if (code != Code::kOk && code != Code::kEditionExists) {
             file_.discard_copy();
             result_.is_copy_new = false;
@@ -316,23 +345,24 @@ bool is_barred_edition(const std::string& state) {
 
 Result<Publication> publish_edition(const Session& session, const SellerLedger& seller,
                                     const PublishRequest& request) {
-    if (!seller::is_plain_code(request.asset)) {
-        return fail(
-            Code::kBadAssetCode,
-            session.say("'{0}' is not an asset's code; write `sanquan publish ASSET FILE`",
-                        "'{0}' 不是资产编码；请写作 `sanquan publish 资产 文件`", request.asset));
-    }
-    if (!request.date.empty() && !is_dataset_date(request.date)) {
-        return fail(Code::kBadRequest,
-                    session.say("--date '{0}': write 2027-01-31, 2027-01 or 2027-01-31T08:00:00Z",
-                                "--date '{0}'：请写作 2027-01-31、2027-01 或 2027-01-31T08:00:00Z",
-                                request.date));
-    }
+    SANQUAN_TRY(check_publish_request(session, request));
     SANQUAN_TRY_ASSIGN(auto file,
                        EditionFile::open(session, seller.folder, request.asset, request.file));
     auto publication = PublishRun(session, seller, request, file).run();
     file.discard_zip_file();
     return publication;
+}
+
+Result<Sent> say_no_data(const Session& session, const SellerLedger& seller,
+                         const PublishRequest& request) {
+    SANQUAN_TRY(check_publish_request(session, request));
+    wire::Operation operation;
+    wire::ChangeSeries& change = *operation.mutable_change_series();
+    change.set_asset(request.asset);
+    change.set_change(wire::SAY_NO_DATA);
+    // A delivery key may sign this only with a date.
+    change.set_date(request.date.empty() ? date_text(seller.ledger->time(), Zone()) : request.date);
+    return seller.ledger->send({{operation}, wire::INDEPENDENT, request.also});
 }
 
 }  // namespace sanquan::trade

@@ -42,6 +42,9 @@ struct Publication {
     api::Edition edition = {};  // as the API shows it; if it is not recorded, as it would be signed
     bool is_undated = false;    // neither the request nor the file's name has a date
     bool is_copy_new = false;
+    // The editions that the ledger named beside this one; 0 if it named none.
+    std::uint64_t same_period_as = 0;
+    std::uint64_t older_than = 0;
     Code refusal = Code::kOk;
     boost::json::object answer = {};  // of the transaction or its trial, for printing
     api::Receipt receipt = {};
@@ -54,5 +57,9 @@ bool is_barred_edition(const std::string& state);
 // A refusal by a rule is an outcome. After an error of the group kOperating the copy stays, because the edition may be recorded.
 Result<Publication> publish_edition(const Session& session, const SellerLedger& seller,
                                     const PublishRequest& request);
+
+// Says that the period of the request's date has no data. The request names no file.
+Result<Sent> say_no_data(const Session& session, const SellerLedger& seller,
+                         const PublishRequest& request);
 
 }  // namespace sanquan::trade

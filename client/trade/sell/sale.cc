@@ -108,6 +108,7 @@ Result<SellingParty> load_selling_party(Session& session, const std::string& as)
     SANQUAN_TRY_ASSIGN(auto nodes, open_ledger(session, ""));
     const RulesVersion rules = nodes.rules();
     party.has_rules_4 = rules == client::kRulesUnknown || rules >= 4;
+    party.has_rules_5 = rules == client::kRulesUnknown || rules >= 5;
     std::error_code absent;
     // Older rules know no service, so a failure here is no reason to stop.
     if (const auto service = seller::load_published_service(session, as);

@@ -35,6 +35,7 @@ struct SellingParty {
     Chain chain = {};
     // Earlier rules know no series, plans or required sealing, and no fee, tax or least price of a call.
     bool has_rules_4 = true;
+    bool has_rules_5 = true;  // earlier rules know no promise of working days
     std::map<std::string, seller::ObjectStore> stores = {};  // read once, if a sale names one
     std::string host = {};  // that delivers for it; `server` is then the host's
 };

@@ -21,6 +21,7 @@
 #include "ledger/codec/json_format.h"
 #include "ledger/display/time_text.h"
 #include "ledger/model/dataset_rules.h"
+#include "ledger/model/day_span.h"
 
 namespace sanquan::trade {
 namespace {
@@ -140,8 +141,14 @@ Status read_series_terms(const Session& session, const SellingParty& party, Sale
     if (sale.options.updates.is_set) {
         sale.terms.frequency = frequency_in(sale.options.updates.text);
         if (sale.terms.frequency.empty()) {
-            return bad_choice(session, sale, sale.options.updates,
-                              "hourly | daily | weekly | monthly | irregular | R/P3D");
+            return bad_choice(
+                session, sale, sale.options.updates,
+                "hourly | daily | weekly | monthly | working-days | irregular | R/P3D");
+        }
+        if (sale.terms.frequency == kWorkingDaysFrequency && !party.has_rules_5) {
+            return fail(Code::kBadRequest,
+                        session.say("a promise of working days needs rules version 5",
+                                    "承诺按工作日更新需要第 5 版规则"));
         }
     }
     if (sale.options.date.is_set && !is_dataset_date(sale.options.date.text)) {

@@ -105,6 +105,7 @@ class Package(unittest.TestCase):
         market.join(SUBSCRIBER, deposit="10,000.00:CNY")
         run("series", SANQUAN_PROFILE=str(market.network.root), SANQUAN_PACKAGE=market.package)
         self.assertIn("000002-river-2026-12-28.csv", run_examples(market, "mjs"))
+        run("calendar", SANQUAN_PROFILE=str(market.network.root))
 
     @long_only
     def test_sm3_network(self):

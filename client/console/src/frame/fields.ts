@@ -68,7 +68,8 @@ export function fieldText(name: string, value: unknown, currency?: string): stri
     return t('按网络规则', 'As the network’s rules say');
   if (written.endsWith('_UNSPECIFIED') && ENUM_FIELD.test(name)) return '–';
   if (name === 'history_ms' && written === ALL_HISTORY) return t('全部', 'All');
-  if (name === 'accrual_periodicity' && /^R\/PT?[\d.]+[A-Z]$/.test(written)) return frequencyText(written);
+  if (name === 'accrual_periodicity' && /^(R\/PT?[\d.]+[A-Z]|working-days)$/.test(written))
+    return frequencyText(written);
   if (written === UNTIL_DECIDED && name.endsWith('_ms')) return t('至裁定时', 'Until it is decided');
   if (/^\d+$/.test(written)) {
     if (/term_ms(_max)?$|^(notice|delivery|added|history|period)_ms$|^acceptance_ms|^earlier_ms/.test(name))

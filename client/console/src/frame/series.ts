@@ -6,10 +6,13 @@ import { t, visible } from './language';
 /** The `history_ms` of a plan that includes every earlier edition. */
 export const ALL_HISTORY = String(2n ** 64n - 1n);
 
+export const WORKING_DAYS = 'working-days';
+
 /** The frequencies that a form offers, as the ledger writes them. */
 export const FREQUENCIES = new Map<string, [zh: string, en: string]>([
   ['R/PT1H', ['每小时', 'hourly']],
   ['R/P1D', ['每日', 'daily']],
+  [WORKING_DAYS, ['每个工作日', 'every working day']],
   ['R/P1W', ['每周', 'weekly']],
   ['R/P1M', ['每月', 'monthly']],
   ['R/P3M', ['每季度', 'quarterly']],

@@ -1,6 +1,8 @@
 """`client.editions`: the numbered files of an asset. `client.publish` and `client.follow` handle the files too."""
 
 import asyncio
+import dataclasses
+import logging
 import time
 from typing import cast
 
@@ -15,9 +17,11 @@ from .session import Session, segment
 from .values import HasId, id_of
 
 STANDARD = "GBT-36344-2018"  # data quality indicators; a policy may require that each processing step cites a standard
+_FIRST_CALENDAR_RULES = 5
 _PAGE_SIZE = 200
 _REPEATS_SOUGHT_MAX = 100
 _POLL_SECONDS = 0.1
+_log = logging.getLogger("sanquan")
 
 
 def _path(asset: str) -> str:
@@ -32,6 +36,12 @@ async def edition_page(session: Session, asset: str, limit: int = _PAGE_SIZE, **
     """One request, whose cost does not depend on the number of editions."""
     await session.require_editions("editions")
     return await session.get(answers.EditionPage, _path(asset), limit=min(limit, _PAGE_SIZE), **query)
+
+
+async def require_calendars(session: Session, what: str) -> None:
+    """`what` is a plural."""
+    require(int((await session.get(answers.NodeStatus, "/v1/status")).get("rules", 1)) >= _FIRST_CALENDAR_RULES, "UNSUPPORTED",
+            f"{what} need rules version {_FIRST_CALENDAR_RULES}; `sanquan status` shows this ledger's version")
 
 
 def _entitlement(grant: HasId | str | None, order: HasId | str | None) -> dict[str, object]:
@@ -95,6 +105,11 @@ class AsyncEditions:
                                      "output": content, "operator": self._session.organisation, "standard": standard}
         return await self._publish(asset, {"process_asset": {"asset": asset, "steps": [step], "edition": about}})
 
+    async def no_data(self, asset: str, date: str) -> Series:
+        """Says that the period of this date has no data. It is then not late, and subscribers do not pay for it."""
+        await require_calendars(self._session, "periods without data")
+        return await self._change_series({"asset": asset, "change": "SAY_NO_DATA", "date": date})
+
     async def withdraw(self, asset: str, number: int, *, reason: str) -> Edition:
         """Takes your edition off sale. Whoever has paid for it keeps it."""
         return await self._change(asset, number, "WITHDRAW_EDITION", reason)
@@ -108,7 +123,7 @@ class AsyncEditions:
         return await self._change(asset, number, "APPROVE_EDITION", reason)
 
     async def appeal(self, asset: str, number: int, *, reason: str) -> Edition:
-        """An owner takes a stop to the leading group."""
+        """An owner, a seller or a buyer takes a stop to the leading group."""
         return await self._change(asset, number, "APPEAL_EDITION", reason)
 
     async def review_each(self, asset: str) -> Series:
@@ -166,9 +181,13 @@ class AsyncEditions:
             if refusal.code != "EDITION_EXISTS":
                 raise
             outcome = refusal.outcome
-        number = next((fact["value"] for fact in outcome.results[0].get("facts") or [] if fact["name"] == "edition"), "")
-        require(number.isdecimal(), "BAD_ANSWER", f"the receipt of transaction {outcome.id} names no edition")
-        return await self._load(asset, int(number), outcome.height)
+        named = {fact["name"]: int(fact["value"]) for fact in outcome.results[0].get("facts") or [] if fact["value"].isdecimal()}
+        require("edition" in named, "BAD_ANSWER", f"the receipt of transaction {outcome.id} names no edition")
+        if doubled := named.get("same_period_as"):
+            _log.warning("edition %s of %s has the period of edition %s, so buyers get both; a correction needs `replaces`",
+                         named["edition"], asset, doubled)
+        edition = await self._load(asset, named["edition"], outcome.height)
+        return dataclasses.replace(edition, same_period_as=doubled, older_than=named.get("older_than"))
 
     async def _change(self, asset: str, number: int, change: wire.EditionChange, reason: str) -> Edition:
         check_edition_number(number)

@@ -71,11 +71,15 @@ class Fetcher:
 
     async def _better_edition(self, access: answers.AccessAnswer, *, is_newest: bool) -> int | None:
         editions, asset, grant = AsyncEditions(self._session), access["asset"], access["grant"]
-        originals = [(await editions.get(asset, access["edition"])).original]
+        found = [await editions.get(asset, access["edition"])]
         if is_newest:
             latest = await editions.list(asset, newest=True, limit=_NEWEST_TRIED_MAX, grant=grant)
-            originals += [one.original for one in latest if one.state == one.included == "OK"]
-        number = (await editions.get(asset, max(originals))).raw["latest"] or max(originals)
+            # An archive that was loaded afterwards has higher numbers than the newest data.
+            if len(latest) == _NEWEST_TRIED_MAX and (on_sale := (await editions.series(asset)).on_sale):
+                latest.append(await editions.get(asset, on_sale, grant=grant))
+            found += [one for one in latest if one.state == one.included == "OK"]
+        _, original = max((int(one.raw.get("dated_ms", 0)), one.original) for one in found)
+        number = (await editions.get(asset, original)).raw["latest"] or original
         while not (one := await editions.get(asset, number, grant=grant)).state == one.included == "OK":
             if not one.replaces or one.replaces >= number:
                 return None

@@ -12,7 +12,7 @@ from .. import answers, wire
 from ..amounts import Money
 from ..errors import Refused, SanquanError, require
 from .assets import Sale
-from .editions import edition_page
+from .editions import edition_page, require_calendars
 from .kept_editions import keep_edition
 from .listings import AsyncListings, Listing
 from .plans import Plan
@@ -76,6 +76,8 @@ class Seller:
         if self._terms.plan:
             self._terms.plan.to_wire()  # a malformed history must register nothing
             await self._session.require_editions("series and plans")
+        if about.updates == "working-days":
+            await require_calendars(self._session, "promises of working days")
         folder, seller = self._client.profile.folder, self._session.organisation
         served = ServedFiles(folder, seller) if folder else None
         known = served.find(file) if served and not about.identifier else None

@@ -10,20 +10,20 @@ from ..errors import require
 from .values import optional_time_of, time_of
 
 _FREQUENCIES = {"hourly": "R/PT1H", "daily": "R/P1D", "weekly": "R/P1W", "monthly": "R/P1M", "quarterly": "R/P3M", "yearly": "R/P1Y",
-                "irregular": ""}
+                "working-days": "working-days", "irregular": ""}
 
 
 @dataclass(frozen=True)
 class Series:
     """An asset's editions as a whole. A one-off file has them too, but only a `live` series keeps getting new ones.
 
-    `editions` is the highest number, corrections included. `newest` is the latest edition that corrects none, and `on_sale` is the
-    one that a new order is delivered, or 0. The next edition is late after `due`.
+    `editions` is the highest number, corrections included. `newest` is the original with the latest date, and `on_sale` is the
+    edition that a new order is delivered, or 0. The next edition is late after `due`.
     """
 
     live: bool
     approved: bool  # by the offices, with its present description and frequency
-    frequency: str  # in ISO 8601, such as "R/P1D"; empty without a promise
+    frequency: str  # in ISO 8601, such as "R/P1D", or "working-days"; empty without a promise
     editions: int
     newest: int
     on_sale: int
@@ -34,12 +34,14 @@ class Series:
     late: int = field(repr=False)
     waiting: tuple[int, ...] = field(repr=False)  # for an office
     raw: answers.Series = field(repr=False, compare=False)
+    no_data: tuple[datetime, ...] = field(default=(), repr=False)  # the beginnings of the recent periods that say so
 
     @classmethod
     def from_json(cls, raw: answers.Series) -> Self:
         return cls(live=raw["live"], approved=raw["approved"], frequency=raw["frequency"], editions=raw["editions"], newest=raw["newest"],
                    on_sale=raw["on_sale"], last=optional_time_of(raw["last_ms"]), due=optional_time_of(raw["due_ms"]),
-                   overdue=raw["overdue"], on_time=raw["on_time"], late=raw["late"], waiting=tuple(raw["waiting"]), raw=raw)
+                   overdue=raw["overdue"], on_time=raw["on_time"], late=raw["late"], waiting=tuple(raw["waiting"]), raw=raw,
+                   no_data=tuple(map(time_of, raw.get("no_data_ms", ()))))
 
 
 @dataclass(frozen=True)
@@ -67,6 +69,9 @@ class Edition:
     withdrawn: datetime | None = field(repr=False)  # from sale; whoever has paid for it keeps it
     late: bool = field(repr=False)
     raw: answers.Edition = field(repr=False, compare=False)
+    # Only where it was just published: an edition that its period had already, and the newest edition if that has a later date.
+    same_period_as: int | None = field(default=None, repr=False, compare=False)
+    older_than: int | None = field(default=None, repr=False, compare=False)
 
     @classmethod
     def from_json(cls, raw: answers.Edition) -> Self:
@@ -83,7 +88,7 @@ class Edition:
 
 
 def period_of(frequency: str) -> str:
-    """A word such as "daily", or a repeating duration, in ISO 8601."""
+    """A word such as "daily", or a repeating duration, as the ledger writes it."""
     require(frequency in _FREQUENCIES or re.fullmatch(r"R/P[0-9T.YMWDHS]+", frequency), "BAD_REQUEST",
             f'`updates` is one of {", ".join(_FREQUENCIES)}, or like "R/P10D"')
     return _FREQUENCIES.get(frequency, frequency)

@@ -92,11 +92,16 @@ export class Fetcher {
   private async betterEdition({ asset, grant, edition = 1 }: Access, what: string): Promise<number | undefined> {
     const editions = new Editions(this.session);
     const isUsable = ({ state, included }: Edition) => state === "OK" && included === "OK";
-    let { original } = await editions.get(asset, edition);
+    const found = [await editions.get(asset, edition)];
     if (what === asset) {
       const latest = await editions.list(asset, { newest: true, limit: NEWEST_TRIED_MAX, grant });
-      original = Math.max(original, ...latest.filter(isUsable).map((one) => one.original));
+      // An archive that was loaded afterwards has higher numbers than the newest data.
+      const onSale = latest.length === NEWEST_TRIED_MAX && (await editions.series(asset)).onSale;
+      if (onSale) latest.push(await editions.get(asset, onSale, { grant }));
+      found.push(...latest.filter(isUsable));
     }
+    const dated = ({ raw }: Edition) => Number(raw.dated_ms ?? 0);
+    const { original } = found.reduce((a, b) => ((dated(b) - dated(a) || b.original - a.original) > 0 ? b : a));
     for (let number = (await editions.get(asset, original)).raw.latest || original; ; ) {
       const one = await editions.get(asset, number, { grant });
       if (isUsable(one)) return number;

@@ -6,7 +6,7 @@ import type * as api from "../generated/answers.js";
 import type { AccessLevel, Level, RegisterAsset, Text } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type RawSale, readSale, type Sale } from "../trade/assets.js";
-import { type EditionFile, editionOperation, editionPage } from "../trade/editions.js";
+import { type EditionFile, editionOperation, editionPage, requireCalendars } from "../trade/editions.js";
 import { type Listing, Listings } from "../trade/listings.js";
 import type { Money, Price } from "../trade/money.js";
 import { planTerms } from "../trade/plans.js";
@@ -101,6 +101,7 @@ export class Seller {
     // A malformed history must register nothing.
     planTerms({ history: this.options.history });
     if (updates || plan) await this.session.requireEditions("series and plans");
+    if (updates === "working-days") await requireCalendars(this.session, "promises of working days");
     if (this.options.vat) await this.session.requireEditions("VAT rates");
     const served = profileFolder ? new ServedFiles(profileFolder, organisation) : undefined;
     let known = this.options.identifier ? undefined : await served?.find(file);

@@ -46,6 +46,7 @@ export interface EditionFile extends EditionOptions {
 // A policy may require that each processing step cites a standard.
 const STANDARD = "GBT-36344-2018";
 const REPEATS_SOUGHT_MAX = 100;
+const FIRST_CALENDAR_RULES = 5;
 const PAGE_SIZE = 200;
 const POLL_MS = 100;
 
@@ -59,6 +60,13 @@ function entitlementQuery({ grant, order }: Entitlement): { grant?: string; orde
 
 export function checkEditionNumber(number: number): void {
   check(Number.isInteger(number) && number > 0 && number < 2 ** 32, "BAD_NUMBER", "editions are numbered from 1");
+}
+
+/** `what` is a plural. */
+export async function requireCalendars(session: Session, what: string): Promise<void> {
+  const { rules = 1 } = await session.get<api.NodeStatus>("/v1/status");
+  const advice = `${what} need rules version ${FIRST_CALENDAR_RULES}; \`sanquan status\` shows this ledger's version`;
+  check(Number(rules) >= FIRST_CALENDAR_RULES, "UNSUPPORTED", advice);
 }
 
 /** One request, whose cost does not depend on the number of editions. */
@@ -128,6 +136,12 @@ export class Editions {
     return this.publish(asset, editionOperation(asset, file, { content, publisher: this.session.organisation }));
   }
 
+  /** Says that the period of this date has no data. It is then not late, and subscribers do not pay for it. */
+  async noData(asset: string, date: string): Promise<Series> {
+    await requireCalendars(this.session, "periods without data");
+    return this.changeSeries(asset, { change: "SAY_NO_DATA", date });
+  }
+
   /** Takes your edition off sale. Whoever has paid for it keeps it. */
   withdraw(asset: string, number: number, { reason }: { reason: string }): Promise<Edition> {
     return this.change(asset, number, "WITHDRAW_EDITION", reason);
@@ -143,7 +157,7 @@ export class Editions {
     return this.change(asset, number, "APPROVE_EDITION", reason);
   }
 
-  /** An owner takes a stop to the leading group. */
+  /** An owner, a seller or a buyer takes a stop to the leading group. */
   appeal(asset: string, number: number, { reason }: { reason: string }): Promise<Edition> {
     return this.change(asset, number, "APPEAL_EDITION", reason);
   }
@@ -211,9 +225,13 @@ export class Editions {
       if (hasCode(error, "EDITION_EXISTS") && error.outcome) return error.outcome;
       throw error;
     });
-    const number = Number(textsIn(outcome.receipt?.results?.[0]?.facts).edition);
+    const facts = textsIn(outcome.receipt?.results?.[0]?.facts);
+    const number = Number(facts.edition);
     check(number > 0, "BAD_ANSWER", `the receipt of transaction ${outcome.id} names no edition`);
-    return this.load(asset, number, outcome);
+    const edition = await this.load(asset, number, outcome);
+    if (facts.same_period_as) edition.samePeriodAs = Number(facts.same_period_as);
+    if (facts.older_than) edition.olderThan = Number(facts.older_than);
+    return edition;
   }
 
   private async change(asset: string, edition: number, change: EditionChange, reason?: string): Promise<Edition> {

@@ -9,11 +9,11 @@ export interface Series {
   live: boolean;
   /** Whether the offices have approved it with its present description and frequency. */
   approved: boolean;
-  /** In ISO 8601, such as "R/P1D"; empty without a promise. */
+  /** In ISO 8601, such as "R/P1D", or "working-days"; empty without a promise. */
   frequency: string;
   /** The highest number, corrections included. */
   editions: number;
-  /** The latest published edition that corrects none. */
+  /** The published original with the latest date. */
   newest: number;
   /** The edition that a new order is delivered; 0 if there is none. */
   onSale: number;
@@ -25,6 +25,8 @@ export interface Series {
   late: number;
   /** Editions that wait for an office. */
   waiting: number[];
+  /** The beginnings of the recent periods that say that they have no data. */
+  noData: Date[];
   raw: api.Series;
 }
 
@@ -55,6 +57,10 @@ export interface Edition {
   /** When its seller took it off sale. Whoever has paid for it keeps it. */
   withdrawn?: Date;
   late: boolean;
+  /** Only where it was just published: an edition that its period had already, so that buyers get both. */
+  samePeriodAs?: number;
+  /** Likewise: the newest edition, if that has a later date. */
+  olderThan?: number;
   raw: api.Edition;
 }
 
@@ -73,6 +79,7 @@ export function readSeries(raw: api.Series): Series {
     onTime: Number(raw.on_time),
     late: Number(raw.late),
     waiting,
+    noData: (raw.no_data_ms ?? []).map((ms) => timeOf(ms)),
     raw,
   };
 }
@@ -107,6 +114,7 @@ const FREQUENCIES = {
   monthly: "R/P1M",
   quarterly: "R/P3M",
   yearly: "R/P1Y",
+  "working-days": "working-days",
   irregular: "",
 };
 

@@ -1,7 +1,7 @@
 <!-- The kinds of proposal that have a form. -->
 <script setup lang="ts">
 import { computed, onMounted, ref } from 'vue';
-import { NoticeBar, route, status, t, useAttempt, useLoad } from '../../frame';
+import { hasRules5, NoticeBar, route, status, t, useAttempt, useLoad } from '../../frame';
 import { loadParameter, POLICY_PARAMETER } from '../../frame/parameters';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { action, opened } from '../../shared/forms/form';
@@ -15,6 +15,7 @@ const actions = computed(() => [
   action(t('撤销角色', 'Take a role away'), forms.revokeForm),
   ...(hasRows.value && isPolicyOn.data === 0 ? [policy()] : []),
   ...(isPolicyOn.data ? [action(t('停用一项要求', 'Retire a requirement'), forms.retireForm)] : []),
+  ...(hasRules5() ? [action(t('设定全年节假日', 'Add a year’s holidays'), forms.holidayForm)] : []),
   ...(forms.canUpgrade() ? [action(t('升级规则', 'Upgrade the rules'), forms.upgradeForm)] : []),
 ]);
 

@@ -31,7 +31,6 @@ interface Questions {
   preview?: Form['preview'];
 }
 
-const NEWEST_RULES = 3;
 const VOTING_MS = 7 * 86_400_000;
 const VOTING_BLOCKS = 1000;
 const ROLES = `EXCHANGE_MEMBER DATA_USER ASSET_OWNER SERVICE_PROVIDER SECTOR_AUTHORITY EXCHANGE SETTLEMENT_BANK AUDITOR
@@ -136,6 +135,23 @@ async function retireQuestions(): Promise<Questions> {
   };
 }
 
+function holidayQuestions(): Questions {
+  const spans = (answer = '') => answer.split(/[\s,，、;；]+/).filter(Boolean);
+  const check = (answer: string) => {
+    const wrong = spans(answer).find((span) => !/^\d{4}-\d\d-\d\d(\.\.\d{4}-\d\d-\d\d)?$/.test(span));
+    return !!wrong && t(`“${wrong}”不是日期或日期区间。`, `“${wrong}” is not a day or a span of days.`);
+  };
+  const hint = t('例如：2028-01-01、2028-10-01..2028-10-07。', 'Such as 2028-01-01, 2028-10-01..2028-10-07.');
+  return {
+    note: t('各日期须晚于表决通过之日。', 'Every day must come after that of the deciding vote.'),
+    fields: [
+      { name: 'holidays', kind: 'long', label: t('节假日', 'Holidays'), hint, check },
+      { name: 'workdays', kind: 'long', label: t('调休工作日', 'Weekend days that are worked'), optional: true, check },
+    ],
+    change: ({ holidays, workdays }) => ({ set_holidays: { holidays: spans(holidays), workdays: spans(workdays) } }),
+  };
+}
+
 async function proposalForm(questions: Questions | Promise<Questions>): Promise<Form> {
   const [{ fields, change, ...rest }, longest] = await Promise.all([
     questions,
@@ -173,9 +189,10 @@ export const policyForm = async () => {
 export const grantForm = () => proposalForm(roleQuestions((grant_role) => ({ grant_role })));
 export const revokeForm = () =>
   proposalForm(roleQuestions((role, { reason }) => ({ revoke_role: { ...role, reason } })));
+export const holidayForm = () => proposalForm(holidayQuestions());
 export const retireForm = () => proposalForm(retireQuestions());
 
-export const canUpgrade = () => (status.value?.rules ?? 1) < NEWEST_RULES;
+export const canUpgrade = () => (status.value?.rules ?? 1) < (status.value?.rules_known ?? 1);
 export function upgradeForm(): Promise<Form> {
   const version = (status.value?.rules ?? 1) + 1;
   const note = t(

@@ -6,6 +6,8 @@ import { count, dateTime, frequencyText, locale, NoticeBar, t, word } from '../.
 const { series } = defineProps<{ series: api.Series }>();
 const reviewers = () => new Intl.ListFormat(locale()).format(series.reviewers.map((role) => word(role).toLowerCase()));
 
+const noData = () => (series.no_data_ms ?? []).map((ms) => dateTime(ms).replace(' 00:00:00', '')).join(t('、', ', '));
+
 function punctuality(): string {
   const [onTime, all] = [count(series.on_time), count(series.on_time + series.late)];
   return series.on_time + series.late
@@ -34,6 +36,10 @@ function punctuality(): string {
     <template v-if="Number(series.due_ms) && !series.overdue">
       <dt>{{ t('下一版最迟', 'Next one due by') }}</dt>
       <dd>{{ dateTime(series.due_ms) }}</dd>
+    </template>
+    <template v-if="series.no_data_ms?.length">
+      <dt>{{ t('声明无数据的周期', 'Periods without data') }}</dt>
+      <dd>{{ noData() }}</dd>
     </template>
     <template v-if="series.reviewers.length">
       <dt>{{ t('逐版审查', 'Each is reviewed by') }}</dt>

@@ -1,6 +1,6 @@
 // The reader's buttons for a series and for each edition. They only choose what to show; the ledger's rules decide.
 import type { api, wire } from '@sanquan/client';
-import { may, post, t } from '../../frame';
+import { hasRules5, may, post, t } from '../../frame';
 import { isOffice, officesWith } from '../../frame/offices';
 import { action, just, type Action, type Field } from '../forms/form';
 import * as decisions from '../governance/editions';
@@ -38,6 +38,13 @@ export const forbidPublisher = ({ asset, owners }: Series, publisher: string) =>
   action(t('取消授权', 'Forbid'), () => ({
     ...just({ change_series: { asset, change: 'FORBID_PUBLISHER', publisher } }),
     signers: () => owners,
+  }));
+
+const sayNoData = (found: Series) =>
+  action(t('声明本期无数据', 'Report no data'), () => ({
+    fields: [{ name: 'date', kind: 'date', label: t('该周期内的日期', 'A day in the period') }],
+    signers: () => (isNamedPublisher(found) ? [] : found.owners),
+    operations: ({ date }) => [{ change_series: { asset: found.asset, change: 'SAY_NO_DATA', date } }],
   }));
 
 const revision = (asset: string, updates?: string): wire.Operation => ({
@@ -82,7 +89,8 @@ export function seriesActions(found: Series): Action[] {
   if (!live) return isOwner(found) && may('sell') ? [becomeSeries(found)] : [];
   return [
     approved && mayPublish(found) && publishEdition(found.asset),
-    isOwner(found) && may('sell') && allowPublisher(found),
+    approved && mayPublish(found) && found.series.calendar && sayNoData(found),
+    isOwner(found) && may(hasRules5() ? 'administer' : 'sell') && allowPublisher(found),
     offices.length > 0 && reviewDemand(found, offices),
   ].filter((one) => !!one);
 }

@@ -1,6 +1,6 @@
 // The question whether data keeps coming, and how often.
 import type { wire } from '@sanquan/client';
-import { FREQUENCIES, hasRules4, t, updatesText } from '../../frame';
+import { FREQUENCIES, hasRules4, hasRules5, t, updatesText, WORKING_DAYS } from '../../frame';
 import type { Field } from '../forms/form';
 
 const ONCE = 'once';
@@ -11,7 +11,9 @@ export const frequencyField = (): Field => ({
   wide: true,
   label: t('更新频率', 'Updates'),
   choices: [
-    ...[...FREQUENCIES.keys()].map((value) => ({ value, label: updatesText(value) })),
+    ...[...FREQUENCIES.keys()]
+      .filter((value) => value !== WORKING_DAYS || hasRules5())
+      .map((value) => ({ value, label: updatesText(value) })),
     { value: IRREGULAR, label: updatesText() },
   ],
   initial: 'R/P1D',

@@ -3,7 +3,7 @@ import type { api, decoded } from '@sanquan/client';
 import { sizeText } from '../../format';
 import { t } from '../../language';
 import { editionText, frequencyText } from '../../series';
-import { hasRules4 } from '../../state';
+import { hasRules4, hasRules5 } from '../../state';
 import type { Deed, Wordings } from './deed';
 import { quoted } from './marks';
 import { unless, type Reading } from './reading';
@@ -72,6 +72,25 @@ function editionDeed(it: string, change: decoded.ChangeEdition['change'], known?
   }
 }
 
+/** A trial has no cosigners, so it may fail. The receipt then has the same remarks. */
+async function calendarNotes(record_collection: decoded.RecordCollection, read: Reading): Promise<string[]> {
+  const { same_period_as: same, older_than: newest } = await read
+    .tryOut(t('版次', 'edition'), { record_collection })
+    .catch((): Record<string, string> => ({}));
+  return [
+    same &&
+      t(
+        `该周期已有第 ${same} 版，买方将获得两份文件。如需取代，请改用“更正”`,
+        `Its period already has edition ${same}, so buyers get both files. To replace that one, correct it instead`,
+      ),
+    newest &&
+      t(
+        `其日期早于第 ${newest} 版，最新版次不变`,
+        `Its date is older than that of edition ${newest}, which stays the newest`,
+      ),
+  ].filter(Boolean);
+}
+
 export const editionWordings = {
   async record_collection({ asset, content, edition }, read) {
     const title = await read.title(asset);
@@ -89,7 +108,10 @@ export const editionWordings = {
       does: isFirst
         ? t(`将登记的文件作为${title}的一版发布`, `publish the registered file as an edition of ${title}`)
         : t(`发布${title}的新一版`, `publish a new edition of ${title}`),
-      notes: editionNotes(edition),
+      notes: [
+        ...editionNotes(edition),
+        ...(hasRules5() && !isFirst ? await calendarNotes({ asset, content, edition }, read) : []),
+      ],
       isAside: isFirst,
     };
   },
@@ -100,7 +122,7 @@ export const editionWordings = {
     const { does, notes = [] } = editionDeed(it, change, known);
     return { does, notes: [...notes, ...editionNotes(known)] };
   },
-  async change_series({ asset, change, publisher, by_server }, read) {
+  async change_series({ asset, change, publisher, by_server, date }, read) {
     const [title, who] = [await read.title(asset), publisher && (await read.party(publisher))];
     const does = {
       REVIEW_EACH_EDITION: t(
@@ -110,6 +132,10 @@ export const editionWordings = {
       REVIEW_NO_EDITION: t(`不再要求逐版审查${title}`, `no longer demand to see each edition of ${title}`),
       ALLOW_PUBLISHER: t(`允许${who}单独发布${title}的版次`, `let ${who} publish editions of ${title} alone`),
       FORBID_PUBLISHER: t(`不再允许${who}发布${title}的版次`, `no longer let ${who} publish editions of ${title}`),
+      SAY_NO_DATA: t(
+        `声明${title}在${date ? `${quoted(date)}所在` : '当前'}周期无数据，订阅方无须为该期付费`,
+        `report that ${title} has no data for ${date ? `the period of ${quoted(date)}` : 'the present period'}, for which subscribers then do not pay`,
+      ),
       SERIES_CHANGE_UNSPECIFIED: t(`变更系列${title}`, `change the series ${title}`),
     }[change];
     const server = t('其服务器的交付密钥也可以发布', 'The delivery keys of its servers may publish too');

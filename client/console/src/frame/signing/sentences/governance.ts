@@ -47,6 +47,16 @@ async function rowChange({ row, activation_height }: decoded.SetRuleRow, read: R
   return (row?.retired ? t('停用', 'retire ') : t('采用', 'adopt ')) + what + scope + fromBlock(activation_height);
 }
 
+function holidayChange({ holidays, workdays }: decoded.SetHolidays): string {
+  const [free, worked] = [holidays, workdays].map(
+    (days) => days.map((one) => quoted(one)).join(t('、', ', ')) || t('无', 'none'),
+  );
+  return t(
+    `增加节假日（${free}）和调休工作日（${worked}）`,
+    `add holidays (${free}) and weekend days that are worked (${worked})`,
+  );
+}
+
 /** What the leading group would enact. It follows "to" or "提议". */
 export async function changeText(proposal: decoded.SubmitProposal, read: Reading): Promise<string> {
   const { grant_role, revoke_role, admit_node, remove_node, set_validators, upgrade_rules } = proposal;
@@ -54,6 +64,7 @@ export async function changeText(proposal: decoded.SubmitProposal, read: Reading
   if (revoke_role) return partyWordings.revoke_role(revoke_role, read);
   if (proposal.set_rule_parameter) return parameterChange(proposal.set_rule_parameter);
   if (proposal.set_rule_row) return rowChange(proposal.set_rule_row, read);
+  if (proposal.set_holidays) return holidayChange(proposal.set_holidays);
   if (remove_node) return t('移除', 'remove ') + nodeText(remove_node.name);
   if (admit_node) {
     const [node, who] = [nodeText(admit_node.name), await read.name(admit_node.organisation)];
