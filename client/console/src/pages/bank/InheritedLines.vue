@@ -11,7 +11,9 @@ import { assignLine } from './lines';
 const { currency } = defineProps<{ currency: string }>();
 
 async function loadLinesAt(bank: string) {
-  const found = await loadRecords<{ entry: { line: string }; open: string }>(`bank-waiting/${currency}/${bank}/`);
+  const found = await loadRecords<{ entry: { line: string }; open: string }>(`bank-waiting/${currency}/${bank}/`, {
+    follow: 'true',
+  });
   return found.map(({ record }) => ({ bank, number: record.entry.line, amount: record.open }));
 }
 

@@ -32,8 +32,8 @@ export const loadList = <Page extends { next_cursor?: string }, T>(
   query: Record<string, string> = {},
 ) => getAll(path, itemsOf, query, RECORDS_MAX);
 
-export const loadRecords = <T>(prefix: string) =>
-  loadList('/v1/records', (page: RecordsOf<T>) => page.records, { key: prefix });
+export const loadRecords = <T>(prefix: string, query: Record<string, string> = {}) =>
+  loadList('/v1/records', (page: RecordsOf<T>) => page.records, { key: prefix, ...query });
 
 export async function loadRecord<T>(key: string): Promise<T> {
   return (await get<RecordsOf<T>>('/v1/records', { key })).records[0].record;
