@@ -1,6 +1,7 @@
 // Checks that an honest owner keeps its share, its data and what they earn.
 #include <algorithm>
 
+#include "ledger/crypto/digest.h"
 #include "tests/game/checks.h"
 #include "tests/game/deals.h"
 
@@ -20,6 +21,10 @@ class Contents {
         const Bytes content = order ? order->delivered() : board.asset(copy).content();
         const auto first = first_.find(content);
         if (first == first_.end() || first->second == copy) {
+            return "";
+        }
+        // An empty file is nobody's data, and from version 5 on the rules say so too.
+        if (board.setup().rules >= 5 && content == hash(HashAlgorithm::kSha256, {""}).bytes()) {
             return "";
         }
         const auto original = board.asset(first->second);
