@@ -36,7 +36,9 @@ async function meaningText(meaning: decoded.LineMeaning | undefined, read: Readi
   }
 }
 
-async function lineDeed({ currency, line, meaning }: decoded.ResolveLine, amount: string, read: Reading) {
+type Line = decoded.BookLine | decoded.ResolveLine;
+
+async function lineDeed({ currency, line, meaning }: Line, amount: string, read: Reading) {
   const [sum, what] = [money(amount, currency), await meaningText(meaning, read)];
   return {
     does: t(`将第 ${line} 笔流水（${sum}）记为${what}`, `book line ${line} (${sum}) as ${what}`),

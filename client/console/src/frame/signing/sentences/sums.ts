@@ -23,6 +23,7 @@ type CountedByName = Words<
   | 'add_team_key change_team_key confirm_copy release_key prove_bad_chunk withdraw_complaint refer_complaint'
   | 'settle_deposit change_series report_delivery make_private_offer open_meter claim_meter close_meter open_custody'
   | 'resolve_line register_account request_payout file_payouts end_payout correct_credit set_vat void_invoice'
+  | 'settle_debt keep_commitments rename_organisation'
 >;
 type Phrase<Fields> = (n: string, fields: Fields) => string | false;
 
