@@ -102,4 +102,5 @@ int measure_journal(int argc, char** argv) {
         sanquan::node::measure(folder, small ? 10'000 : 1'000'000, json);
     }
     std::filesystem::remove_all(folder);
+    return 0;
 }

@@ -75,4 +75,5 @@ int measure_sealed(int argc, char** argv) {
                                    {"--megabytes", &megabytes, "How much each stream handles"}});
     sanquan::bench::bench_streams(megabytes, json);
     sanquan::bench::bench_proof(json);
+    return 0;
 }
