@@ -112,6 +112,15 @@ std::vector<const google::protobuf::FieldDescriptor*> Board::fields_of(
     return fields;
 }
 
+int Board::count_values(const google::protobuf::EnumDescriptor& type) const {
+    const RulesVersion newest = std::max<RulesVersion>(setup_.rules, 4);
+    int count = type.value_count();
+    while (!contracts::wire_versions().has_value(newest, type, type.value(count - 1)->number())) {
+        --count;
+    }
+    return count;
+}
+
 // These digests cover ids, so they can only be computed when the move is played.
 void Board::seal(Move& move) const {
     if (move.operation.has_sign_draft()) {

@@ -92,6 +92,8 @@ class Board {
     // The fields that players may set. Those of later versions are left out, so that a seed keeps its game.
     [[nodiscard]] std::vector<const google::protobuf::FieldDescriptor*> fields_of(
         const google::protobuf::Descriptor& type) const;
+    // Likewise, how many of the enum's first values they may choose from.
+    [[nodiscard]] int count_values(const google::protobuf::EnumDescriptor& type) const;
     [[nodiscard]] bool is_honest(const std::string& party) const {
         return !setup_.hostile.contains(party);
     }

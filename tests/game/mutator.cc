@@ -80,7 +80,7 @@ void Mutator::change(Message& message, const Field* field) {
         is_list ? access.AddString(&message, field, text) : access.SetString(&message, field, text);
     } else if (type == Field::CPPTYPE_ENUM) {
         const auto* value =
-            field->enum_type()->value(dice_.below(field->enum_type()->value_count()));
+            field->enum_type()->value(dice_.below(board_.count_values(*field->enum_type())));
         is_list ? access.AddEnum(&message, field, value) : access.SetEnum(&message, field, value);
     } else if (type == Field::CPPTYPE_BOOL && !is_list) {
         access.SetBool(&message, field, dice_.one_in(2));
