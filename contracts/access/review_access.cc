@@ -4,6 +4,7 @@
 #include <string>
 #include <utility>
 
+#include "contracts/assets/edition_stops.h"
 #include "contracts/assets/open_reviews.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
@@ -32,7 +33,7 @@ std::optional<AccessTerms> reviewed_sample(const ReadView& view, const Context& 
                : std::nullopt;
 }
 
-// An office that only some editions await gets no others.
+// An office that only some editions await gets no others, unless it may stop them.
 std::optional<AccessTerms> reviewed_file(const ReadView& view, const Context& office,
                                          const AccessQuestion& question) {
     const std::string& code = question.asset;
@@ -50,10 +51,11 @@ std::optional<AccessTerms> reviewed_file(const ReadView& view, const Context& of
         const auto waiting = editions_awaiting(view, office, code);
         const auto found =
             terms.edition == 0 ? waiting.begin() : std::ranges::find(waiting, terms.edition);
-        if (found == waiting.end()) {
+        if (found != waiting.end()) {
+            terms.edition = *found;
+        } else if (!supervises_asset(view, office, code)) {
             return std::nullopt;
         }
-        terms.edition = *found;
     }
     if (terms.edition == 0) {
         terms.fingerprint = peek_asset(view, code)->content();
@@ -64,12 +66,22 @@ std::optional<AccessTerms> reviewed_file(const ReadView& view, const Context& of
     return terms;
 }
 
+// An office must see what it has stopped in order to lift the stop, and so must whoever hears the appeal.
+bool judges_stop_by(const ReadView& view, const Context& now, const AccessTerms& terms,
+                    const std::string& stopper) {
+    return now.has(Change::kSupervisorsDownload) && terms.basis == AccessBasis::kReview &&
+           (terms.holder == stopper || holds_role(view, now, terms.holder, wire::LEADING_GROUP));
+}
+
 // What another office has barred, or a person has withdrawn, does not travel for a review either.
 Verdict check_reviewed_data(const ReadView& view, const Context& now, const AccessTerms& terms) {
     const std::string& code = terms.asset;
     SANQUAN_TRY_PASS(require_active(view, now, terms.holder));
     SANQUAN_TRY_PASS(require_active(view, now, terms.seller));
-    SANQUAN_TRY_PASS(require_not_frozen(view, now, keys::asset(code)));
+    if (const auto freeze = active_freeze(view, now, keys::asset(code));
+        freeze && !judges_stop_by(view, now, terms, freeze->by())) {
+        return require_not_frozen(view, now, keys::asset(code));
+    }
     const wire::AssetRecord judged = with_all_verdicts(view, now, code, *peek_asset(view, code));
     SANQUAN_TRY_PASS(below_core(code, judged));
     SANQUAN_TRY_PASS(no_negative_review(code, judged));
@@ -78,7 +90,8 @@ Verdict check_reviewed_data(const ReadView& view, const Context& now, const Acce
     if (content.empty()) {
         return refuse(Code::kAccessNoContent);
     }
-    if (exists<tables::DigestStopped>(view, in_hex(content))) {
+    if (const auto stopped = edition_that_bars(view, content);
+        stopped && !judges_stop_by(view, now, terms, stopped->stop().by())) {
         return refuse(Code::kEditionStopped);
     }
     return is_raw_public_data(view, now, code, content)

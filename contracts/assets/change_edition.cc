@@ -1,27 +1,29 @@
-// ChangeEdition: an office approves or stops one edition, its seller withdraws it, or an owner appeals the stop.
+// ChangeEdition: an office approves or stops one edition, its seller withdraws it, or an affected party appeals the stop.
 #include <algorithm>
 #include <cstdint>
+#include <optional>
 #include <string>
 
+#include "contracts/assets/appeal_stop.h"
 #include "contracts/assets/edition_log.h"
+#include "contracts/assets/edition_stops.h"
 #include "contracts/assets/freeze.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/policy/stand_ins.h"
+#include "contracts/policy/stop_cases.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
+#include "contracts/rights/trivial_content.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/edition_keys.h"
 
 namespace sanquan::contracts {
 namespace {
-
-// BOUND: the appeals that one series can have open.
-constexpr int kAppealedEditionsMax = 64;
 
 Verdict wrong_edition_status(const wire::EditionRecord& edition) {
     return refuse(Code::kEditionStatus, edition_facts(edition));
@@ -37,13 +39,6 @@ bool is_awaited_office(const ReadView& view, const Context& context,
     const auto role = static_cast<wire::Role>(office);
     return holds_role(view, context, context.sender, role,
                       role == wire::SECTOR_AUTHORITY ? sector_of(edition.asset()) : ByteView());
-}
-
-// Nobody hears the appeal against its own stop.
-bool hears_edition_appeal(const ReadView& view, const Context& context,
-                          const wire::EditionRecord& edition) {
-    return context.sender != edition.stop().by() && !owns_edition(view, context, edition) &&
-           holds_role(view, context, context.sender, wire::LEADING_GROUP);
 }
 
 bool replaces_silent_offices(const ReadView& view, const Context& context,
@@ -103,7 +98,7 @@ Verdict check_edition_stop(const ReadView& view, const Context& context,
         return refuse(Code::kEditionStatus, edition_facts(edition),
                       {fact("operation", "record_review")});
     }
-    return exists<tables::DigestStopped>(view, in_hex(edition.content()))
+    return edition.has_stop() || exists<tables::DigestStopped>(view, in_hex(edition.content()))
                ? refuse(Code::kEditionStopped, {hex_fact("content", edition.content())})
                : kPass;
 }
@@ -118,8 +113,17 @@ Verdict check_edition_withdrawal(const ReadView& view, const Context& context,
     return edition.withdrawn_ms() == 0 ? kPass : wrong_edition_status(edition);
 }
 
+std::optional<Stop> stop_of_edition(const ReadView& view, const Context& context,
+                                    const wire::EditionRecord& edition) {
+    return find_stop(view, context, edition_stop_name(view, edition));
+}
+
 Verdict check_edition_appeal(const ReadView& view, const Context& context,
                              const wire::EditionRecord& edition) {
+    if (context.has(Change::kEditionStopsAreStops)) {
+        const auto stop = stop_of_edition(view, context, edition);
+        return stop ? check_stop_appeal(view, context, *stop) : wrong_edition_status(edition);
+    }
     if (!owns_edition(view, context, edition)) {
         return refuse(Code::kNotOwner,
                       {fact("organisation", context.sender), fact("asset", edition.asset())});
@@ -139,9 +143,7 @@ void approve_edition(EditionLog& log, Overlay& overlay, const Context& context,
     const bool speaks_for_all = is_lifted ? hears_edition_appeal(overlay, context, edition)
                                           : replaces_silent_offices(overlay, context, edition);
     if (is_lifted) {
-        overlay.erase(keys::content_stopped(edition.content()));
-        edition.clear_stop();
-        edition.set_status(wire::EDITION_WAITING);
+        clear_edition_stop(overlay, edition);
     }
     auto& awaits = *edition.mutable_awaits();
     const auto has_spoken = [&](int office) {
@@ -166,10 +168,37 @@ void stop_edition(Overlay& overlay, const Context& context, const std::string& r
     stop.set_by(context.sender);
     stop.set_reason(reason);
     stop.set_time_ms(context.time.value);
+    if (is_trivial_content(context, edition.content())) {
+        return;  // other assets have such bytes by chance
+    }
     wire::EditionLinkRecord bar;
     bar.set_asset(edition.asset());
     bar.set_edition(edition.number());
     store(overlay, keys::content_stopped(edition.content()), bar);
+}
+
+Outcome change_edition_record(const wire::ChangeEdition& operation, const Context& context,
+                              Overlay& overlay) {
+    EditionLog log(overlay, context, operation.asset());
+    wire::EditionRecord edition =
+        log.series().editions() == 0
+            ? log.present_content()
+            : *find_edition(overlay, operation.asset(), operation.edition());
+    if (operation.change() == wire::APPROVE_EDITION) {
+        approve_edition(log, overlay, context, edition);
+        return {operation.asset(), edition_facts(edition)};
+    }
+    if (operation.change() == wire::STOP_EDITION) {
+        stop_edition(overlay, context, operation.reason(), edition);
+    } else if (operation.change() == wire::WITHDRAW_EDITION) {
+        edition.set_withdrawn_ms(context.time.value);
+        edition.set_withdrawal(operation.reason());
+    } else {
+        edition.mutable_stop()->set_appeal(operation.reason());
+        edition.mutable_stop()->set_appealed_ms(context.time.value);
+    }
+    log.revise(edition);
+    return {operation.asset(), edition_facts(edition)};
 }
 
 }  // namespace
@@ -201,26 +230,31 @@ Verdict ChangeEditionContract::check(const Preflighted<Operation>& stage, const 
 
 Outcome ChangeEditionContract::apply(const Checked<Operation>& stage, Overlay& overlay) {
     const auto& [operation, context] = stage;
-    EditionLog log(overlay, context, operation.asset());
-    wire::EditionRecord edition =
-        log.series().editions() == 0
-            ? log.present_content()
-            : *find_edition(overlay, operation.asset(), operation.edition());
-    if (operation.change() == wire::APPROVE_EDITION) {
-        approve_edition(log, overlay, context, edition);
-        return {operation.asset(), edition_facts(edition)};
+    if (!context.has(Change::kEditionStopsAreStops) ||
+        operation.change() == wire::WITHDRAW_EDITION) {
+        return change_edition_record(operation, context, overlay);
     }
-    if (operation.change() == wire::STOP_EDITION) {
-        stop_edition(overlay, context, operation.reason(), edition);
-    } else if (operation.change() == wire::WITHDRAW_EDITION) {
-        edition.set_withdrawn_ms(context.time.value);
-        edition.set_withdrawal(operation.reason());
-    } else {
-        edition.mutable_stop()->set_appeal(operation.reason());
-        edition.mutable_stop()->set_appealed_ms(context.time.value);
+    const wire::EditionRecord edition =
+        *find_edition(overlay, operation.asset(), operation.edition());
+    if (operation.change() == wire::APPEAL_EDITION) {
+        const Outcome appeal = record_stop_appeal(
+            overlay, context, *stop_of_edition(overlay, context, edition), operation.reason(), {});
+        Outcome outcome{operation.asset(), edition_facts(edition)};
+        outcome.facts.insert(outcome.facts.end(), appeal.facts.begin(), appeal.facts.end());
+        return outcome;
     }
-    log.revise(edition);
-    return {operation.asset(), edition_facts(edition)};
+    Outcome outcome = change_edition_record(operation, context, overlay);
+    const bool stops = operation.change() == wire::STOP_EDITION;
+    if (edition.has_stop() && hears_edition_appeal(overlay, context, edition)) {
+        note_stop_decision(overlay, context, edition_case_key(edition), operation.reason(),
+                           stops ? longest_upholding(overlay, context) : 0);
+    } else if (stops) {
+        // An office does not shed an appeal by lifting its stop and making it again.
+        show_edition_appeal(
+            overlay, context,
+            *find_stop(overlay, context, keys::edition(edition.asset(), edition.number())));
+    }
+    return outcome;
 }
 
 }  // namespace sanquan::contracts

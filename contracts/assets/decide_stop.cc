@@ -1,7 +1,8 @@
 // DecideStop 裁定停止措施: ends a stop or upholds it, with or without an appeal. The leading group's quorum decides
-// on an office's stop, and any impartial office on that of a provider or a party.
+// on an office's stop, and any impartial office on that of a provider or a party. For an edition, one member suffices.
 #include <algorithm>
 
+#include "contracts/assets/edition_stops.h"
 #include "contracts/assets/named_stops.h"
 #include "contracts/assets/office_limits.h"
 #include "contracts/assets/record_verdicts.h"
@@ -26,6 +27,10 @@ bool is_statement_stop(const Stop& stop) { return !stop.statement.id().empty(); 
 std::string stopped_code(const Stop& stop) { return stop.target.substr(stop.target.find('/') + 1); }
 
 bool is_above_signer(const ReadView& view, const Context& context, const Stop& stop) {
+    if (stop.kind == StopKind::kEdition &&
+        hears_edition_appeal(view, context, edition_of_stop(view, stop))) {
+        return true;
+    }
     return is_statement_stop(stop) ? may_overrule(view, context, stop.statement)
                                    : has_group_signed(view, context);
 }
@@ -102,10 +107,10 @@ void lift_stop(Overlay& overlay, const Context& context, const Stop& stop,
                const std::string& reason) {
     switch (stop.kind) {
         case StopKind::kFreeze: {
-            auto freeze = load_existing<wire::FreezeRecord>(overlay, keys::freeze(stop.name));
+            auto freeze = load_existing<wire::FreezeRecord>(overlay, keys::freeze(stop.target));
             freeze.set_expires_ms(context.time.value);
-            store(overlay, keys::freeze(stop.name), freeze);
-            record_verdicts_of_subject(overlay, context, stop.name);
+            store(overlay, keys::freeze(stop.target), freeze);
+            record_verdicts_of_subject(overlay, context, stop.target);
             break;
         }
         case StopKind::kSuspension: {
@@ -113,7 +118,7 @@ void lift_stop(Overlay& overlay, const Context& context, const Stop& stop,
             resume(asset);
             store(overlay, stop.target, asset);
             end_suspension(overlay, context, stopped_code(stop));
-            record_verdicts_of_subject(overlay, context, stop.name);
+            record_verdicts_of_subject(overlay, context, name_without_heir(stop));
             break;
         }
         case StopKind::kReview:
@@ -130,14 +135,13 @@ void lift_stop(Overlay& overlay, const Context& context, const Stop& stop,
         case StopKind::kRevocation:
             reverse_revocation(overlay, context, stop);
             break;
+        case StopKind::kEdition:
+            decide_edition_stop(overlay, context, stop, /*uphold=*/false);
+            break;
         case StopKind::kPendingAnswer:
             set_pending_answer(overlay, context.time, stop.statement, context.time.value);
             break;
     }
-}
-
-std::uint64_t longest_upholding(const ReadView& view, const Context& context) {
-    return context.time.value + parameter(view, context, Parameter::kStopUpheldMsMax);
 }
 
 }  // namespace
@@ -197,6 +201,8 @@ Outcome DecideStopContract::apply(const Checked<Operation>& stage, Overlay& over
             set_pending_answer(overlay, context.time, stop.statement, until, /*rejected=*/true);
         } else if (stop.kind == StopKind::kRevocation) {
             uphold_revocation(overlay, stop);
+        } else if (stop.kind == StopKind::kEdition) {
+            decide_edition_stop(overlay, context, stop, /*uphold=*/true);
         }
     } else {
         lift_stop(overlay, context, stop, operation.reason());

@@ -5,6 +5,8 @@
 #include <set>
 #include <utility>
 
+#include "contracts/assets/edition_stops.h"
+#include "contracts/assets/inherited_stops.h"
 #include "contracts/assets/revocation_stops.h"
 #include "contracts/bank/corrections.h"
 #include "contracts/core/checks.h"
@@ -174,6 +176,9 @@ std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& conte
     if (kind == "revocation" && context.has(Change::kRevocationsAppealable)) {
         return find_revocation_stop(view, context, rest);
     }
+    if (kind == "edition" && context.has(Change::kEditionStopsAreStops)) {
+        return find_edition_stop(view, name);
+    }
     if (kind == "asset" || kind == "organisation" || kind == "listing") {
         const auto freeze = active_freeze(view, context, name);
         return freeze ? std::optional(stop_with_term(StopKind::kFreeze, name, *freeze))
@@ -185,6 +190,20 @@ std::optional<Stop> find_stop_of_kind(const ReadView& view, const Context& conte
     }
     return kind == "suspension" ? find_suspension(view, context, code)
                                 : find_verdict(view, context, name, code);
+}
+
+std::optional<Stop> find_stop_with_heir(const ReadView& view, const Context& context,
+                                        std::string_view name) {
+    const std::size_t slash = name.rfind('/');
+    const std::string_view own_name = name.substr(0, slash);
+    const std::string heir(name.substr(slash + 1));
+    auto stop = require_asset(view, heir).passed() ? find_stop_of_kind(view, context, own_name)
+                                                   : std::nullopt;
+    if (!stop || !is_inherited_by(view, context, own_name, heir)) {
+        return std::nullopt;
+    }
+    stop->heir = heir;
+    return stop;
 }
 
 // An appeal also covers a verdict that is signed again soon after it. A new freeze has a term of its own.
@@ -199,14 +218,23 @@ bool appeal_covers(const ReadView& view, const Context& context, const wire::Sto
 }  // namespace
 
 std::string_view name_of(StopKind kind) {
-    constexpr auto kNames = std::to_array<std::string_view>(
-        {"FREEZE", "SUSPENSION", "NEGATIVE_REVIEW", "CORE_GRADING", "PROHIBITION",
-         "ADVERSE_FINDING", "CLOSURE_AWAITED", "CONSENT_WITHDRAWN", "REVOCATION"});
+    constexpr auto kNames =
+        std::to_array<std::string_view>({"FREEZE", "SUSPENSION", "NEGATIVE_REVIEW", "CORE_GRADING",
+                                         "PROHIBITION", "ADVERSE_FINDING", "CLOSURE_AWAITED",
+                                         "CONSENT_WITHDRAWN", "REVOCATION", "STOPPED_EDITION"});
     return kNames[static_cast<std::size_t>(kind)];
+}
+
+std::string name_without_heir(const Stop& stop) {
+    return stop.heir.empty() ? stop.name
+                             : stop.name.substr(0, stop.name.size() - stop.heir.size() - 1);
 }
 
 std::optional<Stop> find_stop(const ReadView& view, const Context& context, std::string_view name) {
     std::optional<Stop> stop = find_stop_of_kind(view, context, name);
+    if (!stop && context.has(Change::kDependantsAppeal)) {
+        stop = find_stop_with_heir(view, context, name);
+    }
     if (stop) {
         stop->name = name;
         stop->statement.mutable_terms()->set_subject(stop->target);
@@ -262,6 +290,12 @@ std::vector<Stop> stops_on(const ReadView& view, const Context& context,
         for (const std::string& id : revoked_source_grants(view, code)) {
             names.insert(keys::revocation(keys::join({keys::grant(id), code})));
         }
+        if (context.has(Change::kDependantsAppeal) && exists(view, subject)) {
+            names.merge(edition_stop_names(view, code));
+            for (const std::string& name : stops_that_would_reach(view, context, code)) {
+                names.insert(keys::join({name, code}));
+            }
+        }
     }
     if (kind_of_key(subject) == "organisation") {
         for (const Bytes& key : corrections_of(view, subject.substr(subject.find('/') + 1))) {
@@ -297,6 +331,10 @@ const wire::StopAppeal* open_appeal(const ReadView& view, const Context& context
                : nullptr;
 }
 
+std::uint64_t longest_upholding(const ReadView& view, const Context& context) {
+    return context.time.value + parameter(view, context, Parameter::kStopUpheldMsMax);
+}
+
 bool is_upheld_now(const Context& context, const Stop& stop,
                    const wire::StopCaseRecord& stop_case) {
     return stop.since_ms <= stop_case.upheld_ms() &&
@@ -330,7 +368,10 @@ Verdict require_own_appeal_left(const ReadView& view, const Context& context, co
 
 bool is_affected(const ReadView& view, const Context& context, const Stop& stop) {
     if (stop.kind == StopKind::kRevocation) {
-        return is_party_to_revocation(view, stop, context.sender);
+        const bool is_party = is_party_to_revocation(view, stop, context.sender);
+        if (is_party || stop.heir.empty() || !context.has(Change::kDependantsAppeal)) {
+            return is_party;
+        }
     }
     Actors affected;
     const std::string_view kind = kind_of_key(stop.target);

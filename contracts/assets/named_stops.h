@@ -24,6 +24,7 @@ enum class StopKind : std::uint8_t {
     kPendingAnswer,
     kWithdrawal,
     kRevocation,
+    kEdition,
 };
 
 // "FREEZE" for kFreeze.
@@ -45,6 +46,8 @@ struct Stop {
     std::string heir = {};  // the asset that inherits it, if the name ends with one
 };
 
+std::string name_without_heir(const Stop& stop);
+
 // The stop of that name, if it is in force.
 std::optional<Stop> find_stop(const ReadView& view, const Context& context, std::string_view name);
 
@@ -52,7 +55,7 @@ std::optional<Stop> find_stop(const ReadView& view, const Context& context, std:
 // It reads a list for each form that a requirement names, so only views call it.
 std::vector<Stop> stops_on(const ReadView& view, const Context& context,
                            const std::string& subject);
-// The same without those that statements make.
+// The same without those that statements make, those of editions, and those that reach an asset from elsewhere.
 std::vector<Stop> office_stops_on(const ReadView& view, const Context& context,
                                   const std::string& subject);
 
@@ -65,6 +68,9 @@ Bytes grading_case_key(std::string_view code);
 // The undecided appeal against this stop, or nullptr.
 const wire::StopAppeal* open_appeal(const ReadView& view, const Context& context, const Stop& stop,
                                     const wire::StopCaseRecord& stop_case);
+
+// Until when a decision of this moment can uphold a stop, in milliseconds.
+std::uint64_t longest_upholding(const ReadView& view, const Context& context);
 
 // Whether a decision has upheld the stop, and still holds.
 bool is_upheld_now(const Context& context, const Stop& stop, const wire::StopCaseRecord& stop_case);

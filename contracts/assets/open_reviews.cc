@@ -5,6 +5,7 @@
 #include <set>
 #include <string_view>
 
+#include "contracts/assets/freeze.h"
 #include "contracts/assets/office_limits.h"
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
@@ -150,6 +151,13 @@ std::vector<std::uint32_t> editions_awaiting(const ReadView& view, const Context
         }
     }
     return numbers;
+}
+
+bool supervises_asset(const ReadView& view, const Context& office, const std::string& code) {
+    return office.has(Change::kSupervisorsDownload) &&
+           (require_freezer(view, office, keys::asset(code)).passed() ||
+            (!series_of(view, code)->appealed().empty() &&
+             holds_role(view, office, office.sender, wire::LEADING_GROUP)));
 }
 
 bool is_reviewing(const ReadView& view, const Context& office, const std::string& code) {

@@ -1,7 +1,8 @@
 // What an office may see of the data that it has to judge. No block depends on it. Pure.
 //
 // It gets the sample while its review is open. For the file it asks with a statement file-request, and an owner or operator
-// agrees with a statement file-consent. The office's decision ends both. Here the office is the sender of `office`.
+// agrees with a statement file-consent. The office's decision ends both, but an office that may stop the asset
+// keeps the file for as long as the consent lasts. Here the office is the sender of `office`.
 #pragma once
 
 #include <cstdint>
@@ -34,6 +35,9 @@ std::vector<std::uint32_t> editions_awaiting(const ReadView& view, const Context
 
 // Either of the two.
 bool is_reviewing(const ReadView& view, const Context& office, const std::string& code);
+
+// Whether the office may stop the asset and its editions, or hears an open appeal about one of them.
+bool supervises_asset(const ReadView& view, const Context& office, const std::string& code);
 
 // The digest of the sample that every present owner has consented to, or nothing.
 Bytes consented_sample(const ReadView& view, const Context& now, const std::string& code);

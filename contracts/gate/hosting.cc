@@ -11,6 +11,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/content_ties.h"
+#include "contracts/rights/succession.h"
 #include "ledger/model/delivery_keys.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/hosting_keys.h"
@@ -59,11 +60,15 @@ bool is_raw_public_data(const ReadView& view, const Context& context, const std:
     const auto asset = peek_asset(view, code);
     const bool is_public =
         asset->source_class() <= wire::PUBLIC_DATA || is_also_public_data(view, context, code);
-    if (!is_public || asset->derived()) {
-        return false;
-    }
+    return is_public && !asset->derived() && is_unprocessed(view, code, content);
+}
+
+// While the present content is marked, every processing so far was a correction.
+bool is_unprocessed(const ReadView& view, const std::string& code, ByteView content) {
     const auto first = peek<wire::ProcessingRecord>(view, keys::processing(code, 1));
-    return !first || first->steps().empty() || first->steps(0).input() == content;
+    return !first || first->steps().empty() || first->steps(0).input() == content ||
+           exists<tables::RawEdition>(view, code, in_hex(content)) ||
+           exists<tables::RawEdition>(view, code, in_hex(peek_asset(view, code)->content()));
 }
 
 Shared<wire::HostServiceRecord> standing_offer(const ReadView& view, const Context& context,
@@ -137,14 +142,21 @@ std::string host_of(const ReadView& view, const Context& context, const std::str
 
 bool hosts_order(const ReadView& view, const Context& context, const std::string& host,
                  const wire::OrderRecord& order) {
-    return require_hosting(view, context, {host, order.seller(), order.asset()}).passed() &&
+    const auto hosts_for = [&](const std::string& seller) {
+        return require_hosting(view, context, {host, seller, order.asset()}).passed();
+    };
+    return (hosts_for(order.seller()) || hosts_for(server_of(view, order))) &&
            !find_call_offer(view, order.listing());
 }
 
 bool has_hosted(const ReadView& view, const std::string& organisation,
                 const wire::OrderRecord& order) {
-    const auto record = peek<tables::Hosted>(view, organisation, order.asset(), order.seller());
-    return record && (record->ended_ms() == 0 || record->ended_ms() >= order.placed_ms());
+    const auto has_hosted_for = [&](const std::string& seller) {
+        const auto record = peek<tables::Hosted>(view, organisation, order.asset(), seller);
+        return record && (record->ended_ms() == 0 || record->ended_ms() >= order.placed_ms());
+    };
+    return has_hosted_for(order.seller()) ||
+           std::ranges::any_of(heirs_of(view, order), has_hosted_for, &Heir::organisation);
 }
 
 Verdict require_not_its_host(const ReadView& view, const std::string& office,

@@ -20,7 +20,9 @@
 
 namespace sanquan::contracts {
 
-// Whether `content` is the asset's public data as it was before any processing.
+// Whether `content` is the asset's data as it was before any processing. From rules version 5 on, a correction is no processing.
+bool is_unprocessed(const ReadView& view, const std::string& code, ByteView content);
+// Whether it is also public data.
 bool is_raw_public_data(const ReadView& view, const Context& context, const std::string& code,
                         ByteView content);
 

@@ -1,16 +1,22 @@
 #include "contracts/rights/clock.h"
 
 #include <algorithm>
+#include <ranges>
 #include <string>
 #include <utility>
 #include <vector>
 
 #include "contracts/core/records.h"
+#include "contracts/money/deposit_records.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/before_4_clock.h"
 #include "contracts/rights/data_stops.h"
+#include "contracts/rights/delivery_stops.h"
+#include "contracts/rights/editions.h"
 #include "contracts/rights/paid.h"
+#include "contracts/rights/succession.h"
 #include "ledger/codec/calls.pb.h"
+#include "ledger/model/edition_keys.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/stop_keys.h"
 
@@ -27,6 +33,7 @@ struct Purchase {
     Bytes delivered = {};
     std::vector<Bytes> sellers =
         {};  // the keys of the seller and, for priced calls, of the listing
+    bool is_for_calls = false;
 };
 
 Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
@@ -41,7 +48,7 @@ Purchase purchase_of(const ReadView& view, const wire::GrantRecord& licence) {
     }
     // Calls are answered from the present content, so no stop of earlier content refuses them.
     return {order->placed_ms(), term_start(licence, *order), calls ? Bytes() : order->delivered(),
-            std::move(sellers)};
+            std::move(sellers), calls != nullptr};
 }
 
 // The gate passed the purchase, so a stop of the data that began earlier does not reach it.
@@ -49,9 +56,6 @@ Spans stops_of_data(const ReadView& view, const Context& context, std::string_vi
                     const Purchase& purchase, std::string_view holder) {
     Spans spans;
     add_stops(view, keys::asset(code), spans);
-    for (const Bytes& seller : purchase.sellers) {
-        add_stops(view, seller, spans);
-    }
     if (const std::uint64_t expired = peek_asset(view, code)->certificate_until_ms();
         expired <= context.time.value) {
         spans.push_back({expired, kUntilDecided});
@@ -66,11 +70,81 @@ Spans stops_of_data(const ReadView& view, const Context& context, std::string_vi
     return spans;
 }
 
+Spans stops_of_seller(const ReadView& view, const Context& context, std::string_view code,
+                      std::string_view seller) {
+    Spans spans = spans_of(view, keys::organisation(seller));
+    if (context.has(Change::kHostsStopTheClock)) {
+        add_spans(stops_of_hosting(view, context.time, code, seller), spans);
+    }
+    return spans;
+}
+
+// Each seller of a series that was sold counts for the time in which it served.
+Spans stops_of_servers(const ReadView& view, const Context& context,
+                       const wire::GrantRecord& licence) {
+    std::vector<Heir> servers;
+    if (!licence.order().empty()) {
+        servers = heirs_of(view, *peek_existing<tables::Order>(view, licence.order()));
+    }
+    servers.insert(servers.begin(), Heir{.organisation = licence.grantor()});
+    Spans spans;
+    std::uint64_t until = kUntilDecided;
+    for (const Heir& server : std::views::reverse(servers)) {
+        add_spans(common_spans(stops_of_seller(view, context, licence.asset(), server.organisation),
+                               {{server.since_ms, until}}),
+                  spans);
+        until = server.since_ms;
+    }
+    return spans;
+}
+
+// Without a delivery, a licence of a series has every edition, and that of a single file its present content.
+void add_stops_of_single_file(const ReadView& view, std::string_view code, Spans& spans) {
+    if (!is_live_data(view, code)) {
+        add_stops(view, keys::content(peek_asset(view, code)->content()), spans);
+    }
+}
+
+// What stops only the delivered file counts until a correction takes its place. It does not count for a subscription, which
+// goes on with other editions, and whose account returns the price of a stopped one.
+Spans stops_of_files(const ReadView& view, const Context& context, const wire::GrantRecord& licence,
+                     const Purchase& purchase) {
+    const std::string& code = licence.asset();
+    Spans spans =
+        stops_of_data(view, context, code, {.ordered_ms = purchase.ordered_ms}, licence.holder());
+    if (purchase.delivered.empty()) {
+        add_stops_of_single_file(view, code, spans);
+        return spans;
+    }
+    if (find_deposit(view, licence.order())) {
+        return spans;
+    }
+    add_spans(stops_of_edition(view, code, purchase.delivered), spans);
+    if (purchase.delivered != peek_asset(view, code)->content()) {
+        const auto edition = find_edition(view, code, edition_with(view, code, purchase.delivered));
+        const Span uncorrected{
+            0, edition && edition->replaced_by() != 0 ? edition->replaced_ms() : kUntilDecided};
+        add_spans(common_spans(stops_of_data(view, context, code, purchase, licence.holder()),
+                               {uncorrected}),
+                  spans);
+    }
+    return spans;
+}
+
 Spans stops_of_licence(const ReadView& view, const Context& context, std::string_view id,
                        const wire::GrantRecord& licence, const Purchase& purchase) {
-    Spans spans = stops_of_data(view, context, licence.asset(), purchase, licence.holder());
+    Spans spans = context.has(Change::kEditionStopsAreStops)
+                      ? stops_of_files(view, context, licence, purchase)
+                      : stops_of_data(view, context, licence.asset(), purchase, licence.holder());
     add_stops(view, keys::organisation(licence.holder()), spans);
     add_stops(view, keys::grant(id), spans);
+    if (purchase.is_for_calls) {  // no host answers them
+        for (const Bytes& seller : purchase.sellers) {
+            add_stops(view, seller, spans);
+        }
+    } else {
+        add_spans(stops_of_servers(view, context, licence), spans);
+    }
     return spans;
 }
 
@@ -115,6 +189,27 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
                      stops_of_licence(view, context, id, grant, purchase));
 }
 
+Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
+                    const wire::GrantRecord& licence) {
+    return merged_spans(stops_of_licence(view, context, id, licence, purchase_of(view, licence)));
+}
+
+std::set<std::string> sellers_of_paid_licences(const ReadView& view, std::string_view code) {
+    const Bytes prefix = keys::organisation("");
+    const auto clock = or_blank(peek<tables::Clock>(view, code));
+    const auto succession = or_blank(peek<tables::Succession>(view, code));
+    std::set<std::string> sellers;
+    for (const Bytes& subject : clock->subjects()) {
+        if (subject.starts_with(prefix)) {
+            sellers.insert(subject.substr(prefix.size()));
+        }
+    }
+    for (const wire::SeriesHandover& handover : succession->handovers()) {
+        sellers.insert(handover.heir());
+    }
+    return sellers;
+}
+
 std::uint64_t stopped_between(const ReadView& view, const Context& context, std::string_view id,
                               const wire::GrantRecord& licence, Span between) {
     Spans spans = stops_of_licence(view, context, id, licence, purchase_of(view, licence));
@@ -139,8 +234,19 @@ std::uint64_t sold_until(const ReadView& view, const Context& context, std::stri
         longest.start_ms = end - std::min(end, record->longest_term_ms());
         longest.sellers.assign(record->subjects().begin(), record->subjects().end());
     }
-    return std::max(of_older_licences, end_after({longest.start_ms, end},
-                                                 stops_of_data(view, context, code, longest, {})));
+    Spans spans = stops_of_data(view, context, code, longest, {});
+    for (const Bytes& seller : longest.sellers) {
+        add_stops(view, seller, spans);
+    }
+    for (const std::string& seller : sellers_of_paid_licences(view, code)) {
+        add_spans(stops_of_seller(view, context, code, seller), spans);
+    }
+    add_stops_of_single_file(view, code, spans);
+    const auto editions = or_blank(peek<tables::DataStops>(view, keys::series(code)));
+    for (const wire::DataStop& stop : editions->stops()) {
+        spans.push_back({stop.from_ms(), stop.until_ms()});
+    }
+    return std::max(of_older_licences, end_after({longest.start_ms, end}, std::move(spans)));
 }
 
 void note_settlement(Overlay& overlay, const Context& context, std::string_view grant) {

@@ -5,14 +5,18 @@
 //   the asset is frozen, suspended, objected to, cancelled or without a certificate;
 //   a verdict, a statement or a withdrawal of consent stops its data, or a source or the same content is stopped;
 //   the seller or the holder is frozen, or the listing of its priced calls is barred;
+//   its host may not deliver, or has left without another server following it;
+//   the edition that it bought is stopped and not yet corrected, unless it is a subscription;
 //   the licence is revoked, if an appeal restores it;
 //   a complaint is open, if it is upheld at least in part.
 //
 // Stops that overlap count once. The holder's own statements and the licence's own constraints add nothing.
-// The ledger records each stop once (stops.h, data_stops.h), and works out a licence's end when somebody asks.
+// The ledger records each stop once (stops.h, data_stops.h, delivery_stops.h), and works out a licence's end when somebody asks.
 #pragma once
 
 #include <cstdint>
+#include <set>
+#include <string>
 #include <string_view>
 
 #include "contracts/core/contract.h"
@@ -24,6 +28,13 @@ namespace sanquan::contracts {
 // When the grant's term ends, in milliseconds; kUntilDecided while it waits for a stop without an end.
 std::uint64_t paid_until(const ReadView& view, const Context& context, std::string_view id,
                          const wire::GrantRecord& grant);
+
+// When the paid licence's clock stood or will stand, ascending and without overlap.
+Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
+                    const wire::GrantRecord& licence);
+
+// Those who sold the asset's paid licences, or serve them in a seller's place.
+std::set<std::string> sellers_of_paid_licences(const ReadView& view, std::string_view code);
 
 // For how long the paid licence's clock stood between two moments, in milliseconds.
 std::uint64_t stopped_between(const ReadView& view, const Context& context, std::string_view id,

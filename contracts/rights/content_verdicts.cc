@@ -9,6 +9,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/sources.h"
+#include "contracts/rights/trivial_content.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/edition_keys.h"
 
@@ -214,6 +215,9 @@ Verdict verdicts_allow_use(const ReadView& view, const Context& context,
 Verdict digest_not_banned(const ReadView& view, const Context& context, const Bytes& digest) {
     if (exists<tables::DigestStopped>(view, in_hex(digest))) {
         return refuse(Code::kEditionStopped, {hex_fact("content", digest)});
+    }
+    if (is_trivial_content(context, digest)) {
+        return kPass;  // the stop of one empty file must not bar everybody's quiet day
     }
     wire::AssetRecord data;
     data.set_content(digest);

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 #include <string>
+#include <utility>
 
 #include "contracts/core/checks.h"
 #include "contracts/core/operation_rows.h"
@@ -34,7 +35,9 @@ void note_asset_stop(Overlay& overlay, const Context& context, std::string_view 
     }
 }
 
-void note_freeze_stop(Overlay& overlay, const Context& context, const std::string& subject) {
+void note_freeze_stop(Overlay& overlay, const Context& context, const std::string& name) {
+    // The name of an inherited stop goes on with its heir.
+    const std::string subject = name.substr(0, name.find('/', name.find('/') + 1));
     if (subject.starts_with("organisation/")) {
         note_stop(overlay, subject, context.time, frozen_until(overlay, context, subject));
     } else if (subject.starts_with("asset/") || subject.starts_with("suspension/")) {
@@ -43,6 +46,37 @@ void note_freeze_stop(Overlay& overlay, const Context& context, const std::strin
 }
 
 }  // namespace
+
+void add_spans(const Spans& more, Spans& spans) {
+    spans.insert(spans.end(), more.begin(), more.end());
+}
+
+Spans merged_spans(Spans spans) {
+    std::ranges::sort(spans, {}, &Span::from);
+    Spans merged;
+    for (const Span& span : spans) {
+        if (!merged.empty() && span.from <= merged.back().until) {
+            merged.back().until = std::max(merged.back().until, span.until);
+        } else if (span.from < span.until) {
+            merged.push_back(span);
+        }
+    }
+    return merged;
+}
+
+Spans common_spans(Spans one, Spans other) {
+    one = merged_spans(std::move(one));
+    other = merged_spans(std::move(other));
+    Spans common;
+    for (auto a = one.begin(), b = other.begin(); a != one.end() && b != other.end();) {
+        if (const Span both{std::max(a->from, b->from), std::min(a->until, b->until)};
+            both.from < both.until) {
+            common.push_back(both);
+        }
+        ++(a->until < b->until ? a : b);
+    }
+    return common;
+}
 
 std::uint64_t end_after(Span term, Spans stops) {
     std::ranges::sort(stops, {}, &Span::from);
@@ -64,6 +98,12 @@ void add_stops(const ReadView& view, ByteView subject, Spans& spans) {
             spans.push_back({stop.from_ms(), stop.until_ms()});
         }
     }
+}
+
+Spans spans_of(const ReadView& view, ByteView subject) {
+    Spans spans;
+    add_stops(view, subject, spans);
+    return spans;
 }
 
 wire::StopsRecord stops_of(const ReadView& view, ByteView subject) {
@@ -110,17 +150,23 @@ void note_stop(Overlay& overlay, ByteView subject, TimeMs now, std::uint64_t unt
 }
 
 void note_past_stop(Overlay& overlay, ByteView subject, Span span) {
+    note_past_stops(overlay, subject, {span});
+}
+
+void note_past_stops(Overlay& overlay, ByteView subject, const Spans& spans) {
     wire::StopsRecord record = stops_of(overlay, subject);
     auto& stops = *record.mutable_stops();
-    while (!stops.empty() && stops.rbegin()->until_ms() >= span.from) {
-        span = {std::min(span.from, stops.rbegin()->from_ms()),
-                std::max(span.until, stops.rbegin()->until_ms())};
-        stops.RemoveLast();
+    for (Span span : spans) {
+        while (!stops.empty() && stops.rbegin()->until_ms() >= span.from) {
+            span = {std::min(span.from, stops.rbegin()->from_ms()),
+                    std::max(span.until, stops.rbegin()->until_ms())};
+            stops.RemoveLast();
+        }
+        make_room_for_stop(record);
+        wire::UseStop& stop = *stops.Add();
+        stop.set_from_ms(span.from);
+        stop.set_until_ms(span.until);
     }
-    make_room_for_stop(record);
-    wire::UseStop& stop = *stops.Add();
-    stop.set_from_ms(span.from);
-    stop.set_until_ms(span.until);
     store(overlay, keys::stops(subject), record);
 }
 

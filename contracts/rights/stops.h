@@ -26,6 +26,12 @@ struct Span {
 };
 using Spans = std::vector<Span>;
 
+void add_spans(const Spans& more, Spans& spans);
+// The same time, ascending and without overlap.
+Spans merged_spans(Spans spans);
+// The time that lies in both, likewise.
+Spans common_spans(Spans one, Spans other);
+
 // When a term ends that stands still during the stops. A stop postpones only an end that has not come yet.
 std::uint64_t end_after(Span term, Spans stops);
 
@@ -34,6 +40,7 @@ std::uint64_t term_start(const wire::GrantRecord& licence, const wire::OrderReco
 
 // The recorded stops of the record at `subject`.
 wire::StopsRecord stops_of(const ReadView& view, ByteView subject);
+Spans spans_of(const ReadView& view, ByteView subject);
 void add_stops(const ReadView& view, ByteView subject, Spans& spans);
 
 // When the subject's freeze ends; 0 without one.
@@ -51,6 +58,8 @@ void note_stop(Overlay& overlay, ByteView subject, TimeMs now, std::uint64_t unt
 
 // Records a stop that turns out to have been one only at its end.
 void note_past_stop(Overlay& overlay, ByteView subject, Span span);
+// The same for several, ascending, with one write.
+void note_past_stops(Overlay& overlay, ByteView subject, const Spans& spans);
 
 // Records the stops that an accepted operation began, prolonged or ended. It never refuses.
 Verdict note_stops(const wire::Operation& operation, const Context& context, Overlay& overlay);

@@ -2,6 +2,7 @@
 #include <set>
 #include <string>
 
+#include "contracts/assets/edition_stops.h"
 #include "contracts/assets/named_stops.h"
 #include "contracts/assets/revocation_stops.h"
 #include "contracts/core/records.h"
@@ -40,6 +41,13 @@ void add_stop_appeal(Agenda& agenda, const std::string& /*id*/,
                           : std::nullopt;
     if (!stop || contracts::open_appeal(agenda.state, context, *stop, stop_case) == nullptr) {
         return;
+    }
+    // The appeals that a series lists are among its own duties.
+    if (stop->kind == contracts::StopKind::kEdition) {
+        const wire::EditionStop listed = edition_of_stop(agenda.state, *stop).stop();
+        if (listed.appealed_ms() != 0 && listed.upheld_by().empty()) {
+            return;
+        }
     }
     const wire::StatementRecord& statement = stop->statement;
     Item item{stop->case_key, stop->name, statement.asset(), stop_case.appeal().decide_by_ms()};

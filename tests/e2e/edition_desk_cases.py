@@ -50,6 +50,21 @@ def offers(trade: Trade, listing: str) -> str:
     return str(order)
 
 
+def stops_a_sold_edition(trade: Trade, asset: str) -> None:
+    """The office reads what it has stopped, and the buyer has its own appeal beside the seller's."""
+    trade.run(SECRECY, "edition", "stop", asset, "1", "--reason", "It shows a dam")
+    request = trade.subject(SECRECY, "attest", "file-request", "--of", asset, "--to", trade.id_of(SELLER))
+    trade.run(SELLER, "statements", "answer", request)
+    for number in (1, 3):
+        trade.run(SECRECY, "fetch", asset, "--edition", str(number), "-o", f"seen{number}.csv")
+        expect(f"the office has edition {number}", (trade.home(SECRECY) / f"seen{number}.csv").read_text() == f"day {number}\n")
+    says(trade, BUYER, ("stops", "list", "--of", asset), f"sanquan stops appeal edition/{asset}/1")
+    for party, expected in ((SELLER, "edition.change"), (BUYER, "edition.change"), (BUYER, "nothing was sent")):
+        says(trade, party, ("edition", "appeal", asset, "1", "--reason", "It is a pond"), expected)
+    trade.run("leading-group-1", "stops", "decide", f"edition/{asset}/1", "--reason", "It is a pond")
+    says(trade, SECRECY, ("edition", "stop", asset, "1", "--reason", "It shows a dam"), "STOP_REPEATED", code=3)
+
+
 def refunds(trade: Trade, order: str) -> None:
     before = trade.balance(BUYER)
     part = ("refund", order, "--money", "50.00:CNY")
@@ -75,7 +90,9 @@ def edition_desk(bin_dir: str) -> None:
         sale = trade.sell("rain.csv", "--updates", "daily")
         trade.serve()
         decides_editions(trade, sale["asset"])
-        refunds(trade, offers(trade, sale["listing"]))
+        order = offers(trade, sale["listing"])
+        stops_a_sold_edition(trade, sale["asset"])
+        refunds(trade, order)
         reprices(trade, sale)
 
 

@@ -1,4 +1,5 @@
 // The commands of `sanquan edition` that change an edition or a series. Each signs one operation.
+#include <algorithm>
 #include <array>
 #include <cstdint>
 #include <iostream>
@@ -10,10 +11,12 @@
 #include "client/cli/operations/send_transaction.h"
 #include "client/cli/queries/edition_queries.h"
 #include "client/cli/queries/edition_text.h"
+#include "client/lib/ledger_client.h"
 #include "client/support/aliases.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "ledger/codec/edition.pb.h"
+#include "ledger/model/edition_keys.h"
 
 namespace sanquan::cli {
 namespace {
@@ -41,8 +44,9 @@ constexpr auto kEditionCommands = std::to_array<ChangeCommand<wire::EditionChang
     {wire::APPROVE_EDITION, "approve", "Office: let a waiting edition out, or lift a stop",
      "主管部门：批准待审版次，或解除叫停",
      "sanquan edition approve 530000S0100000001S 2 --as secrecy-authority"},
-    {wire::APPEAL_EDITION, "appeal", "Owner: take the stop of an edition to the leading group",
-     "所有权人：就版次被叫停向领导小组申诉",
+    {wire::APPEAL_EDITION, "appeal",
+     "Owner, seller or buyer: take the stop of an edition to the leading group",
+     "所有权人、卖方或买方：就版次被叫停向领导小组申诉",
      "sanquan edition appeal 530000S0100000001S 2 --reason 'it names nobody' --as "
      "sector-authority"},
 });
@@ -88,6 +92,16 @@ bool has_had_change(const api::Edition& edition, wire::EditionChange change) {
                : status == api::EditionStatus::kStopped && !is_under_appeal;
 }
 
+// Each party has its own appeal, so an edition that is under appeal may still be open to the sender's.
+bool has_own_appeal_left(client::LedgerClient& ledger, const EditionChangeFlags& flags) {
+    const auto answer = api::StopList::read(
+        ledger.get("/v1/stops?subject=" + client::percent_encode("asset/" + flags.asset)));
+    const std::string name = keys::edition(flags.asset, flags.number);
+    return answer && std::ranges::any_of(answer->stops(), [&](const auto& stop) {
+               return stop.stop() == name && stop.may_appeal();
+           });
+}
+
 Status send_edition_change(Context& context, const EditionChangeFlags& flags,
                            wire::EditionChange change) {
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.sending.as));
@@ -99,7 +113,8 @@ Status send_edition_change(Context& context, const EditionChangeFlags& flags,
     if (answer) {
         const api::Edition edition = answer->edition();
         const std::string page = context.json ? "" : edition_page(context, edition);
-        if (has_had_change(edition, change)) {
+        if (has_had_change(edition, change) &&
+            (change != wire::APPEAL_EDITION || !has_own_appeal_left(ledger, flags))) {
             show(context, {{"already_done", true}, {"edition", edition.json()}},
                  page + context.say("That is so already, and nothing was sent.\n",
                                     "已是该状态，未发送任何内容。\n"));

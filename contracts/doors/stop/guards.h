@@ -17,6 +17,10 @@ Verdict check_verdict_pause(const Passage& passage, ByteView case_key);
 Verdict guard_review(Passage& passage, const Written<wire::ReviewRecord>& written);
 Verdict guard_grading(Passage& passage, const Written<wire::AssetRecord>& written);
 
+// The stops of editions and hosts: edition_guard.cc and host_guard.cc.
+Verdict guard_editions(Passage& passage);
+Verdict guard_hosts(Passage& passage);
+
 // What a stop forbids: trade_guard.cc.
 Verdict guard_asset(Passage& passage, const Written<wire::AssetRecord>& written);
 Verdict check_inherited_stops(const Passage& passage, std::string_view code);

@@ -11,6 +11,8 @@ Verdict pass_stop_door(Passage& passage) {
     SANQUAN_TRY_PASS(passage.each<tables::Statement>(stop_door::guard_statement));
     SANQUAN_TRY_PASS(passage.each<tables::Review>(stop_door::guard_review));
     SANQUAN_TRY_PASS(stop_door::guard_revocations(passage));
+    SANQUAN_TRY_PASS(stop_door::guard_editions(passage));
+    SANQUAN_TRY_PASS(stop_door::guard_hosts(passage));
     SANQUAN_TRY_PASS(stop_door::keep_clocks(passage));
     SANQUAN_TRY_PASS(passage.each<tables::Asset>(stop_door::guard_asset));
     return passage.context.has(Change::kGateDecidesGiving)

@@ -149,7 +149,8 @@ Result<Answer> list_stops(const RouteContext& context, const Call& call,
             }
             // A licensee needs the name of a stop to appeal it, although it may not read the reason.
             const json::value* may_appeal = shown.if_contains("may_appeal");
-            if (is_seen || (may_appeal != nullptr && may_appeal->as_bool())) {
+            if (is_seen || shown.contains("own_appeal") ||
+                (may_appeal != nullptr && may_appeal->as_bool())) {
                 stops.push_back(std::move(shown));
             }
         }

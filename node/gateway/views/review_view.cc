@@ -34,17 +34,22 @@ void add_review(const ReadView& view, const contracts::BlockContext& block, cons
     }
     const contracts::Context office = asked_by(contracts::question_context(block), *viewer);
     const bool is_open = contracts::is_reviewing(view, office, code);
-    if (!is_open && !contracts::holds_role(view, office, office.sender, wire::EXCHANGE)) {
+    const bool supervises = !is_open && contracts::supervises_asset(view, office, code);
+    if (!is_open && !supervises &&
+        !contracts::holds_role(view, office, office.sender, wire::EXCHANGE)) {
         return;
     }
     constexpr auto kAnswers =
         std::to_array<std::string_view>({"NOT_ASKED", "ASKED", "REFUSED", "AGREED"});
-    const auto request =
-        is_open ? contracts::file_request_of(view, office, code) : contracts::FileRequest();
+    const auto request = is_open || supervises ? contracts::file_request_of(view, office, code)
+                                               : contracts::FileRequest();
     body["review"] = boost::json::object{
         {"seller", request.seller.empty() ? likeliest_seller(view, office, code) : request.seller},
-        {"sample", to_hex(contracts::consented_sample(view, office, code))},
+        {"sample", supervises ? "" : to_hex(contracts::consented_sample(view, office, code))},
         {"file", kAnswers[static_cast<std::size_t>(request.answer)]}};
+    if (supervises) {
+        body["review"].as_object()["supervises"] = true;
+    }
 }
 
 }  // namespace sanquan::node

@@ -56,16 +56,19 @@ bool sees_stop(const StateSnapshot& state, const contracts::Stop& stop, const Vi
                (!stop.heir.empty() && sees_any_asset(state, {stop.heir}, viewer));
     }
     const auto subject = contracts::find_subject(*state.view, stop.target);
-    return viewer.sees_everything || viewer.organisation == stop.by ||
-           own_appeal_against(*state.view, stop, viewer) != nullptr ||
+    // SECURITY: any customer can appeal the freeze of a company, and must not learn its grounds that way.
+    const bool is_told_as_appellant =
+        contracts::kind_of_key(stop.target) != "organisation" &&
+        (own_appeal_against(*state.view, stop, viewer) != nullptr ||
+         contracts::load_stop_case(*state.view, stop.case_key).appeal().by() ==
+             viewer.organisation);
+    return viewer.sees_everything || viewer.organisation == stop.by || is_told_as_appellant ||
            (stop.kind == contracts::StopKind::kRevocation &&
             is_party_to_revocation(*state.view, stop, viewer.organisation)) ||
            has_role(state, viewer.organisation, wire::LEADING_GROUP) ||
            (subject && (viewer.organisation == subject->organisation ||
                         viewer.organisation == subject->seller ||
-                        sees_any_asset(state, {subject->asset}, viewer))) ||
-           contracts::load_stop_case(*state.view, stop.case_key).appeal().by() ==
-               viewer.organisation;
+                        sees_any_asset(state, {subject->asset}, viewer)));
 }
 
 boost::json::object stop_json(const StateSnapshot& state, const contracts::Context& context,

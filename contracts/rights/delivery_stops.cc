@@ -1,0 +1,74 @@
+#include "contracts/rights/delivery_stops.h"
+
+#include <cstdint>
+
+#include "contracts/core/records.h"
+#include "contracts/rights/editions.h"
+#include "ledger/codec/state_party.pb.h"
+#include "ledger/model/delivery_keys.h"
+#include "ledger/model/edition_keys.h"
+#include "ledger/model/hosting_keys.h"
+
+namespace sanquan::contracts {
+namespace {
+
+// BOUND: the corrections of one edition that the clock follows.
+constexpr int kClockedCorrectionsMax = 16;
+
+}  // namespace
+
+Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content) {
+    std::uint32_t number = edition_with(view, code, content);
+    if (number == 0) {
+        return spans_of(view, keys::content(content));
+    }
+    Spans spans;
+    std::uint64_t from = 0;
+    for (int step = 0; number != 0 && step <= kClockedCorrectionsMax; ++step) {
+        const auto edition = peek_existing<wire::EditionRecord>(view, keys::edition(code, number));
+        number = edition->replaced_by();
+        const std::uint64_t until = number == 0 ? kUntilDecided : edition->replaced_ms();
+        add_spans(common_spans(spans_of(view, keys::content(edition->content())), {{from, until}}),
+                  spans);
+        from = until;
+    }
+    return spans;
+}
+
+Bytes hosting_role(std::string_view host, const wire::HostServiceRecord& offer) {
+    return keys::role(host, offer.sector().empty() ? wire::EXCHANGE : wire::PLATFORM_COMPANY,
+                      offer.sector());
+}
+
+Spans stops_of_host(const ReadView& view, TimeMs now, std::string_view host) {
+    Spans spans = spans_of(view, keys::host_service(host));
+    add_stops(view, keys::organisation(host), spans);
+    // A role runs out without an operation.
+    if (const auto offer = peek<tables::HostService>(view, host)) {
+        const std::uint64_t ends =
+            or_blank(peek<wire::RoleRecord>(view, hosting_role(host, *offer)))->valid_until_ms();
+        if (ends != 0 && ends <= now.value) {
+            spans.push_back({ends, kUntilDecided});
+        }
+    }
+    return spans;
+}
+
+Spans stops_of_hosting(const ReadView& view, TimeMs now, std::string_view code,
+                       std::string_view seller) {
+    // A server of the seller's own ends the stops of all its assets with one write.
+    Spans spans = spans_of(view, keys::service(seller));
+    if (!spans.empty()) {
+        spans = common_spans(spans, spans_of(view, keys::undeliverable(code, seller)));
+    }
+    const auto chosen = peek<tables::Host>(view, seller);
+    const auto hosted = chosen ? peek<tables::Hosted>(view, chosen->host(), code, seller) : nullptr;
+    if (hosted && hosted->ended_ms() == 0) {
+        add_spans(common_spans(stops_of_host(view, now, hosted->host()),
+                               {{hosted->since_ms(), kUntilDecided}}),
+                  spans);
+    }
+    return spans;
+}
+
+}  // namespace sanquan::contracts

@@ -1,0 +1,27 @@
+// When a licence's file could not be had, although neither the asset nor its seller was stopped. Pure.
+//
+// The door for stops records these spans (doors/stop/edition_guard.cc, host_guard.cc), and clock.h gives the time back.
+#pragma once
+
+#include <string_view>
+
+#include "contracts/core/contract.h"
+#include "contracts/rights/stops.h"
+#include "ledger/codec/hosting.pb.h"
+
+namespace sanquan::contracts {
+
+// When an office's stop kept this content of the asset away, or the correction that stood in its place at the time.
+Spans stops_of_edition(const ReadView& view, std::string_view code, ByteView content);
+
+// The key of the role that the host's offer rests on.
+Bytes hosting_role(std::string_view host, const wire::HostServiceRecord& offer);
+
+// When the host was frozen, or had no role or no offer.
+Spans stops_of_host(const ReadView& view, TimeMs now, std::string_view host);
+
+// When the seller's host could not deliver the asset, or had left without another server following it.
+Spans stops_of_hosting(const ReadView& view, TimeMs now, std::string_view code,
+                       std::string_view seller);
+
+}  // namespace sanquan::contracts
