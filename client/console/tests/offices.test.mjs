@@ -57,6 +57,7 @@ test('the seller signs one plain sentence, and then a listing that pays the tari
   for (const office of ['secrecy-authority', 'sector-authority'])
     await stage.play('cli', ['approve', code, '--wait', '--as', office]);
   await secrecy.main.locator('[data-test=review]').waitFor({ state: 'detached' });
+  await secrecy.main.locator('[data-test=supervision]').waitFor();
   await seller.page.evaluate((asset) => (location.hash = `#/sell/${asset}`), code);
   await seller.sees('Nothing is on sale yet');
   assert.doesNotMatch(await dialogue(seller).innerText(), /aggregat|processing|operate/i);

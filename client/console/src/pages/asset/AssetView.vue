@@ -20,12 +20,14 @@ import {
   visible,
   word,
 } from '../../frame';
+import { hasRules5 } from '../../frame/state';
 import { ElButton } from '../../frame/widgets';
 import CopyNotice from '../../shared/assets/CopyNotice.vue';
 import { fieldsOf } from '../../shared/assets/field-keywords';
 import FreezeButton from '../../shared/assets/FreezeButton.vue';
 import OfficerNotice from '../../shared/assets/OfficerNotice.vue';
 import OwnerList from '../../shared/assets/OwnerList.vue';
+import RecordStops from '../../shared/assets/RecordStops.vue';
 import { toneOf } from '../../shared/assets/tone';
 import OfferLink from '../../shared/listings/OfferLink.vue';
 import { useOffers } from '../../shared/listings/offers';
@@ -55,6 +57,12 @@ const fields = computed(() => fieldsOf(shown.value?.dataset.dataset?.keywords));
 const isMine = computed(() => shown.value?.asset.owners.some((one) => one.organisation === me.value?.id));
 const title = computed(() => text(shown.value?.dataset.dataset?.title ?? {}));
 
+/** The red bar has the asset's own stops, and an owner makes the first appeal about an edition in that edition's row. */
+function isShownNowhereElse({ stop, appeal, decision }: api.Stop): boolean {
+  if (stop.startsWith(`edition/${props.code}/`)) return !isMine.value || !!appeal || !!decision;
+  return !stop.startsWith('statement/') && !shown.value?.stops?.some((one) => one.stop === stop);
+}
+
 // Only the state is read at every block. When it changes, the other parts must not contradict it.
 watch(
   () => shown.value?.effective_status,
@@ -76,6 +84,7 @@ watch(
   <LoadState :of="loaded">
     <div v-if="shown" class="stack">
       <StopNotice :shown="shown" />
+      <RecordStops v-if="hasRules5()" :subject="`asset/${code}`" :only="isShownNowhereElse" />
       <AssetAlerts :code="code" />
       <CopyNotice :code="code" :copy="shown.copy" />
       <OfficerNotice :code="code" :officer="shown.officer_must_sign" />

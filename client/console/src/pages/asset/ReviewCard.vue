@@ -13,18 +13,28 @@ const review = useLoad(() => loadReview(shown));
 </script>
 
 <template>
-  <div v-if="review.data" class="stack" data-test="review">
+  <div v-if="review.data" class="stack" :data-test="review.data.supervises ? 'supervision' : 'review'">
     <SampleView v-if="review.data.sample" :asset="shown.code" :seller="review.data.seller" signed />
     <section class="card stack">
       <h2>{{ t('调阅数据', 'The file for your review') }}</h2>
-      <p v-if="!review.data.sample" class="muted">{{ t('卖方未提供样例。', 'The seller has given no sample.') }}</p>
+      <p v-if="review.data.supervises" class="muted">
+        {{
+          t(
+            '贵方对该资产负有监管职责，可随时申请调阅。',
+            'Your office supervises this asset, so you can ask for its files at any time.',
+          )
+        }}
+      </p>
+      <p v-else-if="!review.data.sample" class="muted">
+        {{ t('卖方未提供样例。', 'The seller has given no sample.') }}
+      </p>
       <NoticeBar
         v-if="review.data.file === 'AGREED'"
         kind="good"
         :title="t('卖方已同意调阅', 'The seller has agreed')"
         >{{
           review.data.sources.length
-            ? t('作出结论前，贵方可以下载。', 'You can download it until you have decided.')
+            ? t('贵方可在下方下载。', 'You can download it below.')
             : t(
                 '该文件目前无法在线获取，请与卖方约定其他方式。',
                 'It cannot be downloaded now. Arrange another way with the seller.',
@@ -51,7 +61,9 @@ const review = useLoad(() => loadReview(shown));
       </template>
     </section>
     <template v-for="source in review.data.sources" :key="source.content">
-      <h2 v-if="source.edition">{{ t('待审：', 'To review: ') + editionText(source.edition) }}</h2>
+      <h2 v-if="source.edition">
+        {{ (review.data.supervises ? '' : t('待审：', 'To review: ')) + editionText(source.edition) }}
+      </h2>
       <FileCard :id="`review-${source.content}`" :source="source" has-service />
     </template>
   </div>

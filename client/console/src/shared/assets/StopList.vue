@@ -2,7 +2,7 @@
 // The stops on an asset or a listing: what each is, who made it and why, when it ends, and how its appeals stand.
 // Its page needs an ActionDialog.
 import type { api } from '@sanquan/client';
-import { dateTime, hasPassed, PartyName, recordLink, rowTitle, t, visible, word } from '../../frame';
+import { dateTime, editionText, hasPassed, PartyName, recordLink, rowTitle, t, visible, word } from '../../frame';
 import ActionButtons from '../forms/ActionButtons.vue';
 import '../forms/desk.css';
 import { appealStop } from './appeal';
@@ -12,6 +12,9 @@ defineProps<{ stops?: api.Stop[] }>();
 /** The open appeals whose grounds the reader may see, one for each party. */
 const appealsOf = ({ appeal, own_appeal, appeals = [] }: api.Stop) =>
   new Map([appeal, own_appeal, ...appeals].flatMap((one) => (one?.by ? [[one.by, one.reason ?? ''] as const] : [])));
+
+const assetLink = ({ stop }: api.Stop) => recordLink(`asset/${stop.split('/')[1]}`);
+const isOfOtherAsset = ({ stop }: api.Stop) => /^(asset|suspension)\/.+\//.test(stop);
 
 function termOf({ until_ms }: api.Stop): string {
   if (!until_ms) return t('未定期限', 'No end date');
@@ -34,6 +37,12 @@ function deadlineOf(decideBy: string): string {
         <a v-if="stop.form && stop.by" :href="recordLink(stop.stop)">{{ rowTitle('form', stop.form) }}</a>
         <span v-else-if="stop.form">{{ rowTitle('form', stop.form) }}</span>
         <span v-else-if="stop.kind === 'NEGATIVE_REVIEW'">{{ word(stop.stop.split('/')[2]) }}</span>
+        <a v-else-if="stop.kind === 'STOPPED_EDITION'" :href="assetLink(stop)">{{
+          editionText(Number(stop.stop.split('/')[2]))
+        }}</a>
+        <a v-else-if="isOfOtherAsset(stop)" :href="assetLink(stop)">{{
+          t('针对其来源或相同内容', 'Of a source or the same content')
+        }}</a>
         <span v-else-if="stop.stop.startsWith('organisation/')"
           >{{ t('对象', 'Of') }} <PartyName :id="stop.stop.split('/')[1]"
         /></span>

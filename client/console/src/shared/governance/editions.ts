@@ -41,7 +41,7 @@ export const appealEdition = (asset: string, edition: number) =>
   action(t('申诉', 'Appeal'), () =>
     withReason(
       (reason) => editionChange(asset, edition, 'APPEAL_EDITION', reason),
-      t('申诉限一次，由领导小组作出最终决定。', 'You can appeal once. The leading group’s decision is final.'),
+      t('贵方可申诉一次，由领导小组裁定。', 'You can appeal once, and the leading group decides.'),
     ),
   );
 

@@ -4,6 +4,7 @@ import { money, percent } from '../../format';
 import { t } from '../../language';
 import type { TablesOf } from '../../ledger';
 import { refundOf } from '../../refunds';
+import { hasRules5 } from '../../state';
 import type { Deed, Wordings } from './deed';
 import { quoted, until, when } from './marks';
 import { readOrder, statementText, subjectText } from './phrases';
@@ -112,9 +113,7 @@ const OWN = new Map<string, Own>(
     },
     'file-request': ({ about, to }) => ({
       does: t(`向${to}调阅${about}的数据文件`, `ask ${to} for the file of ${about}`),
-      notes: [
-        t('对方同意后，可在作出审查结论前下载', 'Once they agree, it can be downloaded until the review is decided'),
-      ],
+      notes: [t('对方同意后即可下载', 'Once they agree, it can be downloaded')],
     }),
     async 'file-consent'({ read, terms }) {
       const { signer, terms: asked } = await read.statement(terms.answers);
@@ -126,10 +125,15 @@ const OWN = new Map<string, Own>(
           `let ${who} download the whole file of ${about} for its review`,
         ),
         notes: [
-          t(
-            '作出结论后即不能再下载，对方不因此取得使用许可',
-            'This ends when the review is decided, and gives no licence',
-          ),
+          hasRules5()
+            ? t(
+                '有权叫停该资产的机构可在 90 日内下载各版次，其他机构仅限审查期间；对方不因此取得使用许可',
+                'An office that may stop the asset gets every edition for up to 90 days, and any other only until it decides. This gives no licence',
+              )
+            : t(
+                '作出结论后即不能再下载，对方不因此取得使用许可',
+                'This ends when the review is decided, and gives no licence',
+              ),
           t('此同意可随时撤回', 'This consent can be withdrawn'),
         ],
       };

@@ -1,7 +1,7 @@
 // Freezes and other stops, and the appeals against them.
 import type { api } from '@sanquan/client';
 import { t, word } from '../../language';
-import { isCorrection, revocationTarget } from '../../revocations';
+import { heirOf, isCorrection, revocationTarget } from '../../revocations';
 import { status } from '../../state';
 import { correctionText } from './corrections';
 import type { Wordings } from './deed';
@@ -17,6 +17,8 @@ async function readGrounds(stop: string, read: Reading): Promise<Grounds | undef
   const nothing = unless([400, 401, 403, 404], () => undefined);
   if ((status.value?.rules ?? 1) < 3) return read.record<api.FreezeRecord>(what, `freeze/${stop}`).catch(nothing);
   const target = async () => {
+    const heir = heirOf(stop);
+    if (heir) return `asset/${heir}`;
     if (kind === 'revocation') return revocationTarget(stop);
     if (kind === 'statement') return (await read.statement(id)).terms?.subject ?? '';
     return ['organisation', 'listing'].includes(kind) ? stop : `asset/${id}`;
@@ -50,7 +52,11 @@ async function revocationText(stop: string, read: Reading): Promise<string> {
 
 export async function stopText(stop: string, read: Reading): Promise<string> {
   if (stop.startsWith('revocation/')) return revocationText(stop, read);
-  const [[kind], it] = [stop.split('/'), await subjectText(stop, read)];
+  const [kind, , number] = stop.split('/');
+  // Whoever inherits a stop may be a stranger to what was stopped.
+  const unnamed = unless(heirOf(stop) ? [403, 404] : [], () => t('另一项资产', 'another asset'));
+  const it = await subjectText(stop, read).catch(unnamed);
+  if (kind === 'edition') return t(`对${it}第 ${number} 版的叫停`, `the stop on edition ${number} of ${it}`);
   if (kind === 'suspension') return t(`对${it}的暂停`, `the suspension of ${it}`);
   if (kind === 'grading') return t(`将${it}定为核心数据的决定`, `the grading of ${it} as core data`);
   return kind === 'review' || kind === 'statement' ? it : t(`对${it}的冻结`, `the freeze of ${it}`);
