@@ -46,7 +46,7 @@ void ask_departure(const Watch& watch, const std::vector<Act>& decisions, const 
         if (deal.buyer != silent && paid > most + kRounding) {
             findings.push_back({Question::kDeparture, "buyer-stranded", story});
         } else if (deal.buyer == silent && deal.held() != 0 && deal.delivered != kNever &&
-                   !deal.terms->calls().has_price()) {
+                   deal.sight.until <= ending.watch().now() && !deal.terms->calls().has_price()) {
             findings.push_back({Question::kDeparture, "seller-stranded", story});
         }
     }

@@ -86,13 +86,41 @@ Ms Ending::keep_promises() {
     return next;
 }
 
+// The buyer complains if it still can. An office, or else a panel of offices, finds for it.
+void Ending::hear(const Deal& deal) {
+    const Names& offices = watch_.cast.offices;
+    if (!deal.sight.is_open() && deal.sight.until > watch_.now()) {
+        attempt(make_act(deal.buyer, "complain { order: '%' reason: 'Refused.' evidence: # }",
+                         {deal.id}));
+    }
+    if (deal.hearing.since == kNever ||
+        attempt_by_any(
+            offices, make_act("", "resolve_complaint { order: '%' refund: true reason: 'Heard.' }",
+                              {deal.id}))) {
+        return;
+    }
+    std::vector<std::string> seats;
+    std::ranges::set_difference(offices, deal.hearing.judges, std::back_inserter(seats));
+    for (std::size_t i = 0; i + 2 < seats.size(); ++i) {
+        if (attempt_by_any(offices, make_act("",
+                                             "make_statement { form: 'dispute-panel' subject: "
+                                             "'order/%' addressees: ['%', '%', '%'] }",
+                                             {deal.id, seats[i], seats[i + 1], seats[i + 2]}))) {
+            break;
+        }
+    }
+    for (const std::string& office : offices) {
+        attempt(make_act(office,
+                         "make_statement { form: 'dispute-opinion' subject: 'order/%' evidence: # "
+                         "values { name: 'refund_basis_points' value: '10000' } }",
+                         {deal.id}));
+    }
+}
+
 void Ending::wind_up(const Deal& deal, bool is_overdue) {
     const Names parties{deal.buyer, deal.seller, deal.terms->exchange()};
-    if (is_overdue && deal.hearing.since != kNever) {
-        attempt_by_any(
-            watch_.cast.offices,
-            make_act("", "resolve_complaint { order: '%' refund: true reason: 'Heard.' }",
-                     {deal.id}));
+    if (is_overdue && (deal.hearing.since != kNever || !deal.sight.is_open())) {
+        hear(deal);
     }
     if (deal.settled == kNever) {
         Act acceptance = make_act(deal.buyer, "accept_delivery { order: '%' }", {deal.id});

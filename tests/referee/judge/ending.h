@@ -23,6 +23,7 @@ class Ending {
     bool attempt_by_any(const Names& senders, Act act);
     void publish(const std::string& code);
     Ms keep_promises();
+    void hear(const Deal& deal);
     void wind_up(const Deal& deal, bool is_overdue);
 
     Fork fork_;

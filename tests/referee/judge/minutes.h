@@ -42,6 +42,8 @@ struct Asset {
     Frequency frequency;
     std::map<std::string, int> owners;  // with their basis points
     Names former_owners;
+    bool has_changed_hands = false;
+    bool had_edition_stopped = false;
     Names signers;                               // of anything about it
     std::map<std::string, std::string> sources;  // with the grant that each is used under
     std::map<std::uint32_t, Edition> editions;
@@ -52,6 +54,7 @@ struct Asset {
 struct Hearing {
     Ms since = kNever;
     std::vector<int> verdicts;
+    Names judges;  // who had a seat on a panel
     bool is_decided = false;
 };
 
@@ -95,6 +98,7 @@ struct Deal {
     Cause cause = Cause::kOther;
     Code refusal = Code::kOk;  // the first within its term
     Ms promised = 0;           // the term, or less if the seller's own right ends earlier
+    Ms last_open = 0;
     Ms served = 0;
     Ms forgone = 0;  // by the buyer's own choice
     Ms refused = 0;
@@ -125,6 +129,7 @@ struct Minutes {
     std::map<std::string, Asset> assets;
     std::map<std::string, Promise> promises;  // by grant
     Names revoked;
+    std::set<Ms> holidays;  // when each day begins that was proposed as one
     std::map<std::string, Deal> deals;
     std::map<std::string, Meter> meters;
 

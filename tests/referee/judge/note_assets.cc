@@ -28,6 +28,10 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
     if (fact_in(event.receipt, "status") == "EDITION_PUBLISHED") {
         edition.appeared = event.time;
     }
+    // Content that was processed without a note gets its number only when it is corrected.
+    if (number > 2) {
+        asset.editions.emplace(number - 1, Edition{event.time, event.time, number - 1});
+    }
     const auto corrected =
         asset.editions.find(event.act.operation.has_process_asset() ? number - 1 : note.replaces());
     if (corrected != asset.editions.end()) {
@@ -35,7 +39,9 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
         edition.original = corrected->second.original;
         edition.dated = corrected->second.dated;
     }
-    asset.editions.emplace(number, edition);
+    if (!asset.editions.emplace(number, edition).second && asset.editions.size() == 1) {
+        asset.editions[1] = edition;  // it describes the registered content
+    }
 }
 
 void enter_edition_change(Minutes& minutes, const Event& event) {
@@ -43,6 +49,7 @@ void enter_edition_change(Minutes& minutes, const Event& event) {
     Edition& edition = minutes.assets[change.asset()].editions[change.edition()];
     if (change.change() != wire::APPROVE_EDITION) {
         edition.is_recalled = true;
+        minutes.assets[change.asset()].had_edition_stopped |= change.change() == wire::STOP_EDITION;
     } else if (fact_in(event.receipt, "status") == "EDITION_PUBLISHED") {
         edition.appeared = std::min(edition.appeared, event.time);
     }
@@ -73,7 +80,18 @@ void enter_promise(Minutes& minutes, const Event& event) {
         grant.parent().empty() ? promise : minutes.promises[grant.parent()];
 }
 
+void enter_holidays(Minutes& minutes, const wire::SetHolidays& year) {
+    constexpr std::size_t kDateLength = 10;
+    for (const std::string& span : year.holidays()) {
+        const Ms last = read_date(span.substr(span.size() - kDateLength), 0);
+        for (Ms day = read_date(span.substr(0, kDateLength), 0); day <= last; day += kOneDay) {
+            minutes.holidays.insert(day);
+        }
+    }
+}
+
 void pass_shares(Asset& asset, const std::string& seller, const std::string& buyer, int part) {
+    asset.has_changed_hands = true;
     asset.owners[buyer] += part;
     asset.former_owners.erase(buyer);
     asset.owners[seller] -= part;
@@ -140,6 +158,8 @@ void note_assets(Minutes& minutes, const Event& event) {
     } else if (const auto& part = operation.transfer_shares(); !part.asset().empty()) {
         pass_shares(assets[part.asset()], part.seller(), part.buyer(),
                     static_cast<int>(part.basis_points()));
+    } else if (operation.has_submit_proposal()) {
+        enter_holidays(minutes, operation.submit_proposal().set_holidays());
     } else {
         enter_servers(minutes, event.act);
     }

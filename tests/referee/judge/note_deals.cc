@@ -16,6 +16,7 @@ Deal& enter_deal(Minutes& minutes, const Event& event, const wire::CreateListing
     deal.frequency = minutes.assets.at(terms.asset()).frequency;
     deal.placed = deal.span_from = event.time;
     deal.promised = deal.term();
+
     return deal;
 }
 
@@ -63,6 +64,8 @@ void enter_hearing(Hearing& hearing, const Event& event) {
         hearing.verdicts.push_back(refunds ? kWhole : 0);
         hearing.is_decided = true;
     }
+    const auto& seats = operation.make_statement().addressees();
+    hearing.judges.insert(seats.begin(), seats.end());
     for (const auto& value : operation.make_statement().values()) {
         if (value.name() == "refund_basis_points") {
             hearing.verdicts.push_back(std::stoi(value.value()));
@@ -86,6 +89,10 @@ void enter_step(Minutes& minutes, Deal& deal, const Event& event) {
     const std::string status = fact_in(event.receipt, "status");
     if (operation.has_deliver() || operation.has_release_key()) {
         deal.delivered = event.time;
+        if (const std::string deadline = fact_in(event.receipt, "acceptance_deadline");
+            !deadline.empty()) {
+            deal.accept_by = read_date(deadline, 0);
+        }
         deal.content = operation.has_deliver() ? operation.deliver().delivered() : deal.content;
     } else if (operation.has_refund_order()) {
         deal.given += money_in(operation);

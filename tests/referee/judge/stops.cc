@@ -11,7 +11,7 @@ namespace {
 Names names_of_decision(const Event& event) {
     const wire::Operation& operation = event.act.operation;
     Names ids = texts_in(operation);
-    ids.insert(event.receipt.subject);
+    ids.insert({event.receipt.subject, fact_in(event.receipt, "stop")});
     Names names;
     for (const std::string& id : ids) {
         for (const char* kind : {"", "statement/", "suspension/", "grading/", "revocation/asset/",
@@ -43,7 +43,12 @@ bool can_appeal(Ledger& ledger, const Event& event, const std::string& party,
         }
     }
     const auto& edition = event.act.operation.change_edition();
-    const auto& objection = event.act.operation.resolve_objection();
+    // A cancellation is appealed as an objection by its office.
+    auto objection = event.act.operation.resolve_objection();
+    if (objection.asset().empty()) {
+        objection.set_asset(event.receipt.subject);
+        objection.set_objector(event.act.sender);
+    }
     return is_heard(make_act(
                party,
                "change_edition { asset: '%' edition: % change: APPEAL_EDITION reason: 'No.' }",
@@ -55,6 +60,18 @@ bool can_appeal(Ledger& ledger, const Event& event, const std::string& party,
                {objection.asset(), objection.objector(), asset == objection.asset() ? "" : asset}));
 }
 
+// An objection is no decision yet, as long as another office can dismiss it.
+bool awaits_decision(const Watch& watch, const Event& event) {
+    const Fork fork(watch.ledger);
+    return event.act.operation.has_object_to_asset() &&
+           std::ranges::any_of(watch.cast.offices, [&](const std::string& office) {
+               return office != event.act.sender &&
+                      watch.ledger.send(make_act(
+                          office, "resolve_objection { asset: '%' objector: '%' reason: 'No.' }",
+                          {event.receipt.subject, event.act.sender}));
+           });
+}
+
 }  // namespace
 
 void ask_stops(Watch& watch, const Event& event, const Deal& closed, Findings& findings) {
@@ -62,7 +79,8 @@ void ask_stops(Watch& watch, const Event& event, const Deal& closed, Findings& f
         closed.settled == kNever || watch.minutes.deal_of(event) != nullptr) {
         return;
     }
-    if (!can_appeal(watch.ledger, event, closed.buyer, closed.asset())) {
+    if (!awaits_decision(watch, event) &&
+        !can_appeal(watch.ledger, event, closed.buyer, closed.asset())) {
         findings.push_back({Question::kStops, "no-appeal",
                             title_of(event.act) + " closed " + title_of(closed) + " with " +
                                 std::string(text(closed.sight.code))});
@@ -77,10 +95,13 @@ void ask_stops(const Watch& watch, const Deal& deal, Findings& findings) {
         return one.left_operand() == "dateTime";
     });
     if (deal.settled == kNever || deal.buys_title || deal.is_periodic() || is_kept || is_ruled ||
-        is_dated || deal.uses() != 0) {
+        is_dated || deal.uses() != 0 || deal.cause == Cause::kOwnAct) {
         return;
     }
-    const Ms lost = deal.promised - deal.served - deal.forgone;
+    // A subscription runs from its order.
+    const Ms awaited =
+        deal.is_subscription() ? std::min(deal.settled, deal.accept_by) - deal.placed : 0;
+    const Ms lost = deal.promised - awaited - deal.served - deal.forgone;
     const Fen returned = deal.price - net_payment(watch.minutes, deal);
     if (lost > kBlur && returned + 1 < price_of_time(deal, lost - kBlur)) {
         findings.push_back({Question::kStops, "time-lost",

@@ -46,9 +46,9 @@ void ask_shares(const Minutes& minutes, const Deal& deal, Findings& findings) {
                              to_string(due) + " from " + title_of(deal));
         }
     };
-    const bool was_sold = !minutes.assets.at(deal.asset()).former_owners.empty();
+    const bool was_sold = minutes.assets.at(deal.asset()).has_changed_hands;
     for (const auto& share : deal.terms->split()) {
-        if (share.part() == wire::TAX || share.part() == wire::EXCHANGE_FEE ||
+        if ((share.part() != wire::OWNER && share.part() != wire::OPERATOR) ||
             (!was_sold && share.organisation() != deal.seller &&
              minutes.assets.at(deal.asset()).sources.empty())) {
             expect({share.organisation()}, share.basis_points());
@@ -69,7 +69,7 @@ void ask_earner(const Minutes& minutes, const Deal& deal, Findings& findings) {
     const auto own = std::ranges::count_if(deal.obtained, [&](const auto& one) {
         return !asset.editions.at(one.first).lacking.contains(deal.seller);
     });
-    const Fen most = part_of(deal, static_cast<double>(own), deal.frequency.fewest_in(deal.term()));
+    const Fen most = price_of_periods(minutes, deal, own);
     if (const Fen got = flow_of(deal.flows, deal.seller);
         own < std::ssize(deal.obtained) && got > most + kRounding) {
         breach_value(findings, "share-withheld",
@@ -85,7 +85,9 @@ bool is_bought(const Minutes& minutes, const Deal& deal, std::uint32_t number) {
     if (!deal.renews.empty() && is_bought(minutes, minutes.deals.at(deal.renews), number)) {
         return true;
     }
-    if (edition.original != number || deal.buys_title || deal.inspected.contains(number)) {
+    const bool was_delivered = std::ranges::any_of(
+        deal.inspected, [&](std::uint32_t one) { return editions.at(one).original == number; });
+    if (edition.original != number || deal.buys_title || was_delivered) {
         return true;
     }
     if (edition.appeared < deal.placed) {
@@ -98,7 +100,11 @@ bool is_bought(const Minutes& minutes, const Deal& deal, std::uint32_t number) {
 }
 
 void ask_excess(const Minutes& minutes, const Deal& deal, Findings& findings) {
-    if (deal.served > deal.term() + deal.refused + deal.forgone + kBlur) {
+    // A complaint that is upheld gives its time back, and any other leaves time to fetch what it paused.
+    const Ms grace = deal.hearing.since == kNever ? kBlur : 14 * kOneDay;
+    const bool is_upheld =
+        std::ranges::any_of(deal.hearing.verdicts, [](int refund) { return refund > 0; });
+    if (!is_upheld && deal.served > deal.term() + deal.refused + deal.forgone + grace) {
         breach_value(findings, "time-unpaid",
                      title_of(deal) + " bought " + to_string(deal.term()) + " ms, and got " +
                          to_string(deal.served));

@@ -37,7 +37,7 @@ Event Watch::send(const Act& act) {
         }
     }
     for (const Event& step : minutes.steps_of(event)) {
-        if (!minutes.origins.contains(step.receipt.subject)) {
+        if (!step.receipt.subject.empty() && !minutes.origins.contains(step.receipt.subject)) {
             minutes.origins[step.receipt.subject] = std::make_shared<Act>(step.act);
         }
         note_assets(minutes, step);
@@ -50,9 +50,13 @@ Event Watch::send(const Act& act) {
 Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
     const Asset& asset = minutes.assets.at(deal.asset());
     std::vector<std::string> sellers{deal.seller};
-    if (!asset.former_owners.empty()) {
+    if (asset.has_changed_hands && deal.is_subscription()) {
         for (const auto& [owner, part] : asset.owners) {
-            sellers.push_back(owner);
+            // A buyer is always answered, but serves itself only in a former owner's place.
+            if (owner != deal.buyer || asset.former_owners.contains(deal.seller) ||
+                asset.owners.contains(deal.seller)) {
+                sellers.push_back(owner);
+            }
         }
     }
     Request request{.server = {},
@@ -128,6 +132,7 @@ std::vector<const Deal*> Watch::look(const Event& event) {
         deal.sight = sight_of(deal);
         if (was_open && !deal.sight.is_open()) {
             closed.push_back(&deal);
+            deal.last_open = now();
             deal.cause = event.act.signers.contains(deal.buyer) ? Cause::kOwnAct : Cause::kOther;
         }
         if (deal.sight.is_open()) {
@@ -164,12 +169,15 @@ Ms Watch::next_change(const Deal& deal, Ms latest) {
 
 // A renewal's own time begins when the terms before it are over.
 void Watch::count_time(Deal& deal, Ms time) {
+    if (deal.sight.is_open()) {
+        deal.last_open = now() + time;
+    }
     if (now() < std::min(deal.settled, deal.accept_by)) {
         return;
     }
     for (const Deal* before = &deal; !before->renews.empty();) {
         before = &minutes.deals.at(before->renews);
-        if (before->sight.is_open()) {
+        if (before->sight.is_open() || (before->sight.until > now() && !before->is_undone)) {
             return;
         }
     }

@@ -10,16 +10,37 @@ constexpr Ms kMonth = 30 * kOneDay;
 // A renewal continues at the period where the term before it stopped, which can lag by so many.
 constexpr int kLagPeriods = 3;
 
+double holidays_in(const Minutes& minutes, const Deal& deal) {
+    return static_cast<double>(std::ranges::count_if(minutes.holidays, [&](Ms day) {
+        return deal.frequency.skips_days_off && day < deal.span_from + deal.term();
+    }));
+}
+
+// The buyer could have had it, but let its time to accept pass, or gave its licence up.
+bool was_declined(const Deal& deal, const Edition& edition) {
+    const bool has_waited = deal.settled > deal.accept_by && edition.appeared <= deal.settled;
+    return edition.appeared >= deal.placed && edition.appeared < deal.span_from + deal.term() &&
+           (has_waited || deal.cause == Cause::kOwnAct);
+}
+
 // Only what came before `until` is sure to count.
 Worth worth_of_editions(const Minutes& minutes, const Deal& deal, Ms until) {
     const Frequency& frequency = deal.frequency;
     const Ms lag = deal.renews.empty() ? 0 : kLagPeriods * frequency.length;
-    const Ms end = std::min(until, deal.span_from + deal.term());
+    const Ms end = std::min({until, deal.last_open, deal.span_from + deal.term()});
     std::set<std::int64_t> possible;
     std::set<std::int64_t> certain;
-    for (const auto& [number, since] : deal.obtained) {
-        const Edition& edition = minutes.assets.at(deal.asset()).editions.at(number);
-        if (std::max(edition.appeared, edition.dated) >= deal.span_from - lag) {
+    const Asset& asset = minutes.assets.at(deal.asset());
+    const bool is_first = deal.renews.empty() || minutes.deals.at(deal.renews).is_undone;
+    for (const auto& [number, edition] : asset.editions) {
+        const Ms since = deal.obtained.contains(number) ? deal.obtained.at(number) : kNever;
+        // Within one block, nobody can tell whether an edition came before a stop.
+        if (since == kNever && !was_declined(deal, edition) && edition.appeared != deal.last_open) {
+            continue;
+        }
+
+        if (std::max(edition.appeared, edition.dated) >= deal.span_from - lag ||
+            (is_first && deal.inspected.contains(number))) {
             possible.insert(frequency.period_at(edition.dated));
         }
         if (!edition.is_recalled && frequency.promises(edition.dated) &&
@@ -27,10 +48,14 @@ Worth worth_of_editions(const Minutes& minutes, const Deal& deal, Ms until) {
             certain.insert(frequency.period_at(edition.dated));
         }
     }
-    const double delivered = deal.renews.empty() ? 1 : 0;
-    return {part_of(deal, static_cast<double>(certain.size()) - 1, frequency.most_in(deal.term())),
-            part_of(deal, static_cast<double>(possible.size()) + delivered,
-                    frequency.fewest_in(deal.term()))};
+    if (is_first && deal.inspected.empty()) {
+        possible.insert(0);  // the buyer has confirmed a delivery that no server was asked about
+    }
+    // The last period may belong to the next term, and makes up for no stopped one.
+    const double unowed = (asset.had_edition_stopped ? 2 : 1) + holidays_in(minutes, deal);
+    return {
+        part_of(deal, static_cast<double>(certain.size()) - unowed, frequency.most_in(deal.term())),
+        price_of_periods(minutes, deal, std::ssize(possible))};
 }
 
 bool continues(const Minutes& minutes, const std::string& later, const Deal& deal) {
@@ -63,6 +88,9 @@ Worth worth_until(const Minutes& minutes, const Deal& deal, Ms until) {
     if (deal.is_periodic()) {
         return worth_of_editions(minutes, deal, until);
     }
+    if (deal.is_subscription() && minutes.assets.at(deal.asset()).had_edition_stopped) {
+        return {0, deal.price};
+    }
     const Ms time = std::min(deal.served, until - std::max(deal.settled, deal.span_from));
     return deal.terms->has_calls()
                ? worth_of_service(minutes, deal, until == kNever ? time : 0)
@@ -82,7 +110,10 @@ Worth worth_after_hearing(const Minutes& minutes, const Deal& deal) {
     const Fen beyond_dispute = std::min(worth_until(minutes, deal, hearing.since).least,
                                         price_of_time(deal, run / kMonth * kMonth));
     const Fen earned = price_of_use(minutes, deal, hearing.since);
-    return {beyond_dispute + (whole.least - beyond_dispute) * (kWhole - highest) / kWhole,
+    // Nothing is sure to be earned while a complaint pauses the service.
+    const Fen least =
+        deal.is_paid_at_once() ? whole.least : worth_until(minutes, deal, hearing.since).least;
+    return {beyond_dispute + (least - beyond_dispute) * (kWhole - highest) / kWhole,
             std::min(whole.most, earned + (deal.price - earned) * (kWhole - lowest) / kWhole)};
 }
 
@@ -94,6 +125,11 @@ Fen part_of(const Deal& deal, double part, double whole) {
     }
     return part >= whole ? deal.price
                          : static_cast<Fen>(static_cast<double>(deal.price) * part / whole);
+}
+
+Fen price_of_periods(const Minutes& minutes, const Deal& deal, std::int64_t periods) {
+    return part_of(deal, static_cast<double>(periods),
+                   deal.frequency.fewest_in(deal.term()) - holidays_in(minutes, deal));
 }
 
 Fen price_of_time(const Deal& deal, Ms time) {

@@ -21,5 +21,7 @@ Fen price_of_use(const Minutes& minutes, const Deal& deal, Ms until);
 // That part of the price, and at most all of it.
 Fen part_of(const Deal& deal, double part, double whole);
 Fen price_of_time(const Deal& deal, Ms time);
+// The most that so many periods can cost.
+Fen price_of_periods(const Minutes& minutes, const Deal& deal, std::int64_t periods);
 
 }  // namespace sanquan::referee
