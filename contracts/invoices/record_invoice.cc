@@ -7,9 +7,9 @@
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
 #include "contracts/invoices/months.h"
-#include "contracts/invoices/vat.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/balances.h"
+#include "contracts/money/vat.h"
 #include "ledger/model/invoice_keys.h"
 
 namespace sanquan::contracts {

@@ -13,6 +13,7 @@
 #include "contracts/money/deposit_records.h"
 #include "contracts/rights/calendar.h"
 #include "contracts/rights/clock.h"
+#include "contracts/rights/delivery_stops.h"
 #include "contracts/rights/editions.h"
 
 namespace sanquan::contracts {
@@ -136,6 +137,18 @@ std::map<std::uint64_t, std::uint64_t> obtained_periods(const ReadView& view,
     return obtained;
 }
 
+// What has appeared during a stop that still runs has never been obtainable.
+TimeMs obtainable_before(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
+    for (const Span& stop : stopped_spans(view, context, order.usage_grant(), *licence)) {
+        if (stop.from <= context.time.value && context.time.value < stop.until) {
+            return TimeMs{stop.from};
+        }
+    }
+    return TimeMs{kUntilDecided};
+}
+
 std::uint64_t first_period_in_grace(const ReadView& view, const wire::Calendar& calendar,
                                     TimeMs now) {
     std::uint64_t period = period_at(calendar, now);
@@ -147,13 +160,44 @@ std::uint64_t first_period_in_grace(const ReadView& view, const wire::Calendar& 
     return period;
 }
 
+// Without periods, an edition stands for the time until the next one appears, so its stop stops that time.
+void add_stops_of_newest(const ReadView& view, const std::string& code, std::uint64_t since,
+                         Spans& stops) {
+    const std::uint32_t count = edition_count(view, code);
+    std::uint64_t next_ms = kUntilDecided;
+    for (std::uint32_t back = 0; back < count && back < kRereadEditionsMax && next_ms > since;
+         ++back) {
+        const auto edition = find_edition(view, code, count - back);
+        if (edition && edition->published_ms() != 0) {
+            for (const Span& stop : stops_of_edition(view, code, edition->content())) {
+                stops.push_back(
+                    {std::max(stop.from, edition->published_ms()), std::min(stop.until, next_ms)});
+            }
+            next_ms = std::min(next_ms, edition->published_ms());
+        }
+    }
+}
+
+std::uint64_t stopped_within(const ReadView& view, const Context& context,
+                             const wire::OrderRecord& order, Span run) {
+    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
+    Spans stops = stopped_spans(view, context, order.usage_grant(), *licence);
+    add_stops_of_newest(view, order.asset(), run.from, stops);
+    std::erase_if(stops, [](const Span& stop) { return stop.from >= stop.until; });
+    std::ranges::sort(stops, {}, &Span::from);
+    std::uint64_t stopped = 0;
+    for (const Span& stop : stops) {
+        stopped += common_ms(stop, run);
+        run.from = std::max(run.from, stop.until);
+    }
+    return stopped;
+}
+
 Reckoning reckon_by_time(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order, Span span, TimeMs before) {
     const Span run{span.from,
                    std::clamp(std::min(context.time, before).value, span.from, span.until)};
-    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
-    const std::uint64_t stopped = std::min(
-        run.until - run.from, stopped_between(view, context, order.usage_grant(), *licence, run));
+    const std::uint64_t stopped = stopped_within(view, context, order, run);
     const auto price_of = [&](std::uint64_t ms) {
         return fraction_of(amount_of(order.price()), ms, span.until - span.from);
     };
@@ -210,7 +254,8 @@ Reckoning reckon(const ReadView& view, const Context& context, const wire::Order
     const Span due{paid.from, std::min(paid.until, period_begin(calendar, in_grace).value)};
     PeriodSum missed = is_over ? owed : promised_within(view, calendar, due);
     PeriodSum obtained;
-    for (const auto& [period, ms] : obtained_periods(view, context, order, std::min(before, end))) {
+    const TimeMs until = std::min({before, end, obtainable_before(view, context, order)});
+    for (const auto& [period, ms] : obtained_periods(view, context, order, until)) {
         obtained = {obtained.periods + 1, obtained.ms + ms};
         if (is_over || period < in_grace) {
             missed.periods -= std::min<std::uint64_t>(missed.periods, 1);

@@ -33,9 +33,10 @@ Amount released_by(const ReadView& view, const Context& context, const wire::Ord
         excess_of(fraction_of(amount_of(order.price()), run - (run % step_ms), term),
                   amount_of(account->awarded()));
     const Amount released = amount_of(account->released());
+    const TimeMs after{std::min(moment, context.time).value + 1};
     return passed <= released
                ? released
-               : std::clamp(reckon(view, context, order, moment).earned, released, passed);
+               : std::clamp(reckon(view, context, order, after).earned, released, passed);
 }
 
 // A complaint fixes the sum. Otherwise editions that pause for the buyer would earn the disputed months.

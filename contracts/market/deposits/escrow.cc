@@ -153,6 +153,20 @@ void end_refunded_licence(Overlay& overlay, const Context& context,
     move_renewals_forward(overlay, context, order);
 }
 
+// The editions that paused are paid for, so a licence that ran out during the complaint opens once more.
+void reopen_for_paused_editions(Overlay& overlay, const Context& context,
+                                const wire::OrderRecord& order) {
+    constexpr std::uint64_t kLastDownloadsMs = 3ULL * 86'400'000;
+    const std::uint64_t complained = complained_at(overlay, order).value;
+    const std::uint64_t ends = deposit_term_end(overlay, context, order).value;
+    if (complained < std::min(ends, find_account(overlay, order.id())->until_ms()) &&
+        ends <= context.time.value) {
+        const TimeMs until{context.time.value + std::min(kLastDownloadsMs, ends - complained)};
+        note_past_stop(overlay, keys::grant(order.usage_grant()),
+                       {ends - 1, reach_working_day(overlay, context, until).value});
+    }
+}
+
 // Both functions move the money for settle_deposit, and say whether the licence ends with that.
 bool settle_by_account(Overlay& overlay, const Context& context, const wire::OrderRecord& order,
                        wire::DepositRecord& deposit, std::uint32_t refund_basis_points,
@@ -160,6 +174,9 @@ bool settle_by_account(Overlay& overlay, const Context& context, const wire::Ord
     const bool ends_early = refund_basis_points == kBasisPointsWhole;
     if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         award_from_account(overlay, context, order, deposit, refund_basis_points, facts);
+        if (refund_basis_points == 0) {
+            reopen_for_paused_editions(overlay, context, order);
+        }
         return ends_early;
     }
     const TimeMs lost =
@@ -340,6 +357,10 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
     const TimeMs lost = licence_lost_at(view, context, order);
     const bool may_return =
         keeps_its_place(view, context, order.usage_grant(), *licence_of_deposit(view, order));
+    // What was delivered before a complaint is for its arbiter to decide, even if the licence is lost meanwhile.
+    if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED && has_span(view, order.id())) {
+        return fate_of_complaint(view, context, order);
+    }
     if (lost < ends && !may_return) {
         return {kBasisPointsWhole, after_last_claims(view, context, order, lost)};
     }

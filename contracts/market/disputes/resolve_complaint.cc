@@ -12,14 +12,16 @@
 #include "contracts/market/disputes/arbiters.h"
 #include "contracts/market/disputes/disputes.h"
 #include "contracts/market/market_rules.h"
+#include "contracts/rights/succession.h"
 #include "ledger/model/escrow_keys.h"
 
 namespace sanquan::contracts {
 namespace {
 
-const std::string& loser_of(const wire::ResolveComplaint& decision,
-                            const wire::OrderRecord& order) {
-    return decision.refund() ? order.seller() : order.buyer();
+// SECURITY: a seller that has sold its series would concede with the new owner's money.
+std::string loser_of(const ReadView& view, const wire::ResolveComplaint& decision,
+                     const wire::OrderRecord& order) {
+    return decision.refund() ? server_of(view, order) : order.buyer();
 }
 
 // The arbiter is entered as a panel with one seat, so that its ruling is appealed and carried out like any other.
@@ -62,7 +64,7 @@ Verdict ResolveComplaintContract::preflight(const Operation& operation,
 Verdict ResolveComplaintContract::check(const Preflighted<Operation>& stage, const ReadView& view) {
     const auto [order, verdict] = find_order(view, stage.operation.order());
     SANQUAN_TRY_PASS(verdict);
-    const std::string& loser = loser_of(stage.operation, order);
+    const std::string loser = loser_of(view, stage.operation, order);
     if (require_signer(view, stage.context, loser).passed()) {
         SANQUAN_TRY_PASS(require_arbiter(view, stage.context, order));
         return require_disputed(view, order);
@@ -81,7 +83,7 @@ Outcome ResolveComplaintContract::apply(const Checked<Operation>& stage, Overlay
     const bool awaits_claims = is_deposit && decision.refund() &&
                                context.time < disputed_claims_end(overlay, context, order);
     if ((awaits_claims || decision_awaits_appeal(overlay, context, order)) &&
-        require_signer(overlay, context, loser_of(decision, order)).refused()) {
+        require_signer(overlay, context, loser_of(overlay, decision, order)).refused()) {
         return record_lone_ruling(overlay, context, order, decision);
     }
     if (decision.refund()) {

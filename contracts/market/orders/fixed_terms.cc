@@ -4,11 +4,11 @@
 #include <cstdint>
 
 #include "contracts/core/records.h"
-#include "contracts/invoices/vat.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/meter_records.h"
+#include "contracts/money/vat.h"
 #include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
 #include "ledger/model/holding_keys.h"

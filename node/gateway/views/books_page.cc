@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "contracts/invoices/months.h"
-#include "contracts/invoices/vat.h"
 #include "contracts/money/balances.h"
+#include "contracts/money/vat.h"
 #include "ledger/base/calendar.h"
 #include "ledger/base/number.h"
 #include "ledger/model/organisation_id.h"

@@ -5,12 +5,12 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
-#include "contracts/invoices/vat.h"
 #include "contracts/market/deposits/account.h"
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/refunds.h"
 #include "contracts/money/deposit_records.h"
+#include "contracts/money/vat.h"
 #include "ledger/codec/json_format.h"
 
 namespace sanquan::node {

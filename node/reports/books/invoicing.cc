@@ -6,8 +6,8 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/invoices/months.h"
-#include "contracts/invoices/vat.h"
 #include "contracts/market/orders/fixed_terms.h"
+#include "contracts/money/vat.h"
 #include "ledger/model/invoice_keys.h"
 
 namespace sanquan::accounting {

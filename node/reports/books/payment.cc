@@ -7,8 +7,8 @@
 
 #include "contracts/agreements/agreement_rules.h"
 #include "contracts/core/records.h"
-#include "contracts/invoices/vat.h"
 #include "contracts/market/listings/plans.h"
+#include "contracts/money/vat.h"
 #include "contracts/rights/shares.h"
 #include "ledger/base/assert.h"
 #include "ledger/base/number.h"

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "contracts/invoices/months.h"
-#include "contracts/invoices/vat.h"
+#include "contracts/money/vat.h"
 #include "tests/support/catch.h"
 #include "tests/support/path_in_tree.h"
 #include "tests/unit/contracts/journal_check.h"

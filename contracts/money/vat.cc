@@ -1,4 +1,4 @@
-#include "contracts/invoices/vat.h"
+#include "contracts/money/vat.h"
 
 #include "contracts/core/records.h"
 
