@@ -71,7 +71,7 @@ class Subscription(unittest.TestCase):
     def try_and_subscribe(self):
         buyer, listings = self.buyer, self.seller.listings
         self.refused("NOTHING_TO_RENEW", buyer.renew, self.asset)
-        trial = self.approved(listings.add_plan(self.sale.listing, "trial", term="7d", trial=True, history="0s"))
+        trial = self.approved(listings.add_plan(self.sale.listing, "trial", term="7d", trial=True))
         self.assertEqual([one.plan.name for one in buyer.listings.plans(self.asset)], ["trial", "month"])
         self.assertEqual([one.edition.number for one in buyer.buy(trial, to=f"{self.folder}/").editions], [3])
         self.refused("EDITION_NOT_INCLUDED", buyer.fetch, self.asset, to=self.home / "first.csv", edition=1)
@@ -83,6 +83,8 @@ class Subscription(unittest.TestCase):
         self.assertEqual((buyer.offers.list(), offer.until is None), ([offer], False))
         purchase = buyer.buy(self.sale.listing, to=self.folder, max_price="200.00:CNY")
         self.assertEqual((str(purchase.order.price), purchase.order.deposit.subscription), ("CNY 200.00", True))
+        account = purchase.order.account
+        self.assertEqual((str(account.held), account.periods_owed, (account.until - account.start).days), ("CNY 200.00", 30, 30))
         self.assertEqual(buyer.buy(self.sale.listing, to=self.folder).order.id, purchase.order.id)
         self.assertEqual(self.files(), ["000001-river-2026-12-27.csv", "000002.3-fixed.csv"])
         return purchase.order

@@ -59,6 +59,17 @@ def prove_edition(trade: Trade, asset: str, order: str) -> None:
            (verified["trade"]["id"], verified["edition"]["number"], verified["edition"]["replaces"]) == (order, 3, 1))
 
 
+def inspect_before_owning(trade: Trade, asset: str) -> None:
+    signed, buyer = trade.network.directory / "sale.tx", trade.id_of(BUYER)
+    trade.run(SELLER, "trade", "order-ownership", "--asset", asset, "--seller", SELLER, "--buyer", buyer, "--price", "900.00:CNY",
+              "--exchange", "data-exchange", "--reference", "all", "--also", buyer, "--out", signed)
+    trade.run(BUYER, "cosign", signed)
+    placed = trade.answer(BUYER, "submit", signed)
+    seen = trade.answer(BUYER, "buy", placed["receipt"]["results"][0]["subject"], "-o", "owned/", "--inspect")
+    files = top_level(trade.home(BUYER) / "owned")
+    expect(f"all four editions come before the payment: {files}", seen["status"] == "DELIVERED" and len(files) == 4)
+
+
 def subscription(bin_dir: str) -> None:
     """A series runs with a correction, a renewal and a refund, and only the exchange acts again, for a new price."""
     with Trade(bin_dir) as trade:
@@ -74,6 +85,9 @@ def subscription(bin_dir: str) -> None:
         trade.run(SELLER, "publish", asset, write_day(trade, "2026-12-29.csv"))
         expect("and the editions go on", trade.answer(BUYER, "fetch", asset, "-o", "rain/")["received"] == 1)
         prove_edition(trade, asset, bought["order"])
+        account = trade.answer(BUYER, "trade", "show", bought["order"])["account"]
+        expect(f"a correction is not a period: {account}", (account["periods_owed"], account["periods_obtained"]) == (90, 3))
+        inspect_before_owning(trade, asset)
 
 
 CASES = [subscription]

@@ -18,6 +18,7 @@ from .proof.trust import Trust, verify_trust
 from .proof.voucher import Anchor, Fact, verify
 from .signatures import PublicKey
 from .tables import Report, Table
+from .trade.account import OrderAccount
 from .trade.api import Answer, AsyncApi
 from .trade.assets import Sale, Step
 from .trade.call_offer import CallOffer, Route
@@ -46,9 +47,9 @@ from .units import from_now, money
 __all__ = [
     "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Complaint",
     "Customer", "Deposit", "DescribedRoute", "Edition", "Event", "Fact", "Fetched", "FolderUpdate", "Grant", "HeldEdition",
-    "HeldLicence", "Holding", "Listing", "Meter", "Money", "Node", "Offer", "Order", "Outcome", "OutcomeUnknown", "Parameter", "Party",
-    "Payment", "Plan", "PrivateKey", "Profile", "ProvenEdition", "PublicKey", "Purchase", "Quote", "Refused", "Renewal", "Report",
-    "Route", "Sale", "SanquanError", "Series", "Share", "Signer", "Step", "Table", "Tariff", "Trade", "Transaction", "Trust",
-    "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify", "verify_edition", "verify_trade", "verify_trust",
-    "wire",
+    "HeldLicence", "Holding", "Listing", "Meter", "Money", "Node", "Offer", "Order", "OrderAccount", "Outcome", "OutcomeUnknown",
+    "Parameter", "Party", "Payment", "Plan", "PrivateKey", "Profile", "ProvenEdition", "PublicKey", "Purchase", "Quote", "Refused",
+    "Renewal", "Report", "Route", "Sale", "SanquanError", "Series", "Share", "Signer", "Step", "Table", "Tariff", "Trade",
+    "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify", "verify_edition",
+    "verify_trade", "verify_trust", "wire",
 ]

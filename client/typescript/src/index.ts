@@ -34,6 +34,7 @@ export { type Book, type BookTable, type Invoice, joinPages } from "./trade/book
 export type { CallOffer } from "./trade/call_offer.js";
 export { type Approval, assetAsSeen, type Case } from "./trade/cases.js";
 export { type EditionFile, editionOperation, type EditionOptions, type EditionQuery } from "./trade/editions.js";
+export type { OrderAccount } from "./trade/account.js";
 export type { Complaint, Deposit } from "./trade/escrow.js";
 export type { Customer, HeldLicence, Holding } from "./trade/holdings.js";
 export type { Listing, ListingOptions, PlanChange, Share } from "./trade/listings.js";

@@ -53,9 +53,7 @@ const [{ asset, listing }, once] = sales;
 test("a trial leads to a subscription at an agreed price", async () => {
   await seller.publish(asset, write("tide-2026-12-28.csv"));
   await assert.rejects(buyer.renew(asset), { code: "NOTHING_TO_RENEW" });
-  const trial = await approved(
-    await seller.listings.addPlan(listing, { name: "trial", term: "7d", trial: true, history: "0s" }),
-  );
+  const trial = await approved(await seller.listings.addPlan(listing, { name: "trial", term: "7d", trial: true }));
   assert.equal(String((await buyer.listings.plans(asset)).map(({ plan }) => plan.name)), "trial,month");
   assert.deepEqual(numbers((await buyer.buy(trial, { to })).editions), [2]);
   await assert.rejects(buyer.fetch(asset, { to: beside("first.csv"), edition: 1 }), { code: "EDITION_NOT_INCLUDED" });
@@ -66,6 +64,7 @@ test("a trial leads to a subscription at an agreed price", async () => {
   assert.deepEqual([await buyer.offers.list(), standing.until > new Date()], [[standing], true]);
   const { order } = await buyer.buy(listing, { to, maxPrice: "200.00:CNY" });
   assert.deepEqual([`${order.price}`, order.deposit.subscription], ["CNY 200.00", true]);
+  assert.deepEqual([`${order.account.held}`, order.account.periodsOwed], ["CNY 200.00", 30]);
   assert.equal((await buyer.buy(listing, { to })).order.id, order.id);
   assert.deepEqual(files(), ["000001-tide-2026-12-27.csv", "000002-tide-2026-12-28.csv"]);
 });

@@ -26,7 +26,7 @@ export interface Outcome {
 
 /** The sum in dispute. After a partial refund, the order itself holds only what was paid. */
 export const priceOf = ({ deposit, dispute, order }: Case): Money =>
-  (deposit?.status === 'DEPOSIT_DISPUTED' ? deposit.rest : undefined) ??
+  (deposit?.status === 'DEPOSIT_DISPUTED' && !deposit.subscription ? deposit.rest : undefined) ??
   dispute?.price ??
   order.price ?? { currency: 'CNY', amount: '0' };
 
@@ -56,4 +56,15 @@ export function outcomeOf(found: Case): Outcome | undefined {
   if (order.status === 'REFUNDED') return refundOf(price, WHOLE);
   if (order.status !== 'COMPLAINED' && (order.price?.amount ?? '0') === price.amount) return refundOf(price, 0);
   return ruling && refundOf(price, ruling.refund_basis_points);
+}
+
+/** How a settlement divides the rest of a deposit. Missed periods go back without a ruling. */
+export function fateOf({ status, rest, returning, refund_basis_points }: api.Deposit): Outcome {
+  if (refund_basis_points || status !== 'DEPOSIT_OPEN' || !returning) return refundOf(rest, refund_basis_points ?? 0);
+  const basisPoints = Number((BigInt(returning.amount || 0) * BigInt(WHOLE)) / BigInt(rest.amount));
+  return {
+    basisPoints,
+    back: returning,
+    kept: { ...rest, amount: String(BigInt(rest.amount) - BigInt(returning.amount || 0)) },
+  };
 }

@@ -22,7 +22,8 @@ _RENEWAL_RETRY_SECONDS = 60
 
 def is_renewal_due(holding: Holding, now: datetime) -> bool:
     """In the last quarter of the latest licence, but at most three days before its end."""
-    return holding.until - now <= min((holding.until - holding.licences[-1].start) / 4, _RENEW_BEFORE_MAX)
+    end = holding.editions_until or holding.until
+    return end - now <= min((end - holding.licences[-1].start) / 4, _RENEW_BEFORE_MAX)
 
 
 class Follower:

@@ -6,7 +6,7 @@ from datetime import datetime
 
 from .. import answers
 from .session import Session, collect, segment
-from .values import text_of, time_of
+from .values import optional_time_of, text_of, time_of
 
 
 @dataclass(frozen=True)
@@ -39,6 +39,7 @@ class Holding:
     listing: str | None = field(repr=False)
     licences: tuple[HeldLicence, ...] = field(repr=False)  # oldest first, with those that have ended
     raw: answers.Holding = field(repr=False, compare=False)
+    editions_until: datetime | None = field(default=None, repr=False)  # of a subscription, whose licence can last longer
 
 
 @dataclass(frozen=True)
@@ -87,7 +88,8 @@ class AsyncHoldings:
         return Holding(asset=raw["asset"], title=text_of(raw["title"], self._session.language), running=raw["running"],
                        until=time_of(raw["until_ms"]), uses_left=_uses_left(raw), subscription=raw["subscription"],
                        renews=raw["renews"] or None, listing=raw["listing"] or None,
-                       licences=tuple(map(_read_licence, raw["licences"])), raw=raw)
+                       licences=tuple(map(_read_licence, raw["licences"])), raw=raw,
+                       editions_until=optional_time_of(raw.get("editions_until_ms")))
 
 
 async def optional_holding(session: Session, asset: str) -> Holding | None:

@@ -140,12 +140,14 @@ class AsyncListings:
                        until: datetime | Duration | None = None, reference: str | None = None, fee: int | None = None) -> Listing:
         """Adds a plan beside one of your listings, with its other terms. The exchange must approve it.
 
-        A trial is free unless it has a `price`. A repeat returns the first listing, and a new `reference` lists the plan anew.
+        A trial is free unless it has a `price`, and has no earlier editions unless you pass a `history`.
+        A repeat returns the first listing, and a new `reference` lists the plan anew.
         `fee` is the exchange's share in basis points, and its present tariff by default.
         """
         require(price or trial, "MISSING_FIELD", "pass a `price`; only a trial is free by default")
         model = await self.get(beside)
         plan = replace(model.plan or Plan(), name=name, trial=trial)
+        plan = replace(plan, history=Plan().history) if trial else plan
         plan = replace(plan, history=plan.history if history is None else history,
                        subscription=plan.subscription if subscription is None else subscription)
         return await self._derive(model, plan.to_wire(), price, term, until, reference, fee)

@@ -11,6 +11,7 @@ from ..amounts import Money, Price
 from ..errors import Refused, SanquanError, require
 from ..proof.trade import verify_trade
 from .. import payment_references
+from .account import OrderAccount, read_account
 from .escrow import Complaint, Deposit, read_complaint, read_deposit
 from .holdings import optional_holding
 from .listings import AsyncListings, Listing
@@ -62,6 +63,7 @@ class Order:
     renewed_by: str | None = field(default=None, repr=False)
     refunded: Money | None = field(default=None, repr=False)  # what the seller has given back with `orders.refund`
     refundable: Money | None = field(default=None, repr=False)  # what it still can
+    account: OrderAccount | None = field(default=None, repr=False)
 
 
 async def renewal_of(session: Session, order: str) -> tuple[str, Order | None]:
@@ -278,7 +280,8 @@ class AsyncOrders:
             content=answer.get("ordered_content") or None, delivered=record["delivered"] or None,
             paid={payee: Money(price.currency, minor, price.places) for payee, minor in paid.items()} if price else {}, raw=answer,
             deposit=await read_deposit(deposit, self._session.currencies) if deposit else None, complaint=read_complaint(answer),
-            remedies=tuple(remedy["kind"] for remedy in answer.get("remedies", [])), refunded=refunded, refundable=refundable)
+            remedies=tuple(remedy["kind"] for remedy in answer.get("remedies", [])), refunded=refunded, refundable=refundable,
+            account=await read_account(answer.get("account"), self._session.currencies))
         if not holding:
             return order
         return replace(order, edition=holding["edition"] or None, renews=holding["renews"] or None,

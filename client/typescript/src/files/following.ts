@@ -40,9 +40,9 @@ function mayPass(error: unknown): error is SanquanError {
 }
 
 /** In the last quarter of the latest licence, but at most three days before its end. */
-export function isRenewalDue({ until, licences }: Holding, nowMs: number): boolean {
-  const lengthMs = until.getTime() - (licences.at(-1)?.start.getTime() ?? 0);
-  return until.getTime() - nowMs <= Math.min(lengthMs / 4, RENEW_BEFORE_MS_MAX);
+export function isRenewalDue({ until, editionsUntil: end = until, licences }: Holding, nowMs: number): boolean {
+  const lengthMs = end.getTime() - (licences.at(-1)?.start.getTime() ?? 0);
+  return end.getTime() - nowMs <= Math.min(lengthMs / 4, RENEW_BEFORE_MS_MAX);
 }
 
 class Renewer {

@@ -1,7 +1,7 @@
 // `client.holdings`: a customer's licences and packages for one asset, taken together.
 import type * as api from "../generated/answers.js";
 import type { Session } from "./session.js";
-import { segment, timeOf } from "./values.js";
+import { optionalTimeOf, segment, timeOf } from "./values.js";
 
 export interface HeldLicence {
   grant: string;
@@ -21,6 +21,8 @@ export interface Holding {
   running: boolean;
   /** When the last licence ends. */
   until: Date;
+  /** When a subscription stops bringing new editions. Its licence can last longer. */
+  editionsUntil?: Date;
   /** Of all running packages together. */
   usesLeft?: number;
   subscription: boolean;
@@ -69,6 +71,7 @@ export class Holdings {
       title: this.session.text(raw.title),
       running: raw.running,
       until: timeOf(raw.until_ms),
+      editionsUntil: optionalTimeOf(raw.editions_until_ms),
       usesLeft: optionalCount(raw.uses_left),
       subscription: raw.subscription,
       renews: raw.renews || undefined,

@@ -5,6 +5,7 @@ import type * as decoded from "../generated/decoded.js";
 import type { Outcome } from "../http/answers.js";
 import { verifyTrade } from "../proof/trade.js";
 import type { Operation } from "../transaction.js";
+import { type OrderAccount, readAccount } from "./account.js";
 import { type Complaint, type Deposit, readComplaint, readDeposit } from "./escrow.js";
 import { optionalHolding } from "./holdings.js";
 import { Listings } from "./listings.js";
@@ -54,6 +55,7 @@ export interface Order {
   /** What the seller has given back with `orders.refund`, and what it still can. */
   refunded?: Money;
   refundable?: Money;
+  account?: OrderAccount;
   raw: Pick<api.OrderAnswer, "order"> & Partial<api.OrderAnswer>;
 }
 
@@ -323,6 +325,7 @@ export class Orders {
       delivered: order.delivered || undefined,
       paid,
       deposit: deposit && (await readDeposit(this.session, deposit)),
+      account: await readAccount(this.session, raw.account),
       complaint: readComplaint(raw),
       remedies: remedies.map(({ kind }) => kind),
       edition: holding?.edition || undefined,

@@ -36,7 +36,8 @@ export function planTerms({ name, subscription, history, trial }: PlanOptions, m
   return {
     name: name ?? model.name,
     subscription: subscription ?? model.subscription,
-    history_ms: historyMs ?? model.history_ms,
+    // A trial that inherited the history would give the archive away.
+    history_ms: historyMs ?? (trial ? "0" : model.history_ms),
     trial: trial ?? model.trial,
   };
 }

@@ -36,6 +36,7 @@ import { loadTimes, story } from '../../shared/orders/story';
 import { deliveredAnother, deliveryDeadline, loadContact, loadOrderView } from '../../shared/orders/view';
 import { isClosed, loadListing, type Order } from '../../shared/records/records';
 import { saveTradeVoucher } from '../../shared/vouchers/trade-voucher';
+import AccountCard from './AccountCard.vue';
 import MoneyCard from './MoneyCard.vue';
 import OrderFacts from './OrderFacts.vue';
 import SealedCard from './SealedCard.vue';
@@ -148,6 +149,7 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
       <div class="stack">
         <DepositCard v-if="view.deposit" :deposit="view.deposit" />
         <MoneyCard v-else-if="view.order.price || !view.calls?.price" :view="view" />
+        <AccountCard v-if="view.account && (view.order.price || view.account.until_ms)" :account="view.account" />
         <OrderFacts :view="view" :contact="extras.data?.contact" />
       </div>
     </div>

@@ -3,7 +3,8 @@ import type { api } from '@sanquan/client';
 import { hasPassed, money, t, type Beat } from '../../frame';
 
 /** The steps that are left for a deposit without an open complaint. */
-export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points, subscription }: api.Deposit): Beat[] {
+export function depositSteps(deposit: api.Deposit): Beat[] {
+  const { buyer, rest, term_ends_ms, refund_basis_points, subscription, returning } = deposit;
   const left = money(rest);
   if (subscription && !hasPassed(term_ends_ms)) {
     const detail = t(
@@ -17,9 +18,10 @@ export function depositSteps({ buyer, rest, term_ends_ms, refund_basis_points, s
     : t('始终未结算任何调用的，预付款退回买方。', 'If no call is ever claimed, the deposit goes back to the buyer.');
   const payout = {
     title: t('结算预付款', 'Settlement of the deposit'),
-    detail: refund_basis_points
-      ? unserved
-      : t('无人投诉的，余额归卖方。', 'Without a complaint, the rest goes to the seller.'),
+    detail:
+      refund_basis_points || Number(returning?.amount)
+        ? unserved
+        : t('无人投诉的，余额归卖方。', 'Without a complaint, the rest goes to the seller.'),
   };
   if (hasPassed(term_ends_ms)) return [payout];
   const detail = t(

@@ -1,7 +1,7 @@
 // Complaints, and the ways in which money leaves the escrow.
 import { money } from '../../format';
 import { t } from '../../language';
-import { isDisputed, outcomeOf, refundOf, sellsOwnership, type Case } from '../../refunds';
+import { fateOf, isDisputed, outcomeOf, sellsOwnership, type Case } from '../../refunds';
 import { hasRules4 } from '../../state';
 import { subscriptionNote } from './customers';
 import type { Wordings } from './deed';
@@ -163,7 +163,7 @@ export const escrowWordings = {
         ),
         notes: [t('余额继续托管', 'The rest stays in escrow')],
       };
-    const parts = found.deposit && refundOf(found.deposit.rest, found.deposit.refund_basis_points ?? 0);
+    const parts = found.deposit && fateOf(found.deposit);
     const [back, kept] = [money(parts?.back), money(parts?.kept)];
     const rest = isDisputed(found)
       ? t(
