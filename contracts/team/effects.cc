@@ -1,6 +1,7 @@
 #include "contracts/team/effects.h"
 
 #include <algorithm>
+#include <cstdint>
 #include <utility>
 
 #include "contracts/core/checks.h"
@@ -17,6 +18,16 @@
 
 namespace sanquan::contracts {
 namespace {
+
+// SECURITY: an employee could call most of the price a friend's service fee, which no daily sum counts.
+bool diverts_income(const wire::CreateListing& terms) {
+    constexpr std::uint64_t kServiceFeesMax = 1'000;
+    std::uint64_t points = 0;
+    for (const wire::SplitShare& share : terms.split()) {
+        points += share.part() == wire::SERVICE_FEE ? share.basis_points() : 0;
+    }
+    return points > kServiceFeesMax;
+}
 
 // Each overload judges one table.
 struct EffectPowers {
@@ -68,7 +79,8 @@ struct EffectPowers {
 
     Verdict operator()(const Passage& /*passage*/,
                        const Written<wire::ListingRecord>& listing) const {
-        return title_if(is_put_on_sale(listing) && listing.after->terms().exclusive());
+        const wire::CreateListing& terms = listing.after->terms();
+        return title_if(is_put_on_sale(listing) && (terms.exclusive() || diverts_income(terms)));
     }
 
     Verdict operator()(const Passage& passage,
