@@ -93,16 +93,28 @@ void IncludedEditions::add_order(const ReadView& view, const Context& now,
         return;
     }
     const Span span = span_of_subscription(view, order);
-    Purchase purchase{.ordered_ms = placed, .from_ms = span.from, .until_ms = span.until};
+    // What was returned because a stop kept it away does not open when that stop ends.
+    const auto deposit = or_blank(find_deposit(view, order.id()));
+    const bool has_returned = deposit->closed_ms() != 0 && !deposit->refunded().amount().empty() &&
+                              has_span(view, order.id());
+    const std::uint64_t paid_ms =
+        has_returned ? obtainable_before(view, now, order).value : UINT64_MAX;
+    Purchase purchase{
+        .ordered_ms = placed, .from_ms = span.from, .until_ms = std::min(span.until, paid_ms)};
     if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED) {
         purchase.paused_ms = complained_at(view, order).value;
     }
     purchases_.push_back(purchase);
     if (const auto account = find_account(view, order.id())) {
         purchase.from_ms = std::min(placed, span.from);
-        purchase.until_ms =
-            std::min(late_editions_end(view, now, order).value, ended_early_at(view, order));
+        purchase.until_ms = std::min(
+            {late_editions_end(view, now, order).value, ended_early_at(view, order), paid_ms});
         purchase.dates = owed_dates(*account);
+        purchases_.push_back(purchase);
+        // An owed period may have been published ahead of its date, and of the order.
+        purchase.from_ms = 0;
+        purchase.until_ms = placed;
+        purchase.dates.from = std::max(purchase.dates.from, placed);
         purchases_.push_back(purchase);
     }
 }

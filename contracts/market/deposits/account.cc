@@ -6,6 +6,7 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/core/rules.h"
 #include "contracts/market/deposits/escrow.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/fixed_terms.h"
@@ -126,27 +127,20 @@ std::map<std::uint64_t, std::uint64_t> obtained_periods(const ReadView& view,
         filled_periods(view, order.asset(), calendar,
                        std::min(account->first_period(), period_at(calendar, TimeMs{paid.from})),
                        period_at(calendar, TimeMs{paid.until - 1}) + 1);
+    const std::uint64_t lead = paid.from - std::min(paid.from, account->from_ms());
     for (std::size_t i = 0; i < entries.size(); ++i) {
-        const std::uint64_t since = i + kRereadEditionsMax >= entries.size()
+        const std::uint64_t begins = period_begin(calendar, entries[i].period()).value;
+        const bool was_ahead =
+            entries[i].since_ms() < order.placed_ms() && order.placed_ms() < begins;
+        const std::uint64_t since = was_ahead || i + kRereadEditionsMax >= entries.size()
                                         ? obtainable_since(view, order, entries[i])
                                         : entries[i].since_ms();
-        if (since < before.value) {
+        // SECURITY: no period earns before its turn, or a seller could fill them all and then sell the series.
+        if (std::max(since, begins - std::min(begins, lead)) < before.value) {
             count(entries[i].period(), fresh.from <= since && since < fresh.until);
         }
     }
     return obtained;
-}
-
-// What has appeared during a stop that still runs has never been obtainable.
-TimeMs obtainable_before(const ReadView& view, const Context& context,
-                         const wire::OrderRecord& order) {
-    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
-    for (const Span& stop : stopped_spans(view, context, order.usage_grant(), *licence)) {
-        if (stop.from <= context.time.value && context.time.value < stop.until) {
-            return TimeMs{stop.from};
-        }
-    }
-    return TimeMs{kUntilDecided};
 }
 
 std::uint64_t first_period_in_grace(const ReadView& view, const wire::Calendar& calendar,
@@ -238,6 +232,19 @@ TimeMs late_editions_end(const ReadView& view, const Context& context,
     return TimeMs{closed == 0 ? end : std::clamp(closed, until, end)};
 }
 
+TimeMs obtainable_before(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order) {
+    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
+    const std::uint64_t closed = or_blank(find_deposit(view, order.id()))->closed_ms();
+    const std::uint64_t moment = closed == 0 ? context.time.value : closed;
+    for (const Span& stop : stopped_spans(view, context, order.usage_grant(), *licence)) {
+        if (stop.from <= moment && moment <= stop.until) {
+            return TimeMs{stop.from};
+        }
+    }
+    return TimeMs{kUntilDecided};
+}
+
 Reckoning reckon(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                  TimeMs before) {
     const auto account = find_account(view, order.id());
@@ -268,6 +275,24 @@ Reckoning reckon(const ReadView& view, const Context& context, const wire::Order
             .periods_owed = owed.periods,
             .periods_obtained = std::min(obtained.periods, owed.periods),
             .periods_missed = missed.ms == 0 ? 0 : missed.periods};
+}
+
+std::uint64_t time_to_look_ms(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order, TimeMs moment) {
+    const std::uint64_t look = parameter(view, context, Parameter::kSubscriptionMonthMs) / 4;
+    const TimeMs earlier{moment.value - std::min(moment.value, look)};
+    if (context.time < earlier) {
+        return 0;
+    }
+    const auto account = find_account(view, order.id());
+    const Reckoning seen = reckon(view, context, order, earlier);
+    const Reckoning all = reckon(view, context, order, TimeMs{moment.value + 1});
+    const Amount usual =
+        fraction_of(amount_of(order.price()), 2 * look, account->until_ms() - account->from_ms());
+    return all.periods_obtained > seen.periods_obtained + 2 &&
+                   excess_of(all.earned, seen.earned) > usual
+               ? look
+               : 0;
 }
 
 }  // namespace sanquan::contracts

@@ -35,6 +35,10 @@ Span owed_dates(const wire::OrderAccountRecord& account);
 TimeMs late_editions_end(const ReadView& view, const Context& context,
                          const wire::OrderRecord& order);
 
+// The beginning of the stop that runs now, or ran when the deposit closed; kUntilDecided without one. Later editions earn nothing.
+TimeMs obtainable_before(const ReadView& view, const Context& context,
+                         const wire::OrderRecord& order);
+
 struct Reckoning {
     Amount earned;
     Amount missed;  // the price of what is overdue
@@ -46,5 +50,10 @@ struct Reckoning {
 // Counts what the buyer could obtain before that moment.
 Reckoning reckon(const ReadView& view, const Context& context, const wire::OrderRecord& order,
                  TimeMs before = TimeMs{kUntilDecided});
+
+// SECURITY: the seller of a dead series could fill every period with junk, and draw the money before the buyer has looked.
+// So this is a quarter of a month if, in that time before `moment`, periods were earned at more than twice the usual pace. Else 0.
+std::uint64_t time_to_look_ms(const ReadView& view, const Context& context,
+                              const wire::OrderRecord& order, TimeMs moment);
 
 }  // namespace sanquan::contracts

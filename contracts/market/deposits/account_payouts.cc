@@ -44,8 +44,9 @@ Amount released_now(const ReadView& view, const Context& context, const wire::Or
     if (deposit_status(view, order.id()) == wire::DEPOSIT_DISPUTED) {
         return amount_of(find_account(view, order.id())->released());
     }
-    return released_by(view, context, order,
-                       std::min(context.time, licence_lost_at(view, context, order)),
+    const std::uint64_t look = time_to_look_ms(view, context, order, context.time);
+    const TimeMs seen{context.time.value - std::min(context.time.value, look)};
+    return released_by(view, context, order, std::min(seen, licence_lost_at(view, context, order)),
                        parameter(view, context, Parameter::kSubscriptionMonthMs));
 }
 

@@ -346,9 +346,12 @@ TimeMs deposit_term_end(const ReadView& view, const Context& context,
 TimeMs deposit_complaints_end(const ReadView& view, const Context& context,
                               const wire::OrderRecord& order) {
     const TimeMs ends = deposit_term_end(view, context, order);
-    return ends.value != kUntilDecided && find_account(view, order.id())
-               ? reach_working_day(view, context, ends)
-               : ends;
+    if (ends.value == kUntilDecided || !find_account(view, order.id())) {
+        return ends;
+    }
+    const std::uint64_t look =
+        has_span(view, order.id()) ? time_to_look_ms(view, context, order, ends) : 0;
+    return reach_working_day(view, context, TimeMs{ends.value + look});
 }
 
 DepositFate deposit_fate(const ReadView& view, const Context& context,

@@ -20,6 +20,8 @@ namespace {
 constexpr std::uint64_t kOwedPeriodsMax = 65'536;
 // BOUND: how far a seller's dates may lag behind the periods that it owes.
 constexpr std::uint64_t kLaggingPeriodsMax = 1'024;
+// A forecast's dates may lead by this much. More is taken for a mistyped year.
+constexpr std::uint64_t kLeadingPeriodsMax = 360;
 
 // An order from before rules version 5 brings editions until its licence's plain end.
 std::uint64_t span_end_of(const ReadView& view, const std::string& order) {
@@ -45,8 +47,10 @@ void fix_periods(const ReadView& view, const wire::OrderRecord& order,
     const auto edition = find_edition(view, order.asset(), std::max(place.edition(), 1U));
     const std::uint64_t delivered =
         edition ? period_at(calendar, edition_moment(view, *edition)) : present;
+    const std::uint64_t latest =
+        delivered <= present + kLeadingPeriodsMax ? std::max(delivered, present) : present + 1;
     std::uint64_t earliest =
-        std::clamp(delivered, present - std::min(present, kLaggingPeriodsMax), present + 1);
+        std::clamp(delivered, present - std::min(present, kLaggingPeriodsMax), latest);
     const bool is_stale =
         earliest < present && promised_periods(view, calendar, earliest + 1, present) != 0;
     std::uint64_t from = period_begin(calendar, is_stale ? present : earliest).value +
@@ -63,7 +67,7 @@ void fix_periods(const ReadView& view, const wire::OrderRecord& order,
     if (last <= present + kOwedPeriodsMax) {
         *account.mutable_calendar() = calendar;
         account.set_dated_from_ms(from);
-        account.set_first_period(earliest);
+        account.set_first_period(std::min(earliest, present + 1));
     }
 }
 
