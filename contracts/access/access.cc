@@ -4,6 +4,7 @@
 #include "contracts/access/review_access.h"
 #include "contracts/core/explain.h"
 #include "contracts/parties/team_keys.h"
+#include "contracts/rights/clock.h"
 #include "contracts/rights/rights_query.h"
 
 namespace sanquan::contracts {
@@ -47,7 +48,10 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     if (!question.is_sealed && terms->seal && terms->seal->key().empty()) {
         return refuse(Code::kOrderSealed);
     }
-    return check_licensed_file(view, now, *terms, question.use);
+    SANQUAN_TRY_PASS(check_licensed_file(view, now, *terms, question.use));
+    return terms->basis == AccessBasis::kGrant && only_awaits_its_file(view, now, terms->grant)
+               ? refuse(Code::kEditionStopped)
+               : kPass;
 }
 
 }  // namespace

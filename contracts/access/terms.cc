@@ -15,6 +15,7 @@
 #include "contracts/money/meter_records.h"
 #include "contracts/odrl/odrl.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/delivery_stops.h"
 #include "contracts/rights/earlier_content.h"
 #include "contracts/rights/succession.h"
 #include "contracts/rights/use_chain.h"
@@ -106,6 +107,16 @@ AccessTerms with_server(const ReadView& view, const Context& now, const AccessQu
     const auto order = peek_existing<tables::Order>(view, terms.order);
     std::vector<Heir> servers = heirs_of(view, *order);
     if (servers.empty()) {
+        return terms;
+    }
+    // The licence gains the time for which the last heir is stopped, so nobody else serves it meanwhile.
+    const auto is_running = [&](Span stop) {
+        return stop.from <= now.time.value && now.time.value < stop.until;
+    };
+    if (const std::string& heir = servers.back().organisation;
+        frozen_until(view, now, keys::organisation(heir)) != 0 ||
+        std::ranges::any_of(stops_of_hosting(view, now.time, terms.asset, heir), is_running)) {
+        terms.seller = heir;
         return terms;
     }
     servers.insert(servers.begin(), {order->seller()});

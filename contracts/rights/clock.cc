@@ -122,8 +122,10 @@ Spans stops_of_files(const ReadView& view, const Context& context, const wire::G
     add_spans(stops_of_edition(view, code, purchase.delivered), spans);
     if (purchase.delivered != peek_asset(view, code)->content()) {
         const auto edition = find_edition(view, code, edition_with(view, code, purchase.delivered));
-        const Span uncorrected{
-            0, edition && edition->replaced_by() != 0 ? edition->replaced_ms() : kUntilDecided};
+        // A verdict on a single file refuses its whole licence, corrections too.
+        const Span uncorrected{0, is_live_data(view, code) && edition && edition->replaced_by() != 0
+                                      ? edition->replaced_ms()
+                                      : kUntilDecided};
         add_spans(common_spans(stops_of_data(view, context, code, purchase, licence.holder()),
                                {uncorrected}),
                   spans);
@@ -192,6 +194,20 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
                     const wire::GrantRecord& licence) {
     return merged_spans(stops_of_licence(view, context, id, licence, purchase_of(view, licence)));
+}
+
+bool only_awaits_its_file(const ReadView& view, const Context& context, std::string_view id) {
+    const auto licence = peek_existing<tables::Grant>(view, id);
+    const std::uint64_t now = context.time.value;
+    if (!context.has(Change::kEditionStopsAreStops) || now < licence->valid_until_ms()) {
+        return false;
+    }
+    const Purchase purchase = purchase_of(view, *licence);
+    const auto is_running = [&](Span stop) { return stop.from <= now && now < stop.until; };
+    Spans past = stops_of_licence(view, context, id, *licence, purchase);
+    std::erase_if(past, is_running);
+    return std::ranges::any_of(stops_of_files(view, context, *licence, purchase), is_running) &&
+           now >= end_after({purchase.start_ms, licence->valid_until_ms()}, std::move(past));
 }
 
 std::set<std::string> sellers_of_paid_licences(const ReadView& view, std::string_view code) {

@@ -33,6 +33,10 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
                     const wire::GrantRecord& licence);
 
+// Whether the licence would have ended but for a stop of its file that still runs. It then gives no other edition either,
+// because it would otherwise give them for ever.
+bool only_awaits_its_file(const ReadView& view, const Context& context, std::string_view id);
+
 // Those who sold the asset's paid licences, or serve them in a seller's place.
 std::set<std::string> sellers_of_paid_licences(const ReadView& view, std::string_view code);
 
