@@ -126,6 +126,7 @@ class InvoiceTable {
         }
         invoice.is_credit_note = invoice.is_credit_note || total.is_negative;
         invoice.total = total.units;
+        SANQUAN_TRY_ASSIGN(invoice.currency, totals_.currency(row, invoice.currency));
         return {};
     }
 

@@ -4,6 +4,7 @@
 #include <set>
 #include <string_view>
 
+#include "client/books/unread_money.h"
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/import/sheets/column_report.h"
@@ -11,41 +12,16 @@
 #include "client/import/trades/cell_words.h"
 #include "client/support/money_text.h"
 #include "client/support/visible.h"
-#include "ledger/display/word_tables.h"
 
 namespace sanquan::books {
 namespace {
-
-// A run of this many digits is a date or a code, unless its heading speaks of money.
-constexpr std::size_t kCodeDigitsLeast = 8;
-
-bool heading_has(const imports::SheetCell& heading, std::string_view kind) {
-    static const auto kRows = word_rows("invoice_headings");
-    std::string words;
-    for (const WordRow& row : kRows) {
-        if (row[0] == kind) {
-            words = row[1];
-        }
-    }
-    std::ranges::replace(words, ' ', '|');
-    return imports::mentions(imports::simplified_cell(heading.text), words);
-}
-
-bool looks_like_money(const std::string& cell) {
-    const std::string number = imports::without_words(
-        imports::simplified_cell(cell), "¥|￥|$|€|£|万|元|人民币|cny|rmb|usd|eur|hkd|yuan");
-    if (number.find_first_not_of(imports::kCellDigits) == std::string::npos) {
-        return number.size() < kCodeDigitsLeast && !number.starts_with('0');
-    }
-    return number.find_first_not_of("0123456789.,' )", number.find_first_not_of("-+( ")) ==
-           std::string::npos;
-}
 
 // A table's totals come from one source: `total`, or `net` with `tax`, or `amount`.
 void choose_money_columns(imports::SheetTable& table) {
     auto& columns = table.columns;
     const auto says = [&table](const char* field, std::string_view kind) {
-        return !table.choices.contains(field) && heading_has(table.cell(table.header, field), kind);
+        return !table.choices.contains(field) &&
+               heading_has(table.cell(table.header, field).text, kind);
     };
     // Headings are matched without their notes, but the note of 金额（不含税） decides what it is.
     for (const char* field : {"total", "amount"}) {
@@ -100,9 +76,8 @@ InvoiceTotals::InvoiceTotals(imports::SheetTable& table, const Language& languag
     for (std::size_t i = 0; i < headings.size(); ++i) {
         const bool is_read =
             std::ranges::any_of(table.columns, [i](const auto& one) { return one.second == i; });
-        const bool is_money = heading_has(headings[i], "money-words");
-        if (!is_read && (is_money || !heading_has(headings[i], "count-words"))) {
-            unread_.push_back({i, is_money});
+        if (!is_read) {
+            unread_.push_back(i);
         }
     }
 }
@@ -122,6 +97,26 @@ Result<InvoiceTotal> InvoiceTotals::read(const imports::SheetRow& row) const {
     }
     SANQUAN_TRY(check_no_other_money(row));
     return read_cell(row, "amount");
+}
+
+Result<std::string> InvoiceTotals::currency(const imports::SheetRow& row,
+                                            const std::string& stated) const {
+    std::set<std::string> named{stated};
+    for (const char* field : {"new-total", "total", "net", "tax", "amount"}) {
+        if (const std::string& cell = table_.cell(row, field).text; !cell.empty()) {
+            named.insert(currency_named(table_.cell(table_.header, field).text));
+            named.insert(currency_named(cell));
+        }
+    }
+    named.erase("");
+    if (named.size() > 1) {
+        return fail(
+            Code::kBadAmount,
+            language_.say("the row and its headings name two currencies, {0} and {1}; keep one",
+                          "该行及其表头出现了 {0} 和 {1} 两个币种；请只保留一个",
+                          visible(*named.begin()), visible(*named.rbegin())));
+    }
+    return named.empty() ? "" : *named.begin();
 }
 
 Result<InvoiceTotal> InvoiceTotals::read_cell(const imports::SheetRow& row,
@@ -177,18 +172,16 @@ Result<InvoiceTotal> InvoiceTotals::add_tax(const imports::SheetRow& row) const 
 
 Status InvoiceTotals::check_no_other_money(const imports::SheetRow& row) const {
     const std::string amount = imports::plain_cell(table_.cell(row, "amount").text);
-    const auto other = std::ranges::find_if(unread_, [&](const UnreadColumn& column) {
-        const std::string cell = column.index < row.cells.size()
-                                     ? imports::plain_cell(row.cells[column.index].text)
-                                     : "";
-        const bool has_sum = cell.find_first_of("123456789") != std::string::npos;
-        return cell != amount && (has_sum ? column.is_named_money || looks_like_money(cell)
-                                          : amount.empty() && imports::mentions(cell, "元整|圆整"));
+    const auto other = std::ranges::find_if(unread_, [&](std::size_t column) {
+        const auto text_in = [column](const imports::SheetRow& one) {
+            return column < one.cells.size() ? one.cells[column].text : "";
+        };
+        return UnreadCell{text_in(table_.header), text_in(row)}.casts_doubt_on(amount);
     });
     if (other == unread_.end()) {
         return {};
     }
-    const std::string heading = visible(imports::column_name(table_, other->index));
+    const std::string heading = visible(imports::column_name(table_, *other));
     const auto option = [this](const char* field, std::size_t column) {
         return visible(imports::columns_option(table_, {{field, column}}));
     };
@@ -199,7 +192,7 @@ Status InvoiceTotals::check_no_other_money(const imports::SheetRow& row) const {
                         "with VAT, add {1}; to invoice all that is open, add --columns total=",
                         "该行没有价税合计，且“{0}”列未被读取。如该列即价税合计，请加 {1}；"
                         "如按全部待开票金额登记，请加 --columns total=",
-                        heading, option("total", other->index)));
+                        heading, option("total", *other)));
     }
     const std::size_t column = table_.columns.at("amount");
     return fail(Code::kBadAmount,

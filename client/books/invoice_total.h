@@ -24,12 +24,11 @@ class InvoiceTotals {
     // The total with VAT. kBadAmount if it is unreadable, or if other money in the row leaves it in doubt.
     [[nodiscard]] Result<InvoiceTotal> read(const imports::SheetRow& row) const;
 
-  private:
-    struct UnreadColumn {
-        std::size_t index = 0;
-        bool is_named_money = false;
-    };
+    // The currency that is `stated`, or that the row's sums or their headings name; empty if none. kBadAmount if they differ.
+    [[nodiscard]] Result<std::string> currency(const imports::SheetRow& row,
+                                               const std::string& stated) const;
 
+  private:
     [[nodiscard]] Result<InvoiceTotal> read_cell(const imports::SheetRow& row,
                                                  const char* field) const;
     [[nodiscard]] Result<InvoiceTotal> add_tax(const imports::SheetRow& row) const;
@@ -37,7 +36,7 @@ class InvoiceTotals {
 
     const imports::SheetTable& table_;
     Language language_;
-    std::vector<UnreadColumn> unread_;  // those that may hold money
+    std::vector<std::size_t> unread_;  // the columns that may hold money
     char decimal_sign_ = '\0';
 };
 

@@ -3,7 +3,7 @@ import { invoiceHeadings } from 'virtual:vocabulary';
 import { t, text } from '../../../frame';
 import { faultOf, isPlaceholder, isRoundedCode, plainCell, widthOf, type Row } from '../../../shared/sheets/cells';
 import type { Sheet } from '../../../shared/sheets/file';
-import { columnName, readTotal, unreadColumns, withMoneyChosen, type Layout } from './total';
+import { columnName, currenciesOf, readTotal, unreadColumns, withMoneyChosen, type Layout } from './total';
 import { invoiceMonth, invoiceNumber, numberAdvice, upperCell } from './values';
 
 /** An empty text was not given. */
@@ -85,6 +85,12 @@ function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'p
   const reading = readTotal(table, row);
   if ('fault' in reading) return reading.fault;
   const { total } = reading;
+  const [currency = '', second] = currenciesOf(table, row, upperCell(cell('currency')).replace(/RMB|人民币/, 'CNY'));
+  if (second)
+    return t(
+      `该行及其表头出现了 ${currency} 和 ${second} 两个币种，请只保留一个。`,
+      `The row and its headings name two currencies, ${currency} and ${second}. Keep one.`,
+    );
   const [isNegative, isNamedCredit] = [/^-./.test(total), /credit|红/i.test(cell('document'))];
   if (isNegative && cell('document') && !isNamedCredit)
     return t('只有红字发票的金额可以为负。', 'Only a credit note can be negative.');
@@ -94,7 +100,7 @@ function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'p
     month,
     issuer: upperCell(cell('issuer')),
     sale: cell('sale'),
-    currency: upperCell(cell('currency')).replace(/RMB|人民币/, 'CNY'),
+    currency,
     total: isNegative ? total.slice(1) : total,
     isCredit: isNegative || isNamedCredit,
   };

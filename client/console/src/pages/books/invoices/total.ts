@@ -1,8 +1,8 @@
 // What a list says about each total, as in client/books/invoice_total.cc.
 // A row without a total covers all that is open, so a sum that went unread would be recorded as quite another one.
-import { invoiceHeadings } from 'virtual:vocabulary';
 import { t } from '../../../frame';
 import { isPlaceholder, plainCell, type Row } from '../../../shared/sheets/cells';
+import { castsDoubt, currencyNamed, headingHas } from './unread-money';
 
 /** A field that the table lacks has the column -1. */
 export interface Layout {
@@ -12,18 +12,6 @@ export interface Layout {
 
 /** A total may have a minus sign. It is empty if the row holds no money. */
 type Reading = { total: string } | { fault: string };
-
-function headingHas(heading: string | undefined, kind: string): boolean {
-  const plain = plainCell(heading).toLowerCase();
-  const english = plain.split(/[^a-z]+/);
-  return (invoiceHeadings.get(kind) ?? []).some((word) => (/^[a-z]/.test(word) ? english : plain).includes(word));
-}
-
-/** A run of eight digits or more is a date or a code. */
-function looksLikeMoney(cell: string): boolean {
-  const number = cell.replace(/[¥￥$€£万元]|人民币|CNY|RMB|USD|EUR|HKD|yuan/gi, ' ');
-  return /^[-+( ]*[\d.,' )]+$/.test(number) && !/^(0\d*|\d{8,})$/.test(number);
-}
 
 /** A table's totals come from one source: `total`, or `net` with `tax`, or `amount`. */
 export function withMoneyChosen(header: Row, found: Layout['columns']): Layout['columns'] {
@@ -63,12 +51,9 @@ function addTax(net: string, tax: string): Reading {
 
 function doubtOfOtherMoney(layout: Layout, row: Row): string | undefined {
   const amount = plainCell(row.cells[layout.columns.amount]);
-  const other = unreadColumns(layout, row).find((at) => {
-    const [cell, heading] = [plainCell(row.cells[at]), layout.header.cells[at]];
-    const isNamedMoney = headingHas(heading, 'money-words');
-    if (cell === amount || (!isNamedMoney && headingHas(heading, 'count-words'))) return false;
-    return /[1-9]/.test(cell) ? isNamedMoney || looksLikeMoney(cell) : !amount && /[元圆]整/.test(cell);
-  });
+  const other = unreadColumns(layout, row).find((at) =>
+    castsDoubt(layout.header.cells[at], plainCell(row.cells[at]), amount),
+  );
   if (other === undefined) return undefined;
   const [unread, vague] = [other, layout.columns.amount].map((at) => columnName(layout, at));
   return amount
@@ -97,4 +82,13 @@ export function readTotal(layout: Layout, row: Row): Reading {
   if (isFilled('net') || isFilled('tax')) return addTax(sum('net'), sum('tax'));
   const fault = doubtOfOtherMoney(layout, row);
   return fault ? { fault } : { total: sum('amount') };
+}
+
+/** The currency that is `stated`, and those that the row's sums or their headings name. */
+export function currenciesOf({ header, columns }: Layout, { cells }: Row, stated: string): string[] {
+  const filled = ['new-total', 'total', 'net', 'tax', 'amount']
+    .map((field) => columns[field])
+    .filter((at) => cells[at]);
+  const named = filled.flatMap((at) => [header.cells[at], cells[at]]).map(currencyNamed);
+  return [...new Set([stated, ...named])].filter(Boolean);
 }
