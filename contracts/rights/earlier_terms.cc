@@ -13,6 +13,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/grant_chain.h"
+#include "contracts/rights/majority.h"
 #include "contracts/rights/revenue_terms.h"
 
 namespace sanquan::contracts {
@@ -53,12 +54,21 @@ std::vector<Fact> terms_lowered(const ReadView& view, const Context& context,
     return lowered;
 }
 
+// This is how co-owners change the price at which one of them sells, and released programs cannot set lowers_terms.
+bool is_agreed_among_owners(const ReadView& view, const Context& context,
+                            const wire::GrantRight& grant) {
+    const auto asset = peek_asset(view, grant.asset());
+    const auto own = share_of(*asset, grant.holder());
+    return own == kBasisPointsWhole ||
+           (own != 0 && signed_share(view, context, *asset) == kBasisPointsWhole);
+}
+
 }  // namespace
 
 Verdict require_earlier_terms_kept(const ReadView& view, const Context& context,
                                    const wire::GrantRight& grant) {
     if (!context.has(Change::kSecondGrantsKeepTerms) || grant.lowers_terms() ||
-        share_of(*peek_asset(view, grant.asset()), grant.holder()) == kBasisPointsWhole) {
+        is_agreed_among_owners(view, context, grant)) {
         return kPass;
     }
     const auto held = or_blank(peek<tables::Right>(view, grant.asset(), grant.holder()));
