@@ -1,5 +1,7 @@
 """The screen that ends the demo: a purchase, a provenance and an alert, as the ledger gives them to their readers, and the next command."""
 
+import argparse
+import os
 import shlex
 import shutil
 from typing import Any
@@ -76,12 +78,18 @@ def show(views: list[View], label: Name, transcript: str) -> None:
     SCREEN.print(say(f"The whole story is in {transcript}.", f"完整记录见 {transcript}。"))
 
 
-def show_next(stage: Any, out: str, sanquan: str, is_running: bool) -> None:
-    if is_running:
+def show_next(stage: Any, out: str, sanquan: str, options: argparse.Namespace) -> None:
+    """The command repeats this run's choices, so that it meets the same market, language and programs."""
+    setting = ""
+    if options.keep:
         buyer, listing = stage.licences.next_purchase()
         SCREEN.print(bold(say("Next, buy a licence yourself:", "下一步：亲自购买一份许可")))
         command = [sanquan, "--profile", f"{out}/network", "buy", listing, "-o", f"{out}/files/mine.csv", "--as", buyer]
     else:
         SCREEN.print(bold(say("Next, keep the market running, and buy in its shop:", "下一步：让市场保持运行，到商城亲自购买")))
-        command = ["./demo", "--keep"]
-    SCREEN.print(f"  {shlex.join(command)}")
+        command = ["./demo", "--keep", *(["--data", str(options.data)] if options.data else [])]
+        if build := os.environ.get("SANQUAN_BUILD_DIR"):
+            setting = f"SANQUAN_BUILD_DIR={shlex.quote(build)} "
+    if options.lang:
+        command += ["--lang", options.lang]
+    SCREEN.print(f"  {setting}{shlex.join(command)}")

@@ -205,7 +205,7 @@ def main():
         sanquan = shown(os.path.join(binaries, "sanquan"))
         summary.show(figures, stage, shown(out), sanquan, bool(options.keep))
         last_screen.show(stage.views, market.label, f"{shown(out)}/{TRANSCRIPT}")
-        last_screen.show_next(stage, shown(out), sanquan, bool(options.keep))
+        last_screen.show_next(stage, shown(out), sanquan, options)
     if stage.portal:
         progress.SCREEN.print(say(f"Open the console at {stage.portal}", f"打开控制台：{stage.portal}"))
     return code

@@ -11,7 +11,7 @@ from concurrent.futures import CancelledError
 from pathlib import Path
 from unittest import mock
 
-from scripts.demo import backstage, language, network, outline, progress
+from scripts.demo import backstage, language, last_screen, network, outline, progress
 
 DEADLINE_SECONDS = 30
 
@@ -68,6 +68,17 @@ class Outline(unittest.TestCase):
             self.play(counts)
         self.assertEqual(self.screen.getvalue(), " 1. 标题\n    售出 7 份\n")
         self.assertIn(" 1. 标题\n    a detail\n    售出 7 份\n", self.transcript.getvalue())
+
+    def test_the_next_command_repeats_the_choices_of_this_run(self):
+        self.stage.licences.next_purchase.return_value = ("inn", "L-1")
+        for keep, lang, data, build, ending in (
+            (0, None, None, "", "  ./demo --keep"),
+            (0, "zh", Path("/my data"), "my build", "  SANQUAN_BUILD_DIR='my build' ./demo --keep --data '/my data' --lang zh"),
+            (1, "zh", Path("/my data"), "my build", "--as inn --lang zh"),
+        ):
+            with mock.patch.dict("os.environ", SANQUAN_BUILD_DIR=build):
+                last_screen.show_next(self.stage, "out", "sanquan", mock.Mock(keep=keep, lang=lang, data=data))
+            self.assertTrue(self.screen.getvalue().endswith(ending + "\n"), self.screen.getvalue())
 
     def test_verbose_prints_the_transcript(self):
         with mock.patch.object(progress.SCREEN, "verbose", True):
