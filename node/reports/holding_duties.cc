@@ -51,6 +51,12 @@ bool has_plan(const ReadView& state, const std::string& listing) {
     return contracts::plan_of(state, listing)->has_plan();
 }
 
+// Nobody is advised to pay for a series that has stopped coming. Earlier rules keep their released rows.
+bool is_renewal_unwise(const Agenda& agenda, const std::string& asset) {
+    return agenda.source.context.has(contracts::Change::kSeriesHaveCalendars) &&
+           steps::overdue_since_ms(agenda.state, asset, TimeMs{agenda.now_ms}) != 0;
+}
+
 bool is_outlasted(const Agenda& agenda, const wire::GrantRecord& grant, std::uint64_t end_ms) {
     const contracts::Context& now = agenda.source.context;
     const auto held = contracts::or_blank(contracts::peek<wire::HolderRecord>(
@@ -90,7 +96,9 @@ class HoldingCase {
             return;
         }
         add_listing_news();
-        if (!add_low_package()) {
+        // Calls may be answered although no edition comes.
+        const bool buys_calls = contracts::find_call_offer(agenda_.state, bought_.id()) != nullptr;
+        if (!add_low_package() && (buys_calls || !is_renewal_unwise(agenda_, asset_))) {
             add_end();
         }
     }
@@ -286,7 +294,7 @@ bool is_end_covered(const Agenda& agenda, const wire::GrantRecord& grant, std::u
 }
 
 void suggest_renewal(const Agenda& agenda, const wire::GrantRecord& grant, Item& item) {
-    if (!is_part_of_holding(agenda, grant)) {
+    if (!is_part_of_holding(agenda, grant) || is_renewal_unwise(agenda, grant.asset())) {
         return;
     }
     const auto order = contracts::peek_order(agenda.state, grant.order()).record;

@@ -164,7 +164,7 @@ def open_business(bin_dir):
 
 
 def missing_protections(bin_dir):
-    """`network create` and `doctor` name each protection that is off, and nothing on a strict network."""
+    """`network create` and `doctor` name each protection that is off, and nothing on a strict demo network."""
     for flags, count in (((), 4), (("--strict",), 0)):
         with Network(bin_dir, validators=1, kind="demo", flags=flags) as network:
             network.start()
@@ -175,6 +175,12 @@ def missing_protections(bin_dir):
                                   profile=False).stdout
             expect(f"create names the same: {created}",
                    all(name in created for name in off) and ("protections are off" in created) == bool(off))
+    with Network(bin_dir, validators=1, kind="production", flags=("--strict",)) as network:
+        network.start()
+        said = network.cli("doctor", check=False).stdout
+        expect(f"a recovery without warning is named: {said}", "--parameter party.recovery_notice_periods" in said)
+        refusal = network.cli("meters", check=False).stderr
+        expect(f"a private list says what it lacks: {refusal}", "whose meters" in refusal)
 
 
 CASES = [rules_upgrade, overdue_complaints, open_business, missing_protections]

@@ -58,6 +58,14 @@ std::string offer_text(const Context& context, const trade::Offer& offer) {
                             "价格已含首次下载的使用费 {0}。\n",
                             trade::price_words(context, *offer.first_fee));
     }
+    if (const auto series = offer.about.series(); series.overdue()) {
+        text +=
+            paint(context, 'y',
+                  context.say("warning: this series has been overdue since {0}. Ask its seller "
+                              "whether more editions will come.\n",
+                              "警告：该系列自 {0} 起逾期未更新。请向卖方确认是否还会发布新版次。\n",
+                              time_text({series.due_ms()}, context.zone)));
+    }
     if (offer.is_undeliverable) {
         text += paint(context, 'y',
                       context.say("The seller's service has reported that it cannot deliver all of "

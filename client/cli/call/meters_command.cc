@@ -99,7 +99,9 @@ std::string meter_money(const Context& context, const trade::Meter& meter, Amoun
 
 Status list_meters(Context& context, const MetersFlags& flags) {
     if (flags.as.empty()) {
-        return fail(Code::kAuthenticationRequired);
+        return fail(Code::kAuthenticationRequired,
+                    context.say("say with --as whose meters to show",
+                                "请用 --as 指明要查看哪个机构的计量账户"));
     }
     SANQUAN_TRY_ASSIGN(const auto meters, load_meters(context, flags.as));
     SANQUAN_TRY_ASSIGN(const auto* profile, context.profile());

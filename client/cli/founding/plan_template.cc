@@ -32,7 +32,8 @@ holidays = []  # such as ["2027-01-01", "2027-10-01..2027-10-07"]
 workdays = []  # weekend days that are worked, such as ["2027-10-09"]
 
 # Rule parameters that shall differ from their defaults in docs/PARAMETERS.md.
-# parameters = { "asset.notice_periods" = 5, "order.complaint_periods" = 20 }
+# Set party.recovery_notice_periods, or two offices can replace a company's keys without warning it.
+# parameters = { "party.recovery_notice_periods" = 3, "asset.notice_periods" = 5, "order.complaint_periods" = 20 }
 
 # Provinces, prefectures and the currencies of ISO 4217 are built in. Add others here, or later by proposal.
 regions = []     # such as [{ code = "530102", name_zh = "五华区" }]

@@ -1,5 +1,6 @@
 // The protections that a running network lacks. They are notes, because a network may keep them off for old programs.
 #include <algorithm>
+#include <vector>
 
 #include "client/cli/founding/protections.h"
 #include "client/cli/health/doctor.h"
@@ -25,7 +26,14 @@ Findings check_protections(const Chain& chain, const std::vector<NodeState>& sta
         return findings;  // which knows none of the duties
     }
     client::LedgerClient ledger(chain, {node->address});
-    for (const StrictDuty& duty : kStrictDuties) {
+    std::vector<StrictDuty> duties(kStrictDuties.begin(), kStrictDuties.end());
+    if (rules >= 5 && chain.profile != ChainProfile::kDemo) {
+        // --strict leaves this off, because an honest old program signs a recovery without a draft.
+        duties.push_back({.parameter = "party.recovery_notice_periods",
+                          .without = "Two offices can replace a company's keys without warning it.",
+                          .without_zh = "两个主管部门可不经事先告知即更换企业的全部密钥。"});
+    }
+    for (const StrictDuty& duty : duties) {
         // A node that fails to answer is another finding.
         if (!is_switched_on(ledger, duty.parameter).value_or(true)) {
             findings.push_back(

@@ -101,9 +101,10 @@ std::vector<api::SaleStep> open_steps(const api::AssetSteps& way) {
 
 std::string step_refusal_text(const Context& context, const json::object& refusal) {
     const auto code = find_code(member_text(refusal, "code"));
-    std::string text = "    " + paint(context, 'r', visible(member_text(refusal, "code"))) + ": " +
-                       visible(member_text(refusal, context.say("en", "zh"))) + '\n' +
-                       fact_lines(context, refusal, "facts", kStepFactIndent);
+    std::string text =
+        "    " + paint(context, 'r', visible(member_text(refusal, "code"))) + ": " +
+        refusal_sentence(context, refusal, visible(member_text(refusal, context.say("en", "zh")))) +
+        '\n' + fact_lines(context, refusal, "facts", kStepFactIndent);
     if (const auto wanted = fact_lines(context, refusal, "would_pass", kStepFactIndent);
         !wanted.empty()) {
         text += context.say("    what would pass:\n", "    满足以下条件即可通过：\n") + wanted;

@@ -8,6 +8,7 @@
 #include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/visible.h"
+#include "ledger/model/asset_code.h"
 #include "ledger/model/fact_money.h"
 #include "ledger/model/fact_names.h"
 #include "ledger/model/form_words.h"
@@ -151,10 +152,20 @@ std::string policy_advice(const Context& context, const json::object& result) {
     return text;
 }
 
+// The receipt then offers the company's own region, which would be refused too.
+bool is_registrant_abroad(const json::object& result) {
+    const std::string own = fact_named(result, "would_pass", "region");
+    return find_code(member_text(result, "code")) == Code::kRegionMismatch && !own.empty() &&
+           !is_region_shape(own);
+}
+
 }  // namespace
 
 std::string fact_lines(const Context& context, const json::object& result, std::string_view list,
                        std::size_t indent) {
+    if (list == "would_pass" && is_registrant_abroad(result)) {
+        return {};
+    }
     std::string currency = fact_named(result, list, "currency");
     if (currency.empty()) {
         currency = fact_named(result, "facts", "currency");
@@ -175,6 +186,18 @@ std::string fact_lines(const Context& context, const json::object& result, std::
         text.append(fact_value(context, name, member_text(fact, "value"), currency)).append("\n");
     }
     return text;
+}
+
+std::string refusal_sentence(const Context& context, const json::object& result,
+                             const std::string& usual) {
+    return is_registrant_abroad(result)
+               ? context.say(
+                     "A company abroad cannot register an asset, because an asset's code needs a "
+                     "Chinese region. Ask a member in China to register it and to name you as an "
+                     "owner.",
+                     "资产编码须含中国行政区划代码，因此境外机构不能登记资产。请由境内会员登记，并"
+                     "将贵方列为所有权人。")
+               : usual;
 }
 
 std::string refusal_advice(const Context& context, Code code, const json::object& result) {

@@ -14,6 +14,10 @@ namespace sanquan::cli {
 std::string fact_lines(const Context& context, const boost::json::object& result,
                        std::string_view list, std::size_t indent);
 
+// The `usual` sentence of the result's code, unless its facts show that this would mislead.
+std::string refusal_sentence(const Context& context, const boost::json::object& result,
+                             const std::string& usual);
+
 // What to do about a refusal whose facts do not say so; otherwise empty. `result` may lack its facts.
 std::string refusal_advice(const Context& context, Code code, const boost::json::object& result);
 

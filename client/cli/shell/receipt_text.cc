@@ -49,8 +49,10 @@ std::string result_text(const Context& context, const json::object& result, std:
     }
     const auto known = find_code(code);
     text.append(kFactIndent, ' ');
-    text += known ? std::string(context.chinese ? info(*known).chinese : info(*known).english)
-                  : shown_text(result, context.say("en", "zh"));
+    text += refusal_sentence(
+        context, result,
+        known ? std::string(context.chinese ? info(*known).chinese : info(*known).english)
+              : shown_text(result, context.say("en", "zh")));
     text += '\n';
     const auto add = [&](const char* english, const char* chinese, const std::string& lines) {
         text.append(lines.empty() ? "" : context.say(english, chinese)).append(lines);
