@@ -215,5 +215,5 @@ class Values(unittest.TestCase):
     def test_a_renewal_is_due_shortly_before_the_end(self):
         day = timedelta(days=1)
         for term, left, expected in [(30, 3, True), (30, 4, False), (4, 1, True), (4, 2, False), (4, -1, True)]:
-            holding = SimpleNamespace(until=term * day, licences=[SimpleNamespace(start=0 * day)])
+            holding = SimpleNamespace(until=term * day, editions_until=None, licences=[SimpleNamespace(start=0 * day)])
             self.assertEqual(is_renewal_due(holding, (term - left) * day), expected, (term, left))

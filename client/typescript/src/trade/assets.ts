@@ -55,3 +55,6 @@ export class Assets {
     return readSale(this.session, await this.session.get(`/v1/assets/${segment(asset)}/steps`));
   }
 }
+
+// Released programs import this name from here.
+export type RawStep = api.SaleStep;

@@ -258,3 +258,6 @@ export class Editions {
     return readEdition(edition);
   }
 }
+
+// Released programs import this name from here.
+export type { RawEditionPage } from "../http/answers.js";

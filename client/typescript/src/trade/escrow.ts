@@ -61,3 +61,7 @@ export function readComplaint({
     refundBasisPoints: ruling?.refund_basis_points,
   };
 }
+
+// Released programs import these names from here.
+export type { RawDeposit } from "../http/answers.js";
+export type RawComplaint = Pick<api.OrderAnswer, "dispute_status" | "ruling" | "hearing">;

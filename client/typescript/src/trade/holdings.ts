@@ -118,3 +118,6 @@ export async function runningLicences(session: Session, asset: string): Promise<
   const licences = holdings.filter((one) => one.asset === asset).flatMap((one) => one.licences.map(readLicence));
   return licences.filter(({ start, until }) => start.getTime() <= now && now < until.getTime());
 }
+
+// Released programs import this name from here.
+export type { RawHolding } from "../http/answers.js";

@@ -91,3 +91,6 @@ export class Meters {
     };
   }
 }
+
+// Released programs import this name from here.
+export type { RawMeter } from "../http/answers.js";

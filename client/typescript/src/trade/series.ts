@@ -127,3 +127,6 @@ export function periodOf(frequency: Frequency): string {
   check(/^R\/P[\dT.YMWDHS]+$/.test(frequency), "BAD_REQUEST", `\`updates\` is one of ${words}, or like "R/P10D"`);
   return frequency;
 }
+
+// Released programs import these names from here.
+export type { RawEdition, RawSeries } from "../http/answers.js";

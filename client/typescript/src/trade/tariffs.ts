@@ -63,3 +63,6 @@ export function withFee(
   if (paid > 0) shares.push({ part: "EXCHANGE_FEE", organisation: exchange, basis_points: paid });
   return shares.sort((a, b) => rank("SplitPart", a.part ?? "") - rank("SplitPart", b.part ?? ""));
 }
+
+// Released programs import this name from here.
+export type { RawTariff };
