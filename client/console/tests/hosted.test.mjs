@@ -181,7 +181,7 @@ test('the listing ends with the salesperson’s key, and the administrator keeps
   const administrator = await openDesk(stage, SELLER, { address: '#/team' });
   const { page, main } = administrator;
   await press(page.locator('[data-test=person]', { hasText: 'sell' }), 'Remove');
-  await page.getByRole('dialog').locator('[data-test=commitment]', { hasText: 'Tea harvest' }).first().waitFor();
+  await page.getByRole('dialog').locator('[data-test=commitment]', { hasText: 'Tea by plot' }).first().waitFor();
   await administrator.act('Continue');
   await main.getByRole('heading', { name: 'Ended with a key' }).waitFor();
   for (const box of await main.locator('[data-test=commitment] input').all()) await box.check();
