@@ -5,6 +5,7 @@
 #include "client/cli/books/commands.h"
 #include "client/cli/buy/commands.h"
 #include "client/cli/call/commands.h"
+#include "client/cli/desk/case_command.h"
 #include "client/cli/desk/commands.h"
 #include "client/cli/health/commands.h"
 #include "client/cli/import/commands.h"
@@ -30,6 +31,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_sign_commands(app, context);
     add_status_commands(app, context);
     add_desk_commands(app, context);
+    add_trace_command(app, context);
     add_sell_command(app, context);
     add_publish_command(app, context);
     add_watch_command(app, context);
@@ -58,6 +60,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     call::add_proxy_command(app, context);
     call::add_meters_command(app, context);
     add_prove_command(app, context);
+    add_case_commands(app, context);
     add_verify_command(app, context);
     add_import_commands(app, context);
     add_mirror_command(app, context);

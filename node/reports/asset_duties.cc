@@ -13,6 +13,7 @@
 #include "node/reports/agenda.h"
 #include "node/reports/census.h"
 #include "node/reports/holding_duties.h"
+#include "node/reports/owner_notices.h"
 #include "node/reports/steps/rehearsal.h"
 #include "node/reports/steps/series_facts.h"
 
@@ -242,6 +243,7 @@ void add_objection(Agenda& agenda, const std::string& path,
 
 void add_grant(Agenda& agenda, const std::string& id, const wire::GrantRecord& grant) {
     note_licence(agenda, id, grant);
+    add_gift_notice(agenda, id, grant);
     if (grant.revoked_ms() != 0 || !agenda.is_near_or_past(grant.valid_until_ms()) ||
         !(agenda.asks_about(grant.holder()) || agenda.asks_about(grant.grantor()))) {
         return;
@@ -271,6 +273,7 @@ Status add_asset_duties(Agenda& agenda) {
         }
         if (!contracts::has_ended(asset.status())) {
             const AssetCase matter{agenda, code, asset};
+            add_copy_notice(agenda, code, asset);
             matter.add_registration();
             matter.add_reviews(secrecy, security);
             matter.add_series_approval(secrecy);

@@ -202,6 +202,7 @@ def read_everything(api, market):
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",
             f"/v1/catalogue/datasets/{asset}",
             "/v1/waiting", "/v1/waiting?limit=1&q=a&order=desc", "/v1/market/complaints", f"/v1/stops?subject=asset/{asset}",
+            f"/v1/assets/{asset}/trace", f"/v1/contents/{'0' * 64}",
             f"/v1/reports/descendants?asset={asset}",
             *(f"/v1/reports/{name}" for name in ("market-day", "catalogue", "platforms", "scorecard", "due", "money")),
             f"/v1/assets/{asset}/provenance", f"/v1/rights?asset={asset}", f"/v1/rights?asset={asset}&at={height - 1}",

@@ -12,6 +12,7 @@ from audited_network import audited_network
 from guarantees.play import AUDITOR, DAY, EX, IA, Play, cny, digest, later
 from guarantees.shares import product_of
 from network import expect, wait_for
+from trace_checks import check_trace
 
 LICENCES = 70
 TITLE = 'Rain <b>& "snow" \\'
@@ -140,6 +141,7 @@ def queries(bin_dir):
         market = Market(network)
         rights(market)
         provenance(market)
+        check_trace(market)
         states(market)
         events_ahead(network)
         network.agreed()

@@ -6,5 +6,6 @@
 namespace sanquan::cli {
 
 void add_desk_commands(Subcommand& app, Context& context);
+void add_trace_command(Subcommand& app, Context& context);
 
 }  // namespace sanquan::cli

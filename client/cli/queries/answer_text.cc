@@ -199,6 +199,9 @@ std::string list_text(const Context& context, std::string_view name,
 
 std::string rights_text(const Context& context, json::object answer) {
     const auto grants = member_objects(answer, "grants");
+    // A node names no records to a reader who sees only its own grants.
+    const json::value* records = answer.if_contains("proof_keys");
+    const bool hides_others = records != nullptr && *records == json::array();
     for (const char* field : {"grants", "proof_key", "proof_keys", "stamp"}) {
         answer.stable_erase(field);
     }
@@ -211,6 +214,15 @@ std::string rights_text(const Context& context, json::object answer) {
         grant.stable_erase("grant");
         grant.insert(terms.begin(), terms.end());
         text.append("\n").append(record_text(context, grant, 0));
+    }
+    if (hides_others) {
+        return text +
+               context.say(
+                   "\nyour grants: {0}; in force: {1}\nThose of others are hidden. The owner of a "
+                   "source sees the holders with `sanquan trace`.\n",
+                   "\n本方授权：{0}；当前有效：{1}\n其他各方的授权不可见。来源数据的所有权人可用 "
+                   "`sanquan trace` 查看持有方。\n",
+                   grants.size(), in_force);
     }
     return text + context.say("\ngrants: {0}; in force: {1}\n", "\n授权：{0}；当前有效：{1}\n",
                               grants.size(), in_force);

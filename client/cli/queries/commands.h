@@ -16,7 +16,7 @@ void add_search_command(Subcommand& asset, Context& context);
 // `sanquan export catalogue`.
 void add_export_command(Subcommand& app, Context& context);
 
-// `subject` is an asset code, an order, a voucher's number or file, or the digest of delivered or registered data.
+// `subject` is anything that asset_finder.h knows.
 // `format` is "tree", "dot", "svg" or "prov".
 Status show_provenance(Context& context, const std::string& subject, const std::string& as,
                        const std::string& format);

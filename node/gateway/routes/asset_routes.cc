@@ -17,6 +17,7 @@
 #include "node/gateway/catalogue/search_page.h"
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/content_matches.h"
 #include "node/gateway/views/copy_view.h"
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/grant_terms.h"
@@ -32,6 +33,7 @@
 #include "node/gateway/views/revision_view.h"
 #include "node/gateway/views/sale_view.h"
 #include "node/gateway/views/series_view.h"
+#include "node/gateway/views/trace_view.h"
 #include "node/gateway/views/transaction_view.h"
 
 namespace sanquan::node {
@@ -399,6 +401,20 @@ void add_asset_routes(Router& router, const RouteContextPtr& context) {
          {},
          public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
              return show_provenance(*context, call, viewer);
+         })});
+    router.add(
+        {"GET",
+         "/v1/assets/{code}/trace",
+         {},
+         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+             return trace_answer(context->ledger, context->indexes->history(), call, viewer);
+         })});
+    router.add(
+        {"GET",
+         "/v1/contents/{digest}",
+         {},
+         public_list(router, context, [context](const Call& call, const MaybeViewer& viewer) {
+             return content_matches(context->ledger, call.value("digest"), viewer);
          })});
     router.add("GET", "/v1/assets/{code}/sale", {"seller", "buyer", "basis_points"},
                member_read(context, [context](const Call& call, const Viewer&) {

@@ -69,7 +69,8 @@ Lineage::Lineage(const LedgerService& ledger, const journal::Journal& all, Maybe
 }
 
 // SECURITY: the product's own provenance tells all of this to whoever may list the product.
-json::object Lineage::product_json(const std::string& code, const wire::AssetRecord& asset) {
+json::object Lineage::product_json(const std::string& code) {
+    const auto asset = contracts::load_existing<wire::AssetRecord>(*now_.view, keys::asset(code));
     const auto dataset =
         contracts::load_existing<wire::DatasetRecord>(*now_.view, keys::dataset(code));
     const auto derivation =
@@ -82,10 +83,9 @@ json::object Lineage::product_json(const std::string& code, const wire::AssetRec
     return shown;
 }
 
-void Lineage::add_descendants(const std::string& code, json::object& body) {
+Lineage::Products Lineage::products_of(const std::string& code) {
     std::vector<std::string> found{code};
     std::set<std::string> seen{code};
-    json::array products;
     bool is_full = false;
     // SECURITY: only products that the caller may list fill the answer; otherwise its end would count the hidden ones.
     const auto take = [&](const journal::Row& row) {
@@ -97,10 +97,9 @@ void Lineage::add_descendants(const std::string& code, json::object& body) {
         if (!asset || !may_list(*asset, viewer_)) {
             return true;
         }
-        is_full = products.size() == contracts::kProvenanceNodesMax;
+        is_full = found.size() > contracts::kProvenanceNodesMax;
         if (!is_full) {
             found.push_back(row.asset);
-            products.push_back(product_json(row.asset, *asset));
         }
         return !is_full;
     };
@@ -109,9 +108,16 @@ void Lineage::add_descendants(const std::string& code, json::object& body) {
             .to = to_, .kinds = {journal::Kind::kDerivation}, .asset = found[next]};
         has_journal_ = all_.walk(filter, take).has_value();
     }
-    body["descendants_left_off"] = is_full || !has_journal_;
-    for (std::size_t i = 0; i < products.size(); ++i) {
-        add_trades(found[i + 1], products[i].as_object());
+    found.erase(found.begin());
+    return {std::move(found), is_full || !has_journal_};
+}
+
+void Lineage::add_descendants(const std::string& code, json::object& body) {
+    const Products made = products_of(code);
+    body["descendants_left_off"] = made.left_off;
+    json::array products;
+    for (const std::string& product : made.codes) {
+        add_trades(product, products.emplace_back(product_json(product)).as_object());
     }
     body["descendants"] = std::move(products);
 }

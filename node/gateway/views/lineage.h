@@ -6,6 +6,7 @@
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/visible_journal.h"
@@ -19,6 +20,12 @@ class Lineage {
     Lineage(const LedgerService& ledger, const journal::Journal& all, MaybeViewer viewer,
             Height to);
 
+    struct Products {
+        std::vector<std::string> codes;  // that the viewer may list, nearest first
+        bool left_off = false;
+    };
+    Products products_of(const std::string& code);
+
     // Adds `descendants`, nearest first, and `descendants_left_off`.
     void add_descendants(const std::string& code, boost::json::object& body);
     // Adds `trades`, newest first, and `trades_left_off`. An anonymous caller gets neither.
@@ -28,7 +35,7 @@ class Lineage {
     [[nodiscard]] double work() const;
 
   private:
-    boost::json::object product_json(const std::string& code, const wire::AssetRecord& asset);
+    boost::json::object product_json(const std::string& code);
 
     const journal::Journal& all_;
     StateSnapshot now_;

@@ -168,6 +168,8 @@ Asked target_of(const std::string& path, const std::string& id, const KeyId& key
          {"/v1/services/X-AUDITOR/assets", "/v1/services/X-OWNER/assets"}},
         {"/v1/assets/{code}/steps", {"/v1/assets/" + asset + "/steps", "/v1/assets//steps"}},
         {"/v1/assets/{code}/sale", {"/v1/assets/" + asset + "/sale", "/v1/assets//sale"}},
+        {"/v1/assets/{code}/trace", {"/v1/assets/" + asset + "/trace", "/v1/assets//trace"}},
+        {"/v1/contents/{digest}", {"/v1/contents/" + std::string(64, '0'), "/v1/contents/00"}},
         {"/v1/assets/{code}/provenance",
          {"/v1/assets/" + asset + "/provenance", "/v1/assets//provenance"}},
         {"/v1/catalogue/datasets/{code}",

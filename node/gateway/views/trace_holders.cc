@@ -1,0 +1,106 @@
+#include "node/gateway/views/trace_holders.h"
+
+#include <boost/json/array.hpp>
+#include <cstdint>
+#include <optional>
+#include <utility>
+
+#include "contracts/core/records.h"
+#include "contracts/market/delivery/included_editions.h"
+#include "contracts/rights/asset_records.h"
+#include "contracts/rights/editions.h"
+#include "contracts/rights/sources.h"
+#include "ledger/codec/json_format.h"
+#include "ledger/model/state_keys.h"
+#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/grant_terms.h"
+#include "node/index/catalogue_entry.h"
+#include "node/reports/owner_notices.h"
+
+namespace sanquan::node {
+namespace {
+
+namespace json = boost::json;
+
+// BOUND: of one answer.
+constexpr std::size_t kTraceReadsMax = 50'000;
+constexpr std::size_t kTraceHoldersMax = 2'000;
+constexpr double kTraceReadsPerToken = 100;
+
+}  // namespace
+
+void TraceHolders::add_holder(const contracts::HeldGrant& grant, json::array& holders) {
+    const ReadView& view = *state_.view;
+    const contracts::Context now = contracts::question_context(block_);
+    const wire::GrantRecord& record = grant.record;
+    ++read_;
+    if (grant.state == Code::kGrantRevoked || grant.until_ms <= now.time.value) {
+        return;
+    }
+    // SECURITY: a source's owner reads this, so it has no order, price, purpose or other term.
+    json::object shown{{"holder", record.holder()},
+                       {"grant", grant.id},
+                       {"basis", reports::basis_of_grant(view, grant.id, record)},
+                       {"from_ms", std::to_string(record.valid_from_ms())},
+                       {"until_ms", std::to_string(grant.until_ms)}};
+    if (grant.state != Code::kOk) {
+        shown["blocked_by"] = text(grant.state);
+    }
+    json::object terms;
+    add_revenue_terms(state_, grant.id, viewer_, terms);
+    if (record.right() != wire::USAGE && terms.contains("owners_basis_points")) {
+        shown["owners_basis_points"] = terms["owners_basis_points"];
+    }
+    const auto included = contracts::IncludedEditions::of_grant(view, now, grant.id);
+    for (std::uint32_t number = contracts::edition_count(view, record.asset());
+         number > 0 && ++read_ < kTraceReadsMax; --number) {
+        const auto edition = contracts::find_edition(view, record.asset(), number);
+        if (edition && included.check(view, *edition).passed()) {
+            shown["newest_edition"] = number;
+            break;
+        }
+    }
+    holders.emplace_back(std::move(shown));
+    ++shown_;
+}
+
+json::object TraceHolders::asset_json(const std::string& code) {
+    const ReadView& view = *state_.view;
+    const wire::AssetRecord asset = contracts::load_asset(view, code);
+    const bool sees_all =
+        viewer_ && (sees_asset(state_, code, asset, viewer_) ||
+                    contracts::owners_with_sources(view, code).contains(viewer_->organisation));
+    json::array holders;
+    bool has_more = sees_all;
+    std::optional<std::uint32_t> page;
+    while (has_more && read_ < kTraceReadsMax && shown_ < kTraceHoldersMax) {
+        const auto rights =
+            contracts::rights_on_asset(view, block_, code, page).value_or(contracts::AssetRights());
+        for (const contracts::HeldGrant& grant : rights.grants) {
+            add_holder(grant, holders);
+        }
+        page = rights.next_page;
+        has_more = page.has_value();
+    }
+    if (viewer_ && !sees_all) {
+        const auto own =
+            contracts::load<wire::HolderRecord>(view, keys::right(code, viewer_->organisation))
+                .value_or(wire::HolderRecord());
+        for (const std::string& id : own.grants()) {
+            add_holder(contracts::describe_grant(view, block_, id), holders);
+        }
+    }
+    const auto channel = contracts::peek<wire::ChannelRecord>(view, keys::channel(code));
+    return {{"code", code},
+            {"title", to_json(load_entry(view, code).dataset().title())},
+            {"owners", to_json(asset).at("owners")},
+            {"editions", contracts::edition_count(view, code)},
+            {"open", channel && channel->channel() == wire::CHANNEL_OPEN},
+            {"holders", std::move(holders)},
+            {"holders_hidden", !sees_all},
+            {"holders_left_off", has_more}};
+}
+
+double TraceHolders::work() const { return static_cast<double>(read_) / kTraceReadsPerToken; }
+
+}  // namespace sanquan::node

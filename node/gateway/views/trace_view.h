@@ -1,0 +1,13 @@
+// Where an asset went, who holds it and what it earned: the answer behind /v1/assets/{code}/trace. On a list thread.
+#pragma once
+
+#include "node/gateway/views/viewer.h"
+#include "node/reports/journal/journal.h"
+
+namespace sanquan::node {
+
+// `all` is the unfiltered journal. The codes of readable_asset.
+Result<Answer> trace_answer(const LedgerService& ledger, const journal::Journal& all,
+                            const Call& call, const MaybeViewer& viewer);
+
+}  // namespace sanquan::node
