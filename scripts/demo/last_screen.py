@@ -1,4 +1,4 @@
-"""The screen that ends the demo: a purchase, a provenance and an alert, as the ledger gives them to their readers, and the next command."""
+"""The screen that ends the demo: a purchase, a trace and an alert, as the ledger gives them to their readers, and the next command."""
 
 import argparse
 import os
@@ -27,22 +27,19 @@ def purchase_view(trade: Json) -> View:
     return lines
 
 
-def provenance_view(answer: Json, owner: str, names: dict[str, str]) -> View:
-    product = answer["nodes"][0]
-    lines = [
-        say(f"An owner's provenance: {names[owner]}", f"所有权人的溯源：{names[owner]}"),
-        f"{pick(product['title'])}  {product['code']}",
-    ]
-    for source in product["sources"]:
-        title = pick(answer["nodes"][source["node"]]["title"])
-        lines.append(say(f"├─ made from “{title}”", f"├─ 来源：{title}"))
-    [payment] = product["payments"]
-    buyer, price = names[payment["payer"]], amounts.shown(**payment["price"])
-    share = amounts.shown(payment["price"]["currency"], sum(int(one["amount"]) for one in payment["paid"] if one["organisation"] == owner))
+def trace_view(trace: Json, parts: list[Json], names: dict[str, str]) -> View:
+    """`parts` are the payees' rows in the table of deals. The owner has one for the product, and one for each of its sources."""
+    product, [owner] = trace["asset"], trace["payees"]
+    [deal] = [one for one in trace["deals"] if "income" in one]
+    buyer, price = names[deal["buyer"]], amounts.shown(**deal["price"])
+    own = [part for part in parts if part["deal"] == deal["id"] and part.get("payee") == owner]
+    promised, received = (amounts.shown(deal["price"]["currency"], sum(int(one[name]) for one in own)) for name in ("promised", "received"))
     return [
-        *lines,
+        say(f"An owner's trace: {names[owner]}", f"所有权人的追溯：{names[owner]}"),
+        f"{pick(product['title'])}  {product['code']}",
+        *(say(f"├─ made from “{names[code]}”", f"├─ 来源：{names[code]}") for code in trace["sources"]),
         say(f"└─ licensed to {buyer} for {price}", f"└─ 以 {price} 许可给{buyer}"),
-        say(f"   This owner received {share}.", f"   该所有权人分得 {share}。"),
+        say(f"   This owner was promised {promised}, and received {received}.", f"   该所有权人应得 {promised}，实得 {received}。"),
     ]
 
 
@@ -59,13 +56,16 @@ def read_views(stage: Any) -> list[View]:
     network, owner = stage.network, stage.story.owners[0]
     [purchase] = proofs.verified(network, [stage.licences.bought[0][1]["voucher"]], stage.genesis)
     parties = (owner, cast.BUYER)
-    paths = [f"/v1/assets/{stage.story.product}/provenance", *(f"/v1/organisations/{party}" for party in parties)]
-    provenance, *records = network.get_many(paths, owner)
+    trace = network.json("trace", stage.story.product, "--as", owner)
+    paths = [f"/v1/deals?asset={stage.story.product}&table=parts", *(f"/v1/organisations/{party}" for party in parties)]
+    deals, *records = network.get_many(paths, owner)
     names = {party: pick(record["organisation"]["name"]) for party, record in zip(parties, records, strict=True)}
+    for source in network.get_many([f"/v1/assets/{code}" for code in trace["sources"]], owner):
+        names[source["code"]] = pick(source["dataset"]["dataset"]["title"])
     # `lang=zh` adds the Chinese sentence to the English one.
     [alert] = network.get("/v1/reports/alerts?rule=price-jump&limit=1&lang=zh", cast.REGULATOR)["tables"][0]["rows"]
     title = network.json("asset", "show", alert["asset"], "--as", cast.REGULATOR)["dataset"]["dataset"]["title"]
-    return [purchase_view(purchase["trade"]), provenance_view(provenance, owner, names), alert_view(alert, pick(title))]
+    return [purchase_view(purchase["trade"]), trace_view(trace, deals["tables"][0]["rows"], names), alert_view(alert, pick(title))]
 
 
 def show(views: list[View], label: Name, transcript: str) -> None:

@@ -132,7 +132,17 @@ class Subscription(unittest.TestCase):
         for _ in range(2):
             refunded = self.seller.orders.refund(renewal.order, money="30.00:CNY", reason="A day was late.")
         self.assertEqual((buyer.balances.get().minor - balance, str(refunded.refundable)), (3000, "CNY 300.00"))
+        self.trace_the_series(renewal.order.id)
         self.repeat_refunds_in_other_programs(renewal.order.id)
+
+    def trace_the_series(self, renewal):
+        trace = self.seller.trace(next(self.folder.rglob("000003-*")))
+        self.assertEqual((trace.asset.code, trace.edition, trace.complete), (self.asset, 3, True))
+        self.assertIn((self.buyer.organisation, "paid"), [(one.holder, one.basis) for one in trace.asset.holders])
+        self.assertEqual((trace.deals[0].id, str(trace.deals[0].price)), (renewal, "CNY 330.00"))
+        self.assertGreater(trace.totals["CNY"].held.minor, 0)
+        self.assertTrue(self.buyer.trace(self.asset).asset.holders_hidden)
+        self.refused("NOT_FOUND", self.seller.trace, "0" * 64)
 
     def repeat_refunds_in_other_programs(self, order):
         refund, balance = self.seller.orders.refund, self.buyer.balances.get().minor

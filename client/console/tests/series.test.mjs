@@ -125,6 +125,25 @@ test('a subscriber gets each edition and its correction, checked against the fin
   await readsWell(buyer, 'series-subscriber');
 });
 
+test('the owner traces a file to its edition, its holder and its money, which a visitor cannot see', async () => {
+  await visit(seller, '#/trace');
+  await seller.main.getByLabel('Choose a file').setInputFiles(FIXED);
+  const card = (name) => seller.page.locator(`[data-test=${name}]`);
+  await card('matches').getByText('edition 3').waitFor();
+  await card('holders')
+    .getByRole('row', { name: /Lake Ferry paid 3/ })
+    .waitFor();
+  await card('deals')
+    .getByRole('row', { name: /Lake Ferry ¥300.00/ })
+    .waitFor();
+  await readsWell(seller, 'series-trace');
+  const visitor = await stage.open(`#/trace/${code}`);
+  await visitor.getByText('Whether others hold it is hidden from you').waitFor();
+  assert.doesNotMatch(await visitor.locator('main').innerText(), /Lake Ferry/);
+  await visitor.close();
+  await visit(seller, `#/product/${month}`);
+});
+
 test('an old link leads to the new price, and a private offer renews the subscription', async () => {
   await seller.click('Change the price');
   await seller.sees('One customer’s licence runs on unchanged');

@@ -40,6 +40,7 @@ from .trade.rights import Grant
 from .trade.series import Edition, Series
 from .trade.syncing import FolderUpdate
 from .trade.tariffs import Tariff
+from .trade.tracing import Trace
 from .trade.values import fingerprint
 from .transaction import Outcome, Transaction
 from .units import from_now, money
@@ -49,7 +50,7 @@ __all__ = [
     "Customer", "Deposit", "DescribedRoute", "Edition", "Event", "Fact", "Fetched", "FolderUpdate", "Grant", "HeldEdition",
     "HeldLicence", "Holding", "Listing", "Meter", "Money", "Node", "Offer", "Order", "OrderAccount", "Outcome", "OutcomeUnknown",
     "Parameter", "Party", "Payment", "Plan", "PrivateKey", "Profile", "ProvenEdition", "PublicKey", "Purchase", "Quote", "Refused",
-    "Renewal", "Report", "Route", "Sale", "SanquanError", "Series", "Share", "Signer", "Step", "Table", "Tariff", "Trade",
+    "Renewal", "Report", "Route", "Sale", "SanquanError", "Series", "Share", "Signer", "Step", "Table", "Tariff", "Trace", "Trade",
     "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify", "verify_edition",
     "verify_trade", "verify_trust", "wire",
 ]

@@ -39,6 +39,7 @@ from .trade.service import Progress
 from .trade.session import Session
 from .trade.subscribing import buy_into_folder, series_sold
 from .trade.syncing import Downloads, FolderPass, FolderUpdate
+from .trade.tracing import Trace, load_trace
 from .trade.values import Duration, HasId, duration_ms, id_of
 
 
@@ -111,6 +112,10 @@ class AsyncClient(LedgerClient):
     def meters(self) -> AsyncMeters:
         """The calls and the deposits of APIs."""
         return AsyncMeters(self._session)
+
+    async def trace(self, subject: str | Path, *, salt: bytes = b"") -> Trace:
+        """The owners, products, holders and deals of a file, an asset's code or a fingerprint. The file is not uploaded."""
+        return await load_trace(self._session, subject, salt)
 
     async def buy(self, listing: HasId | str, *, to: str | Path, max_price: Price | None = None, purpose: str | None = None,
                   reference: str | None = None, inspect: bool = False, overwrite: bool = False, deliver_within: Duration = "1h",

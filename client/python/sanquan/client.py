@@ -266,6 +266,7 @@ class Client(Blocking[AsyncClient]):
         return self._thread.run(lambda: self._client.submit_all(ready, wait=wait, connections=connections))
 
     submit_all.__doc__ = AsyncClient.submit_all.__doc__
+    trace = blocking(AsyncClient.trace)
     buy = blocking(AsyncClient.buy)
     fetch = blocking(AsyncClient.fetch)
     sync = blocking(AsyncClient.sync)
@@ -287,6 +288,7 @@ class Client(Blocking[AsyncClient]):
     pages = iterating(AsyncClient.pages)
     items = iterating(AsyncClient.items)
     journal = blocking(AsyncClient.journal)
+    deals = blocking(AsyncClient.deals)
     report = blocking(AsyncClient.report)
     events = iterating(AsyncClient.events)
     receipt_voucher = blocking(AsyncClient.receipt_voucher)

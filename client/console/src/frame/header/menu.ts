@@ -36,6 +36,7 @@ export const titles = computed<Record<string, string | undefined>>(() => ({
   report: t('月报', 'Monthly report'),
   proposal: t('提案', 'Proposals'),
   asset: t('资产目录', 'Catalogue'),
+  trace: t('数据追溯', 'Trace'),
   market: t('市场行情', 'Market'),
   policy: t('政策', 'Policy'),
   verify: t('验证凭证', 'Verify'),
@@ -47,7 +48,7 @@ export const titles = computed<Record<string, string | undefined>>(() => ({
   search: t('搜索', 'Search'),
 }));
 
-export const PUBLIC_PAGES = ['asset', 'market', 'policy', 'verify', 'network'];
+export const PUBLIC_PAGES = ['asset', 'trace', 'market', 'policy', 'verify', 'network'];
 
 /** The power without which a page is of no use to the reader, if the reader's key lacks it. */
 export const lackedPower = (page: string): Power | undefined =>

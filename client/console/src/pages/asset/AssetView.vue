@@ -146,6 +146,7 @@ watch(
         <p class="row no-print">
           <OfferLink :offers="offersOf(code)">{{ t('购买许可：', 'Buy a licence:') }}</OfferLink>
           <a :href="link('market', '', { day: 'all', asset: code })">{{ t('全部交易', 'All trades') }}</a>
+          <a :href="link('trace', code)">{{ t('持有方与收益', 'Holders and income') }}</a>
           <a v-if="me" :href="link('register', code)">{{ t('挂牌进度', 'Steps to a listing') }}</a>
         </p>
         <SaleButton

@@ -35,6 +35,7 @@ export interface Task extends Kind {
   /** The name of a statement's form, or of a step to a listing. */
   title?: string;
   title_zh?: string;
+  about?: string;
   deadline?: string;
   currency?: string;
   amount?: string;
@@ -117,6 +118,7 @@ export function taskHeading(task: Task): { words: string; isName: boolean } {
 /** What tells the task from others of its kind on the same asset. */
 export function taskDetail(task: Task): string {
   if (task.kind === 'grade') return t('申报级别：', 'Declared level: ') + word(flagOf(task, 'level'));
+  if (task.kind === 'given-away') return partyName(task.subject);
   if (task.kind === 'review') return word(flagOf(task, 'kind'));
   if (editionOf(task)) return editionText(editionOf(task)).replace(/^e/, 'E');
   return task.asset ? titleOf(task) : '';
@@ -137,6 +139,8 @@ export function taskLink(task: Task): string | undefined {
   if (['confirm-copy', 'release-key', 'check-copy', 'settle-deposit', 'deposit-ends'].includes(kind))
     return link('order', subject);
   if (kind === 'claim-meter' || kind === 'close-meter') return link('desk', 'statement');
+  if (kind === 'copied' || kind === 'given-away') return link('trace', command.split(' ')[2]);
+  if (kind === 'referral' && !subject.startsWith('ST-')) return link('alert', subject);
   if (kind === 'step') return link('sell', subject);
   if (kind === 'vote') return link('proposal', subject);
   if (kind === 'confirm') return recordLink(`organisation/${subject}`);

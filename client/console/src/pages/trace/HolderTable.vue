@@ -1,0 +1,75 @@
+<script setup lang="ts">
+// Those who hold a right to one asset, and what they gave for it.
+import type { api } from '@sanquan/client';
+import { AssetName, PartyName, date, explain, percent, t } from '../../frame';
+import OwnerList from '../../shared/assets/OwnerList.vue';
+import SomeOf from '../../shared/lists/SomeOf.vue';
+import { basisText } from './words';
+
+defineProps<{ asset: api.TracedAsset }>();
+</script>
+
+<template>
+  <div class="row">
+    <h3><AssetName :code="asset.code" /></h3>
+    <span class="muted">{{ t('所有权人', 'owned by') }}</span>
+    <OwnerList :owners="asset.owners" />
+  </div>
+  <SomeOf v-if="asset.holders.length" v-slot="{ shown }" :items="asset.holders">
+    <div class="scroll" tabindex="0">
+      <table class="table">
+        <thead>
+          <tr>
+            <th>{{ t('持有方', 'Holder') }}</th>
+            <th>{{ t('取得方式', 'How') }}</th>
+            <th>{{ t('最新一期', 'Newest edition') }}</th>
+            <th>{{ t('有效期至', 'Until') }}</th>
+          </tr>
+        </thead>
+        <tbody>
+          <tr v-for="one in shown" :key="one.grant">
+            <td><PartyName :id="one.holder" /></td>
+            <td>
+              <span class="badge" :class="{ warn: ['free', 'refunded'].includes(one.basis) }">{{
+                basisText(one.basis)
+              }}</span>
+              {{
+                one.owners_basis_points
+                  ? t(`应分成 ${percent(one.owners_basis_points)}`, `owes ${percent(one.owners_basis_points)}`)
+                  : ''
+              }}
+            </td>
+            <td>{{ one.newest_edition ?? '–' }}</td>
+            <td>
+              {{ date(one.until_ms) }}
+              <div v-if="one.blocked_by" class="muted">{{ explain(one.blocked_by) }}</div>
+            </td>
+          </tr>
+        </tbody>
+      </table>
+    </div>
+  </SomeOf>
+  <p v-if="asset.holders_hidden" class="muted">
+    {{ t('其他持有方的情况对贵方不可见。', 'Whether others hold it is hidden from you.') }}
+  </p>
+  <p v-else-if="asset.holders_left_off" class="muted">{{ t('更早的授权未列出。', 'Older rights are left out.') }}</p>
+  <p v-else-if="!asset.holders.length" class="muted">
+    {{ t('除所有权人外，无人持有其权利。', 'Only its owners hold a right to it.') }}
+  </p>
+  <p v-if="asset.open">
+    {{ t('该资产为开放数据，他人无需许可即可获取。', 'It is open data, so others can fetch it without a licence.') }}
+  </p>
+</template>
+
+<style scoped>
+.row {
+  margin: 16px 0 4px;
+}
+h3 {
+  margin: 0;
+}
+table {
+  min-width: 560px;
+  table-layout: fixed;
+}
+</style>
