@@ -3,6 +3,7 @@ export const PARAMETER_TITLES = new Map<string, [string, string]>([
   ['admission.validity_window_ms', ['提交的最长有效期', 'Longest validity of a transaction']],
   ['party.keys_max', ['每个机构的密钥上限', 'Most keys of an organisation']],
   ['party.confirmation_required', ['交易中心录入的机构须经核实', 'Companies entered by an exchange need confirming']],
+  ['party.recovery_notice_periods', ['更换机构密钥前的告知期', 'Notice before an organisation’s keys are replaced']],
   ['party.first_claim_cosigned', ['首次认领须领导小组会签', 'First claims need the leading group’s signature']],
   ['governance.quorum_members', ['通过提案所需的赞成票数', 'Votes that enact a proposal']],
   ['governance.activation_delay_blocks', ['变更生效前的最少区块数', 'Least blocks before a change applies']],

@@ -127,9 +127,9 @@ export const bankWordings = {
   },
   correct_credit: correctionDeed,
   async settle_debt({ member, currency }, read) {
-    const account = await read.account(member);
+    const [account, code] = [await read.account(member), named(currency)];
     return {
-      does: t(`从${account}清偿对银行的 ${currency} 欠款`, `repay the ${currency} debt to the bank from ${account}`),
+      does: t(`从${account}清偿对银行的 ${code} 欠款`, `repay the ${code} debt to the bank from ${account}`),
       notes: [t('清偿以可用余额为限', 'No more than the free balance is taken')],
     };
   },
