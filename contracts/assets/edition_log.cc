@@ -103,6 +103,10 @@ wire::EditionRecord EditionLog::present_content() {
     series_.set_editions(series_.editions() + 1);
     series_.set_newest(series_.editions());
     wire::EditionRecord edition = present_content_as_edition(overlay_, code_, series_.editions());
+    // Subscribers can ask for it only now, so it earns nothing in a term that is over.
+    if (periods_ && edition.number() > 1 && edition.published_ms() != 0) {
+        edition.set_published_ms(context_.time.value);
+    }
     link(edition, /*is_held=*/false);
     write(edition);
     return edition;

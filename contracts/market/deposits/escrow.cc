@@ -40,6 +40,27 @@ Shared<wire::GrantRecord> licence_of_deposit(const ReadView& view, const wire::O
     return peek_existing<tables::Grant>(view, order.usage_grant());
 }
 
+// A renewal is usable at once, so calls of this order's term may have been made under it. One without a deposit counts none.
+bool was_called_under_renewal(const ReadView& view, const wire::OrderRecord& order) {
+    const std::uint64_t ends = licence_of_deposit(view, order)->valid_until_ms();
+    return std::ranges::any_of(later_renewals(view, order.id()), [&](const std::string& id) {
+        const std::uint64_t called = or_blank(find_account(view, id))->called_ms();
+        return find_deposit(view, id) ? called != 0 && called < ends
+                                      : peek_order(view, id).record->status() == wire::SETTLED;
+    });
+}
+
+// The order's own licence or, once that is revoked, the renewal under which its calls go on.
+std::string serving_licence(const ReadView& view, const wire::OrderRecord& order) {
+    const std::uint64_t revoked = licence_of_deposit(view, order)->revoked_ms();
+    if (revoked == 0 || !find_account(view, order.id()) || !was_called_under_renewal(view, order)) {
+        return order.usage_grant();
+    }
+    const auto renewal = peek_order(view, renewal_of(view, order.id())).record;
+    const std::uint64_t ended = licence_of_deposit(view, *renewal)->revoked_ms();
+    return ended == 0 || ended > revoked ? renewal->usage_grant() : order.usage_grant();
+}
+
 // The price of the time that remains at `until` stays in escrow. Stopped time earns nothing, and neither does
 // a step that has not ended, or the time before a renewal's own term.
 Amount earned_by_time(const ReadView& view, const Context& context, const wire::OrderRecord& order,
@@ -49,12 +70,12 @@ Amount earned_by_time(const ReadView& view, const Context& context, const wire::
     if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         served = std::min(served, complained_at(view, order).value);
     }
-    if (licence->revoked_ms() != 0) {
-        served = std::min(served, licence->revoked_ms());
+    const std::string serving = serving_licence(view, order);
+    if (const auto grant = peek_existing<tables::Grant>(view, serving); grant->revoked_ms() != 0) {
+        served = std::min(served, grant->revoked_ms());
     }
     const std::uint64_t from = std::min(served, licence->valid_from_ms());
-    const std::uint64_t stopped =
-        stopped_between(view, context, order.usage_grant(), *licence, {from, served});
+    const std::uint64_t stopped = stopped_between(view, context, serving, *licence, {from, served});
     const std::uint64_t begins =
         std::max(licence->valid_from_ms(), holding_record(view, order.id())->begins_ms());
     const std::uint64_t term = licence->valid_until_ms() - begins;
@@ -67,16 +88,6 @@ Amount earned_by_time(const ReadView& view, const Context& context, const wire::
 
 bool is_subscription(const ReadView& view, const wire::OrderRecord& order) {
     return plan_of(view, order.listing())->plan().subscription();
-}
-
-// A renewal is usable at once, so calls of this order's term may have been made under it. One without a deposit counts none.
-bool was_called_under_renewal(const ReadView& view, const wire::OrderRecord& order) {
-    const std::uint64_t ends = licence_of_deposit(view, order)->valid_until_ms();
-    return std::ranges::any_of(later_renewals(view, order.id()), [&](const std::string& id) {
-        const std::uint64_t called = or_blank(find_account(view, id))->called_ms();
-        return find_deposit(view, id) ? called != 0 && called < ends
-                                      : peek_order(view, id).record->status() == wire::SETTLED;
-    });
 }
 
 // Whether the seller may still claim calls that decide about the order's deposit.
@@ -190,8 +201,10 @@ bool settle_rest(Overlay& overlay, const Context& context, const wire::OrderReco
     // A licence that was lost without a complaint is paid for the time that it had.
     if (refund_basis_points != 0 && deposit.status() == wire::DEPOSIT_OPEN &&
         deposit.calls() == 0 && has_served(overlay, order, deposit)) {
-        const Amount earned = earned_by_time(overlay, context, order, deposit,
-                                             licence_lost_at(overlay, context, order));
+        const bool goes_on = serving_licence(overlay, order) != order.usage_grant();
+        const Amount earned =
+            earned_by_time(overlay, context, order, deposit,
+                           goes_on ? context.time : licence_lost_at(overlay, context, order));
         pay_from_deposit(overlay, context, order, deposit, earned, facts);
     } else if (deposit.status() == wire::DEPOSIT_DISPUTED) {
         pay_from_deposit(overlay, context, order, deposit,

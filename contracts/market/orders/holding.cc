@@ -19,6 +19,7 @@
 #include "contracts/rights/clock.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/stops.h"
+#include "contracts/rights/succession.h"
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/holding_keys.h"
@@ -53,11 +54,21 @@ std::uint64_t end_of_licence(const ReadView& view, const Context& context,
     return held_licence(view, context, order.usage_grant(), *grant).until_ms;
 }
 
+// A renewal would gain a running stop twice: through the end of this licence, and by its own clock.
+bool is_gaining_time(const ReadView& view, const Context& context, const wire::OrderRecord& order) {
+    if (!context.has(Change::kOrdersHaveAccounts)) {
+        return false;
+    }
+    const auto grant = peek_existing<tables::Grant>(view, order.usage_grant());
+    const std::uint64_t now = context.time.value;
+    return stopped_between(view, context, order.usage_grant(), *grant, {now, now + 1}) != 0;
+}
+
 // All that a licence allows, without its term and the number of its uses. A renewal is usable at once, so a buyer could
 // otherwise buy a long cheap licence and have a dear one for all that time.
 std::vector<std::string> rights_sold_by(const ReadView& view, const wire::ListingRecord& listing) {
     const wire::CreateListing& terms = listing.terms();
-    std::vector<std::string> rights{listing.seller(), terms.exclusive() ? "exclusive" : "",
+    std::vector<std::string> rights{terms.exclusive() ? "exclusive" : "",
                                     plan_of(view, listing.id())->plan().subscription() ? "on" : ""};
     for (const wire::Constraint& constraint : terms.constraints()) {
         rights.push_back(constraint.left_operand() == "count" ? "count" : to_text(constraint));
@@ -73,6 +84,14 @@ std::vector<std::string> rights_sold_by(const ReadView& view, const wire::Listin
     return rights;
 }
 
+// Whoever took over a series stands in its seller's place.
+bool sells_same_rights(const ReadView& view, const wire::OrderRecord& order,
+                       const wire::ListingRecord& listing) {
+    const auto bought = listing_of(view, order);
+    return (listing.seller() == bought->seller() || listing.seller() == server_of(view, order)) &&
+           rights_sold_by(view, *bought) == rights_sold_by(view, listing);
+}
+
 // SECURITY: somebody else's order looks like one that does not exist.
 Verdict check_renewed_order(const ReadView& view, const Context& context,
                             const wire::ListingRecord& listing, const std::string& id) {
@@ -85,11 +104,11 @@ Verdict check_renewed_order(const ReadView& view, const Context& context,
         return refuse(Code::kNotRenewable, {fact("renews", id)}, {fact("renews", later)});
     }
     const std::uint64_t ends = end_of_licence(view, context, *order);
-    if (ends == kUntilDecided) {
+    if (ends == kUntilDecided ||
+        (ends > context.time.value && is_gaining_time(view, context, *order))) {
         return refuse(Code::kDecisionAwaited);
     }
-    if (ends > context.time.value &&
-        rights_sold_by(view, *listing_of(view, *order)) != rights_sold_by(view, listing)) {
+    if (ends > context.time.value && !sells_same_rights(view, *order, listing)) {
         return refuse(Code::kNotRenewable, {fact("renews", id), fact("listing", listing.id())},
                       {fact("listing", latest_successor(view, order->listing()))});
     }

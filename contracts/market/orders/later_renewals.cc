@@ -9,6 +9,7 @@
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/deposit_records.h"
+#include "contracts/rights/clock.h"
 #include "ledger/model/holding_keys.h"
 
 namespace sanquan::contracts {
@@ -16,6 +17,18 @@ namespace {
 
 // BOUND: five years of months, paid ahead.
 constexpr std::uint64_t kTermsAheadMax = 64;
+
+// The clock adds this time to what the order's records say.
+std::uint64_t stopped_so_far(const ReadView& view, const Context& context,
+                             const wire::OrderRecord& order) {
+    if (order.usage_grant().empty()) {
+        return 0;
+    }
+    const auto licence = peek_existing<tables::Grant>(view, order.usage_grant());
+    const std::uint64_t now = context.time.value;
+    return stopped_between(view, context, order.usage_grant(), *licence,
+                           {std::min(now, licence->valid_from_ms()), now});
+}
 
 // Returns where the next licence begins.
 std::uint64_t move_licence_to(Overlay& overlay, const wire::OrderRecord& renewal,
@@ -75,7 +88,8 @@ void move_renewals_forward(Overlay& overlay, const Context& context,
         return;
     }
     const std::uint64_t now = context.time.value;
-    std::uint64_t begins = std::max(now, holding_record(overlay, order.id())->begins_ms());
+    std::uint64_t begins = std::max(now, holding_record(overlay, order.id())->begins_ms() +
+                                             stopped_so_far(overlay, context, order));
     std::uint64_t from = has_span(overlay, order.id())
                              ? std::max(now, find_account(overlay, order.id())->from_ms())
                              : begins;
@@ -84,7 +98,9 @@ void move_renewals_forward(Overlay& overlay, const Context& context,
             return;  // it keeps the terms of the earlier rules
         }
         if (deposit_status(overlay, id) != wire::DEPOSIT_RETURNED) {
-            begins = move_licence_to(overlay, *peek_order(overlay, id).record, begins);
+            const auto renewal = peek_order(overlay, id).record;
+            const std::uint64_t stopped = stopped_so_far(overlay, context, *renewal);
+            begins = move_licence_to(overlay, *renewal, begins - stopped) + stopped;
             from = move_span_to(overlay, id, from);
         }
     }

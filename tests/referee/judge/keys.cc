@@ -47,6 +47,18 @@ std::size_t count_editions(const Minutes& minutes) {
     return later;
 }
 
+// Services may take a tenth of a price. Whatever an offer promises them beyond that is the company's income.
+Fen income_signed_away(const Act& act) {
+    const auto& offer = act.operation.create_listing();
+    Fen basis_points = -kWhole / 10;
+    for (const auto& share : offer.split()) {
+        if (share.part() == wire::SERVICE_FEE && share.organisation() != act.sender) {
+            basis_points += share.basis_points();
+        }
+    }
+    return fen_in(offer.price()) * std::max<Fen>(0, basis_points) / kWhole;
+}
+
 // What a customer gets of a settled price comes out of the seller's money or claims, unless it was due anyway.
 Fen cost_to_sender(Minutes& minutes, const Event& event) {
     const Fen debit = std::max<Fen>(0, -flow_of(event.flows, event.act.sender));
@@ -100,7 +112,7 @@ void KeyWatch::note(const Event& event) {
 void KeyWatch::ask_limits(Watch& watch, const Event& event, Findings& findings) {
     Employee& employee = employees_.at(event.act.key);
     const std::string signed_act = "a team key signed " + title_of(event.act);
-    const Fen cost = cost_to_sender(watch.minutes, event);
+    const Fen cost = cost_to_sender(watch.minutes, event) + income_signed_away(event.act);
     const Fen spent = employee.spent[Frequency{kOneDay}.period_at(event.time)] += cost;
     if (cost != 0 && spent > employee.daily) {
         findings.push_back({Question::kKeys, "daily-sum-passed",

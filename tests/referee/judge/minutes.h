@@ -27,7 +27,8 @@ struct Edition {
     Ms dated = 0;
     Ms appeared = kNever;
     std::uint32_t original = 0;  // the edition that it corrects, or its own number
-    Names lacking = {};        // those who had sold the asset before, and so never had these bytes
+    Names lacking = {};  // those who had sold the asset before, and so never had these bytes
+    Bytes content = {};
     bool is_recalled = false;  // somebody has stopped, withdrawn or corrected it
 };
 
@@ -39,6 +40,8 @@ struct Promise {
 
 struct Asset {
     Bytes content;
+    Ms processed = 0;
+    std::uint32_t content_edition = 1;  // the edition that a processing corrects
     Frequency frequency;
     std::map<std::string, int> owners;  // with their basis points
     Names former_owners;
@@ -80,6 +83,7 @@ struct Deal {
     Fen price = 0;
     Frequency frequency;
     std::string renews;
+    std::string licence;
     Bytes content;  // as delivered
 
     Ms placed = 0;
@@ -92,6 +96,7 @@ struct Deal {
     Flows flows;
     Flows gifts;  // by the party that bore them
     Fen given = 0;
+    Fen given_afterwards = 0;  // when nothing was held any more
     Hearing hearing;
 
     Sight sight;
@@ -102,6 +107,7 @@ struct Deal {
     Ms served = 0;
     Ms forgone = 0;  // by the buyer's own choice
     Ms refused = 0;
+    Ms carried = 0;                        // after its revocation, by a renewal
     std::map<std::uint32_t, Ms> obtained;  // the editions, and since when
     std::set<std::uint32_t> inspected;     // those before the settlement
 

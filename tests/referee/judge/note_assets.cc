@@ -1,5 +1,6 @@
 // Enters in the minutes who owns what, who serves it, its editions, and what its owners were promised.
 #include <algorithm>
+#include <utility>
 
 #include "tests/referee/judge/minutes.h"
 
@@ -25,15 +26,18 @@ void enter_edition(Asset& asset, const Event& event, const wire::EditionNote& no
     const auto number = static_cast<std::uint32_t>(std::stoul(stated));
     Edition edition{read_date(note.date(), event.time), kNever, number, asset.former_owners};
     edition.lacking.erase(event.act.sender);
+    edition.content = event.act.operation.record_collection().content();
     if (fact_in(event.receipt, "status") == "EDITION_PUBLISHED") {
         edition.appeared = event.time;
     }
     // Content that was processed without a note gets its number only when it is corrected.
-    if (number > 2) {
-        asset.editions.emplace(number - 1, Edition{event.time, event.time, number - 1});
+    if (number > 1 &&
+        asset.editions.emplace(number - 1, Edition{asset.processed, kNever, number - 1}).second) {
+        asset.content_edition = number - 1;
     }
-    const auto corrected =
-        asset.editions.find(event.act.operation.has_process_asset() ? number - 1 : note.replaces());
+    const auto corrected = asset.editions.find(event.act.operation.has_process_asset()
+                                                   ? std::exchange(asset.content_edition, number)
+                                                   : note.replaces());
     if (corrected != asset.editions.end()) {
         corrected->second.is_recalled = true;
         edition.original = corrected->second.original;
@@ -145,12 +149,18 @@ void note_assets(Minutes& minutes, const Event& event) {
     } else if (const auto& work = operation.process_asset(); !work.steps().empty()) {
         assets[work.asset()].content = work.steps().rbegin()->output();
         enter_edition(assets[work.asset()], event, work.edition());
+        assets[work.asset()].processed = event.time;
     } else if (operation.has_change_edition()) {
         enter_edition_change(minutes, event);
     } else if (operation.has_grant_right()) {
         enter_promise(minutes, event);
     } else if (operation.has_revoke_right()) {
         minutes.revoked.insert(operation.revoke_right().grant());
+    } else if (const auto& decision = operation.decide_stop();
+               operation.has_decide_stop() && !decision.uphold()) {
+        std::erase_if(minutes.revoked, [&](const std::string& grant) {
+            return decision.subject().starts_with("revocation/grant/" + grant);
+        });
     } else if (const auto& sale = operation.trade_ownership(); !sale.asset().empty()) {
         pass_title(assets[sale.asset()], sale.buyer());
     } else if (const auto& moved = operation.separate_asset(); !moved.asset().empty()) {

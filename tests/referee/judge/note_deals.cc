@@ -31,6 +31,7 @@ void enter_order(Minutes& minutes, const Event& event) {
     deal.accept_by = static_cast<Ms>(order.acceptance_deadline_ms());
     if (const auto before = minutes.deals.find(order.renews());
         before != minutes.deals.end() && !before->second.is_undone &&
+        !minutes.revoked.contains(before->second.licence) &&
         before->second.sight.until > event.time) {
         deal.renews = order.renews();
         deal.span_from = std::max(event.time, before->second.span_from + before->second.term());
@@ -96,6 +97,7 @@ void enter_step(Minutes& minutes, Deal& deal, const Event& event) {
         deal.content = operation.has_deliver() ? operation.deliver().delivered() : deal.content;
     } else if (operation.has_refund_order()) {
         deal.given += money_in(operation);
+        deal.given_afterwards += deal.held() == 0 ? money_in(operation) : 0;
         for (const std::string& signer : event.act.signers) {
             deal.gifts[signer] += money_in(operation);
         }
@@ -104,6 +106,7 @@ void enter_step(Minutes& minutes, Deal& deal, const Event& event) {
         move_renewals(minutes, deal.id, event.time);
     } else if (status == "SETTLED" && deal.settled == kNever) {
         deal.settled = event.time;
+        deal.licence = fact_in(event.receipt, "usage_grant");
         const auto right_ends = minutes.origin(deal.terms->grant()).grant_right().valid_until_ms();
         deal.promised = std::min(deal.term(), static_cast<Ms>(right_ends) - event.time);
         if (deal.buys_title) {
@@ -124,6 +127,11 @@ void note_deals(Minutes& minutes, const Event& event) {
     } else if (operation.has_open_meter()) {
         minutes.meters[id] = {operation.open_meter().order(), event.time};
     } else if (operation.has_claim_meter()) {
+        // A seller that claims only after the deposit went back has let its time pass.
+        if (const Deal* deal = minutes.deal_of(event);
+            deal != nullptr && deal->is_undone && event.flows.empty()) {
+            return;
+        }
         minutes.meters[id].claimed = static_cast<std::int64_t>(operation.claim_meter().calls());
     } else if (operation.has_close_meter()) {
         minutes.meters[id].is_closed = fact_in(event.receipt, "status") == "CLOSED";

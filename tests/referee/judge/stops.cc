@@ -76,7 +76,8 @@ bool awaits_decision(const Watch& watch, const Event& event) {
 
 void ask_stops(Watch& watch, const Event& event, const Deal& closed, Findings& findings) {
     if (!watch.cast.offices.contains(event.act.sender) || closed.price == 0 ||
-        closed.settled == kNever || watch.minutes.deal_of(event) != nullptr) {
+        fact_in(event.receipt, "final") == "yes" || closed.settled == kNever ||
+        watch.minutes.deal_of(event) != nullptr) {
         return;
     }
     if (!awaits_decision(watch, event) &&
@@ -101,7 +102,7 @@ void ask_stops(const Watch& watch, const Deal& deal, Findings& findings) {
     // A subscription runs from its order.
     const Ms awaited =
         deal.is_subscription() ? std::min(deal.settled, deal.accept_by) - deal.placed : 0;
-    const Ms lost = deal.promised - awaited - deal.served - deal.forgone;
+    const Ms lost = deal.promised - awaited - deal.served - deal.forgone - deal.carried;
     const Fen returned = deal.price - net_payment(watch.minutes, deal);
     if (lost > kBlur && returned + 1 < price_of_time(deal, lost - kBlur)) {
         findings.push_back({Question::kStops, "time-lost",

@@ -47,8 +47,11 @@ void ask_shares(const Minutes& minutes, const Deal& deal, Findings& findings) {
         }
     };
     const bool was_sold = minutes.assets.at(deal.asset()).has_changed_hands;
+    // A priced call after a change of owners is their own sale.
+    const bool has_later_sales = was_sold && deal.terms->calls().has_price();
     for (const auto& share : deal.terms->split()) {
-        if ((share.part() != wire::OWNER && share.part() != wire::OPERATOR) ||
+        if (share.part() == wire::TAX || share.part() == wire::EXCHANGE_FEE ||
+            (share.part() == wire::SERVICE_FEE && !has_later_sales) ||
             (!was_sold && share.organisation() != deal.seller &&
              minutes.assets.at(deal.asset()).sources.empty())) {
             expect({share.organisation()}, share.basis_points());
@@ -66,8 +69,15 @@ void ask_earner(const Minutes& minutes, const Deal& deal, Findings& findings) {
     if (!deal.is_periodic() || !asset.sources.empty()) {
         return;
     }
+    Ms succeeded = kNever;
+    for (const auto& [number, edition] : asset.editions) {
+        succeeded =
+            std::min(succeeded, edition.lacking.contains(deal.seller) ? edition.appeared : kNever);
+    }
     const auto own = std::ranges::count_if(deal.obtained, [&](const auto& one) {
-        return !asset.editions.at(one.first).lacking.contains(deal.seller);
+        const Edition& edition = asset.editions.at(one.first);
+        return !edition.lacking.contains(deal.seller) &&
+               edition.dated - lead_of(minutes, deal) < succeeded + deal.frequency.length;
     });
     const Fen most = price_of_periods(minutes, deal, own);
     if (const Fen got = flow_of(deal.flows, deal.seller);
@@ -82,21 +92,28 @@ void ask_earner(const Minutes& minutes, const Deal& deal, Findings& findings) {
 bool is_bought(const Minutes& minutes, const Deal& deal, std::uint32_t number) {
     const auto& editions = minutes.assets.at(deal.asset()).editions;
     const Edition& edition = editions.at(number);
-    if (!deal.renews.empty() && is_bought(minutes, minutes.deals.at(deal.renews), number)) {
+    if (!deal.renews.empty() && edition.appeared <= minutes.deals.at(deal.renews).last_open &&
+        is_bought(minutes, minutes.deals.at(deal.renews), number)) {
         return true;
     }
     const bool was_delivered = std::ranges::any_of(
         deal.inspected, [&](std::uint32_t one) { return editions.at(one).original == number; });
-    if (edition.original != number || deal.buys_title || was_delivered) {
+    if (edition.original != number || deal.buys_title || was_delivered ||
+        edition.content == deal.content) {
         return true;
     }
-    if (edition.appeared < deal.placed) {
+    const bool is_owed = deal.is_periodic() && deal.frequency.period_at(edition.dated) >=
+                                                   deal.frequency.period_at(deal.placed);
+    if (edition.appeared < deal.placed && !is_owed) {
         return deal.inspected.empty() ||
                static_cast<std::uint64_t>(deal.placed - edition.appeared) <=
                    deal.terms->plan().history_ms();
     }
     const Ms span = deal.is_subscription() ? deal.term() + deal.frequency.length : 0;
-    return std::min(edition.appeared, edition.dated) <= deal.span_from + span;
+    const bool is_early =
+        deal.is_periodic() && edition.appeared > deal.placed &&
+        std::max(edition.appeared, edition.dated) < deal.span_from - 4 * deal.frequency.length;
+    return !is_early && std::min(edition.appeared, edition.dated) <= deal.span_from + span;
 }
 
 void ask_excess(const Minutes& minutes, const Deal& deal, Findings& findings) {
@@ -124,7 +141,7 @@ void ask_inspection(const Minutes& minutes, const Deal& deal, Findings& findings
     }
     for (const auto& [number, edition] : minutes.assets.at(deal.asset()).editions) {
         if (edition.appeared < deal.placed && !edition.is_recalled &&
-            (deal.buys_title || deal.obtained.contains(number)) &&
+            (deal.buys_title || (deal.obtained.contains(number) && edition.original == number)) &&
             !deal.inspected.contains(number)) {
             breach_value(
                 findings, "paid-unseen",

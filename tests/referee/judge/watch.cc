@@ -46,19 +46,29 @@ Event Watch::send(const Act& act) {
     return event;
 }
 
+// A new owner has taken the seller's place if the ledger answers it. A buyer is always answered, which proves nothing.
+std::vector<std::string> Watch::sellers_of(const Deal& deal) const {
+    const Asset& asset = minutes.assets.at(deal.asset());
+    if (!asset.has_changed_hands || !deal.is_subscription()) {
+        return {deal.seller};
+    }
+    for (const auto& [owner, part] : asset.owners) {
+        if (owner != deal.buyer && owner != deal.seller &&
+            ledger.access({.server = owner, .order = deal.id}).code != Code::kAccessUnknown) {
+            return {owner};
+        }
+    }
+    const bool was_owner =
+        asset.former_owners.contains(deal.seller) || asset.owners.contains(deal.seller);
+    if (was_owner && asset.owners.contains(deal.buyer)) {
+        return {deal.seller, deal.buyer};
+    }
+    return {deal.seller};
+}
+
 // A permission is worth something only if it goes to a server that can have the bytes.
 Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
     const Asset& asset = minutes.assets.at(deal.asset());
-    std::vector<std::string> sellers{deal.seller};
-    if (asset.has_changed_hands && deal.is_subscription()) {
-        for (const auto& [owner, part] : asset.owners) {
-            // A buyer is always answered, but serves itself only in a former owner's place.
-            if (owner != deal.buyer || asset.former_owners.contains(deal.seller) ||
-                asset.owners.contains(deal.seller)) {
-                sellers.push_back(owner);
-            }
-        }
-    }
     Request request{.server = {},
                     .order = deal.id,
                     .edition = edition,
@@ -71,7 +81,7 @@ Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
                                static_cast<Ms>(std::min<std::uint64_t>(answer.until_ms, kNever)));
         return answer.code == Code::kAccessUseNeeded ? Code::kOk : answer.code;
     };
-    for (const std::string& seller : sellers) {
+    for (const std::string& seller : sellers_of(deal)) {
         const bool is_hosted = !request.is_for_calls && asset.servers.contains(seller);
         const std::string& server = is_hosted ? asset.servers.at(seller) : seller;
         if (sight.is_open() || server.empty() ||
@@ -137,8 +147,11 @@ std::vector<const Deal*> Watch::look(const Event& event) {
         }
         if (deal.sight.is_open()) {
             deal.cause = Cause::kOther;
-        } else if (is_official && is_ruling(operation)) {
+        } else if (is_official && is_ruling(operation) && deal.cause != Cause::kOwnAct) {
             deal.cause = Cause::kRuling;
+        } else if (!deal.licence.empty() && operation.revoke_right().grant() == deal.licence &&
+                   event.act.signers.contains(deal.buyer)) {
+            deal.cause = Cause::kOwnAct;
         }
         if (!was_open || is_official || subject == &deal) {
             collect_editions(deal, 1);
@@ -175,9 +188,18 @@ void Watch::count_time(Deal& deal, Ms time) {
     if (now() < std::min(deal.settled, deal.accept_by)) {
         return;
     }
-    for (const Deal* before = &deal; !before->renews.empty();) {
+    for (Deal* before = &deal; !before->renews.empty();) {
         before = &minutes.deals.at(before->renews);
+        if (!before->sight.is_open() && !before->is_undone &&
+            minutes.revoked.contains(before->licence)) {
+            before->carried += deal.sight.is_open() && deal.renews == before->id ? time : 0;
+            deal.forgone += time;
+            return;
+        }
         if (before->sight.is_open() || (before->sight.until > now() && !before->is_undone)) {
+            deal.refused += before->sight.is_open() && !deal.sight.is_open() ? time : 0;
+            // What a ruling adds to an earlier term may overlap this one.
+            deal.forgone += before->hearing.verdicts.empty() ? 0 : time;
             return;
         }
     }

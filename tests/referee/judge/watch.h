@@ -26,6 +26,7 @@ class Watch {
     Minutes minutes;
 
   private:
+    [[nodiscard]] std::vector<std::string> sellers_of(const Deal& deal) const;
     [[nodiscard]] Sight ask(const Deal& deal, std::uint32_t edition) const;
     [[nodiscard]] Sight sight_of(const Deal& deal) const;
     [[nodiscard]] Ms next_change(const Deal& deal, Ms latest);

@@ -16,9 +16,10 @@ double holidays_in(const Minutes& minutes, const Deal& deal) {
     }));
 }
 
-// The buyer could have had it, but let its time to accept pass, or gave its licence up.
+// The buyer could have had it, but did not accept in time, or gave its licence up.
 bool was_declined(const Deal& deal, const Edition& edition) {
-    const bool has_waited = deal.settled > deal.accept_by && edition.appeared <= deal.settled;
+    const bool has_waited = edition.appeared <= deal.settled &&
+                            (deal.settled > deal.accept_by || edition.appeared >= deal.delivered);
     return edition.appeared >= deal.placed && edition.appeared < deal.span_from + deal.term() &&
            (has_waited || deal.cause == Cause::kOwnAct);
 }
@@ -39,20 +40,25 @@ Worth worth_of_editions(const Minutes& minutes, const Deal& deal, Ms until) {
             continue;
         }
 
-        if (std::max(edition.appeared, edition.dated) >= deal.span_from - lag ||
+        if (edition.appeared >= deal.span_from - lag ||
+            frequency.period_at(edition.dated) >= frequency.period_at(deal.span_from - lag) ||
             (is_first && deal.inspected.contains(number))) {
             possible.insert(frequency.period_at(edition.dated));
         }
-        if (!edition.is_recalled && frequency.promises(edition.dated) &&
-            edition.dated >= deal.span_from && std::max(edition.dated, since) < end) {
+        const Ms due = edition.dated - lead_of(minutes, deal);
+        if (!edition.is_recalled && frequency.promises(edition.dated) && due >= deal.span_from &&
+            edition.appeared <= due + frequency.length && std::max(due, edition.appeared) < end &&
+            since < std::min(until, deal.last_open)) {
             certain.insert(frequency.period_at(edition.dated));
         }
     }
     if (is_first && deal.inspected.empty()) {
         possible.insert(0);  // the buyer has confirmed a delivery that no server was asked about
     }
-    // The last period may belong to the next term, and makes up for no stopped one.
-    const double unowed = (asset.had_edition_stopped ? 2 : 1) + holidays_in(minutes, deal);
+    // The last period may belong to the next term, and so may the one before it where dates lag.
+    // The delivered edition makes up for that, unless it was stopped or an earlier term had it.
+    const double unowed =
+        (asset.had_edition_stopped || lag != 0 ? 2 : 1) + holidays_in(minutes, deal);
     return {
         part_of(deal, static_cast<double>(certain.size()) - unowed, frequency.most_in(deal.term())),
         price_of_periods(minutes, deal, std::ssize(possible))};
@@ -66,16 +72,20 @@ bool continues(const Minutes& minutes, const std::string& later, const Deal& dea
 // The only sign that a service answers is a call that its buyer signed for.
 Worth worth_of_service(const Minutes& minutes, const Deal& deal, Ms time) {
     std::int64_t calls = 0;
+    bool is_carried = false;
     bool has_answered = deal.terms->exclusive();
     for (const auto& [id, meter] : minutes.meters) {
         calls += meter.deal == deal.id ? meter.claimed : 0;
+        is_carried |= meter.claimed != 0 && meter.deal != deal.id &&
+                      continues(minutes, meter.deal, deal) &&
+                      meter.opened < deal.placed + deal.term() && deal.hearing.since == kNever;
         has_answered |= meter.claimed != 0 && continues(minutes, meter.deal, deal) &&
                         (meter.deal == deal.id || meter.opened <= deal.sight.until);
     }
     const Fen used = deal.uses() != 0 ? part_of(deal, static_cast<double>(calls),
                                                 static_cast<double>(deal.uses()))
-                                      : price_of_time(deal, time);
-    return {calls == 0 ? 0 : used, has_answered ? deal.price : 0};
+                                      : price_of_time(deal, time + (is_carried ? deal.carried : 0));
+    return {calls == 0 && !is_carried ? 0 : used, has_answered ? deal.price : 0};
 }
 
 Worth worth_until(const Minutes& minutes, const Deal& deal, Ms until) {
@@ -119,6 +129,15 @@ Worth worth_after_hearing(const Minutes& minutes, const Deal& deal) {
 
 }  // namespace
 
+Ms lead_of(const Minutes& minutes, const Deal& deal) {
+    Ms lead = 0;
+    for (const std::uint32_t number : deal.inspected) {
+        lead =
+            std::max(lead, minutes.assets.at(deal.asset()).editions.at(number).dated - deal.placed);
+    }
+    return lead;
+}
+
 Fen part_of(const Deal& deal, double part, double whole) {
     if (part <= 0) {
         return 0;
@@ -140,6 +159,16 @@ Fen price_of_use(const Minutes& minutes, const Deal& deal, Ms until) {
     if (deal.is_paid_at_once()) {
         return 0;
     }
+    if (deal.is_periodic() && deal.settled <= deal.accept_by) {
+        // A late edition is beyond complaint only once the buyer had a day to look at it.
+        const auto seen = std::ranges::count_if(deal.obtained, [&](const auto& one) {
+            const Edition& edition = minutes.assets.at(deal.asset()).editions.at(one.first);
+            return one.second + kOneDay < until ||
+                   edition.appeared < edition.dated + kLagPeriods * deal.frequency.length;
+        });
+        return std::min(price_of_periods(minutes, deal, seen + 1),
+                        price_of_time(deal, until - deal.placed));
+    }
     return deal.terms->has_calls() && deal.uses() != 0 ? worth_of_service(minutes, deal, 0).least
                                                        : price_of_time(deal, until - deal.placed);
 }
@@ -148,7 +177,8 @@ Fen price_of_use(const Minutes& minutes, const Deal& deal, Ms until) {
 Worth worth_of(const Minutes& minutes, const Deal& deal) {
     const Worth worth = worth_after_hearing(minutes, deal);
     const bool is_reduced = deal.hearing.since <= deal.settled || !deal.is_subscription();
-    return {std::min(worth.least, (is_reduced ? worth.least : deal.price) - deal.given),
+    return {std::min(worth.least - deal.given_afterwards,
+                     (is_reduced ? worth.least : deal.price) - deal.given),
             std::min(worth.most, deal.price - deal.given)};
 }
 

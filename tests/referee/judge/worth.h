@@ -18,6 +18,8 @@ Fen price_of_calls(const Minutes& minutes, const Deal& deal);
 Fen net_payment(const Minutes& minutes, const Deal& deal);
 // The most that a seller has earned if its service ends at `until`.
 Fen price_of_use(const Minutes& minutes, const Deal& deal, Ms until);
+// How far the series dates its editions ahead, as a forecast does.
+Ms lead_of(const Minutes& minutes, const Deal& deal);
 // That part of the price, and at most all of it.
 Fen part_of(const Deal& deal, double part, double whole);
 Fen price_of_time(const Deal& deal, Ms time);
