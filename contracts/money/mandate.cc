@@ -106,14 +106,18 @@ Nearest nearest_of(PartyRecords& records, const ReadView& view, const Context& c
         const auto& mandate = records.mandate(position);
         const std::optional<Amount> left = total_left(id, totals.get());
         std::uint64_t ended = ended_ms(*mandate, *grantor);
-        if (ended == 0 && context.has(Change::kCommitmentsEndWithKeys) &&
-            exists<tables::Commitment>(view, party, "mandate", id)) {
-            const auto end = commitment_end(view, party, keys::mandate(id));
-            ended = end && *end <= context.time ? end->value : 0;
-        }
         Fit fit = fit_of(mandate->terms(), ended != 0, context, side, deal.asset, deal.price);
         if (fit == Fit::kCovers && has_limits) {
             fit = fit_of_limits(*mandate, left, side, deal);
+        }
+        // This costs a read, so only a mandate that would be chosen is asked about its key.
+        if (fit > nearest.fit && ended == 0 && context.has(Change::kCommitmentsEndWithKeys) &&
+            exists<tables::Commitment>(view, party, "mandate", id)) {
+            if (const auto end = commitment_end(view, party, keys::mandate(id));
+                end && *end <= context.time) {
+                ended = end->value;
+                fit = Fit::kRevoked;
+            }
         }
         if (fit > nearest.fit) {
             nearest = {fit, id, mandate, ended, left};
