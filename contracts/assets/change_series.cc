@@ -11,11 +11,13 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
+#include "contracts/parties/commitments.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/rights/calendar.h"
 #include "contracts/rights/editions.h"
 #include "ledger/model/asset_code.h"
+#include "ledger/model/edition_keys.h"
 #include "ledger/model/state_keys.h"
 
 namespace sanquan::contracts {
@@ -70,6 +72,19 @@ void change_publishers(const ReadView& view, const wire::ChangeSeries& operation
         wire::Publisher& added = *publishers.Add();
         added.set_organisation(operation.publisher());
         added.set_by_server(operation.by_server());
+    }
+}
+
+// find_publisher compares these notes with the owners' recoveries.
+void note_naming(Overlay& overlay, const Context& context, const wire::ChangeSeries& operation) {
+    if (operation.change() != wire::ALLOW_PUBLISHER ||
+        !context.has(Change::kCommitmentsEndWithKeys)) {
+        return;
+    }
+    const auto asset = peek_asset(overlay, operation.asset());
+    for (const wire::OwnershipShare& owner : asset->owners()) {
+        note_commitment(overlay, context, owner.organisation(),
+                        keys::join({keys::series(operation.asset()), operation.publisher()}));
     }
 }
 
@@ -132,6 +147,7 @@ Outcome ChangeSeriesContract::apply(const Checked<Operation>& stage, Overlay& ov
         log.periods()->say_no_data(dated_moment(operation.date(), context.time));
     } else if (names_publisher(operation)) {
         change_publishers(overlay, operation, log.series());
+        note_naming(overlay, context, operation);
     } else {
         for (const wire::Role office : offices_over_series(overlay, context, operation.asset())) {
             change_reviewers(log.series(), office, operation.change() == wire::REVIEW_EACH_EDITION);

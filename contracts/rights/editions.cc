@@ -11,6 +11,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/content_ties.h"
 #include "contracts/rights/content_verdicts.h"
+#include "ledger/codec/team.pb.h"
 #include "ledger/model/edition_keys.h"
 
 namespace sanquan::contracts {
@@ -194,8 +195,19 @@ const wire::Publisher* find_publisher(const ReadView& view, std::string_view cod
                                       std::string_view organisation) {
     const auto named =
         std::ranges::find(series.publishers(), organisation, &wire::Publisher::organisation);
-    return named != series.publishers().end() && has_same_owners(view, code, series) ? &*named
-                                                                                     : nullptr;
+    // SECURITY: a thief may have named it. No recovery is on record before rules version 5.
+    const auto has_recovered_since = [&](const wire::OwnershipShare& owner) {
+        const auto recovery = peek<tables::Recovery>(view, owner.organisation());
+        const Bytes naming = keys::join({keys::series(code), organisation});
+        return recovery &&
+               recovery->recoveries() !=
+                   or_blank(peek<tables::Commitment>(view, owner.organisation(), naming))
+                       ->recoveries();
+    };
+    return named != series.publishers().end() && has_same_owners(view, code, series) &&
+                   std::ranges::none_of(series.allowed_by(), has_recovered_since)
+               ? &*named
+               : nullptr;
 }
 
 bool has_same_owners(const ReadView& view, std::string_view code,

@@ -10,6 +10,7 @@
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
 #include "contracts/team/commitment_kinds.h"
+#include "ledger/codec/calls.pb.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/escrow.pb.h"
 #include "ledger/codec/holding.pb.h"
@@ -27,6 +28,17 @@ bool diverts_income(const wire::CreateListing& terms) {
         points += share.part() == wire::SERVICE_FEE ? share.basis_points() : 0;
     }
     return points > kServiceFeesMax;
+}
+
+// Anybody may download a sample, so this is as good as the open channel.
+bool shows_whole_file(const Passage& passage) {
+    const wire::MakeStatement& consent = passage.operation.make_statement();
+    if (consent.form() != "sample-consent") {
+        return false;
+    }
+    const ByteView code = split_key(consent.subject()).id;
+    return consent.evidence() == or_blank(peek<tables::Asset>(passage.overlay, code))->content() ||
+           exists<tables::EditionOf>(passage.overlay, code, in_hex(consent.evidence()));
 }
 
 // Each overload judges one table.
@@ -163,6 +175,15 @@ struct ClaimsGivenUp {
         return kPass;
     }
 
+    // The ledger cannot know how many answered calls are still unclaimed, so the whole rest counts.
+    Verdict operator()(const Passage& passage, const Written<wire::MeterRecord>& meter) const {
+        if (passage.operation.close_meter().all_claimed() && meter.before->seller() == party &&
+            passage.context.time.value <= meter.before->claim_until_ms()) {
+            add_escrow(passage, meter.id);
+        }
+        return kPass;
+    }
+
     // The rest of a deposit goes back to the buyer of a revoked licence.
     Verdict operator()(const Passage& passage, const Written<wire::GrantRecord>& grant) const {
         const wire::GrantRecord& licence = *grant.after;
@@ -197,6 +218,9 @@ Verdict require_power(const KeyWithPowers& key, Powers any_of) {
 }
 
 Verdict check_effect_powers(Passage& passage, const KeyWithPowers& key) {
+    if (shows_whole_file(passage)) {
+        SANQUAN_TRY_PASS(require_power(key, power::kAdminister));
+    }
     return pass_each_of<tables::Asset, tables::Order, tables::CopyPermit, tables::PriceWaiver,
                         tables::Grant, tables::Listing, tables::Negotiation, tables::Edition,
                         tables::Collection>(passage, EffectPowers{key, key.record->organisation()});
@@ -218,8 +242,9 @@ std::map<std::string, Amount> costs_of_key(Passage& passage, Overlay::Position s
         }
     }
     if (is_gross) {
-        const Verdict counted = pass_each_of<tables::Refund, tables::Hearing, tables::Grant>(
-            passage, ClaimsGivenUp{party, key_id, costs});
+        const Verdict counted =
+            pass_each_of<tables::Refund, tables::Hearing, tables::Meter, tables::Grant>(
+                passage, ClaimsGivenUp{party, key_id, costs});
         SANQUAN_ASSERT(counted.passed());
     }
     std::erase_if(costs, [](const auto& cost) { return cost.second.is_zero(); });
