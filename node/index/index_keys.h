@@ -7,6 +7,7 @@
 //          "n" height(8) -> size(8)               of the ledger up to that block, see index_walk.h
 //          list(1) subject 0x00 height(8) transaction(4) operation(4)   in the narrowest HistoryList only
 //          ("P" party | "A" asset | "K" kind | "R" reference) 0x00 span(8)   blocks that have such a row
+//              "A" -> a bit for each block of the span that has none(2); earlier releases left it empty
 //          "b" party 0x00 currency                a balance that has moved
 //          "m" asset                              an asset whose price is or was shared
 #pragma once

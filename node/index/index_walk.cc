@@ -93,6 +93,26 @@ Result<bool> walk_blocks(const IndexStore& store, std::uint64_t low, std::uint64
     return true;
 }
 
+// As walk_blocks within one span, but without the blocks that lack the filter's asset.
+Result<bool> walk_span(const IndexStore& store, std::uint64_t low, std::uint64_t high,
+                       const journal::Filter& filter, const journal::Visitor& visit) {
+    using index_keys::kSpanBlocks;
+    if (!is_subject(filter.asset)) {
+        return walk_blocks(store, low, high, filter, visit);
+    }
+    const Bytes term = index_keys::term(index_keys::kAsset, filter.asset);
+    SANQUAN_TRY_ASSIGN(const Bytes lacking,
+                       store.get(index_keys::with_number(term, low / kSpanBlocks)));
+    bool goes_on = true;
+    for (std::uint64_t i = 0; goes_on && i <= high - low; ++i) {
+        const std::uint64_t height = filter.descending ? high - i : low + i;
+        if ((index_keys::number_in(lacking) >> (height % kSpanBlocks) & 1U) == 0) {
+            SANQUAN_TRY_ASSIGN(goes_on, walk_blocks(store, height, height, filter, visit));
+        }
+    }
+    return goes_on;
+}
+
 }  // namespace
 
 WalkDeadline::WalkDeadline(std::stop_token stopping, std::chrono::steady_clock::time_point end)
@@ -160,7 +180,7 @@ Status walk_index(const IndexStore& store, const journal::Filter& filter,
         if (!span || low > high) {
             break;
         }
-        SANQUAN_TRY_ASSIGN(goes_on, walk_blocks(store, low, high, filter, visit));
+        SANQUAN_TRY_ASSIGN(goes_on, walk_span(store, low, high, filter, visit));
         if (filter.descending) {
             to = low - 1;
         } else {

@@ -151,6 +151,28 @@ void IndexWriter::begin_at(Height first, KvBatch& batch) {
     }
 }
 
+void IndexWriter::file_asset(const std::string& asset, KvBatch& batch) {
+    using index_keys::kSpanBlocks;
+    if (!is_subject(asset)) {
+        return;
+    }
+    const std::uint64_t span = extent_.to.value / kSpanBlocks;
+    if (std::exchange(assets_span_, span) != span) {
+        assets_ = {};
+        blocks_without_.clear();
+    }
+    const std::uint32_t number = assets_.add(asset);
+    if (number == blocks_without_.size()) {
+        // This writer does not know what the span's blocks held before it began.
+        blocks_without_.push_back(span == resumed_after_.value / kSpanBlocks ? 0 : ~0U);
+    } else if ((blocks_without_[number] >> (extent_.to.value % kSpanBlocks) & 1U) == 0) {
+        return;
+    }
+    blocks_without_[number] &= ~(1U << (extent_.to.value % kSpanBlocks));
+    batch.put(index_keys::with_number(index_keys::term(index_keys::kAsset, asset), span),
+              index_keys::with_number({}, blocks_without_[number], 2));
+}
+
 void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch) {
     const std::uint64_t height = extent_.to.value;
     batch.put(index_keys::rows(height), journal::encode_rows(rows));
@@ -175,10 +197,10 @@ void IndexWriter::add_rows(const std::vector<journal::Row>& rows, KvBatch& batch
             file(index_keys::kKind, journal::word_of(row.kind), span);
             file(index_keys::kParty, row.sender, span);
         }
-        file(index_keys::kAsset, row.asset, span);
+        file_asset(row.asset, batch);
         file(index_keys::kReference, index_keys::reference_start(row.reference), span);
         for (const std::string& source : row.sources) {
-            file(index_keys::kAsset, source, span);
+            file_asset(source, batch);
         }
         for (const std::string* party : {&row.seller, &row.buyer}) {
             file(index_keys::kParty, *party, span);

@@ -64,6 +64,18 @@ TEST_CASE_METHOD(IndexedSales, "every filter gives the rows that it matches", "[
     }
 }
 
+TEST_CASE_METHOD(IndexedSales, "an asset's rows are found without the other blocks", "[journal]") {
+    const std::string asset = walked(index, {Height{42}, Height{42}}).front().asset;
+    const auto own = walked(journal::RowList(walked(index)), {.asset = asset});
+    KvBatch change;
+    SECTION("a neighbour is not read") { change.erase(index_keys::rows(41)); }
+    SECTION("an earlier release named only the span") {
+        change.put(index_keys::with_number(index_keys::term(index_keys::kAsset, asset), 2), "");
+    }
+    REQUIRE(store.write(change, /*sync=*/true));
+    CHECK((walked(index, {.asset = asset}) == own));
+}
+
 TEST_CASE_METHOD(IndexedSales, "no row is silently absent", "[journal]") {
     const auto all = walked(index);
     SECTION("after a power cut") { store.forget_unsynced(); }
