@@ -555,6 +555,61 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/trace:
+    get:
+      operationId: getTrace
+      tags: [assets]
+      summary: Who holds an asset and its products, and what each deal brought its owners
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters: [{$ref: "#/components/parameters/AssetCode"}]
+      responses:
+        "200":
+          description: "The owners of a source see who holds the products made from it. A stranger sees only its own rights and deals"
+          content:
+            application/json:
+              schema:
+                title: Trace
+                type: object
+                required: [asset, sources, products, products_left_off, payees, deals, totals, deals_hidden, deals_left_off, stamp]
+                properties:
+                  asset: {$ref: "#/components/schemas/TracedAsset"}
+                  sources: {type: array, items: {type: string}, description: "What the asset was made from, at any depth"}
+                  products: {type: array, items: {$ref: "#/components/schemas/TracedAsset"}, description: "Up to 256, nearest first"}
+                  products_left_off: {type: boolean}
+                  payees: {type: array, items: {type: string}, description: "Whose income is shown: the caller's, or for an office that of the present owners"}
+                  deals: {type: array, items: {$ref: "#/components/schemas/TracedDeal"}, description: "The newest 500 deals in the asset and its products"}
+                  totals: {type: array, items: {$ref: "#/components/schemas/TracedIncome"}, description: "One for each currency, of all deals that the caller may see"}
+                  deals_hidden: {type: boolean, description: "The caller may not see the deals of others, if there are any"}
+                  deals_left_off: {type: boolean, description: "There are older deals, which `totals` includes"}
+                  deals_unknown: {type: string, description: "The code that says why this node cannot list the deals; `deals` and `totals` are then empty"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+  /v1/contents/{digest}:
+    get:
+      operationId: getContent
+      tags: [assets]
+      summary: The assets and editions that have a fingerprint
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters: [{name: digest, in: path, required: true, schema: {$ref: "#/components/schemas/Hex32"}}]
+      responses:
+        "200":
+          description: "The assets that the caller may list, with the best title first"
+          content:
+            application/json:
+              schema:
+                title: ContentMatches
+                type: object
+                required: [matches, left_off, stamp]
+                properties:
+                  matches: {type: array, items: {$ref: "#/components/schemas/ContentMatch"}}
+                  left_off: {type: boolean, description: "More registrations may exist; /v1/assets?content= lists them"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/steps:
     get:
       operationId: getSteps
@@ -704,6 +759,8 @@ paths:
         - {name: asset, in: query, required: true, schema: {type: string}}
         - {name: holder, in: query, schema: {type: string}}
         - {name: at, in: query, description: "a past height: who could use it then", schema: {$ref: "#/components/schemas/Number64"}}
+        - {name: edition, in: query, description: "With `holder`, adds `use` for this edition. 0 is the newest at that height.", schema: {type: integer}}
+        - {name: time_ms, in: query, description: "Judges that state at this later moment, or now if that is earlier.", schema: {$ref: "#/components/schemas/Number64"}}
         - {$ref: "#/components/parameters/Cursor"}
       responses:
         "200":
@@ -730,6 +787,24 @@ paths:
                         basis_points: {type: integer}
                         actions: {type: array, items: {type: string}}
                   grants: {type: array, items: {$ref: "#/components/schemas/Grant"}}
+                  use:
+                    title: UseAsked
+                    type: object
+                    required: [edition, time_ms, ways]
+                    properties:
+                      edition: {type: integer, description: 0 for an asset without content}
+                      time_ms: {$ref: "#/components/schemas/Number64"}
+                      ways:
+                        type: array
+                        items:
+                          title: WayToUse
+                          type: object
+                          required: [basis, code]
+                          properties:
+                            basis: {type: string, description: "a grant of this page, OWNER or OPEN"}
+                            code: {type: string, description: "OK, or why the holder could not use the edition in this way"}
+                            until_ms: {$ref: "#/components/schemas/Number64"}
+                            stops_ms: {type: array, items: {$ref: "#/components/schemas/Number64"}, description: "when a paid licence's clock stood: pairs of beginning and end"}
                   proof_key: {type: string, description: "for /v1/proofs/state?key=&at=, which answers for earlier heights"}
                   proof_keys: {type: array, items: {type: string}, description: "keys of all records read; empty for callers who see only their own grants"}
                   next_cursor: {type: string}
@@ -741,6 +816,38 @@ paths:
         "413": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
         "503": {$ref: "#/components/responses/Problem"}
+  /v1/deals:
+    get:
+      operationId: getDeals
+      tags: [reports]
+      summary: The deals that were made in a period, as they stand at its end (docs/DEALS.md)
+      description: A page can be short or empty, so follow `next_cursor` until it is absent.
+      security: [{challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/From"}
+        - {$ref: "#/components/parameters/To"}
+        - {$ref: "#/components/parameters/Day"}
+        - {$ref: "#/components/parameters/At"}
+        - {$ref: "#/components/parameters/Zone"}
+        - {$ref: "#/components/parameters/Format"}
+        - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Cursor"}
+        - {name: limit, in: query, description: "Deals or steps per page; more than 5,000 counts as 5,000", schema: {type: integer, minimum: 1, default: 1000}}
+        - {name: party, in: query, description: "The buyer, the seller, the exchange or a payee", schema: {type: string}}
+        - {name: asset, in: query, description: "An asset's code", schema: {type: string}}
+        - {name: products, in: query, description: "Adds the deals of all that was made from the asset", schema: {type: boolean}}
+        - {name: sector, in: query, description: "A sector code", schema: {type: string}}
+        - {name: table, in: query, description: "`parts` has each payee's part of the deals. `steps` has the period's payments, also those of older deals", schema: {type: string, enum: [deals, parts, steps], default: deals}}
+      responses:
+        "200": {$ref: "#/components/responses/Tables"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "403": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "409": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
+        "503": {$ref: "#/components/responses/Problem"}
+        "504": {$ref: "#/components/responses/Problem"}
   /v1/journal:
     get:
       operationId: getJournal
@@ -794,10 +901,11 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination, shortfall, missing-day]}}
+        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination, shortfall, missing-day, refunded, deep-discount, swap, related-trials, trial-relay, stuck-series, underpaid-owner]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
+        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`", schema: {type: boolean, default: false}}
         - {name: custody, in: query, description: "Adds the alerts about custody accounts, `shortfall` and `missing-day`", schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
@@ -827,6 +935,7 @@ paths:
         - {name: limit, in: query, description: "Cases per page", schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
         - {name: rule, in: query, description: "The rule that raised the alert", schema: {type: string}}
         - {name: status, in: query, description: "What has been decided", schema: {type: string, enum: [open, handed-over, closed]}}
+        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`", schema: {type: boolean, default: false}}
         - {name: currency, in: query, description: "Leaves out the alerts about other currencies", schema: {type: string}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
@@ -875,10 +984,11 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {name: cursor, in: query, description: "The last next_cursor, or the id of the last alert handled", schema: {type: string}}
         - {name: limit, in: query, description: "Alerts per page; more than 1,000 counts as 1,000", schema: {type: integer, minimum: 1, default: 1000}}
-        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination, shortfall, missing-day]}}
+        - {name: rule, in: query, description: "The rule that raised the alert. Alerts of `combination` come only when it is named here, and a secrecy authority may read them too", schema: {type: string, enum: [return, to-and-fro, mutual, circle, price-jump, price-outlier, concentration, dormant, related, combination, shortfall, missing-day, refunded, deep-discount, swap, related-trials, trial-relay, stuck-series, underpaid-owner]}}
         - {name: sector, in: query, description: "The sector that its trades share", schema: {type: string}}
         - {name: party, in: query, description: "A buyer or seller in its trades", schema: {type: string}}
         - {name: asset, in: query, description: "The asset that its trades share, or one of the datasets of a combination", schema: {type: string}}
+        - {name: deals, in: query, description: "Adds the alerts about deals and editions, such as `refunded` and `stuck-series`", schema: {type: boolean, default: false}}
         - {name: custody, in: query, description: "Adds the alerts about custody accounts, `shortfall` and `missing-day`", schema: {type: boolean, default: false}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
@@ -1019,6 +1129,8 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {name: sector, in: query, description: "Only this sector", schema: {type: string}}
         - {name: currency, in: query, description: "The currency of the trades", schema: {type: string, default: CNY}}
+        - {$ref: "#/components/parameters/Net"}
+        - {name: step, in: query, description: "A fixed step; by default it follows the span of the trades", schema: {type: string, enum: [month]}}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1045,6 +1157,7 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {name: sector, in: query, description: "Only this sector", schema: {type: string}}
         - {name: top, in: query, description: "Sellers and buyers in each currency", schema: {type: integer, minimum: 0, maximum: 10000, default: 10}}
+        - {$ref: "#/components/parameters/Net"}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1117,6 +1230,7 @@ paths:
         - {$ref: "#/components/parameters/Zone"}
         - {$ref: "#/components/parameters/Format"}
         - {$ref: "#/components/parameters/Lang"}
+        - {$ref: "#/components/parameters/Net"}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1194,6 +1308,7 @@ paths:
         - {$ref: "#/components/parameters/Format"}
         - {$ref: "#/components/parameters/Lang"}
         - {name: top, in: query, description: "Rows of each table", schema: {type: integer, minimum: 0, maximum: 10000, default: 1000}}
+        - {$ref: "#/components/parameters/Net"}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -1271,6 +1386,7 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {name: asset, in: query, required: true, description: "The source", schema: {type: string}}
         - {name: top, in: query, description: "Newest trades to list", schema: {type: integer, minimum: 0, maximum: 10000, default: 1000}}
+        - {$ref: "#/components/parameters/Net"}
       responses:
         "200": {$ref: "#/components/responses/Tables"}
         "400": {$ref: "#/components/responses/Problem"}
@@ -2972,6 +3088,7 @@ components:
   parameters:
     Cursor: {name: cursor, in: query, schema: {type: string}}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
+    Net: {name: net, in: query, description: "Allows for refunds, other sources and repeated editions; see docs/JOURNAL.md, Gross and net", schema: {type: boolean, default: false}}
     From: {name: from, in: query, description: "The first height, date or RFC 3339 time to include", schema: {type: string}}
     To: {name: to, in: query, description: "The last height, date or RFC 3339 time to include", schema: {type: string}}
     Day: {name: day, in: query, description: "One date, instead of from and to", schema: {type: string}}
@@ -3563,6 +3680,7 @@ components:
         overdue: {type: boolean}
         on_time: {type: integer}
         late: {type: integer}
+        repeated: {type: integer, description: "How many of the newest 20 editions repeat the bytes of an earlier one among them; absent for none"}
         revisions: {type: integer, description: "Rises whenever a recorded edition changes its status"}
         waiting: {type: array, items: {type: integer}, description: "The editions that wait for an office"}
         reviewers: {type: array, items: {$ref: "#/components/schemas/Role"}, description: "The offices that must see the next edition"}
@@ -3575,6 +3693,7 @@ components:
           properties:
             state: {type: string, description: "OK, or the code that keeps everybody from downloading it", examples: [OK, EDITION_WAITING, EDITION_STOPPED, CONTENT_WITHDRAWN]}
             dated_ms: {$ref: "#/components/schemas/Number64", description: "From rules version 5: the moment by which editions are ordered"}
+            repeats: {type: integer, description: "The nearest of the 19 editions before it that has the same bytes"}
             included: {type: string, description: "With `grant` or `order`: OK, or the code that says why the licence does not include it. Only /v1/access says whether the licence is in force"}
     Holding:
       description: "One customer's licences and packages for one asset. An end that waits for an office's decision is 18446744073709551615"
@@ -3813,6 +3932,61 @@ components:
         payments_left_off: {type: boolean}
         trades: {type: array, items: {$ref: "#/components/schemas/Trade"}, description: "For members: the newest 100 sales, settlements and paid uses, as far as the journal shows them to the caller"}
         trades_left_off: {type: boolean}
+    ContentMatch:
+      type: object
+      required: [asset, title, owners, standing]
+      properties:
+        asset: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}}
+        standing: {type: string, description: "`original`, `permitted` (a copy with a title), `registered` (no certificate covers the bytes), `ended`, or `copy` (without a title)"}
+        edition: {type: integer, description: "The latest edition with these bytes"}
+        date: {type: string}
+        edition_status: {type: string}
+    TracedAsset:
+      type: object
+      required: [code, title, owners, editions, open, holders, holders_hidden, holders_left_off]
+      properties:
+        code: {type: string}
+        title: {$ref: "#/components/schemas/Text"}
+        owners: {type: array, items: {$ref: "#/components/schemas/OwnershipShare"}}
+        editions: {type: integer}
+        open: {type: boolean, description: "Its channel gives the data out without a licence, so the ledger does not know all who have it"}
+        holders: {type: array, items: {$ref: "#/components/schemas/TracedHolder"}, description: "One for each right that has not ended"}
+        holders_hidden: {type: boolean, description: "The caller may not see other holders, if there are any"}
+        holders_left_off: {type: boolean}
+    TracedHolder:
+      type: object
+      required: [holder, grant, basis, from_ms, until_ms]
+      properties:
+        holder: {type: string}
+        grant: {type: string}
+        basis: {type: string, description: "`paid`, `per-use`, `free`, `refunded` (in full), `exchange` (under an agreement) or `operator`"}
+        from_ms: {$ref: "#/components/schemas/Number64"}
+        until_ms: {$ref: "#/components/schemas/Number64"}
+        newest_edition: {type: integer, description: "The newest edition that the right includes"}
+        blocked_by: {type: string, description: "The code that says why it cannot be used now"}
+        owners_basis_points: {type: integer, description: "What an operator of the traced asset has promised its owners"}
+    TracedDeal:
+      type: object
+      required: [id, kind, time_ms, asset, buyer]
+      properties:
+        id: {type: string}
+        kind: {type: string, description: "A holder's `basis` once there is a licence, `cancelled`, or else the deal's `way` as in /v1/deals"}
+        time_ms: {$ref: "#/components/schemas/Number64"}
+        asset: {type: string}
+        buyer: {type: string}
+        price: {$ref: "#/components/schemas/Money"}
+        income: {$ref: "#/components/schemas/TracedIncome"}
+    TracedIncome:
+      type: object
+      description: "The payees' part for the traced asset alone. `received` is what they have kept after refunds"
+      required: [promised, received, held, returned]
+      properties:
+        promised: {$ref: "#/components/schemas/Money"}
+        received: {$ref: "#/components/schemas/Money"}
+        held: {$ref: "#/components/schemas/Money"}
+        returned: {$ref: "#/components/schemas/Money"}
     SkippedStage:
       type: object
       required: [stage, record]

@@ -83,8 +83,8 @@ bool is_open_ended_table(const HttpRequest& request) {
             }
         }
     }
-    return reads_one_of(request, {"/v1/journal", "/v1/statement", "/v1/reports/", "/v1/alert",
-                                  "/v1/waiting", "/v1/books/"}) &&
+    return reads_one_of(request, {"/v1/journal", "/v1/deals", "/v1/statement", "/v1/reports/",
+                                  "/v1/alert", "/v1/waiting", "/v1/books/"}) &&
            !target.starts_with("/v1/statements") && target.find("&cursor=") == std::string::npos;
 }
 

@@ -19,6 +19,7 @@ struct Reader {
     bool sees_balances = false;
     std::function<bool(const std::string& sector)> oversees;
     std::function<bool(const Bytes& key)> may_read;
+    std::function<bool(const std::string& asset)> sees_asset = {};  // as its owner or overseer
 };
 
 struct Source {
@@ -30,6 +31,8 @@ struct Source {
     const journal::Journal& rows;       // as the reader sees them
     Height from;
     Reader reader;
+    // SECURITY: all rows, only for the table of deals, which hides by rules of its own. Null if `rows` hides nothing.
+    const journal::Journal* whole = nullptr;
 
     // Calls `visit` with the rest of the key and the record.
     template <typename Record, typename Visit>

@@ -40,6 +40,7 @@ class Ledger(unittest.TestCase):
         sale = buyer.send({"trade_ownership": {**terms, "client_reference": "sale-1"}}, also=[seller])
         self.assertTrue(sanquan.verify(buyer.receipt_voucher(sale.id), buyer.chain.id).receipt["done"])
         self.assertEqual([row["amount"] for row in self.regulator.journal(kind="sale")], ["12500"])
+        self.assertEqual([row["net"] for row in self.regulator.deals(limit=1) if row["way"] == "ownership"], ["12500"])
         refusal = error_of(lambda: buyer.send({"trade_ownership": {**terms, "client_reference": "sale-2"}}, also=[seller]))
         self.assertEqual((refusal.code, refusal.would_pass["seller"]), ("SELLER_NOT_OWNER", buyer.organisation))
 

@@ -22,7 +22,7 @@ endfunction()
 
 # ./check takes one real path through every feature. Where a guide plays that path, no second case does.
 sanquan_cases(everyday 1
-  alerts api_contract bank_guide books buy_through_web_proxy calls_and_sealed_guide catalogue_search console desk edition_desk
+  alerts api_contract bank_guide books buy_through_web_proxy calls_and_sealed_guide catalogue_search console deals desk edition_desk
   guides import_catalogue import_inventory import_trades journal mirror monitoring month_end one_escrow policy_guide
   portal_serves_members publish_and_serve queries quick_start reports restored_ledger sell_openapi sell_series serve_delivers
   sheets_as_seen sm_trade statement_views trade_doubts usage walk)
@@ -33,7 +33,7 @@ sanquan_cases(everyday 2
 sanquan_cases(thorough 1
   accountant_guide altered_state approve approve_every_proposal approve_faults approve_many bad_config bad_directory bad_keys
   bank_days bank_kills batch_quotas bench bench_many_parties books_routes bought_once buy_choices call_limits calls_stopped
-  cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
+  case_file cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
   host_for_sellers http_standards key_used_twice killed_calls late_address late_audit licence_kinds lying_seller market_year
   member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key
   open_business open_trades_upgrade overdue_complaints policy printed_examples quorum_margin read_only refused_pin_is_remembered

@@ -12,6 +12,7 @@ import os
 import random
 from collections.abc import Callable
 
+from deal_cases import agrees_with_statements
 from fast_clock import HOUR, fast_clock
 from network import LONG, Failure, expect
 from simulated_bank import days_ago
@@ -244,9 +245,12 @@ class Year:
         for turn in range(1, TURNS + 1):
             wait(TURN_DAYS)
             self.play_turn(calendar[turn])
+        agrees_with_statements(self.trade.network)
         for _ in range(2):  # one reconciliation signs at most a year of quiet days
             wait(LAST_DAYS // 2)
         self.close_books()
+        ordered = {order for one in market.subscriptions for order in one.orders}
+        expect("each order is one deal", sorted(ordered) == sorted(deal["id"] for deal in agrees_with_statements(self.trade.network)))
         self.bank.check_days()
 
 

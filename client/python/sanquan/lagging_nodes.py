@@ -20,7 +20,7 @@ _BLOCKS_BEHIND_MAX = 64
 
 def is_open_table(target: str) -> bool:
     """Whether the answer may be a table that simply ends at the node's last block."""
-    return bool(re.match(r"/v1/(journal|statement|books|reports|alerts|waiting)\b(?!.*[?&](to|at)=[0-9]+(&|$))", target))
+    return bool(re.match(r"/v1/(journal|deals|statement|books|reports|alerts|waiting)\b(?!.*[?&](to|at)=[0-9]+(&|$))", target))
 
 
 def name_loss(final: SanquanError, heard: Iterable[SanquanError]) -> SanquanError:

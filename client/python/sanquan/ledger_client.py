@@ -177,9 +177,13 @@ class LedgerClient:
         """All matching rows, such as `journal(kind="trade", from_="2026-12-01")`. Use `pages` to stream a long journal."""
         return next(iter((await self.report("journal", **query)).values()))
 
+    async def deals(self, /, **query: object) -> Table:
+        """One row for each deal (docs/DEALS.md), such as `deals(asset=code, products=True)`. `table="parts"` gives each payee's part."""
+        return next(iter((await self.report("deals", **query)).values()))
+
     async def report(self, name: str, /, **query: object) -> Report:
         """A report of docs/JOURNAL.md, such as "market-day", or your "statement", or what is "waiting" for you."""
-        path = f"/v1/{name}" if name in ("journal", "statement", "waiting") else f"/v1/reports/{name}"
+        path = f"/v1/{name}" if name in ("journal", "deals", "statement", "waiting") else f"/v1/reports/{name}"
         return Report([page async for page in self.pages(path, **query)])
 
     async def events(self, after: int | str | None = None) -> AsyncGenerator[Event, None]:

@@ -1,4 +1,4 @@
-// The journal, statements, and the height of a date (docs/JOURNAL.md).
+// The journal, deals, statements, and the height of a date (docs/JOURNAL.md).
 #include <boost/json/object.hpp>
 
 #include "ledger/base/number.h"
@@ -62,6 +62,12 @@ Result<Answer> show_statement(const RouteContext& context, const Call& call, con
     return journal_answer(context, call, rows, sheet);
 }
 
+Result<Answer> show_deals(const RouteContext& context, const Call& call, const Viewer& viewer) {
+    const auto sheet = load_deals_page(context.ledger, context.indexes->history(), call, viewer);
+    return sheet ? table_answer(call, *context.ledger.state().view, *sheet)
+                 : read_problem(context.ledger, call, sheet.error());
+}
+
 Result<Answer> show_height_at(const LedgerService& ledger, const Call& call) {
     SANQUAN_TRY_ASSIGN(const std::int32_t zone, zone_of(call));
     SANQUAN_TRY_ASSIGN(const Height height, last_height_of(ledger, call.value("when"), zone));
@@ -89,6 +95,16 @@ void add_journal_routes(Router& router, const RouteContextPtr& context) {
                 member_list(router, context, [context](const Call& call, const Viewer& viewer) {
                     return show_statement(*context, call, viewer);
                 })});
+    router.add({"GET",
+                "/v1/deals",
+                {"from", "to", "day", "at", "zone", "format", "lang", "party", "asset", "products",
+                 "sector", "table", "limit", "cursor"},
+                member_list(
+                    router, context,
+                    [context](const Call& call, const Viewer& viewer) {
+                        return show_deals(*context, call, viewer);
+                    },
+                    Reach::kWholeState)});
     router.add("GET", "/v1/time/{when}", {"zone"},
                public_read(context, [context](const Call& call, const MaybeViewer& /*viewer*/) {
                    return show_height_at(context->ledger, call);

@@ -5,10 +5,16 @@
 
 #include "contracts/core/records.h"
 #include "contracts/money/balances.h"
+#include "contracts/rights/rights_query.h"
 #include "ledger/base/number.h"
 #include "ledger/model/state_keys.h"
+#include "ledger/state/read_cache.h"
+#include "node/gateway/views/asset_access.h"
+#include "node/gateway/views/books_page.h"
 #include "node/gateway/views/listing.h"
+#include "node/gateway/views/report_source.h"
 #include "node/gateway/views/split_at.h"
+#include "node/reports/deals/deal_tables.h"
 #include "node/reports/journal/row_table.h"
 
 namespace sanquan::node {
@@ -213,7 +219,58 @@ struct StatementPage {
     }
 };
 
+Result<journal::Table> load_deal_table(const reports::Source& source, const deals::Query& query,
+                                       const std::string& name, deals::Page& page) {
+    if (name == "steps") {
+        journal::Table table = deals::steps_table();
+        SANQUAN_TRY(deals::page_of_steps(source, query, page,
+                                         [&](const deals::Deal& deal, const deals::Step& step) {
+                                             table.rows.push_back(deals::step_cells(deal, step));
+                                         }));
+        return table;
+    }
+    if (name != "deals" && name != "parts") {
+        return fail(Code::kBadRequest, "table must be deals, parts or steps");
+    }
+    SANQUAN_TRY_ASSIGN(const auto found, deals::page_of_deals(source, query, page));
+    return name == "deals" ? deals::deals_table(source, found) : deals::parts_table(found);
+}
+
 }  // namespace
+
+Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& index,
+                              const Call& call, const Viewer& viewer) {
+    SANQUAN_TRY_ASSIGN(const PageRequest request, read_page_request(ledger, call, 3));
+    SANQUAN_TRY_ASSIGN(journal::Filter filter, read_row_filter(call, request));
+    SANQUAN_TRY_ASSIGN(const bool with_products, read_switch(call, "products"));
+    SANQUAN_TRY_ASSIGN(const auto end, narrow_to_page(index, filter));
+    const StateSnapshot now = ledger.state();
+    if (!filter.asset.empty()) {
+        SANQUAN_TRY(load_asset(now, filter.asset));
+    }
+    // A step's sums never change, so a mirror that follows them needs no search through the past.
+    const std::string name = call.parameter("table").value_or("deals");
+    PastState past{now, [] { return Status(); }};
+    if (name != "steps" && request.period.to.height != now.height) {
+        SANQUAN_TRY_ASSIGN(past, ledger.state_at(request.period.to.height));
+    }
+    const ReadCache state(*past.state.view);
+    const auto block =
+        contracts::block_on(state, ledger.chain(), past.state.height, past.state.time);
+    const auto scan = [&](ByteView prefix, const reports::RecordVisitor& visit) {
+        return scan_records(ledger, index, past, prefix, visit);
+    };
+    deals::Page page{request.after, filter.to, request.limit};
+    auto table =
+        load_deal_table({state, scan, contracts::question_context(block), index, filter.from,
+                         make_reader(now, viewer)},
+                        {filter.asset, with_products, filter.sector, filter.party}, name, page);
+    SANQUAN_TRY(past.complete());
+    SANQUAN_TRY(table);
+    const auto last = page.full_at ? page.full_at : end;
+    return Sheet{
+        "deals", request.period, {*std::move(table)}, last ? request.cursor_after(*last) : ""};
+}
 
 Result<Sheet> load_journal_page(const LedgerService& ledger, const HistoryIndex& index,
                                 const journal::Journal& rows, const Call& call) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "node/gateway/views/table_answer.h"
+#include "node/gateway/views/viewer.h"
 #include "node/index/history_index.h"
 
 namespace sanquan::node {
@@ -22,5 +23,9 @@ Result<std::set<std::string>> statement_currencies(const LedgerService& ledger,
 Result<Sheet> load_statement_page(const LedgerService& ledger, const HistoryIndex& index,
                                   const journal::Journal& rows, const Call& call,
                                   const std::string& party);
+
+// One page of /v1/deals; kBadRequest, kNotFound, and the errors of the journal.
+Result<Sheet> load_deals_page(const LedgerService& ledger, const HistoryIndex& index,
+                              const Call& call, const Viewer& viewer);
 
 }  // namespace sanquan::node

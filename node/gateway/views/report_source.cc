@@ -3,6 +3,7 @@
 #include <set>
 
 #include "ledger/state/read_meter.h"
+#include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/record_access.h"
 
@@ -37,12 +38,14 @@ Status scan_by_journal(const journal::Journal& all, const PastState& past, ByteV
 }  // namespace
 
 reports::Reader make_reader(const StateSnapshot& now, const Viewer& viewer) {
-    return {viewer.organisation, viewer.sees_everything,
+    return {viewer.organisation,
+            viewer.sees_everything,
             viewer.sees_everything || has_role(now, viewer.organisation, wire::SETTLEMENT_BANK),
             [&](const std::string& sector) {
                 return has_role(now, viewer.organisation, wire::SECTOR_AUTHORITY, sector);
             },
-            [&](const Bytes& key) { return may_read(now, key, viewer).has_value(); }};
+            [&](const Bytes& key) { return may_read(now, key, viewer).has_value(); },
+            [&](const std::string& asset) { return sees_any_asset(now, {asset}, viewer); }};
 }
 
 Status scan_records(const LedgerService& ledger, const journal::Journal& all, const PastState& past,

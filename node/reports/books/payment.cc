@@ -46,19 +46,6 @@ std::string agreed_order(const ReadView& state, const journal::Row& row) {
     return found;
 }
 
-std::string order_behind(const ReadView& state, const journal::Row& row) {
-    if (row.kind == Kind::kCounterEntry || row.operation == "share_revenue") {
-        return agreed_order(state, row);
-    }
-    if (row.kind == Kind::kMeter) {
-        return or_blank(peek<wire::MeterRecord>(state, keys::meter(row.subject)))->order();
-    }
-    if (row.subject.starts_with("G-")) {
-        return or_blank(peek<wire::GrantRecord>(state, keys::grant(row.subject)))->order();
-    }
-    return row.subject.starts_with("O-") ? row.subject : "";
-}
-
 Entry entry_of_paid_use(const ReadView& state, const journal::Row& row, const Payment& payment) {
     if (!payment.order || row.subject != payment.order->id()) {
         return row.operation == "share_revenue" ? Entry::kRevenueShare : Entry::kUse;
@@ -119,13 +106,6 @@ Entry entry_of(const ReadView& state, const journal::Row& row, const Payment& pa
         return Entry::kOther;
     }
     return moved->is_debit ? Entry::kPrepayment : Entry::kPrepaymentReturned;
-}
-
-Entry entry_of_part(wire::SplitPart part) {
-    if (part == wire::TAX) {
-        return Entry::kTax;
-    }
-    return part == wire::EXCHANGE_FEE ? Entry::kFee : Entry::kShare;
 }
 
 // The split that names the payment's tax and fee. Other shares follow the owners of the day.
@@ -223,6 +203,26 @@ void find_parts(const ReadView& state, const journal::Row& row, Payment& payment
 }
 
 }  // namespace
+
+std::string order_behind(const ReadView& state, const journal::Row& row) {
+    if (row.kind == Kind::kCounterEntry || row.operation == "share_revenue") {
+        return agreed_order(state, row);
+    }
+    if (row.kind == Kind::kMeter) {
+        return or_blank(peek<wire::MeterRecord>(state, keys::meter(row.subject)))->order();
+    }
+    if (row.subject.starts_with("G-")) {
+        return or_blank(peek<wire::GrantRecord>(state, keys::grant(row.subject)))->order();
+    }
+    return row.subject.starts_with("O-") ? row.subject : "";
+}
+
+Entry entry_of_part(wire::SplitPart part) {
+    if (part == wire::TAX) {
+        return Entry::kTax;
+    }
+    return part == wire::EXCHANGE_FEE ? Entry::kFee : Entry::kShare;
+}
 
 journal::Cell entry_cell(Entry entry) {
     static constexpr auto kWords = std::to_array<std::pair<const char*, const char*>>({

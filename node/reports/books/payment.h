@@ -19,6 +19,7 @@ enum class Entry : std::uint8_t {
 };
 
 journal::Cell entry_cell(Entry entry);
+Entry entry_of_part(wire::SplitPart part);
 
 struct Part {
     std::string payee;
@@ -39,6 +40,9 @@ struct Payment {
     Sum gross = 0;
     std::vector<Part> parts;  // of all but the seller, who keeps the rest
 };
+
+// The order to which the row belongs, if any.
+std::string order_behind(const ReadView& state, const journal::Row& row);
 
 // `row` hides nothing. `state` may be any later one, because what is read never changes. kAmountOverflow.
 Result<Payment> payment_of(const ReadView& state, const journal::Row& row);

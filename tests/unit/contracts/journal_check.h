@@ -5,6 +5,7 @@
 #pragma once
 
 #include <algorithm>
+#include <map>
 #include <vector>
 
 #include "contracts/block_trace.h"
@@ -13,6 +14,7 @@
 #include "contracts/trade_log.h"
 #include "ledger/proof/merkle.h"
 #include "node/reports/books/line.h"
+#include "node/reports/deals/deals.h"
 #include "node/reports/journal/derive.h"
 #include "node/reports/journal/row_bytes.h"
 #include "node/reports/journal/row_leaves.h"
@@ -75,6 +77,28 @@ inline void check_books(const journal::Row& row, const ReadView& state) {
     }
 }
 
+// All money but the banks' belongs to a deal, whose step explains each balance's change.
+inline void check_deal(const journal::Row& row, const Context& context, const ReadView& state) {
+    const auto deal = deals::deal_of(state, context, row);
+    if (!deal) {
+        CHECK((row.movements.empty() || row.kind == journal::Kind::kIssue ||
+               row.kind == journal::Kind::kRedemption));
+        return;
+    }
+    const deals::Step& step = deal->steps.front();
+    if (step.is_too_large) {
+        return;
+    }
+    std::map<std::string, deals::Sum> rest{{deal->buyer, step.sums.returned - step.sums.paid}};
+    for (const deals::Part& part : step.parts) {
+        rest[part.payee] += part.received;
+    }
+    for (const journal::Movement& moved : row.movements) {
+        rest[moved.party] += accounting::sum_of(moved.amount) * (moved.is_debit ? 1 : -1);
+    }
+    CHECK(std::ranges::all_of(rest, [](const auto& party) { return party.second == 0; }));
+}
+
 // A test that wants the rows of its story sets this.
 inline std::vector<journal::Row>* story_rows = nullptr;
 
@@ -112,6 +136,7 @@ inline void check_journal(const wire::Operation& operation, const Context& conte
         INFO(row.operation);
         check_turnover(row);
         check_books(row, after);
+        check_deal(row, context, after);
         if (story_rows != nullptr) {
             story_rows->push_back(row);
         }

@@ -159,9 +159,13 @@ wire::Operation weather_registration(const std::string& identifier) {
 }
 
 void read_every_table(RoutedLedger& api, const std::string& who) {
-    std::vector<std::string> tables = {
-        "/v1/journal?limit=5000&", "/v1/journal?order=desc&kind=refusal&", "/v1/statement?",
-        "/v1/waiting?within=36500&", "/v1/reports/descendants?asset=" + extreme_asset() + "&"};
+    std::vector<std::string> tables = {"/v1/journal?limit=5000&",
+                                       "/v1/journal?order=desc&kind=refusal&",
+                                       "/v1/statement?",
+                                       "/v1/deals?",
+                                       "/v1/deals?table=steps&",
+                                       "/v1/waiting?within=36500&",
+                                       "/v1/reports/descendants?asset=" + extreme_asset() + "&"};
     for (const char* report : {"market-day", "catalogue", "platforms", "targets", "plan",
                                "requests", "disclosure", "scorecard", "due"}) {
         tables.push_back("/v1/reports/" + std::string(report) + "?");

@@ -11,7 +11,7 @@ const BLOCKS_BEHIND_MAX = 64;
 
 /** Whether the answer may be a table that simply ends at the node's last block. */
 export function isOpenTable(target: string): boolean {
-  return /^\/v1\/(journal|statement|books|reports|alerts|waiting)\b(?!.*[?&](to|at)=\d+(&|$))/.test(target);
+  return /^\/v1\/(journal|deals|statement|books|reports|alerts|waiting)\b(?!.*[?&](to|at)=\d+(&|$))/.test(target);
 }
 
 const unavailable = (code: string, message: string) => new SanquanError(code, message, { status: 503 });

@@ -1,0 +1,57 @@
+// The table of deals (docs/DEALS.md), as one reader may see it. Reports, alerts and routes read it. Pure.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "node/reports/deals/deal.h"
+#include "node/reports/source.h"
+
+namespace sanquan::deals {
+
+// An empty field matches every deal, and no field matches a hidden value.
+struct Query {
+    std::string asset = {};      // looked up in the index
+    bool with_products = false;  // also the deals of all that was made from `asset`
+    std::string sector = {};
+    std::string party = {};  // buyer, seller, exchange or payee
+    // For each_step and the released reports: only trades, with what the reader's journal shows, and no terms.
+    bool as_released = false;
+};
+
+// The deals with a step in the source's period, in the order of those steps. Sums and parts are the period's.
+Result<std::vector<Deal>> find_deals(const reports::Source& source, const Query& query);
+
+// The same steps one by one, in ledger order. The deal has no sums, parts or steps.
+using StepVisitor = std::function<void(const Deal& deal, const Step& step)>;
+Status each_step(const reports::Source& source, const Query& query, const StepVisitor& visit);
+
+struct Page {
+    std::optional<journal::Place> after = {};
+    Height last;
+    std::size_t size = SIZE_MAX;
+    std::optional<journal::Place> full_at = {};  // set if the page ends there, and not with `last`
+};
+// The deals that were made in the page's rows, each with all its steps up to the source's height.
+Result<std::vector<Deal>> page_of_deals(const reports::Source& source, const Query& query,
+                                        Page& page);
+Status page_of_steps(const reports::Source& source, const Query& query, Page& page,
+                     const StepVisitor& visit);
+
+// The deal of a row that hides nothing, with that row as its only step. `state` is that of `now`, at the row or later.
+std::optional<Deal> deal_of(const ReadView& state, const contracts::Context& now,
+                            const journal::Row& row);
+// The kinds of row that can belong to a deal.
+std::vector<journal::Kind> step_kinds();
+
+struct Descendant {
+    std::string asset;
+    std::uint64_t depth = 0;
+    std::string made_from = {};
+};
+// The asset itself, then its products, nearest first. A product that two paths lead to appears once.
+Result<std::vector<Descendant>> family_of(const reports::Source& source, const std::string& asset);
+
+}  // namespace sanquan::deals

@@ -1,0 +1,21 @@
+// Says for which asset each payee of a deal is paid, and what it was promised. Only this folder calls it. Pure.
+#pragma once
+
+#include <vector>
+
+#include "contracts/core/contract.h"
+#include "node/reports/deals/deal.h"
+
+namespace sanquan::deals {
+
+std::vector<Part> parts_paid(const ReadView& state, const contracts::Context& now, const Deal& deal,
+                             const accounting::Payment& payment);
+
+// The parts of what an order has not paid out: what is held, and what went back from escrow.
+std::vector<Part> parts_unpaid(const ReadView& state, const contracts::Context& now,
+                               const Deal& deal);
+
+// Adds to the part with the same payee, role and source.
+void merge_part(std::vector<Part>& parts, const Part& more);
+
+}  // namespace sanquan::deals
