@@ -107,9 +107,12 @@ class LedgerPoll {
             state_.alerts_cursor = alerts_cursor_after(status.height());
             return true;
         }
-        auto page = load_table(target + "&custody=true");
-        if (!page && page.error().code == Code::kBadRequest) {
-            page = load_table(target);  // an earlier node knows no custody accounts
+        auto page = load_table(target + "&custody=true&deals=true");
+        // An earlier node refuses the parameters that it does not know.
+        for (const char* fewer : {"&custody=true", ""}) {
+            if (!page && page.error().code == Code::kBadRequest) {
+                page = load_table(target + fewer);
+            }
         }
         SANQUAN_TRY(page);
         return note_alerts(session_, *page, state_);

@@ -6,7 +6,9 @@
 #include <vector>
 
 #include "contracts/bank/custody.h"
+#include "contracts/rights/rights_query.h"
 #include "node/index/lost_blocks.h"
+#include "node/reports/deals/alert_facts.h"
 
 namespace sanquan::node {
 namespace {
@@ -30,6 +32,18 @@ Bytes alert_key(const alerts::AlertId& id) {
     append(id.place.step);
     append(id.number);
     return key;
+}
+
+Result<alerts::DealFacts> load_deal_facts(const LedgerService& ledger, const journal::Row& row) {
+    if (!deals::has_alert_facts(row)) {
+        return alerts::DealFacts();
+    }
+    SANQUAN_TRY_ASSIGN(const auto past, ledger.state_at(row.place.height));
+    const ReadView& state = *past.state.view;
+    const auto block = contracts::block_on(state, ledger.chain(), row.place.height, row.time);
+    auto facts = deals::alert_facts(state, contracts::question_context(block), row);
+    SANQUAN_TRY(past.complete());
+    return facts;
 }
 
 }  // namespace
@@ -142,10 +156,10 @@ Follower::Clock::duration AlertIndex::take_turn() {
 // Inspects a bounded number of rows, and returns the last block that is complete.
 Result<Height> AlertIndex::advance(Height from, Height to) {
     using enum journal::Kind;
-    journal::Filter filter{
-        .from = from,
-        .to = to,
-        .kinds = {kSale, kSettlement, kPaidUse, kShares, kOrder, kGrant, kVote, kBank}};
+    journal::Filter filter{.from = from,
+                           .to = to,
+                           .kinds = {kSale, kSettlement, kPaidUse, kShares, kOrder, kGrant, kVote,
+                                     kBank, kRefund, kAsset}};
     if (inspected_ && inspected_->height >= from) {
         filter.after = inspected_;
     }
@@ -181,7 +195,8 @@ Status AlertIndex::inspect(const journal::Row& row) {
         SANQUAN_TRY(past.complete());
         thresholds_ = loaded;
     }
-    keep(detector_.inspect(row, *thresholds_));
+    SANQUAN_TRY_ASSIGN(const auto facts, load_deal_facts(ledger_, row));
+    keep(detector_.inspect(row, *thresholds_, facts));
     keep(custody_.inspect(row));
     inspected_ = row.place;
     return {};

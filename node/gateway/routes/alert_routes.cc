@@ -24,17 +24,22 @@ struct AlertQuery {
     std::set<std::string> supervised;  // empty: all sectors
     bool only_combinations = false;
     bool with_custody = false;
+    bool with_deals = false;
     std::optional<alerts::Rule> rule;
     std::optional<std::string> sector;
     std::optional<std::string> party;
     std::optional<std::string> asset;
     std::size_t limit = kAlertsPerPageMax;
 
+    // Programs that do not know the later rules get the pages and cursors that they always got.
+    [[nodiscard]] bool is_offered(const Alert& alert) const {
+        if (alerts::is_about_deals(alert.rule)) {
+            return with_deals;
+        }
+        return alert.day.empty() ? alert.rule != alerts::Rule::kCombination : with_custody;
+    }
     [[nodiscard]] bool may_see(const Alert& alert) const {
-        // Programs that do not know the later rules get the pages and cursors that they always got.
-        const bool is_offered =
-            alert.day.empty() ? alert.rule != alerts::Rule::kCombination : with_custody;
-        return (is_offered || rule == alert.rule) &&
+        return (is_offered(alert) || rule == alert.rule) &&
                (supervised.empty() || supervised.contains(alert.sector)) &&
                (!only_combinations || alert.rule == alerts::Rule::kCombination);
     }
@@ -83,6 +88,7 @@ Result<AlertQuery> read_alert_query(const LedgerService& ledger, const Call& cal
         query.limit = std::min<std::size_t>(number->value, kAlertsPerPageMax);
     }
     SANQUAN_TRY_ASSIGN(query.with_custody, read_switch(call, "custody"));
+    SANQUAN_TRY_ASSIGN(query.with_deals, read_switch(call, "deals"));
     query.sector = call.parameter("sector");
     query.party = call.parameter("party");
     query.asset = call.parameter("asset");
@@ -188,13 +194,13 @@ void add_alert_routes(Router& router, const RouteContextPtr& context) {
     router.add({"GET",
                 "/v1/reports/alerts",
                 {"day", "from", "to", "at", "zone", "format", "lang", "rule", "sector", "party",
-                 "asset", "limit", "cursor", "custody"},
+                 "asset", "limit", "cursor", "custody", "deals"},
                 handler(alert_report)});
-    router.add(
-        {"GET",
-         "/v1/alerts",
-         {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor", "custody"},
-         handler(alert_feed)});
+    router.add({"GET",
+                "/v1/alerts",
+                {"from", "zone", "lang", "rule", "sector", "party", "asset", "limit", "cursor",
+                 "custody", "deals"},
+                handler(alert_feed)});
     add_alert_case_routes(router, context);
 }
 

@@ -20,6 +20,10 @@ enum class Rule : std::uint8_t {
 };
 
 std::string_view word_of(Rule rule);
+// Whether a request gets the rule's alerts with deals=true.
+inline bool is_about_deals(Rule rule) {
+    return rule >= Rule::kRefunded && rule <= Rule::kUnderpaidOwner;
+}
 // kBadRequest, which lists the rules.
 Result<Rule> rule_named(std::string_view word);
 

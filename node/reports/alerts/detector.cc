@@ -39,7 +39,8 @@ bool is_acquisition(const journal::Row& row) {
 
 }  // namespace
 
-std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& limits) {
+std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& limits,
+                                     const DealFacts& facts) {
     if (row.kind == journal::Kind::kShares && row.asset.empty()) {
         std::uint64_t basis_points = 0;
         std::from_chars(row.detail.data(), row.detail.data() + row.detail.size(), basis_points);
@@ -48,7 +49,7 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
         relations_.transfer(company, seller, name_of(row.buyer), basis_points);
     }
     const bool is_trade = row.is_trade() && (row.amount || row.kind == journal::Kind::kSale);
-    if (!is_trade && !is_acquisition(row)) {
+    if (!is_trade && !is_acquisition(row) && facts.event == DealFacts::Event::kNone) {
         return {};
     }
     const Trade trade{row.amount.value_or(Amount()),
@@ -58,7 +59,7 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
                       row.kind,
                       name_of(row.asset),
                       name_of(row.sector),
-                      name_of(row.seller),
+                      name_of(row.kind == journal::Kind::kAsset ? row.sender : row.seller),
                       name_of(row.buyer),
                       name_of(row.currency)};
     Inspection now{trade, limits, reported_};
@@ -68,6 +69,7 @@ std::vector<Alert> Detector::inspect(const journal::Row& row, const Thresholds& 
     if (is_acquisition(row)) {
         inspect_acquisition(now, row);
     }
+    deals_.inspect(now, row.subject, facts, relations_);
 
     std::vector<Alert> alerts;
     alerts.reserve(now.findings.size());
@@ -82,6 +84,7 @@ void Detector::inspect_trade(Inspection& now) {
     if (now.age_ms(swept_) > kSweepIntervalMs) {
         swept_ = now.trade.time;
         round_trips_.forget(now);
+        deals_.forget(now);
         std::erase_if(reported_, [&](const auto& one) { return !now.is_recent(one.second); });
     }
     round_trips_.inspect(now);
@@ -113,8 +116,9 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
     alert.rule = finding.rule;
     alert.asset = ids_[common_name(finding.trades, &Trade::asset)];
     alert.party = ids_[finding.party];
-    // A party's silence is a fact about all sectors.
-    if (finding.rule != Rule::kDormant || finding.party == 0) {
+    // A party's silence is a fact about all sectors, and so is that it has never paid.
+    if (finding.rule != Rule::kTrialRelay &&
+        (finding.rule != Rule::kDormant || finding.party == 0)) {
         alert.sector = ids_[common_name(finding.trades, &Trade::sector)];
     }
     if (finding.rule == Rule::kCombination) {
@@ -122,7 +126,7 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
         for (const Trade& trade : finding.trades) {
             add_to_list(alert.asset, ids_[trade.asset]);
         }
-    } else {
+    } else if (now.trade.currency != 0 || !is_about_deals(finding.rule)) {
         alert.currency = ids_[now.trade.currency];
         alert.amount = finding.amount.value_or(now.trade.price).to_string();
         if (first.currency == now.trade.currency && finding.rule != Rule::kDormant) {
@@ -131,7 +135,9 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
     }
     alert.count = std::to_string(finding.count);
     alert.span_ms = std::to_string(now.age_ms(first.time));
-    alert.threshold = threshold_text(now.limits, finding.threshold);
+    if (finding.threshold != nullptr) {
+        alert.threshold = threshold_text(now.limits, finding.threshold);
+    }
     std::set<Name> parties{0};
     const Trade* previous = nullptr;
     for (const Trade& trade : finding.trades) {
@@ -145,6 +151,9 @@ Alert Detector::make_alert(const Inspection& now, const Finding& finding) const 
                 add_to_list(alert.parties, ids_[party]);
             }
         }
+    }
+    if (!finding.owner.empty() && !alert.names(finding.owner)) {
+        add_to_list(alert.parties, finding.owner);
     }
     return alert;
 }

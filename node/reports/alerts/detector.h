@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "node/reports/alerts/combination.h"
+#include "node/reports/alerts/deal_patterns.h"
 #include "node/reports/alerts/dormancy.h"
 #include "node/reports/alerts/prices.h"
 #include "node/reports/alerts/relations.h"
@@ -16,7 +17,8 @@ namespace sanquan::alerts {
 class Detector {
   public:
     // The alerts that `row` completes, ordered by id. Rows must come in ledger order.
-    std::vector<Alert> inspect(const journal::Row& row, const Thresholds& limits);
+    std::vector<Alert> inspect(const journal::Row& row, const Thresholds& limits,
+                               const DealFacts& facts = {});
 
   private:
     void inspect_trade(Inspection& now);
@@ -31,6 +33,7 @@ class Detector {
     Dormancy dormancy_;
     Relations relations_;
     Combination combination_;
+    DealPatterns deals_;
     Reported reported_;
     TimeMs swept_;
 };

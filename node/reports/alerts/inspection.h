@@ -4,6 +4,7 @@
 #include <cstdint>
 #include <map>
 #include <optional>
+#include <string>
 #include <tuple>
 #include <vector>
 
@@ -32,12 +33,13 @@ using Trades = std::vector<Trade>;
 
 struct Finding {
     Rule rule;
-    Threshold threshold;
-    Trades trades;  // ending with the newest
+    Threshold threshold;  // null if no parameter sets it
+    Trades trades;        // ending with the newest
     std::uint64_t count = 0;
     Name party = 0;
     std::optional<Amount> amount = {};    // by default the newest trade's price
     std::optional<Amount> compared = {};  // by default the first trade's price
+    std::string owner = {};               // a further party, which the trades need not name
 };
 
 // When each rule last reported each pair of names.

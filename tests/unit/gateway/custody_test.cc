@@ -1,5 +1,6 @@
 // Goal: the reports, records, rows, tasks and alerts of custody accounts are right, and reach only those who may see them.
-// Method: custody.table sends signed transactions through the real rules, and asks the real routes and indexes.
+// The same holds for the alerts about deals.
+// Method: two tables send signed transactions through the real rules, and ask the real routes and indexes.
 #include <google/protobuf/text_format.h>
 
 #include <boost/json/serialize.hpp>
@@ -79,7 +80,12 @@ std::string listed_fields(RoutedLedger& api, const CustodyWords& given) {
     return all.empty() ? "none" : all.substr(1);
 }
 
-TEST_CASE("the routes show custody accounts as their table says", "[gateway][custody]") {
+std::string yuan_field(const std::string& field, const std::string& yuan) {
+    return field + R"( { currency: "CNY" amount: ")" +
+           contracts::testing::escaped(Amount(std::stoull(yuan) * 100).encode()) + R"(" })";
+}
+
+void play_routed_table(const std::string& name) {
     std::unique_ptr<RoutedLedger> api;
     std::map<std::string, std::string> made;
     contracts::testing::Vocabulary words;
@@ -107,14 +113,32 @@ TEST_CASE("the routes show custody accounts as their table says", "[gateway][cus
         return payment_reference(given.at(0));
     };
     words.functions["yuan"] = [](const auto&, const CustodyWords& given) {
-        return R"(money { currency: "CNY" amount: ")" +
-               contracts::testing::escaped(Amount(std::stoull(given.at(0)) * 100).encode()) +
-               R"(" })";
+        return yuan_field(given.size() > 1 ? given[1] : "money", given.at(0));
     };
-    const std::ifstream table(path_in_tree("tests/unit/gateway/custody.table"));
+    words.commands["let"] = [&](auto&, const CustodyWords& given) {
+        for (std::size_t i = 0; i < given.size(); i += 2) {
+            made[given[i]] = given.at(i + 1);
+        }
+    };
+    words.functions["price"] = [&](const auto&, const CustodyWords&) {
+        return yuan_field("price", made.at("price"));
+    };
+    words.functions["days"] = [&](const auto&, const CustodyWords& given) {
+        return std::to_string(api->ledger().state().time.value +
+                              (std::stoull(given.at(0)) * 86'400'000));
+    };
+    const std::ifstream table(path_in_tree(("tests/unit/gateway/" + name).c_str()));
     std::ostringstream lines;
     lines << table.rdbuf();
-    run_text("custody.table", lines.str(), words);
+    run_text(name, lines.str(), words);
+}
+
+TEST_CASE("the routes show custody accounts as their table says", "[gateway][custody]") {
+    play_routed_table("custody.table");
+}
+
+TEST_CASE("deals raise the alerts that their table says", "[gateway][deal-alerts]") {
+    play_routed_table("deal_alerts.table");
 }
 
 }  // namespace

@@ -98,7 +98,13 @@ export async function request(
   throw new Problem(answer.status, code, explain(code), detail);
 }
 
-export const getResponse = (path: string, query?: Query) => request('GET', path + queryText(query));
+/** An earlier node raises no alerts about deals, and refuses the parameter that asks for them. */
+export const getResponse = (path: string, query?: Query): Promise<Response> =>
+  request('GET', path + queryText(query)).catch((error: unknown) => {
+    if (query?.deals && error instanceof Problem && error.code === 'BAD_REQUEST')
+      return getResponse(path, { ...query, deals: undefined });
+    throw error;
+  });
 export async function get<T>(path: string, query?: Query): Promise<T> {
   const answer = await (await getResponse(path, query)).json();
   noteBlock(answer?.stamp?.time_ms);

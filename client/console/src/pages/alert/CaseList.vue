@@ -1,18 +1,22 @@
 <!-- Alerts, newest first, counted by status and rule. The filters are in the address, so that a list can be shared. -->
 <script setup lang="ts">
 import { computed, shallowRef, watch } from 'vue';
-import { AssetName, count, go, link, NoticeBar, PartyName, type Query, route, t } from '../../frame';
-import { isSupervisor } from '../../frame/roles';
+import { AssetName, count, go, hasRules5, link, NoticeBar, PartyName, type Query, route, t } from '../../frame';
+import { isSupervisor, opensCases } from '../../frame/roles';
 import CaseRows from '../../shared/alerts/CaseRows.vue';
 import { CASES_PATH, casesOf, countOf, ruleName, rulesOf, STATUSES, statusName } from '../../shared/alerts/cases';
 import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
 import { ALL_TIME, periodAddress, periodIn, periodQuery } from '../../shared/figures/period';
 import PeriodChoice from '../../shared/figures/PeriodChoice.vue';
+import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import '../../shared/forms/desk.css';
 import ExportButton from '../../shared/lists/ExportButton.vue';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import SectorChoice from '../../shared/lists/SectorChoice.vue';
 import { rowsOf, type Sheet } from '../../shared/records/tables';
+import { openCase } from './decisions';
 
 const period = computed(() => periodIn(route.query, ALL_TIME));
 // Those who only receive cases have no open ones.
@@ -25,7 +29,7 @@ const show = (changes: Query) => go('alert', '', { ...route.query, ...changes })
 function query(): Query {
   const { sector, party, asset, handed } = route.query;
   const chosen = { status: status.value, rule: rule.value, currency: currency.value };
-  return { ...periodQuery(period.value), sector, party, asset, handed, ...chosen, lang: 'zh' };
+  return { ...periodQuery(period.value), sector, party, asset, handed, ...chosen, deals: 'true', lang: 'zh' };
 }
 
 const pages = usePages(CASES_PATH, query, (sheet: Sheet) => casesOf(sheet), 20);
@@ -50,9 +54,12 @@ const currencies = computed(() =>
         {{ t('预警是核查的线索，并不证明违规。', 'An alert is a reason to look. It proves no offence.') }}
       </p>
     </div>
-    <ExportButton name="alerts" :path="CASES_PATH" :query="{ ...query(), limit: 500 }">{{
-      t('导出', 'Export')
-    }}</ExportButton>
+    <div class="row">
+      <ActionButtons v-if="opensCases && hasRules5()" :actions="[openCase()]" />
+      <ExportButton name="alerts" :path="CASES_PATH" :query="{ ...query(), limit: 500 }">{{
+        t('导出', 'Export')
+      }}</ExportButton>
+    </div>
   </div>
   <div class="page-head">
     <PeriodChoice :period="period" @choose="show(periodAddress($event))" />
@@ -94,6 +101,7 @@ const currencies = computed(() =>
       ><CaseRows :cases="pages.items"
     /></PagedList>
   </section>
+  <ActionDialog />
 </template>
 
 <style scoped>

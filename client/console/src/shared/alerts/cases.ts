@@ -30,8 +30,9 @@ export const CASES_PATH = '/v1/alert-cases';
 export const STATUSES = ['open', 'handed-over', 'closed'] as const;
 
 /** With lang=zh, the answer has both languages. */
-export const loadCases = (query: Query) => get<Sheet>(CASES_PATH, { ...query, lang: 'zh' });
-export const casesOf = (sheet?: Sheet) => rowsOf<Case>(sheet, 'cases');
+export const loadCases = (query: Query) => get<Sheet>(CASES_PATH, { ...query, deals: 'true', lang: 'zh' });
+export const casesOf = (sheet?: Sheet) =>
+  rowsOf<Partial<Case>>(sheet, 'cases').map((row) => ({ parties: [], rows: [], ...row }) as Case);
 export const countsOf = (sheet?: Sheet) => rowsOf<{ rule: string; status: Status; alerts: string }>(sheet, 'counts');
 export const rulesOf = (sheet?: Sheet) => [...new Set(countsOf(sheet).map(({ rule }) => rule))];
 
@@ -47,6 +48,7 @@ export const statusTone = (status: Status) => ({ open: 'warn', 'handed-over': ''
 
 export function ruleName(rule: string): string {
   const names: Record<string, string> = {
+    opened: t('主动立案', 'Opened by a supervisor'),
     return: t('资产回流', 'Sold back'),
     'to-and-fro': t('对倒交易', 'Back and forth'),
     mutual: t('互为买卖', 'Mutual sales'),
@@ -59,6 +61,13 @@ export function ruleName(rule: string): string {
     combination: t('信息汇聚', 'Datasets in combination'),
     shortfall: t('存管资金缺口', 'Shortfall in custody'),
     'missing-day': t('未按日对账', 'Day not reconciled'),
+    refunded: t('成交后全额退款', 'Refunded in full'),
+    'deep-discount': t('远低于挂牌价', 'Far below the listed price'),
+    swap: t('互换订阅', 'Swapped subscriptions'),
+    'related-trials': t('关联方重复试用', 'Trials by related companies'),
+    'trial-relay': t('接力试用', 'Trials in turn'),
+    'stuck-series': t('数据未实际更新', 'Stuck series'),
+    'underpaid-owner': t('所有权人分成不足', 'Underpaid owner'),
   };
   return names[rule] ?? t('其他预警', 'Other alert');
 }
@@ -77,6 +86,9 @@ export function amountNames(rule: string): [string, string] {
     'price-outlier': [price, t('行业中位价', 'The sector’s median')],
     concentration: [t('该主体成交额', 'This party’s trades'), t('行业成交总额', 'All of the sector’s')],
     related: [price, ''],
+    refunded: [t('退款合计', 'Refunded'), t('同期订单金额', 'Ordered in the period')],
+    'deep-discount': [price, t('挂牌价', 'The listed price')],
+    'underpaid-owner': [t('所有权人分成', 'The owners’ part'), t('按另一份授权应得', 'Under their other grant')],
     shortfall: [t('缺口金额', 'Shortfall'), t('存管账户余额', 'The account’s balance')],
   };
   return names[rule] ?? [price, t('首笔成交价', 'The first price')];

@@ -1,0 +1,54 @@
+// The rules about deals and editions (docs/DEAL_ALERTS.md). They judge an order when it is placed, because a
+// subscription's money moves only weeks later. Pure.
+#pragma once
+
+#include <cstdint>
+#include <map>
+#include <set>
+#include <string>
+#include <tuple>
+#include <utility>
+#include <vector>
+
+#include "node/reports/alerts/deal_facts.h"
+#include "node/reports/alerts/inspection.h"
+#include "node/reports/alerts/relations.h"
+
+namespace sanquan::alerts {
+
+// An order, or its refund, that the rules remember.
+struct NotedDeal {
+    Trade trade;
+    std::string order;
+    std::uint64_t term_ms = 0;  // of a trial
+    bool is_renewal = false;
+};
+using NotedDeals = std::vector<NotedDeal>;
+
+class DealPatterns {
+  public:
+    void inspect(Inspection& now, const std::string& order, const DealFacts& facts,
+                 const Relations& relations);
+    // Drops the deals that are too old to be part of a pattern.
+    void forget(const Inspection& now);
+
+  private:
+    // SECURITY: each sector is counted alone, so that its authority learns nothing about the others.
+    using Shop = std::tuple<Name, Name, Name>;  // seller, sector, currency
+
+    void find_swap(Inspection& now, const NotedDeal& deal);
+    void find_underpayment(Inspection& now, const Underpayment& lack);
+    void find_refunds(Inspection& now, const Shop& shop, const Relations& relations);
+    void find_relay(Inspection& now, const NotedDeals& trials) const;
+    void find_stuck_series(Inspection& now, const std::string& owner);
+
+    std::map<Shop, NotedDeals> orders_;
+    std::map<Shop, NotedDeals> refunds_;
+    std::map<std::pair<Name, Name>, NotedDeals> deposits_;  // by seller and buyer
+    std::map<Name, NotedDeals> trials_;                     // by asset
+    std::map<Name, Trades> repeats_;  // by asset: the first ones since its last fresh edition
+    std::set<Name> payers_;           // who has ever ordered at a price
+    std::set<std::string> underpaying_grants_;
+};
+
+}  // namespace sanquan::alerts
