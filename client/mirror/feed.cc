@@ -114,4 +114,22 @@ Result<std::int64_t> Feed::read(std::int64_t from,
     return newest;
 }
 
+Status Feed::read_steps(std::int64_t from, std::int64_t to, const std::string& digest,
+                        const std::function<Status(const std::string&)>& take) const {
+    const std::string query = "/v1/deals?table=steps&from=" + std::to_string(from) +
+                              "&to=" + std::to_string(to) +
+                              (member.empty() ? "" : "&party=" + client::percent_encode(member));
+    for (std::string target = query; !target.empty();) {
+        SANQUAN_TRY_ASSIGN(const auto page, load_journal_page(*this, target));
+        if (page.header_digest() != digest || page.tables().empty()) {
+            return fail(Code::kBadAnswer, "the deals and the changes disagree on block " +
+                                              std::to_string(to) + "; run `sanquan doctor`");
+        }
+        SANQUAN_TRY(take(jsonb_text(page.tables().front().rows().json())));
+        const std::string cursor = page.next_cursor();
+        target = cursor.empty() ? "" : query + "&cursor=" + client::percent_encode(cursor);
+    }
+    return {};
+}
+
 }  // namespace sanquan::mirror

@@ -23,6 +23,10 @@ struct Feed {
     // kBadAnswer, and the errors of `get` and `take`.
     [[nodiscard]] Result<std::int64_t> read(
         std::int64_t from, const std::function<Status(const BlockCopy&)>& take) const;
+
+    // Hands the steps of deals in these blocks to `take`, as a JSON array for each page. `digest` is that of block `to`.
+    [[nodiscard]] Status read_steps(std::int64_t from, std::int64_t to, const std::string& digest,
+                                    const std::function<Status(const std::string&)>& take) const;
 };
 
 }  // namespace sanquan::mirror

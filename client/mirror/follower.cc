@@ -125,6 +125,7 @@ class Follower {
                 continue;
             }
             SANQUAN_TRY(store.flush());
+            SANQUAN_TRY(refresh_deals(feed, store));
             SANQUAN_TRY(store.member().empty() ? refresh_reports(store) : Status());
             tell(store, head,
                  std::exchange(was_level, true) ? kMirrorLineEvery : std::chrono::seconds(0));
@@ -148,6 +149,22 @@ class Follower {
             announce_lagging_node(static_cast<std::uint64_t>(cursor));
         }
         std::this_thread::sleep_for(kMirrorPoll);
+        return {};
+    }
+
+    // A node of an earlier release has no deals, and a pruned one lacks the old ones. The other views go on without them.
+    Status refresh_deals(const Feed& feed, Store& store) {
+        constexpr std::chrono::minutes kRetryAfter{10};
+        Status added = Clock::now() < deals_due_ ? Status() : store.add_steps(feed);
+        if (added ||
+            (added.error().code != Code::kNotFound && !client::is_history_missing(added.error()))) {
+            return added;
+        }
+        deals_due_ = Clock::now() + kRetryAfter;
+        session_.warn(session_.say(
+            "The views of deals end at cursor.deals_height. They need a node of this release with "
+            "the whole history",
+            "交易台账视图只更新到 cursor.deals_height；继续更新需要保有完整历史的本版本节点"));
         return {};
     }
 
@@ -202,6 +219,7 @@ class Follower {
     std::chrono::milliseconds pause_ = kMirrorPoll;
     Clock::time_point told_ = Clock::now();
     Clock::time_point reports_due_;
+    Clock::time_point deals_due_;
     std::int64_t reports_height_ = -1;
 };
 

@@ -181,6 +181,28 @@ Status Store::mark_lost_from(std::optional<std::int64_t> height) {
     return {};
 }
 
+Status Store::add_steps(const Feed& feed) {
+    // BOUND: an interruption repeats the steps of at most so many blocks.
+    constexpr const char* kNextBlocks = R"(
+        SELECT deals_height + 1, block.height, header_digest FROM mirror, sanquan_store.blocks block
+        WHERE deals_height < mirror.height AND block.height = least(mirror.height, deals_height + 1000))";
+    Postgres& main = servers_.front().connection;
+    const auto take = [&](const std::string& page) -> Status {
+        SANQUAN_TRY(main.run("CALL add_steps($1)", {page}));
+        return {};
+    };
+    while (true) {
+        SANQUAN_TRY_ASSIGN(const auto next, main.run(kNextBlocks));
+        if (next.empty()) {
+            return {};
+        }
+        SANQUAN_TRY_ASSIGN(const auto from, parse_number(next.at(0).at(0)));
+        SANQUAN_TRY_ASSIGN(const auto to, parse_number(next.at(0).at(1)));
+        SANQUAN_TRY(feed.read_steps(from, to, next.at(0).at(2), take));
+        SANQUAN_TRY(main.run("UPDATE mirror SET deals_height = $1", {std::to_string(to)}));
+    }
+}
+
 Status Store::keep_report(const std::string& name, const boost::json::value& answer) {
     SANQUAN_TRY(
         servers_.front().connection.run("CALL keep_report($1, $2)", {name, jsonb_text(answer)}));

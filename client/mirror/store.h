@@ -12,6 +12,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/lib/ledger_position.h"
 #include "client/mirror/block_copy.h"
+#include "client/mirror/feed.h"
 #include "client/mirror/postgres.h"
 #include "client/support/session.h"
 
@@ -42,6 +43,8 @@ class Store {
     Status mark_lost_from(std::optional<std::int64_t> height);
     // Writes block next() wherever it is missing, and returns the number of journal rows that it wrote.
     Result<std::uint64_t> write(const BlockCopy& block);
+    // Brings the steps of deals up to the cursor; the errors of the feed.
+    Status add_steps(const Feed& feed);
     // Replaces the stored answer of /v1/reports/NAME.
     Status keep_report(const std::string& name, const boost::json::value& answer);
     // Makes the cursor durable. It fails when any server has gone away, which an idle mirror must notice.

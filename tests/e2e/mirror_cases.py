@@ -3,8 +3,10 @@
 import contextlib
 import datetime
 import json
+import pathlib
 import subprocess
 
+from deal_cases import rows_of
 from guarantees.play import AUDITOR, BANK, DAY, EX, Play, cny, digest
 from guarantees.sales import sale
 from guarantees.shares import product_of
@@ -127,14 +129,43 @@ def same_records(play, main):
 def same_reports(play, main, source, **login):
     height = main.run("SELECT height FROM sanquan.cursor", **login)
     day = main.run("SELECT max(day) FROM sanquan.trades", **login)
-    for name, flags, condition in (("market-day", ["--day", day, "--top", "1000"], f"day = '{day}'"), ("money", [], "true"),
-                                   ("descendants", ["--asset", source], f"source = '{source}'"),
-                                   *((name, [], f"height = {height}") for name in KEPT_REPORTS)):
-        report = json.loads(play.cli("--json", "report", name, "--as", AUDITOR, "--at", height, *flags).stdout)
+    for name, query, condition in (("market-day", f"&day={day}&top=1000", f"day = '{day}'"), ("money", "", "true"),
+                                   ("descendants", f"&asset={source}", f"source = '{source}'"),
+                                   *((name, "", f"height = {height}") for name in KEPT_REPORTS)):
+        report = play.get(f"/v1/reports/{name}?at={height}{query}")
         expect(f"{name} has rows", name in ("plan", "requests", "disclosure") or any(table["rows"] for table in report["tables"]))
         for table in report["tables"]:
             view = name if table["name"] == name else f"{name}_{table['name']}".replace("-", "_")
             same_table(view, table, main.rows(f"SELECT * FROM sanquan.{view} WHERE {condition}", **login))
+
+
+def same_deals(play, main, **login):
+    [table] = play.get("/v1/deals?limit=5000")["tables"]
+    table["columns"] = [one for one in table["columns"] if one["name"] not in ("standing", "grant", "from", "until", "revoked", "editions")]
+    same_table("deals", table, main.rows("TABLE sanquan.deals", **login))
+    parts = {"columns": [{"name": name, "type": "text"} for name in ("deal", "payee", "source", "received")],
+             "rows": [part for part in rows_of(play.network, "/v1/deals?table=parts") if part["received"] != "0"]}
+    same_table("deal_parts", parts, main.rows(
+        "SELECT deal, payee, source, sum(received) AS received FROM sanquan.deal_parts GROUP BY 1, 2, 3 HAVING sum(received) <> 0",
+        **login))
+    net = main.run("SELECT sum(net) FROM sanquan.deal_turnover", **login)
+    expect(f"the turnover {net} is that of the deals", int(net) == sum(int(deal["net"]) for deal in table["rows"]))
+
+
+def migrates(play, main):
+    """A database with the schema of release 83ee3b56 has copied every block, and still gets the deals of those blocks."""
+    main.run("CREATE DATABASE earlier")
+    files = sorted((pathlib.Path(__file__).parents[2] / "client/mirror/sql").glob("00[1-5]_*.sql"))
+    tables = {name: main.run(f"SELECT json_agg(one) FROM sanquan_store.{name} one", database="plain") for name in ("mirror", "blocks")}
+    days = main.run("SELECT DISTINCT day FROM sanquan.blocks", database="plain").split()
+    for sql in ("CREATE SCHEMA sanquan_store; CREATE TABLE sanquan_store.migrations AS SELECT generate_series(1, 5) AS version",
+                *(file.read_text() for file in files), *(f"CALL add_month('{day}')" for day in days),
+                *(f"INSERT INTO sanquan_store.{name} SELECT * FROM json_populate_recordset(NULL::sanquan_store.{name}, '{rows}')"
+                  for name, rows in tables.items())):
+        main.run("SET search_path = sanquan, sanquan_store; " + sql, database="earlier")
+    for flags in ((), ("--rebuild",)):
+        play.cli(*command(main.uri("earlier")), "--once", *flags)
+        same_deals(play, main, database="earlier")
 
 
 def outages(play, main, shard, words):
@@ -202,6 +233,7 @@ def mirror(bin_dir):
         same_journal(play, main)
         same_records(play, main)
         shows_subscription(main)
+        same_deals(play, main)
         main.run("CREATE USER analyst; GRANT USAGE ON SCHEMA sanquan TO analyst; GRANT SELECT ON ALL TABLES IN SCHEMA sanquan TO analyst")
         same_reports(play, main, source, user="analyst")
         for view in ("totals", "sectors", "sellers", "buyers", "refusals"):
@@ -212,6 +244,7 @@ def mirror(bin_dir):
         main.run("CREATE DATABASE plain OWNER analyst")
         play.cli(*command(main.uri("plain", "analyst")), "--once")
         same_reports(play, main, source, database="plain")
+        migrates(play, main)
         mistakes(play, main, *shards)
 
 
