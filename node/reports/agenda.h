@@ -130,6 +130,8 @@ Status add_stop_duties(Agenda& agenda);
 Status add_series_duties(Agenda& agenda);
 // A bank's lines, payouts and days, and its customers' news.
 Status add_bank_duties(Agenda& agenda);
+// Cases that were handed over.
+Status add_case_duties(Agenda& agenda);
 // All of the above, which are the rows of `due` and of a plain `waiting`.
 Status add_released_duties(Agenda& agenda);
 // An owner's or operator's own turn in the steps to a listing. Needs one party and the present state.

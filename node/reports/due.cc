@@ -21,6 +21,7 @@ Status add_released_duties(Agenda& agenda) {
     SANQUAN_TRY(add_statement_duties(agenda));
     SANQUAN_TRY(add_stop_duties(agenda));
     SANQUAN_TRY(add_bank_duties(agenda));
+    SANQUAN_TRY(add_case_duties(agenda));
     add_holding_duties(agenda);
     return agenda.has_holdings() ? add_series_duties(agenda) : Status();
 }

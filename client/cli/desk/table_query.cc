@@ -30,6 +30,65 @@ constexpr std::size_t kCsvOpeningLines = 8;
 
 constexpr auto kStalledMax = std::chrono::seconds(60);
 
+// A node keeps its released tables unless it is asked for more. The command line asks in every format.
+struct LaterParameter {
+    std::string_view path;
+    const char* name;
+    const char* lack;  // what the answer of an older node leaves out
+    const char* lack_zh;
+};
+
+// The parameters of one route stand oldest first.
+constexpr LaterParameter kLaterParameters[] = {
+    {"/v1/reports/alerts", "custody", "alerts about banks", "存管银行预警"},
+    {"/v1/reports/alerts", "deals", "alerts about deals and editions", "订单和版次预警"},
+    {"/v1/reports/market-day", "net", "refunds and net figures", "退款和净额"},
+    {"/v1/reports/market-trend", "net", "refunds and net figures", "退款和净额"},
+    {"/v1/reports/descendants", "net", "refunds, and each source's own income",
+     "退款及各来源的单独收益"},
+    {"/v1/reports/disclosure", "net", "the ledger's revenue", "账本记载的收入"},
+    {"/v1/reports/targets", "net", "the check for repeated editions", "对重复版次的核查"},
+};
+
+std::vector<LaterParameter> later_parameters(const TableQuery& query) {
+    std::vector<LaterParameter> found;
+    for (const LaterParameter& one : kLaterParameters) {
+        if (one.path == query.path) {
+            found.push_back(one);
+        }
+    }
+    return found;
+}
+
+std::string with_later(std::string target, const std::vector<LaterParameter>& later) {
+    for (const LaterParameter& one : later) {
+        target.append("&").append(one.name).append("=true");
+    }
+    return target;
+}
+
+// What the screen would show beyond the released table that an export keeps.
+std::string left_out_of_export(const Context& context, const TableQuery& query) {
+    if (!query.csv && !context.json) {
+        return {};
+    }
+    if (query.path == "/v1/statement") {
+        return context.say(
+            "This export leaves out each sum's fee, tax and shares; --details adds them.",
+            "本导出不含各笔款项的服务费、税款和分成；可用 --details 列出。");
+    }
+    if (query.path == "/v1/waiting") {
+        return context.say(
+            "This export leaves out the steps to a sale and the cases to approve, and CSV also the "
+            "items' descriptions. The screen shows them.",
+            "本导出不含上架步骤和待审事项，CSV 另不含事项内容；请在屏幕上查看。");
+    }
+    return query.csv && query.path == "/v1/reports/due"
+               ? context.say("This export leaves out the items' descriptions; --json has them.",
+                             "本导出不含事项内容；可用 --json 查看。")
+               : "";
+}
+
 // A mistyped party, asset or sector must not look like a quiet day.
 Result<std::string> known_id(client::LedgerClient& ledger, const std::string& route,
                              const std::string& id) {
@@ -64,6 +123,8 @@ Result<std::string> period_value(Context& context, client::LedgerClient& ledger,
     return name == "day" ? date_text(*time, context.zone) : rfc3339_text(*time, context.zone);
 }
 
+}  // namespace
+
 Result<std::string> parameter_value(Context& context, client::LedgerClient& ledger,
                                     const std::string& name, const std::string& text) {
     if (name == "from" || name == "to" || name == "at" || name == "day") {
@@ -83,6 +144,8 @@ Result<std::string> parameter_value(Context& context, client::LedgerClient& ledg
     return text;
 }
 
+namespace {
+
 Result<std::string> table_target(Context& context, client::LedgerClient& ledger,
                                  const TableQuery& query) {
     std::string target = query.path + "?zone=" + client::percent_encode(zone_text(context.zone)) +
@@ -101,6 +164,18 @@ Result<client::HttpResponse> load_table_page(const Context& context, client::Led
     Progress progress(context, context.say("waiting for the node", "正在等待节点"));
     return ask_patiently([&] { return ledger.get_response(target); },
                          Patience(progress, kStalledMax));
+}
+
+Result<api::Tables> read_table_page(const client::HttpResponse& page) {
+    auto answer = parse_strict_json(page.body, client::kAnswerBytesMax);
+    if (!answer || !answer->is_object()) {
+        return fail(Code::kBadAnswer, "the answer holds no table");
+    }
+    SANQUAN_TRY_ASSIGN(auto read, api::Tables::read(std::move(answer->get_object())));
+    if (read.tables().empty()) {
+        return fail(Code::kBadAnswer, "the answer holds no table");
+    }
+    return read;
 }
 
 std::size_t count_csv_lines(std::string_view csv) {
@@ -129,14 +204,7 @@ class PagePrinter {
             std::cout << page.body;
             return {};
         }
-        auto answer = parse_strict_json(page.body, client::kAnswerBytesMax);
-        if (!answer || !answer->is_object()) {
-            return fail(Code::kBadAnswer, "the answer holds no table");
-        }
-        SANQUAN_TRY_ASSIGN(last_, api::Tables::read(std::move(answer->get_object())));
-        if (last_.tables().empty()) {
-            return fail(Code::kBadAnswer, "the answer holds no table");
-        }
+        SANQUAN_TRY_ASSIGN(last_, read_table_page(page));
         const api::ListOfView found = last_.tables().front().rows();
         if (!context_.json) {
             const bool is_empty = rows_ == 0 && found.empty() && page.next_cursor.empty();
@@ -150,17 +218,21 @@ class PagePrinter {
     }
 
     void finish() {
+        json::object rest = last_.json();
+        if (const std::string note = left_out_of_export(context_, query_); !note.empty()) {
+            rest["left_out"] = note;
+            std::cerr << (query_.csv ? note + '\n' : "");
+        }
         if (is_streaming_) {
             json::object first_table = last_.tables().front().json();
             first_table.erase("rows");
             std::cout << "]," << json::serialize(first_table).substr(1);
-            json::object rest = last_.json();
             rest.erase("tables");
             rest["names"] = std::move(names_);
             rest["currencies"] = std::move(currencies_);
             std::cout << "]," << json::serialize(rest).substr(1) << '\n';
         } else if (!query_.csv) {
-            show(context_, last_.json(), closing_ + period_line(context_, last_));
+            show(context_, rest, closing_ + period_line(context_, last_));
         }
     }
 
@@ -238,7 +310,49 @@ Result<bool> print_pages(Context& context, client::LedgerClient& ledger, const T
     return !cursor.empty();
 }
 
+// Programs rely on the gross ranking in `tables`, so the screen's tables stand beside it.
+Result<bool> print_gross_and_net(Context& context, client::LedgerClient& ledger, TableQuery query,
+                                 const std::string& net_target) {
+    SANQUAN_TRY_ASSIGN(const auto net_page, load_table_page(context, ledger, net_target));
+    SANQUAN_TRY_ASSIGN(const auto net, read_table_page(net_page));
+    query.typed["at"] = std::to_string(net.height());
+    SANQUAN_TRY_ASSIGN(const auto target, table_target(context, ledger, query));
+    SANQUAN_TRY_ASSIGN(const auto gross_page, load_table_page(context, ledger, target));
+    SANQUAN_TRY_ASSIGN(const auto gross, read_table_page(gross_page));
+    json::object both = gross.json();
+    both["net"] = net.json();
+    show(context, both, "");
+    return false;
+}
+
 }  // namespace
+
+Result<std::vector<api::Tables>> load_table_pages(Context& context, client::LedgerClient& ledger,
+                                                  const TableQuery& query) {
+    SANQUAN_TRY_ASSIGN(const auto plain, table_target(context, ledger, query));
+    const std::string target = with_later(plain, later_parameters(query));
+    std::vector<api::Tables> pages;
+    std::string cursor;
+    do {
+        auto loaded = load_table_page(
+            context, ledger,
+            cursor.empty() ? target : target + "&cursor=" + client::percent_encode(cursor));
+        if (!loaded && loaded.error().code == Code::kBadRequest &&
+            load_table_page(context, ledger, plain)) {
+            return fail(
+                Code::kUnsupported,
+                context.say("this node's program is too old for that; choose another with --node",
+                            "该节点的程序版本过旧；请用 --node 改问其他节点"));
+        }
+        SANQUAN_TRY_ASSIGN(const auto page, std::move(loaded));
+        if (!cursor.empty() && page.next_cursor == cursor) {
+            return fail(Code::kBadAnswer, "the node repeats a page; choose another with --node");
+        }
+        SANQUAN_TRY_ASSIGN(pages.emplace_back(), read_table_page(page));
+        cursor = page.next_cursor;
+    } while (!cursor.empty());
+    return pages;
+}
 
 Status print_tables(Context& context, const TableQuery& query) {
     if (query.csv && context.json) {
@@ -247,15 +361,20 @@ Status print_tables(Context& context, const TableQuery& query) {
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, query.layout.as));
     SANQUAN_TRY_ASSIGN(const auto target, table_target(context, ledger, query));
-    // Programs keep the rows that they know, unless they name a bank's rule.
-    const bool adds_banks = query.path == "/v1/reports/alerts" && !query.csv && !context.json;
-    auto printed =
-        print_pages(context, ledger, query, adds_banks ? target + "&custody=true" : target);
-    if (adds_banks && !printed && printed.error().code == Code::kBadRequest) {
-        printed =
-            print_pages(context, ledger, query, target);  // an older node knows no custody accounts
+    auto later = later_parameters(query);
+    auto printed = context.json && query.path == "/v1/reports/market-day"
+                       ? print_gross_and_net(context, ledger, query, with_later(target, later))
+                       : print_pages(context, ledger, query, with_later(target, later));
+    std::string lacks;
+    while (!printed && printed.error().code == Code::kBadRequest && !later.empty()) {
+        lacks += context.say("This node's program is older, so the answer leaves out {0}.\n",
+                             "该节点的程序版本较旧，结果不含{0}。\n",
+                             context.chinese ? later.back().lack_zh : later.back().lack);
+        later.pop_back();
+        printed = print_pages(context, ledger, query, with_later(target, later));
     }
     SANQUAN_TRY_ASSIGN(const bool has_more, std::move(printed));
+    std::cerr << lacks;
     if (!std::cout.flush()) {
         return fail(Code::kIo, context.say("cannot write the output; is the disk full?",
                                            "无法写入输出，请检查磁盘空间"));

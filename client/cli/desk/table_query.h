@@ -4,8 +4,10 @@
 #include <cstddef>
 #include <map>
 #include <string>
+#include <vector>
 
 #include "client/cli/desk/table_screen.h"
+#include "client/lib/ledger_client.h"
 
 namespace sanquan::cli {
 
@@ -19,8 +21,16 @@ struct TableQuery {
     bool has_details = false;  // of a statement
 };
 
+// A date, party, asset or sector as the route takes it; kBadRequest, kNotFound.
+Result<std::string> parameter_value(Context& context, client::LedgerClient& ledger,
+                                    const std::string& name, const std::string& text);
+
 // Prints a screen, the node's CSV, or one JSON object with the rows of all pages.
 // Waits while the node catches up or limits the rate.
 Status print_tables(Context& context, const TableQuery& query);
+
+// All pages of what the screen would show. kUnsupported if the node is too old for a part of it.
+Result<std::vector<api::Tables>> load_table_pages(Context& context, client::LedgerClient& ledger,
+                                                  const TableQuery& query);
 
 }  // namespace sanquan::cli

@@ -7,9 +7,11 @@
 #include <iostream>
 
 #include "client/cli/founding/code_lists.h"
+#include "client/cli/proofs/case_file.h"
 #include "client/cli/proofs/commands.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/cli/proofs/edition_proof.h"
+#include "client/cli/proofs/right_proof.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/record_text.h"
@@ -197,7 +199,7 @@ std::string fact_text(Context& context, const VerifiedFact& fact) {
     context.directory().stay_offline(fact.chain.id, standard_lists);
     return paint(context, 'g', context.say("VERIFIED", "验证通过")) + headline(context, fact) +
            '\n' + record_text(context, fact_json(context, fact), 2) +
-           assumptions_text(context, fact);
+           voucher_limits(context, fact) + assumptions_text(context, fact);
 }
 
 std::string proven_trade_text(const Context& context, const VerifiedTrade& trade) {
@@ -447,27 +449,81 @@ Status verify_one(Context& context, const Trusted& trusted, const std::string& f
     return {};
 }
 
+Status show_verified_right(Context& context, const Trusted& trusted, const std::string& file,
+                           const Bytes& page, const std::vector<Bytes>& vouchers) {
+    SANQUAN_TRY_ASSIGN(const RightClaim claim, read_right_claim(page));
+    std::vector<VerifiedFact> facts;
+    for (const Bytes& voucher : vouchers) {
+        SANQUAN_TRY_ASSIGN(VerifiedFact fact, trusted.check(voucher));
+        facts.push_back(std::move(fact));
+    }
+    SANQUAN_TRY_ASSIGN(const RightReading reading, read_right(context, claim, facts));
+    const auto basis = std::ranges::max_element(facts, {}, &VerifiedFact::certified_height);
+    show(context, verified_json(file, "right", right_reading_json(claim, reading), *basis),
+         paint(context, reading.is_supported ? 'g' : 'y',
+               context.say("RECORDS VERIFIED  {0}", "记录验证通过：{0}", plain_name(file))) +
+             '\n' + right_reading_text(context, reading) + assumptions_text(context, *basis));
+    return {};
+}
+
 Status verify_cover_sheet(Context& context, const Trusted& trusted, const std::string& file,
                           const Bytes& page) {
     const auto vouchers = enclosed_vouchers(page);
-    if (!vouchers) {
-        report(context, refuse_file(context, trusted, file, page, vouchers.error()).value());
+    const auto refuse = [&](const tl::unexpected<Error>& refusal) {
+        report(context, refusal.value());
         context.exit = ExitCode::kRefused;
-        return {};
+        return Status();
+    };
+    if (!vouchers) {
+        return refuse(refuse_file(context, trusted, file, page, vouchers.error()));
+    }
+    if (vouchers->empty()) {
+        return refuse(fail(
+            Code::kBadEncoding,
+            plain_name(file) + ": " +
+                context.say(
+                    "this page encloses no voucher, so there is nothing to check. A month's page "
+                    "with a zero balance may have none; an auditor can make one that has",
+                    "本页未附凭证，没有可验证的内容。余额为零的月度账单可能不附凭证，可请审计方出"
+                    "具")));
     }
     std::cerr << context.say(
         "Only the enclosed vouchers are checked, not the text of the cover sheet.\n",
         "仅验证文件内的凭证，封面上的文字不在验证范围内。\n");
+    if (is_right_proof(page)) {
+        const Status shown = show_verified_right(context, trusted, file, page, *vouchers);
+        return shown ? shown : refuse(refuse_file(context, trusted, file, page, shown.error()));
+    }
     for (const Bytes& voucher : *vouchers) {
         SANQUAN_TRY(verify_one(context, trusted, file, voucher, /*only=*/false));
     }
     return {};
 }
 
+void show_case_file(Context& context, const Trusted& trusted, const std::string& file,
+                    const Bytes& page) {
+    const auto found =
+        verify_case_file(context, page, [&](ByteView part) { return trusted.check(part); });
+    if (!found) {
+        report(context, refuse_file(context, trusted, file, page, found.error()).value());
+        context.exit = ExitCode::kRefused;
+        return;
+    }
+    show(context, verified_json(file, "case", found->json, found->basis),
+         plain_name(file) + ":\n" + found->text + assumptions_text(context, found->basis));
+}
+
 Status verify_files(Context& context, const VerifyFlags& flags) {
     SANQUAN_TRY_ASSIGN(const Trusted trusted, read_trusted(context, flags));
     for (const auto& file : flags.files) {
-        SANQUAN_TRY_ASSIGN(const Bytes content, read_whole_file(file, kVoucherBytesMax));
+        SANQUAN_TRY_ASSIGN(const Bytes content, read_whole_file(file, kCaseFileBytesMax));
+        if (is_case_file(content)) {
+            show_case_file(context, trusted, file, content);
+            continue;
+        }
+        if (content.size() > kVoucherBytesMax) {
+            return fail(Code::kTooLong, plain_name(file));
+        }
         SANQUAN_TRY(is_cover_sheet(content)
                         ? verify_cover_sheet(context, trusted, file, content)
                         : verify_one(context, trusted, file, content, flags.files.size() == 1));

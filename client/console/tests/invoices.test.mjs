@@ -12,7 +12,7 @@ after(modules.close);
 const { readSheets } = await modules.load('shared/sheets/file');
 const { readInvoices } = await modules.load('pages/books/invoices/file');
 const { planInvoices } = await modules.load('pages/books/invoices/plan');
-const { workbookOf } = await modules.load('pages/books/files/workbook');
+const { workbookOf } = await modules.load('shared/books/workbook');
 
 const USUAL = { month: '2026-10', document: 'invoice', issuer: 'X-MILL', customer: 'X-INN', currency: 'CNY' };
 const table = (name, ...rows) => ({ name, rows: rows.map((row) => ({ ...USUAL, ...row })) });

@@ -1,6 +1,7 @@
 // Goal: a regulator takes an alert to a freeze and prints the month, in a browser alone.
 // Method: two companies sell one dataset back and forth on a real ledger; Chromium plays the auditor and the authority.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { after, before, test } from 'node:test';
@@ -60,7 +61,7 @@ test('an auditor closes one alert and hands over another, and the authority free
   await regulator.sees('Investigate and decide');
 
   const authority = await openDesk(stage, AUTHORITY);
-  await region(authority, 'Alerts handed to you').getByRole('link', { name: 'Price jump' }).click();
+  await authority.main.locator('[data-test=task]', { hasText: 'Suspected wash trading.' }).getByRole('link').click();
   await authority.main.getByRole('list', { name: 'Its trades' }).getByText('¥100.00').waitFor();
   await stage.shot(authority.page, 'alert');
   await authority.click('Freeze');
@@ -84,4 +85,40 @@ test('the month prints on two pages of A4, with its targets and its height', asy
   const pdf = (await regulator.page.pdf({ path, preferCSSPageSize: true })).toString('latin1');
   assert.match(pdf, /\/MediaBox \[0 0 59[45][\d.]* 84[12][\d.]*\]/);
   assert.equal(pdf.match(/\/Type \/Page\b/g).length, 2);
+});
+
+test('a case begins without an alert, and its file verifies until somebody changes it', async () => {
+  const { page } = regulator;
+  const cli = (...words) =>
+    JSON.parse(
+      execFileSync(join(process.env.SANQUAN_BIN, 'sanquan'), ['--profile', stage.profile, '--json', ...words]),
+    );
+  await visit(regulator, '#/alert');
+  await regulator.act('Open a case', { Reason: 'A tip from a bank.', 'Asset code': asset });
+  await regulator.follow('Opened by a supervisor');
+  await regulator.sees('A tip from a bank.');
+  await stage.shot(page, 'case');
+  const [saved] = await Promise.all([page.waitForEvent('download'), regulator.act('Save the case file')]);
+  const path = await saved.path();
+  const file = await readFile(path, 'utf8');
+  const verified = cli('verify', path).case;
+  assert.equal(verified.proven_trades, 2);
+  cli('case', 'save', verified.id, '-o', path, '--as', 'X-REGULATOR');
+
+  await visit(regulator, '#/verify');
+  const row = /<tr><td>.*?<\/tr>/;
+  for (const [name, content, verdict] of [
+    ['changed-row', file.replace('80,000.00', '8,000.00'), /Not verified/],
+    ['added-row', file.replace(row, '$&$&'), /Not verified/],
+    ['missing-row', file.replace(row, ''), /Not verified/],
+    ['appended', `${file}<p>Guilty</p>`, /Not verified/],
+    ['from-terminal', await readFile(path), /signed this case file/],
+    ['from-browser', file, /signed this case file/],
+  ]) {
+    await page
+      .locator('[type=file][multiple]')
+      .setInputFiles({ name, buffer: Buffer.from(content), mimeType: 'text/html' });
+    assert.match(await page.locator('article .notice', { hasText: name }).innerText(), verdict);
+  }
+  await stage.shot(page, 'case-verified');
 });

@@ -45,7 +45,14 @@ struct CaseQuery {
     std::optional<std::string> asset;
     std::optional<alerts::AlertId> cursor;
     bool only_held = false;
+    bool with_deals = false;
     std::size_t limit = 0;
+
+    // Programs that do not know the later rules get the counts that they always got.
+    [[nodiscard]] bool asks_for(alerts::Rule one) const {
+        const bool is_later = alerts::is_about_deals(one) || one == alerts::Rule::kOpened;
+        return !is_later || with_deals || only_held || rule == one;
+    }
 };
 
 Result<CaseQuery> read_case_query(const Call& call) {
@@ -66,6 +73,7 @@ Result<CaseQuery> read_case_query(const Call& call) {
         return fail(Code::kBadRequest, "handed must be me, or absent");
     }
     query.only_held = call.parameter("handed").has_value();
+    SANQUAN_TRY_ASSIGN(query.with_deals, read_switch(call, "deals"));
     query.currency = call.parameter("currency");
     query.sector = call.parameter("sector");
     query.party = call.parameter("party");
@@ -82,6 +90,9 @@ class CasePage {
 
     // Returns whether to go on.
     bool take(const alerts::Alert& alert) {
+        if (!query_.asks_for(alert.rule)) {
+            return true;
+        }
         if (++examined_ > kCasesExaminedMax) {
             has_more_ = true;
             return false;
@@ -167,7 +178,13 @@ class CasePage {
     bool has_more_ = false;
 };
 
-Result<std::optional<alerts::Alert>> find_alert(const AlertIndex& index, alerts::AlertId id) {
+Result<std::optional<alerts::Alert>> find_alert(const RouteContext& context,
+                                                const alerts::CaseBook& book, alerts::AlertId id) {
+    if (is_opened(id)) {
+        return book.find_opened(id, context.indexes->history());
+    }
+    AlertIndex& index = context.indexes->alerts();
+    SANQUAN_TRY(require_alerts(index, id.place.height));
     SANQUAN_TRY(index.check_kept(id.place.height));
     std::optional<alerts::Alert> found;
     const alerts::AlertId above{id.place, static_cast<std::uint16_t>(id.number + 1)};
@@ -180,20 +197,28 @@ Result<std::optional<alerts::Alert>> find_alert(const AlertIndex& index, alerts:
     return found;
 }
 
-// A desk asks only for these. Unless it has some, the node need not look for alerts at all.
-Status walk_referred(AlertIndex& index, const std::vector<alerts::AlertId>& ids,
-                     alerts::AlertId before, const std::function<bool(alerts::Alert&)>& visit) {
-    for (const alerts::AlertId& id : ids) {
-        if (id >= before) {
-            continue;
+// Visits the cases of `ids`, which are newest first, and with `with_alerts` all alerts between them.
+Status walk_cases(const RouteContext& context, const alerts::CaseBook& book,
+                  const std::vector<alerts::AlertId>& ids, alerts::AlertId before, bool with_alerts,
+                  const std::function<bool(alerts::Alert&)>& visit) {
+    auto next = std::ranges::upper_bound(ids, before, std::greater<>());
+    bool goes_on = true;
+    const auto visit_above = [&](alerts::AlertId floor) -> Status {
+        for (; goes_on && next != ids.end() && *next > floor; ++next) {
+            SANQUAN_TRY_ASSIGN(auto alert, find_alert(context, book, *next));
+            goes_on = !alert || visit(*alert);
         }
-        SANQUAN_TRY(require_alerts(index, id.place.height));
-        SANQUAN_TRY_ASSIGN(auto alert, find_alert(index, id));
-        if (alert && !visit(*alert)) {
-            break;
-        }
+        return {};
+    };
+    Status status;
+    if (with_alerts) {
+        SANQUAN_TRY(context.indexes->alerts().walk_back(before, [&](alerts::Alert& alert) {
+            status = visit_above(alert.id);
+            goes_on = goes_on && status.has_value() && visit(alert);
+            return goes_on;
+        }));
     }
-    return {};
+    return status ? visit_above({}) : status;
 }
 
 Result<Answer> list_alert_cases(const RouteContext& context, const Call& call,
@@ -228,13 +253,17 @@ Result<Answer> list_alert_cases(const RouteContext& context, const Call& call,
     AlertIndex& index = context.indexes->alerts();
     const alerts::AlertId end{{period.to.height.next()}};
     const alerts::AlertId before = std::min(query.cursor.value_or(end), end);
-    if (query.only_held) {
-        SANQUAN_TRY(walk_referred(index, referred, before, visit));
-    } else {
+    // A desk asks only for its referrals. Unless it has some, the node need not look for alerts at all.
+    std::vector<alerts::AlertId> ids = referred;
+    if (!query.only_held) {
         SANQUAN_TRY(require_alerts(index, period.to.height));
         SANQUAN_TRY(index.check_kept(period.from));
-        SANQUAN_TRY(index.walk_back(before, visit));
+        std::erase_if(ids, [](const alerts::AlertId& id) { return !is_opened(id); });
+        if (viewer.sees_everything && query.asks_for(alerts::Rule::kOpened)) {
+            SANQUAN_TRY_ASSIGN(ids, book.opened(context.indexes->history(), period.from));
+        }
     }
+    SANQUAN_TRY(walk_cases(context, book, ids, before, !query.only_held, visit));
     SANQUAN_TRY(passed);
     // The pages of a CSV file join into one table.
     const bool with_counts = !query.cursor && !is_csv(call);
@@ -254,14 +283,12 @@ Result<Answer> show_alert_case(const RouteContext& context, const Call& call,
     if (!id || id->place.height > period.to.height) {
         return unknown();
     }
-    AlertIndex& index = context.indexes->alerts();
-    SANQUAN_TRY(require_alerts(index, id->place.height));
-    SANQUAN_TRY_ASSIGN(const auto alert, find_alert(index, *id));
+    const StateSnapshot now = context.ledger.state();
+    const alerts::CaseBook book = open_case_book(now);
+    SANQUAN_TRY_ASSIGN(const auto alert, find_alert(context, book, *id));
     if (!alert) {
         return unknown();
     }
-    const StateSnapshot now = context.ledger.state();
-    const alerts::CaseBook book = open_case_book(now);
     const alerts::Case found = book.case_of(*alert);
     const std::string& reader = viewer.organisation;
     if (!book.supervises(reader, *alert) && !book.has_received(reader, found)) {
@@ -271,9 +298,31 @@ Result<Answer> show_alert_case(const RouteContext& context, const Call& call,
     journal::Table powers{"powers", "可办事项", {{"close", "结案"}, {"hand_over", "移交"}}};
     powers.rows.push_back({reports::yes_or_no(book.may_close(reader, found)),
                            reports::yes_or_no(book.may_hand_over(reader, *alert))});
-    return table_answer(
-        call, *now.view,
-        {"alert-case", period, {alerts::case_table({found}), step_table(found), trades, powers}});
+    journal::Tables tables{alerts::case_table({found}), alerts::step_table(found.steps), trades,
+                           powers};
+    SANQUAN_TRY_ASSIGN(const auto opening, book.opening_of(*id, context.indexes->history()));
+    if (opening) {
+        journal::Table& table = tables.emplace_back(alerts::step_table({*opening}));
+        table.name = "opening";
+        table.zh = "立案";
+    }
+    // Whoever opened a case chose its rows for the receiver. A rule did not, and a combination shows no prices.
+    const bool is_whole = viewer.sees_everything || opening.has_value();
+    if (book.has_openings() && (is_whole || alert->rule != alerts::Rule::kCombination)) {
+        SANQUAN_TRY_ASSIGN(const auto cited,
+                           alerts::cited_tables(*alert, context.indexes->history(), is_whole));
+        tables.insert(tables.end(), cited.begin(), cited.end());
+        tables.push_back(book.file_table(*alert));
+        // A column of parties brings their names, which a case file cannot look up later.
+        journal::Table& receivers = tables.emplace_back(
+            journal::Table{"receivers", "接收方", {{"party", "机构", journal::Type::kParty}}});
+        for (const wire::StatementRecord& step : found.steps) {
+            for (const std::string& receiver : step.terms().addressees()) {
+                receivers.rows.emplace_back().emplace_back(receiver);
+            }
+        }
+    }
+    return table_answer(call, *now.view, {"alert-case", period, std::move(tables)});
 }
 
 }  // namespace
@@ -288,7 +337,7 @@ void add_alert_case_routes(Router& router, const RouteContextPtr& context) {
     router.add({"GET",
                 "/v1/alert-cases",
                 {"day", "from", "to", "at", "zone", "format", "lang", "rule", "status", "currency",
-                 "sector", "party", "asset", "handed", "limit", "cursor"},
+                 "sector", "party", "asset", "handed", "limit", "cursor", "deals"},
                 handler(list_alert_cases)});
     router.add(
         {"GET", "/v1/alert-cases/{id}", {"zone", "format", "lang"}, handler(show_alert_case)});

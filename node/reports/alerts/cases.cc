@@ -9,16 +9,15 @@
 #include "contracts/core/rows.h"
 #include "contracts/policy/statements.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/journal/row_table.h"
 
 namespace sanquan::alerts {
 namespace {
 
-constexpr std::string_view kClosureForm = "alert-closure";
-constexpr std::string_view kReferralForm = "alert-referral";
-
 // BOUND: each referral costs a few reads, and each cited trade the rows of one block.
 constexpr std::size_t kReferralsMax = 10'000;
 constexpr std::size_t kCitedTradesMax = 50;
+constexpr std::size_t kCitedRowsMax = 1'000;
 
 constexpr auto kStatusWords = std::to_array<std::pair<const char*, const char*>>(
     {{"open", "待处理"}, {"handed-over", "已移交"}, {"closed", "已结案"}});
@@ -35,21 +34,45 @@ std::vector<std::string> addressees_of(const wire::StatementRecord& step) {
     return {step.terms().addressees().begin(), step.terms().addressees().end()};
 }
 
-// Newest first.
-std::vector<journal::Place> newest_places(std::string_view list) {
-    std::vector<journal::Place> places;
-    while (!list.empty() && places.size() < kCitedTradesMax) {
+// The last `most` rows that the list names, in ledger order. A word that names no row is passed over.
+Result<std::vector<journal::Row>> load_cited(std::string_view list, std::size_t most,
+                                             const journal::Journal& rows,
+                                             Height last = Height{UINT64_MAX}) {
+    std::set<journal::Place> places;
+    while (!list.empty() && places.size() < most) {
         const std::size_t space = list.rfind(' ');
         const bool is_first = space == std::string_view::npos;
-        if (const auto place = journal::parse_place(is_first ? list : list.substr(space + 1))) {
-            places.push_back(*place);
+        const auto place = journal::parse_place(is_first ? list : list.substr(space + 1));
+        if (place && place->height.value > 0 && place->height <= last) {
+            places.insert(*place);
         }
         list = list.substr(0, is_first ? 0 : space);
     }
-    return places;
+    std::vector<journal::Row> found;
+    for (auto next = places.begin(); next != places.end();
+         next = places.lower_bound({next->height.next()})) {
+        SANQUAN_TRY(
+            rows.walk({.from = next->height, .to = next->height}, [&](const journal::Row& row) {
+                if (places.contains(row.place)) {
+                    found.push_back(row);
+                }
+                return true;
+            }));
+    }
+    return found;
+}
+
+bool is_opening_row(const journal::Row& row) {
+    return row.kind == journal::Kind::kAttestation && row.operation == "make_statement" &&
+           row.detail == kOpeningForm;
 }
 
 }  // namespace
+
+bool has_form(const ReadView& state, Height height, std::string_view form) {
+    return contracts::find_default(state, height, contracts::kFormTable, form) != nullptr &&
+           !contracts::is_own_form(state, height, form);
+}
 
 journal::Cell status_cell(CaseStatus status) {
     const auto& [word, chinese] = kStatusWords.at(static_cast<std::size_t>(status));
@@ -81,10 +104,7 @@ CaseBook::CaseBook(const ReadView& state, Height height, TimeMs now, HasRole has
       height_(height),
       now_(now),
       has_role_(std::move(has_role)),
-      has_forms_(std::ranges::all_of(std::array{kClosureForm, kReferralForm}, [&](auto form) {
-          return contracts::find_default(state, height, contracts::kFormTable, form) != nullptr &&
-                 !contracts::is_own_form(state, height, form);
-      })) {}
+      has_forms_(has_form(state, height, kClosureForm) && has_form(state, height, kReferralForm)) {}
 
 std::vector<wire::StatementRecord> CaseBook::in_force(std::string_view form,
                                                       const Alert& alert) const {
@@ -172,6 +192,93 @@ Result<std::vector<AlertId>> CaseBook::referred_to(const std::string& organisati
     return std::vector(ids.rbegin(), ids.rend());
 }
 
+Result<std::vector<AlertId>> CaseBook::opened(const journal::Journal& rows, Height from) const {
+    std::vector<AlertId> ids;
+    if (has_openings()) {
+        SANQUAN_TRY(rows.walk({.from = from,
+                               .to = height_,
+                               .kinds = {journal::Kind::kAttestation},
+                               .descending = true},
+                              [&](const journal::Row& row) {
+                                  if (is_opening_row(row)) {
+                                      ids.push_back({row.place});
+                                  }
+                                  return ids.size() < kReferralsMax;
+                              }));
+    }
+    return ids;
+}
+
+Result<std::optional<wire::StatementRecord>> CaseBook::opening_of(
+    const AlertId& id, const journal::Journal& rows) const {
+    std::optional<wire::StatementRecord> opening;
+    if (!is_opened(id) || !has_openings()) {
+        return opening;
+    }
+    SANQUAN_TRY_ASSIGN(const auto found,
+                       load_cited(id_of(id.place), 1, rows, Height{height_.value - 1}));
+    if (!found.empty() && is_opening_row(found.front())) {
+        opening = contracts::find_statement(state_, found.front().subject);
+    }
+    // A second case with the same reason replaces the statement, but must not swallow the first case.
+    if (opening && opening->ended_ms() != 0 && opening->successor().empty()) {
+        opening.reset();
+    }
+    return opening;
+}
+
+Result<std::optional<Alert>> CaseBook::find_opened(const AlertId& id,
+                                                   const journal::Journal& rows) const {
+    SANQUAN_TRY_ASSIGN(const auto opening, opening_of(id, rows));
+    if (!opening) {
+        return std::optional<Alert>();
+    }
+    std::vector<std::string> lists;
+    for (const wire::Fact& value : opening->terms().values()) {
+        if (value.name() == "rows") {
+            lists.push_back(value.value());
+        }
+    }
+    // SECURITY: nobody can open to a receiver what had not happened when it signed.
+    SANQUAN_TRY_ASSIGN(const auto cited, load_cited(spaced(lists), kCitedRowsMax, rows,
+                                                    Height{id.place.height.value - 1}));
+    std::vector<std::string> places;
+    std::set<std::string> parties;
+    std::set<std::string> senders;
+    std::set<std::string> assets;
+    for (const journal::Row& row : cited) {
+        places.push_back(id_of(row.place));
+        parties.insert({row.seller, row.buyer});
+        senders.insert(row.sender);
+        assets.insert(row.asset);
+    }
+    Alert alert;
+    alert.id = id;
+    alert.time.value = opening->made_ms();
+    alert.rule = Rule::kOpened;
+    alert.asset = spaced({assets.begin(), assets.end()});
+    alert.parties = spaced({parties.begin(), parties.end()});
+    // An office does not become a suspect in a case about trades by having registered a trader.
+    if (alert.parties.empty()) {
+        alert.parties = spaced({senders.begin(), senders.end()});
+    }
+    alert.count = std::to_string(places.size());
+    alert.rows = spaced(places);
+    return std::optional(std::move(alert));
+}
+
+journal::Table CaseBook::file_table(const Alert& alert) const {
+    using enum journal::Type;
+    journal::Table table{
+        "files",
+        "已签署的案卷",
+        {{"statement", "声明编号"}, {"time", "时间", kTime}, {"signer", "签署方", kParty}}};
+    for (const wire::StatementRecord& seal : in_force("case-file", alert)) {
+        table.rows.push_back({seal.id(), TimeMs{seal.made_ms()}, seal.signer()});
+    }
+    return table;
+}
+
 journal::Table case_table(const std::vector<Case>& cases) {
     std::vector<Alert> alerts;
     std::ranges::transform(cases, std::back_inserter(alerts), &Case::alert);
@@ -186,7 +293,7 @@ journal::Table case_table(const std::vector<Case>& cases) {
     return table;
 }
 
-journal::Table step_table(const Case& found) {
+journal::Table step_table(const std::vector<wire::StatementRecord>& steps) {
     using enum journal::Type;
     journal::Table table{"steps",
                          "办理经过",
@@ -195,7 +302,7 @@ journal::Table step_table(const Case& found) {
                           {"signer", "签署方", kParty},
                           {"addressees", "接收方", kList},
                           {"reason", "理由"}}};
-    for (const wire::StatementRecord& step : found.steps) {
+    for (const wire::StatementRecord& step : steps) {
         table.rows.push_back({step.id(), TimeMs{step.made_ms()}, step.signer(),
                               spaced(addressees_of(step)),
                               contracts::statement_value(step.terms(), "reason")});
@@ -218,21 +325,48 @@ Result<journal::Table> cited_trades(const Alert& alert, const journal::Journal& 
                           {"currency", "币种"},
                           {"amount", "金额", kMoney}}};
     const bool shows_prices = alert.rule != Rule::kCombination;
-    const auto add = [&](const journal::Row& row) {
+    SANQUAN_TRY_ASSIGN(const auto cited, load_cited(alert.rows, kCitedTradesMax, rows));
+    for (const journal::Row& row : cited) {
         table.rows.push_back(
             {id_of(row.place), row.time,
              Cell(std::string(word_of(row.kind)), std::string(chinese_of(row.kind))), row.asset,
              row.sector, row.seller, row.buyer, shows_prices ? row.currency : "",
              shows_prices ? Cell(row.amount.value_or(Amount())) : Cell::hidden()});
-        return false;
-    };
-    for (journal::Place place : newest_places(alert.rows)) {
-        ++place.step;
-        SANQUAN_TRY(rows.walk(
-            {.from = place.height, .to = place.height, .after = place, .descending = true}, add));
     }
-    std::ranges::reverse(table.rows);
     return table;
+}
+
+Result<journal::Tables> cited_tables(const Alert& alert, const journal::Journal& rows,
+                                     bool is_whole) {
+    using enum journal::Type;
+    journal::Table table = journal::journal_table();
+    // The movements get a table of their own, in which a workbook can add them up.
+    table.columns.pop_back();
+    journal::Table money{"movements",
+                         "资金变动",
+                         {{"row", "流水号"},
+                          {"party", "机构", kParty},
+                          {"currency", "币种"},
+                          {"amount", "金额", kMoney}}};
+    SANQUAN_TRY_ASSIGN(auto cited, load_cited(alert.rows, kCitedRowsMax, rows));
+    for (journal::Row& row : cited) {
+        if (!is_whole) {
+            row.hides_origin = true;
+            row.sender.clear();
+            row.reference.clear();
+            row.others.clear();
+            row.movements.clear();
+            money.rows.push_back(
+                {id_of(row.place), journal::Cell::hidden(), row.currency, journal::Cell::hidden()});
+        }
+        table.rows.emplace_back(journal::journal_cells(row)).pop_back();
+        for (const journal::Movement& moved : row.movements) {
+            money.rows.push_back(
+                {id_of(row.place), moved.party, row.currency,
+                 std::string(moved.is_debit ? "-" : "").append(moved.amount.to_string())});
+        }
+    }
+    return journal::Tables{std::move(table), std::move(money)};
 }
 
 }  // namespace sanquan::alerts

@@ -2,6 +2,8 @@
 //
 // The ledger knows nothing of alerts, so it cannot check that a signer may see the one that it names. That is judged here,
 // by present roles, and a statement of anybody else has no effect.
+//
+// A case that a supervisor opens takes the shape of an alert. Its id is the opening's row with the number 0, which no alert has.
 #pragma once
 
 #include <cstdint>
@@ -18,6 +20,15 @@
 #include "node/reports/journal/journal.h"
 
 namespace sanquan::alerts {
+
+constexpr std::string_view kOpeningForm = "case-opening";
+constexpr std::string_view kClosureForm = "alert-closure";
+constexpr std::string_view kReferralForm = "alert-referral";
+
+// False also if the network gave the name to a form of its own, which keeps its meaning.
+bool has_form(const ReadView& state, Height height, std::string_view form);
+
+inline bool is_opened(const AlertId& id) { return id.number == 0; }
 
 enum class CaseStatus : std::uint8_t { kOpen, kHandedOver, kClosed };
 
@@ -56,6 +67,20 @@ class CaseBook {
                                                            const journal::Journal& rows,
                                                            Height from = {}) const;
 
+    // Whether the ledger's rules know openings and case files.
+    [[nodiscard]] bool has_openings() const { return has_form(state_, height_, kOpeningForm); }
+    // The cases that supervisors opened, newest first.
+    [[nodiscard]] Result<std::vector<AlertId>> opened(const journal::Journal& rows,
+                                                      Height from) const;
+    // Nothing if the row is no opening, or its signer has withdrawn it.
+    [[nodiscard]] Result<std::optional<wire::StatementRecord>> opening_of(
+        const AlertId& id, const journal::Journal& rows) const;
+    [[nodiscard]] Result<std::optional<Alert>> find_opened(const AlertId& id,
+                                                           const journal::Journal& rows) const;
+
+    // The newest file of the case that each supervisor has signed and not withdrawn.
+    [[nodiscard]] journal::Table file_table(const Alert& alert) const;
+
   private:
     [[nodiscard]] std::vector<wire::StatementRecord> in_force(std::string_view form,
                                                               const Alert& alert) const;
@@ -69,8 +94,11 @@ class CaseBook {
 
 // The table of alerts, with each one's status and holders.
 journal::Table case_table(const std::vector<Case>& cases);
-journal::Table step_table(const Case& found);
+journal::Table step_table(const std::vector<wire::StatementRecord>& steps);
 // The newest trades that the alert cites, without references and splits. A combination shows no prices.
 Result<journal::Table> cited_trades(const Alert& alert, const journal::Journal& rows);
+// The newest 1,000 cited rows, and the money that they moved. Without `is_whole`, senders, references and splits are hidden.
+Result<journal::Tables> cited_tables(const Alert& alert, const journal::Journal& rows,
+                                     bool is_whole);
 
 }  // namespace sanquan::alerts

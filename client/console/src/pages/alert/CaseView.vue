@@ -6,6 +6,7 @@ import {
   count,
   dateTime,
   get,
+  hasRules5,
   link,
   LoadState,
   me,
@@ -17,6 +18,7 @@ import {
   t,
   useLoad,
 } from '../../frame';
+import { opensCases } from '../../frame/roles';
 import type { Beat } from '../../frame/story';
 import {
   amountNames,
@@ -30,22 +32,22 @@ import {
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import '../../shared/forms/desk.css';
+import { action } from '../../shared/forms/form';
 import { amountOf, type JournalRow, kindName, rowsOf, type Sheet } from '../../shared/records/tables';
+import type { Step } from '../../shared/vouchers/case-words';
 import CaseAsset from './CaseAsset.vue';
 import { closeCase, handOver } from './decisions';
-
-interface Step {
-  time: string;
-  signer: string;
-  addressees?: string[];
-  reason: string;
-}
 
 const ASSETS_SHOWN = 5;
 const { id } = defineProps<{ id: string }>();
 const loaded = useLoad(() => get<Sheet>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh' }));
 const found = computed(() => casesOf(loaded.data)[0]);
-const trades = computed(() => rowsOf<JournalRow>(loaded.data, 'trades'));
+const opening = computed(() => rowsOf<Step>(loaded.data, 'opening').at(0));
+const trades = computed(() =>
+  rowsOf<JournalRow>(loaded.data, rowsOf(loaded.data, 'journal').length ? 'journal' : 'trades'),
+);
+const heading = computed(() => (opening.value ? t('引用的流水', 'Cited rows') : t('相关交易', 'Its trades')));
+const save = async () => (await import('./saving')).saveCase(id);
 const assets = computed(() => [...new Set(trades.value.flatMap((row) => row.asset ?? []))].slice(-ASSETS_SHOWN));
 const powers = computed(() => rowsOf<Record<'close' | 'hand_over', string>>(loaded.data, 'powers')[0]);
 const ownSectors = () => me.value?.roles.flatMap((role) => /^sector-authority\/(.+)/.exec(role)?.[1] ?? []) ?? [];
@@ -58,12 +60,20 @@ const actions = computed(() => {
     ...(powers.value.close === 'yes' && found.value.status !== 'closed'
       ? [closeCase(found.value, ownSectors().includes(sector) ? sector : (ownSectors()[0] ?? sector))]
       : []),
+    ...(opensCases.value && hasRules5() ? [action(t('签署并保存案卷', 'Save the case file'), save)] : []),
   ];
 });
 
 const beats = computed(() => {
   const { time, status, holders } = found.value;
   const story: (Beat & { names?: string[] })[] = [{ title: t('系统发出预警', 'The alert was raised'), ms: time }];
+  if (opening.value)
+    story[0] = {
+      title: t('已立案，经办单位', 'Opened by'),
+      ms: time,
+      party: opening.value.signer,
+      quote: opening.value.reason,
+    };
   for (const { time: ms, signer: party, addressees, reason: quote } of rowsOf<Step>(loaded.data, 'steps')) {
     const title = addressees ? t('已移交，经办单位', 'Handed over by') : t('已结案，经办单位', 'Closed by');
     story.push({ title, ms, party, quote, names: addressees });
@@ -100,7 +110,7 @@ const beats = computed(() => {
           <ActionButtons v-if="actions.length" class="decide" :actions="actions" />
         </section>
         <section v-if="!found.day" class="card">
-          <h2>{{ t('相关交易', 'Its trades') }}</h2>
+          <h2>{{ heading }}</h2>
           <p v-if="found.rows.length > trades.length" class="muted">
             {{
               t(
@@ -109,11 +119,16 @@ const beats = computed(() => {
               )
             }}
           </p>
-          <ol :aria-label="t('相关交易', 'Its trades')">
+          <ol :aria-label="heading">
             <li v-for="row in trades" :key="row.id" class="page-head">
               <div>
-                <PartyName :id="row.seller" /> → <PartyName :id="row.buyer" />
-                <small class="muted">{{ kindName(row.kind) }} · <AssetName :code="row.asset" /></small>
+                <template v-if="row.seller && row.buyer"
+                  ><PartyName :id="row.seller" /> → <PartyName :id="row.buyer"
+                /></template>
+                <PartyName v-else :id="row.sender" />
+                <small class="muted"
+                  >{{ kindName(row.kind) }}<template v-if="row.asset"> · <AssetName :code="row.asset" /></template
+                ></small>
               </div>
               <div class="num">
                 <strong>{{ amountOf(row) }}</strong>
@@ -158,7 +173,7 @@ const beats = computed(() => {
               <dt>{{ t('行业', 'Sector') }}</dt>
               <dd>{{ sectorName(found.sector) }}</dd>
             </template>
-            <dt>{{ t('预警编号', 'Alert number') }}</dt>
+            <dt>{{ opening ? t('案件编号', 'Case id') : t('预警编号', 'Alert number') }}</dt>
             <dd class="code">{{ id }}</dd>
           </dl>
         </section>

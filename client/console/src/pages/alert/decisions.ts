@@ -1,10 +1,12 @@
-// Closing a case and handing it over, each with a signed statement.
+// Opening a case, closing it and handing it over, each with a signed statement.
 import type { api } from '@sanquan/client';
-import { genesis, get, getAll, me, t, text } from '../../frame';
+import { genesis, get, getAll, me, type Query, t, text, zone } from '../../frame';
 import type { Case } from '../../shared/alerts/cases';
-import { type Action, action, type Field, primary } from '../../shared/forms/form';
+import { type Action, action, type Answers, type Field, primary } from '../../shared/forms/form';
+import { rowsOf, type Sheet } from '../../shared/records/tables';
 
 const REASON_BYTES_MAX = 512;
+const [ROWS_MAX, ROWS_PER_VALUE] = [500, 20];
 
 const reasonField = (): Field => ({
   name: 'reason',
@@ -44,6 +46,60 @@ async function competentAuthorities(found: Case, sector: string) {
     .filter(({ roles }) => roles.some(({ role }) => competent.includes(role)))
     .map(({ id, organisation }) => ({ value: id, label: text(organisation.name) }));
 }
+
+async function selectRows({ party, asset, from, to, rows }: Answers): Promise<string[]> {
+  const load = (query: Query, most: number) =>
+    getAll('/v1/journal', (page: Sheet) => rowsOf<{ id: string }>(page, 'journal').map(({ id }) => id), query, most);
+  const ids = new Set(
+    party || asset || from || to ? await load({ party, asset, from, to, zone: zone.value }, ROWS_MAX + 1) : [],
+  );
+  for (const id of rows.split(/[\s,，、]+/).filter(Boolean)) {
+    const height = /^(\d+)\./.exec(id)?.[1];
+    if (!height || !(await load({ from: height, to: height }, Infinity)).includes(id))
+      throw new Error(t(`没有流水号为 ${id} 的记录。`, `The journal has no row ${id}.`));
+    ids.add(id);
+  }
+  if (!ids.size) throw new Error(t('没有符合条件的流水。', 'No row matches.'));
+  if (ids.size > ROWS_MAX)
+    throw new Error(
+      t('一个案件最多引用 500 条流水，请缩短时段。', 'A case cites at most 500 rows. Choose a shorter period.'),
+    );
+  return [...ids];
+}
+
+export const openCase = (): Action =>
+  action(t('立案', 'Open a case'), () => {
+    let ids: string[] = [];
+    return {
+      note: t(
+        '案件引用符合全部所填条件的流水，以及另行列出的流水。当事方不会得知。',
+        'The case cites the rows that match all you fill in, and any further rows that you name. The parties are not told.',
+      ),
+      fields: [
+        { ...reasonField(), wide: true },
+        { name: 'party', kind: 'party', label: t('涉及主体', 'Party'), optional: true },
+        { name: 'asset', label: t('资产编码', 'Asset code'), optional: true },
+        { name: 'from', kind: 'date', label: t('起始日', 'First day'), optional: true },
+        { name: 'to', kind: 'date', label: t('截止日', 'Last day'), optional: true },
+        {
+          name: 'rows',
+          kind: 'long',
+          label: t('其他流水号', 'Further rows'),
+          optional: true,
+          hint: t('例如 812.0.17.0，以空格分隔。', 'Such as 812.0.17.0, separated by spaces.'),
+        },
+      ],
+      async prepare(answers) {
+        ids = await selectRows(answers);
+      },
+      operations({ reason }) {
+        const opening = statement('case-opening', '', reason);
+        for (let at = 0; at < ids.length; at += ROWS_PER_VALUE)
+          opening.make_statement.values.push({ name: 'rows', value: ids.slice(at, at + ROWS_PER_VALUE).join(' ') });
+        return [opening];
+      },
+    };
+  });
 
 export const closeCase = (found: Case, sector: string): Action =>
   action(t('结案', 'Close the case'), () => ({

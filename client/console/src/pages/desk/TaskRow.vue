@@ -37,6 +37,7 @@ const linkLabel = computed(() => {
       <RequestWords v-if="isFileRequest(task) && question.data" :request="question.data" />
       <p v-else>{{ kindSentence(task.kind) || (task.sentence_zh ?? task.sentence) }}</p>
     </template>
+    <p v-if="task.kind === 'referral'" translate="no">{{ visible(task.about ?? '') }}</p>
     <p class="desk-facts">
       <span class="badge">{{ kindName(task) }}</span>
       <span v-if="taskDetail(task)">{{ taskDetail(task) }}</span>

@@ -9,7 +9,6 @@ import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import { bulkActions, isForBulk } from './actions/bulk';
-import HandedCases from './HandedCases.vue';
 import TariffCard from './TariffCard.vue';
 import TaskFilters, { type KindCount, type TaskFilter } from './TaskFilters.vue';
 import TaskRow from './TaskRow.vue';
@@ -25,12 +24,9 @@ const tasks = usePages(
 );
 const counts = computed(() => tasks.load.data?.answer?.tables[1].rows ?? []);
 const isNarrowed = computed(() => Boolean(filter.value.q || filter.value.sector || filter.value.late));
-const handed = ref(0);
 const empty = computed(() => {
   if (isNarrowed.value) return t('没有符合条件的待办事项。', 'No task matches.');
-  return handed.value
-    ? t('暂无其他待办事项。', 'Nothing else is waiting.')
-    : t('暂无待办事项。', 'Nothing is waiting for you.');
+  return t('暂无待办事项。', 'Nothing is waiting for you.');
 });
 
 // Only tasks on the screen count as selected, so nobody decides what they cannot see.
@@ -56,7 +52,6 @@ watch(
 <template>
   <div class="stack">
     <ApplicationList />
-    <HandedCases @count="handed = $event" />
     <TaskFilters v-if="counts.length || isNarrowed" v-model="filter" :counts="counts" />
     <div class="card tasks" :aria-busy="tasks.load.loading">
       <PagedList :of="tasks" :empty="empty">

@@ -6,8 +6,10 @@ import NoticeBar from '../../frame/components/NoticeBar.vue';
 import ResultList from '../../frame/components/ResultList.vue';
 import { t, visible } from '../../frame/language';
 import { receiptOf, tradeOf, type Fact, type Finding, type Records } from '../../shared/vouchers/check';
-import { sentence, tradeRows, tradeSentence } from '../../shared/vouchers/sentence';
+import { limits, sentence, tradeRows, tradeSentence } from '../../shared/vouchers/sentence';
+import CaseFinding from './CaseFinding.vue';
 import ProofBasis from './ProofBasis.vue';
+import RightCard from './RightCard.vue';
 
 const { finding, records } = defineProps<{ finding: Finding; records: Records }>();
 const proof = computed(() => finding.proofs.at(0));
@@ -19,6 +21,11 @@ const headline = computed(() => {
     return t(
       '此信任文件列出了自创世以来的验证节点，不证明任何交易。',
       'This trust file lists validators from genesis on. It proves no trade.',
+    );
+  if (finding.error?.code === 'NOT_FOUND')
+    return t(
+      '本页未附凭证，没有可验证的内容。余额为零的月度账单可能不附凭证，可请审计方出具。',
+      'This page encloses no voucher, so there is nothing to check. A month’s page with a zero balance may have none; an auditor can make one that has.',
     );
   return finding.error?.code === 'WRONG_CHAIN'
     ? t(
@@ -40,12 +47,15 @@ function fieldsOf({ key = '', value }: Fact): object {
 </script>
 
 <template>
-  <article class="card stack">
+  <RightCard v-if="finding.right" :name="finding.name" v-bind="finding.right" />
+  <CaseFinding v-else-if="finding.case" :name="finding.name" :found="finding.case" />
+  <article v-else class="card stack">
     <NoticeBar
       :kind="proof ? 'good' : 'bad'"
       :title="proof ? t('验证通过', 'Verified') : t('验证未通过', 'Not verified')"
     >
       <p class="sentence" translate="no">{{ headline }}</p>
+      <p v-if="proof && 'fact' in proof && limits(proof)">{{ limits(proof) }}</p>
       <p v-if="finding.cover">
         {{
           t(

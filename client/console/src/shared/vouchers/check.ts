@@ -2,6 +2,8 @@
 import { codeName, generateKey, verifyFile, verifySignature, type VerifiedVoucher, type wire } from '@sanquan/client';
 import { t, type Text } from '../../frame/language';
 import type { Receipt } from '../../frame/signing/transact';
+import { CASE_BYTES_MAX, isCaseFile, type VerifiedCase, verifyCase } from './case-file';
+import { readRight, rightClaim, type RightClaim } from './right';
 
 const FILE_BYTES_MAX = 24 << 20; // The largest voucher, in base64.
 const BUNDLED_MAX = 256;
@@ -17,11 +19,13 @@ export interface Finding {
   /** The first is what the file is about. Empty when any part was refused. */
   proofs: Proof[];
   cover?: boolean;
+  case?: VerifiedCase;
+  right?: { claim: RightClaim; vouchers: VerifiedVoucher[] };
   error?: Error & { code?: string };
 }
 
 export async function readBounded(file: File): Promise<Uint8Array> {
-  if (file.size > FILE_BYTES_MAX)
+  if (file.size > ((await file.slice(0, 1).text()) === '<' ? CASE_BYTES_MAX : FILE_BYTES_MAX))
     throw Object.assign(new Error(t('文件过大。', 'The file is too large.')), { code: 'TOO_LONG' });
   return new Uint8Array(await file.arrayBuffer());
 }
@@ -34,7 +38,19 @@ function bundled(bytes: Uint8Array): Uint8Array[] {
     if (vouchers.length === BUNDLED_MAX) throw new Error(`more than ${BUNDLED_MAX} vouchers`);
     vouchers.push(Uint8Array.from(atob(base64), (letter) => letter.charCodeAt(0)));
   }
+  if (!vouchers.length && /^<!doctype/i.test(sheet))
+    throw Object.assign(new Error('the page encloses no voucher'), { code: 'NOT_FOUND' });
   return vouchers;
+}
+
+/** Throws if the page is a proof of a right whose vouchers contradict it. */
+function rightIn(page: Uint8Array, proofs: Proof[]): Finding['right'] {
+  const claim = rightClaim(new TextDecoder().decode(page));
+  if (!claim) return undefined;
+  const vouchers = proofs.flatMap((proof) => ('fact' in proof ? [proof] : []));
+  const facts = vouchers.map(({ fact }) => fact);
+  readRight(claim, facts);
+  return { claim, vouchers };
 }
 
 /** The first signature check builds the curve's tables. That can happen while the reader looks for the file. */
@@ -46,11 +62,13 @@ export async function warmUp(): Promise<void> {
 export async function check(file: File, trusted: Trusted): Promise<Finding> {
   try {
     const bytes = await readBounded(file);
+    if (isCaseFile(bytes)) return { name: file.name, proofs: [], case: verifyCase(bytes, trusted) };
     const inside = bundled(bytes);
     const start = performance.now();
     const proofs = (inside.length ? inside : [bytes]).map((voucher) => verifyFile(voucher, trusted));
     performance.measure('verify', { start });
-    return { name: file.name, proofs, cover: inside.length > 0 };
+    const cover = inside.length > 0;
+    return { name: file.name, proofs, cover, right: cover ? rightIn(bytes, proofs) : undefined };
   } catch (error) {
     return { name: file.name, proofs: [], error: error as Error };
   }

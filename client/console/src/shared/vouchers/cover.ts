@@ -1,8 +1,9 @@
 // Wraps vouchers in a page for people. The verifier and `sanquan verify` find the proof inside, and ignore the text.
 import { verifyTrade } from '@sanquan/client';
 import { locale, t } from '../../frame/language';
+import { base64 } from './case-file';
 import { provenRecords } from './check';
-import { tradeRows, tradeSentence } from './sentence';
+import { limits, tradeRows, tradeSentence } from './sentence';
 
 const HEAD = `<meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -26,7 +27,7 @@ export const element = (tag: string, words: string) =>
 const row = ({ label, name = '', id = '' }: ReturnType<typeof tradeRows>[number]) =>
   `${element('dt', label)}<dd>${element('bdi', name)}${element('small', id)}</dd>`;
 
-const checking = () => [
+export const checking = () => [
   element('h3', t('本页未经验证，不能单独作为证明。', 'This page proves nothing until you check it.')),
   element(
     'p',
@@ -50,7 +51,6 @@ export function coverPage({ title, body, vouchers, isDemo }: Cover): string {
     '此文件来自演示链：期限以秒计，而非工作日。',
     'This comes from a demo chain, whose periods are seconds instead of working days.',
   );
-  const base64 = (voucher: Uint8Array) => btoa(Array.from(voucher, (byte) => String.fromCharCode(byte)).join(''));
   return [
     `<!doctype html>\n<html lang="${locale()}">`,
     HEAD,
@@ -75,6 +75,7 @@ export function coverSheet(voucher: Uint8Array, chain: string): string {
     row({ label: t('网络', 'Network'), name: proof.network }),
     row({ label: t('所称创世摘要', 'Claimed genesis digest'), id: chain }),
     '</dl>',
+    element('p', limits(proof)),
   ];
   return coverPage({ title, body, vouchers: [voucher], isDemo: proof.profile === 'demo' });
 }

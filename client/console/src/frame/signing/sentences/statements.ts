@@ -31,7 +31,7 @@ async function alertText({ read, take }: Occasion): Promise<string> {
     take('alert'),
   );
   const asset = tables[0].rows[0]?.asset;
-  const title = asset && (await read.title(asset));
+  const title = asset && !asset.includes(' ') && (await read.title(asset));
   return title ? t(`关于${title}的预警`, `the alert about ${title}`) : t('该预警', 'the alert');
 }
 
@@ -138,6 +138,8 @@ const OWN = new Map<string, Own>(
         ],
       };
     },
+    'case-opening': () => t('立案，并引用下列流水', 'open a case that cites these rows'),
+    'case-file': () => t('签署本案卷及其所选流水', 'sign this case file and its selection of rows'),
     async 'alert-closure'(occasion) {
       const alert = await alertText(occasion);
       return t(`将${alert}结案，不再处理`, `close ${alert} without further action`);

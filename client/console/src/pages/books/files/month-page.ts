@@ -2,7 +2,7 @@
 import { count, status, t } from '../../../frame';
 import { coverPage, element } from '../../../shared/vouchers/cover';
 import type { Enclosure } from './closing-vouchers';
-import type { Cell, ReportSheet } from './sheets';
+import type { Cell, ReportSheet } from '../../../shared/books/sheets';
 
 const ROWS_MAX = 2000; // The whole page must stay within what a verifier reads.
 const UNBROKEN_BYTES_MAX = 15;

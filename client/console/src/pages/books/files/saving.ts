@@ -6,8 +6,8 @@ import { rowsOf } from '../../../shared/records/tables';
 import { TO_FILL } from '../invoices/file';
 import { loadClosingVouchers, type Balance } from './closing-vouchers';
 import { monthPage } from './month-page';
-import { beijingTime, sheetsOf, type ReportSheet } from './sheets';
-import { workbookOf } from './workbook';
+import { beijingTime, sheetsOf, type ReportSheet } from '../../../shared/books/sheets';
+import { workbookOf } from '../../../shared/books/workbook';
 
 /** Gives what the reader should know about the files. */
 export async function saveMonth(month: string, vat: string): Promise<string[]> {

@@ -1,8 +1,8 @@
 // Lays out the node's tables for people, as client/books/report_sheet.cc does. The workbook and the page draw these sheets.
 import type { Book, BookTable } from '@sanquan/client';
-import { money, t, visible } from '../../../frame';
-import { headingOf, nameIn } from '../../../shared/books/book';
-import { isBalance } from '../../../shared/books/entries';
+import { money, t, visible } from '../../frame';
+import { headingOf, nameIn } from './book';
+import { isBalance } from './entries';
 
 export interface Cell {
   text: string;

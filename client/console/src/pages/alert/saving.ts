@@ -1,0 +1,97 @@
+// Saves a case as one file, which the reader signs on the ledger. docs/CASES.md has the format.
+import { type Book, contentHash, verifyTrade, verifyVoucher } from '@sanquan/client';
+import { download, get, getBytes, me, Problem, type Query, status, t, transact } from '../../frame';
+import { CASES_PATH } from '../../shared/alerts/cases';
+import { sheetsOf } from '../../shared/books/sheets';
+import { workbookOf } from '../../shared/books/workbook';
+import {
+  base64,
+  CASE_BYTES_MAX,
+  type CaseAnswer,
+  caseDigest,
+  casePart,
+  caseRows,
+  showsRow,
+  verifyCase,
+  verifyRows,
+} from '../../shared/vouchers/case-file';
+import { caseAccount, caseLimits, citedHeadings, citedLines } from '../../shared/vouchers/case-words';
+import { checking, coverPage, element } from '../../shared/vouchers/cover';
+
+const [TRIES_MAX, PAUSE_MS] = [100, 300];
+const STYLE = `<style>@page { size: A4 landscape } body { max-width: 70rem }
+table { width: 100%; border-collapse: collapse; font-size: 12px }
+th, td { border: 1px solid #dce2ea; padding: 3px 5px; text-align: left }</style>`;
+
+const utf8 = (text: string) => new TextEncoder().encode(text);
+const chain = () => status.value?.chain_id ?? '';
+const line = (tag: string, cells: string[]) => `<tr>${cells.map((cell) => element(tag, cell)).join('')}</tr>`;
+
+/** A long case meets the node's rate limit, and a new record is provable only a block later. */
+async function prove(what: string, query?: Query): Promise<Uint8Array> {
+  for (let tries = 1; ; tries++) {
+    try {
+      const voucher = await getBytes(`/v1/proofs/${what}`, query);
+      if (what !== 'state' || tries === TRIES_MAX || verifyVoucher(voucher, chain()).fact.kind === 'held')
+        return voucher;
+    } catch (error) {
+      if (!(error instanceof Problem && error.status === 429) || tries === TRIES_MAX) throw error;
+    }
+    await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));
+  }
+}
+
+async function proofsOf(answer: CaseAnswer): Promise<string> {
+  const parts = new Map<string, string>();
+  for (const row of caseRows(answer)) {
+    if (!parts.has(row.transaction))
+      parts.set(row.transaction, casePart('receipt', await prove(`receipt/${row.transaction}`)));
+    if (!['sale', 'settlement', 'paid-use'].includes(row.kind)) continue;
+    const voucher = await prove('trade', { id: row.id }).catch((error) =>
+      error instanceof Problem && ['UNSUPPORTED', 'NOT_FOUND'].includes(error.code) ? undefined : Promise.reject(error),
+    );
+    if (!voucher) continue;
+    // An order's voucher shows its whole price, of which a row may be only a part.
+    const { trade } = verifyTrade(voucher, chain());
+    if (trade.id === row.id || showsRow(trade, row)) parts.set(trade.id, casePart('trade', voucher));
+  }
+  return [...parts.values()].join('');
+}
+
+async function pageOf(answer: CaseAnswer & Book): Promise<string> {
+  const signer = await prove('state', { key: `organisation/${me.value?.id}` });
+  const parts =
+    casePart('tables', utf8(JSON.stringify(answer))) + casePart('signer', signer) + (await proofsOf(answer));
+  if (parts.length > 0.9 * CASE_BYTES_MAX)
+    throw new Error(t('案卷过大，请拆分为多个案件。', 'The file would be too large. Open cases with fewer rows.'));
+  const workbook = await workbookOf(sheetsOf(answer).filter(({ name }) => name === 'journal' || name === 'movements'));
+  const address = `data:application/octet-stream;base64,${base64(new Uint8Array(await workbook.arrayBuffer()))}`;
+  const label = t('下载含全部栏目的流水工作簿', 'Save the rows, with all columns, as a workbook');
+  const rows = citedLines(verifyRows(parts, chain())).map((cells) => line('td', cells));
+  const body = [
+    STYLE,
+    ...caseAccount(answer).map((sentence) => element('p', sentence)),
+    `<p><a download="case.xlsx" href="${address}">${label}</a></p>`,
+    `<table>${line('th', citedHeadings())}${rows.join('\n')}</table>`,
+    element('p', caseLimits()),
+    `<aside>${checking().join('\n')}</aside>`,
+    parts,
+  ];
+  const isDemo = verifyVoucher(signer, chain()).profile === 'demo';
+  return coverPage({ title: t('案卷', 'Case file'), body, vouchers: [], isDemo });
+}
+
+export async function saveCase(id: string): Promise<void> {
+  const answer = await get<CaseAnswer & Book>(`${CASES_PATH}/${encodeURIComponent(id)}`, { lang: 'zh' });
+  const page = await pageOf(answer);
+  const evidence = caseDigest(contentHash(status.value), utf8(page));
+  const values = [
+    { name: 'alert', value: id },
+    { name: 'rows', value: String(caseRows(answer).length) },
+  ];
+  const receipt = await transact([{ make_statement: { form: 'case-file', subject: 'network', evidence, values } }]);
+  if (!receipt) return;
+  const file = page + casePart('seal', await prove('state', { key: `statement/${receipt.results[0].subject}` }));
+  verifyCase(utf8(file), chain());
+  download(`case-${id}.html`, file, 'text/html');
+}

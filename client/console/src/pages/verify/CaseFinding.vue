@@ -1,0 +1,61 @@
+<!-- A case file that has verified: who signed it, its account, and what proves each row. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import NoticeBar from '../../frame/components/NoticeBar.vue';
+import { dateTime } from '../../frame/format';
+import { t, text, visible } from '../../frame/language';
+import type { VerifiedCase } from '../../shared/vouchers/case-file';
+import { caseAccount, caseLimits, citedHeadings, citedLines } from '../../shared/vouchers/case-words';
+import ProofBasis from './ProofBasis.vue';
+
+const { name, found } = defineProps<{ name: string; found: VerifiedCase }>();
+const headline = computed(() => {
+  const [who, id, when] = [text(found.signer), found.seal.signer, dateTime(found.seal.made_ms)];
+  return t(
+    `${who}（${id}）于 ${when} 签署本案卷，此后内容未被改动。`,
+    `${who} (${id}) signed this case file at ${when}, and nothing in it has changed.`,
+  );
+});
+</script>
+
+<template>
+  <article class="card stack">
+    <NoticeBar kind="good" :title="t('验证通过', 'Verified')">
+      <p translate="no">
+        <strong>{{ headline }}</strong>
+      </p>
+      <p class="muted">
+        {{ t('文件：', 'File: ') }}<bdi translate="no">{{ visible(name) }}</bdi>
+      </p>
+    </NoticeBar>
+    <NoticeBar v-if="found.basis.profile === 'demo'" kind="warn">{{
+      t(
+        '此文件来自演示链：期限以秒计，而非工作日。',
+        'This comes from a demo chain, whose periods are seconds instead of working days.',
+      )
+    }}</NoticeBar>
+    <p v-for="(line, index) in caseAccount(found.answer)" :key="index" translate="no">{{ line }}</p>
+    <div class="rows" tabindex="0">
+      <table>
+        <thead>
+          <tr>
+            <th v-for="heading in citedHeadings()" :key="heading">{{ heading }}</th>
+          </tr>
+        </thead>
+        <tbody translate="no">
+          <tr v-for="line in citedLines(found)" :key="line[0]">
+            <td v-for="(cell, index) in line" :key="index">{{ cell }}</td>
+          </tr>
+        </tbody>
+      </table>
+    </div>
+    <p class="muted">{{ caseLimits() }}</p>
+    <ProofBasis :voucher="found.basis" />
+  </article>
+</template>
+
+<style scoped>
+.rows {
+  overflow-x: auto;
+}
+</style>
