@@ -50,12 +50,24 @@ const headline = computed(() => {
       </table>
     </div>
     <p class="muted">{{ caseLimits() }}</p>
-    <ProofBasis :voucher="found.basis" />
+    <ProofBasis :voucher="found.basis">{{
+      t('案卷不反映此后的变化。', 'A case file says nothing about later changes.')
+    }}</ProofBasis>
   </article>
 </template>
 
 <style scoped>
 .rows {
   overflow-x: auto;
+}
+table {
+  width: 100%;
+  border-collapse: collapse;
+}
+th,
+td {
+  padding: 6px 12px 6px 0;
+  border-top: 1px solid var(--line);
+  text-align: left;
 }
 </style>

@@ -60,12 +60,12 @@ const time = (ms: string) =>
       </li>
     </ul>
     <p class="muted">
-      {{
+      <slot>{{
         t(
           '凭证不反映此后的变化。名称和标题只在凭证附有其证明时才会显示。',
           'A voucher says nothing about later changes. Names and titles appear only if the file proves them too.',
         )
-      }}
+      }}</slot>
     </p>
   </section>
 </template>
