@@ -59,6 +59,15 @@ def prove_edition(trade: Trade, asset: str, order: str) -> None:
            (verified["trade"]["id"], verified["edition"]["number"], verified["edition"]["replaces"]) == (order, 3, 1))
 
 
+def prove_right(trade: Trade, asset: str) -> None:
+    def ask(*words: str) -> tuple[int, str]:
+        right = trade.answer(SELLER, "trace", asset, "--holder", trade.id_of(BUYER), *words)["right"]
+        return right["edition"], right["claimed"]["code"]
+
+    expect("the subscriber may use the newest edition", ask() == (4, "OK"))
+    expect("but not one that has yet to appear", ask("--edition", "5") == (5, "EDITION_UNKNOWN"))
+
+
 def inspect_before_owning(trade: Trade, asset: str) -> None:
     signed, buyer = trade.network.directory / "sale.tx", trade.id_of(BUYER)
     trade.run(SELLER, "trade", "order-ownership", "--asset", asset, "--seller", SELLER, "--buyer", buyer, "--price", "900.00:CNY",
@@ -85,6 +94,7 @@ def subscription(bin_dir: str) -> None:
         trade.run(SELLER, "publish", asset, write_day(trade, "2026-12-29.csv"))
         expect("and the editions go on", trade.answer(BUYER, "fetch", asset, "-o", "rain/")["received"] == 1)
         prove_edition(trade, asset, bought["order"])
+        prove_right(trade, asset)
         account = trade.answer(BUYER, "trade", "show", bought["order"])["account"]
         expect(f"a correction is not a period: {account}", (account["periods_owed"], account["periods_obtained"]) == (90, 3))
         inspect_before_owning(trade, asset)

@@ -10,6 +10,7 @@
 #include "client/support/answer.h"
 #include "client/support/base64.h"
 #include "client/support/visible.h"
+#include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/organisation_id.h"
 #include "ledger/model/state_keys.h"
@@ -17,7 +18,6 @@
 namespace sanquan::cli {
 namespace {
 
-constexpr std::size_t kEnclosuresMax = 32;
 constexpr std::string_view kVoucherAttribute = "data-voucher=\"";
 constexpr std::string_view kSheetHead = R"(<meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
@@ -70,6 +70,13 @@ std::set<Bytes> referenced_keys(const VerifiedFact& fact) {
     const auto content = fact_content(fact);
     add_name_keys(content, found);
     add_name_keys(boost::json::string(fact.key), found);
+    // A holder's list has only ids. The grants' own records show their terms and revocations.
+    if (wire::HolderRecord list;
+        fact.key.starts_with("right/") && list.ParseFromString(fact.value)) {
+        for (const std::string& grant : list.grants()) {
+            found.insert(keys::grant(grant));
+        }
+    }
     // A trade's receipt names neither buyer nor seller. The record that it wrote does.
     if (fact.kind == FactKind::kReceipt && content.is_object()) {
         for (const auto& result : member_objects(content.get_object(), "results")) {
@@ -128,6 +135,11 @@ std::string origin_list(const Context& context, const VerifiedFact& fact) {
 
 // The fact's heading, in the element `tag`, and its content.
 std::string claim_html(const Context& context, const VerifiedFact& fact, std::string_view tag) {
+    if (fact.kind == FactKind::kCheckpoint) {
+        return html_element(tag,
+                            context.say("Height {0} was reached on {1}", "高度 {0} 的时间为 {1}",
+                                        fact.height.value, time_text(fact.time, context.zone)));
+    }
     const bool past = fact.kind == FactKind::kHeldAt || fact.kind == FactKind::kAbsentAt;
     const std::string heading =
         context.say("{0} at height {1}", "{0}，高度 {1}",
@@ -138,7 +150,8 @@ std::string claim_html(const Context& context, const VerifiedFact& fact, std::st
         .append(html_element(
             "pre", content.is_null()
                        ? context.say("The ledger had no such record.", "账本中没有此记录。")
-                       : record_text(context, content, 0)));
+                       : record_text(context, content, 0)))
+        .append(html_element("p", voucher_limits(context, fact)));
 }
 
 std::string sheet_top(const Context& context, const VerifiedFact& subject) {
@@ -205,7 +218,8 @@ std::vector<Enclosure> gather_enclosures(
             if (!fetched) {
                 std::cerr << context.say("Left out: {0}  {1}\n", "未附上：{0}  {1}\n", visible(key),
                                          info(fetched.error().code).text);
-            } else if (fetched->fact.kind == FactKind::kHeld) {
+            } else if (fetched->fact.kind == FactKind::kHeld ||
+                       fetched->fact.kind == FactKind::kHeldAt) {
                 std::cerr << context.say("Enclosed: {0}\n", "已附上：{0}\n", visible(key));
                 bytes += fetched->voucher.size();
                 enclosures.push_back(*std::move(fetched));
@@ -239,6 +253,35 @@ std::string make_cover_sheet(const Context& context, const VerifiedTrade& trade,
            "</html>\n";
 }
 
+std::string voucher_limits(const Context& context, const VerifiedFact& fact) {
+    const bool is_held = fact.kind == FactKind::kHeld || fact.kind == FactKind::kHeldAt;
+    if (fact.key.starts_with("right/")) {
+        return is_held ? context.say(
+                             "  This does not prove a right: the list includes grants that have "
+                             "ended or were revoked.\n"
+                             "  For that, ask for: sanquan trace ASSET --holder PARTY --at DAY -o "
+                             "proof.html\n",
+                             "  本凭证不证明权利有效：所列授权可能已到期或被撤销。\n"
+                             "  如需证明，请索取：sanquan trace 资产 --holder 机构 --at 日期 -o "
+                             "proof.html\n")
+                       : context.say("  This says nothing about ownership or open data.\n",
+                                     "  本凭证不涉及所有权和开放数据。\n");
+    }
+    if (is_held && fact.key.starts_with("grant/")) {
+        return context.say(
+            "  This does not prove that the grant could be used, or which editions it includes.\n",
+            "  本凭证不证明该授权可以行使，也不证明其包含哪些版次。\n");
+    }
+    if (is_held && (fact.key.starts_with("order/") || fact.key.starts_with("voucher/"))) {
+        return trade_limits(context);
+    }
+    return fact.kind != FactKind::kReceipt ? ""
+                                           : context.say(
+                                                 "  This does not show what happened later, such "
+                                                 "as a refund or a revocation.\n",
+                                                 "  本凭证不反映此后的变化，如退款或撤销。\n");
+}
+
 bool is_cover_sheet(ByteView file) {
     return file.starts_with("<!doctype") || file.starts_with("<!DOCTYPE");
 }
@@ -253,9 +296,6 @@ Result<std::vector<Bytes>> enclosed_vouchers(ByteView page) {
         page.remove_prefix(at + kVoucherAttribute.size());
         SANQUAN_TRY_ASSIGN(Bytes voucher, from_base64(page.substr(0, page.find('"'))));
         vouchers.push_back(std::move(voucher));
-    }
-    if (vouchers.empty()) {
-        return fail(Code::kBadEncoding);
     }
     return vouchers;
 }

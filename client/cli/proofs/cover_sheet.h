@@ -13,6 +13,8 @@
 
 namespace sanquan::cli {
 
+constexpr std::size_t kEnclosuresMax = 32;
+
 struct Enclosure {
     Bytes voucher;
     VerifiedFact fact;
@@ -36,10 +38,13 @@ std::string page_opening(const Context& context, std::string_view title,
 std::string voucher_notice(const Context& context, const VerifiedFact& fact);
 std::string enclosure_html(ByteView voucher);
 
+// A line on what a reader might wrongly conclude from the fact. It may be empty.
+std::string voucher_limits(const Context& context, const VerifiedFact& fact);
+
 // Whether a file is HTML, which no voucher is.
 bool is_cover_sheet(ByteView file);
 
-// The vouchers in a page, still unverified; kBadEncoding when one is damaged or there is none, kTooLong.
+// The vouchers in a page, still unverified; kBadEncoding when one is damaged, kTooLong.
 Result<std::vector<Bytes>> enclosed_vouchers(ByteView page);
 
 }  // namespace sanquan::cli

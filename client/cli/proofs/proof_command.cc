@@ -7,17 +7,23 @@
 #include <filesystem>
 #include <functional>
 #include <iostream>
+#include <map>
+#include <set>
 
 #include "client/cli/proofs/commands.h"
 #include "client/cli/proofs/cover_sheet.h"
 #include "client/cli/proofs/edition_proof.h"
+#include "client/cli/proofs/right_proof.h"
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/aliases.h"
 #include "client/support/answer.h"
+#include "client/support/pages.h"
+#include "client/support/patience.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
+#include "client/support/visible.h"
 #include "client/support/write_file.h"
 #include "client/trade/voucher.h"
 #include "ledger/codec/block.pb.h"
@@ -111,12 +117,28 @@ Status prove(Context& context, const ProveFlags& flags, const std::string& targe
         return Enclosure{std::move(voucher), std::move(fact)};
     };
     const auto fetch_record = [&](const std::string& key) {
-        return fetch(state_target(key, ""), is_of_key(key, ""));
+        const std::string at = key.starts_with("grant/") ? flags.at : "";
+        return fetch(state_target(key, at), is_of_key(key, at));
     };
     SANQUAN_TRY_ASSIGN(const Enclosure subject, fetch(target, answers));
-    const Bytes file =
-        flags.html ? make_cover_sheet(context, gather_enclosures(context, subject, fetch_record))
-                   : subject.voucher;
+    Bytes file = subject.voucher;
+    if (flags.html) {
+        auto enclosures = gather_enclosures(context, subject, fetch_record);
+        // Only a checkpoint proves the date of a past height.
+        if (!flags.at.empty() && enclosures.size() < kEnclosuresMax) {
+            const auto block =
+                fetch("/v1/proofs/checkpoint?at=" + flags.at, [&](const VerifiedFact& fact) {
+                    return fact.kind == FactKind::kCheckpoint && fact.height == subject.fact.at;
+                });
+            if (block) {
+                enclosures.push_back(*block);
+            }
+        }
+        file = make_cover_sheet(context, enclosures);
+    }
+    if (subject.fact.key.starts_with("right/") && !context.json) {
+        std::cerr << voucher_limits(context, subject.fact);
+    }
     SANQUAN_TRY(replace_file(flags.out, file));
     return tell(context, flags.out, file.size());
 }
@@ -180,30 +202,60 @@ Status prove_all_rights(Context& context, const ProveFlags& flags) {
     if (at.empty()) {
         SANQUAN_TRY_ASSIGN(at, newest_provable(ledger));
     }
-    std::error_code error;
-    std::filesystem::create_directories(flags.out, error);
-    std::size_t bytes = 0;
+    // Nothing is written before all is fetched, so that a failure leaves no partial folder.
+    std::map<std::string, Bytes> files;
+    std::set<std::string> hidden;
     std::string cursor;
     do {
-        SANQUAN_TRY_ASSIGN(const auto answer,
-                           ledger.get("/v1/rights?asset=" + client::percent_encode(flags.first) +
-                                      "&at=" + at + (cursor.empty() ? "" : "&cursor=" + cursor)));
+        SANQUAN_TRY_ASSIGN(
+            const auto answer,
+            get_page(ledger, "/v1/rights?asset=" + client::percent_encode(flags.first) +
+                                 "&at=" + at + (cursor.empty() ? "" : "&cursor=" + cursor)));
         for (const auto& entry : answer.at("proof_keys").as_array()) {
             const std::string key(entry.as_string());
-            SANQUAN_TRY_ASSIGN(const Bytes file, ledger.get_file(state_target(key, at)));
+            auto fetched = ask_patiently([&] { return ledger.get_file(state_target(key, at)); });
+            if (!fetched && fetched.error().code == Code::kForbidden) {
+                hidden.insert(key);
+                continue;
+            }
+            SANQUAN_TRY_ASSIGN(Bytes file, std::move(fetched));
             SANQUAN_TRY(check_answer(*profile, file, is_of_key(key, at)));
-            std::string name = key;
+            std::string name = key + ".voucher";
             std::replace(name.begin(), name.end(), '/', '_');
-            SANQUAN_TRY(replace_file(std::filesystem::path(flags.out) / (name + ".voucher"), file));
-            bytes += file.size();
+            files[name] = std::move(file);
         }
         cursor = member_text(answer, "next_cursor");
     } while (!cursor.empty());
+    if (files.empty()) {
+        return fail(
+            Code::kForbidden,
+            context.say(
+                "the asset's other holders are hidden from you; name yourself as the holder",
+                "该资产的其他持有方对您隐藏；请指定本机构为持有方"));
+    }
+    if (!hidden.empty()) {
+        std::string& list = files["hidden.txt"] =
+            context.say("Only an auditor can prove these records, or their absence:\n",
+                        "以下记录（或其不存在）只能由审计方证明：\n");
+        for (const std::string& key : hidden) {
+            list += visible(key) + '\n';
+        }
+        std::cerr << context.say("Records whose proofs are hidden from you: {0}; see hidden.txt\n",
+                                 "有 {0} 项记录的证明对您隐藏，详见 hidden.txt\n", hidden.size());
+    }
+    std::error_code error;
+    std::filesystem::create_directories(flags.out, error);
+    std::size_t bytes = 0;
+    for (const auto& [name, file] : files) {
+        SANQUAN_TRY(replace_file(std::filesystem::path(flags.out) / name, file));
+        bytes += file.size();
+    }
     std::cerr << context.say(
         "Each file proves one record. The files do not prove that the node listed every record of "
-        "the asset. For a complete proof about one holder: sanquan prove rights ASSET HOLDER\n",
-        "每个文件证明一条记录，但不能证明节点已列出该资产的全部记录。如需单个持有方的完整证明，请用"
-        "：sanquan prove rights ASSET HOLDER\n");
+        "the asset. For one page about one holder: sanquan trace ASSET --holder PARTY -o "
+        "proof.html\n",
+        "每个文件证明一条记录，但不能证明节点已列出该资产的全部记录。如需单个持有方的单页证明，请用"
+        "：sanquan trace ASSET --holder PARTY -o proof.html\n");
     return tell(context, flags.out, bytes, "/*.voucher");
 }
 
@@ -267,6 +319,15 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
                      fact.audits.size()) +
              fmt::format("  sanquan verify FILE --anchor {} --checkpoint {}\n", anchor,
                          shell_word(flags.out)));
+    return {};
+}
+
+// Turns a date or a time in --at into a height.
+Status resolve_at(Context& context, ProveFlags& flags) {
+    if (!flags.at.empty()) {
+        SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
+        SANQUAN_TRY_ASSIGN(flags.at, provable_height(context, ledger, flags.at));
+    }
     return {};
 }
 
@@ -352,8 +413,10 @@ void add_state_proof(Subcommand& prover, Context& context) {
     command->add_options({{"key", &state->first, "State key, such as asset/530000S0100000001S",
                            "状态键，如 asset/530000S0100000001S", mandatory()}});
     add_html_flag(*command, *state);
-    command->add_options({{"--at", &state->at, "Height", "高度"}});
-    on_call(command, context, [&context, state] {
+    command->add_options(
+        {{"--at", &state->at, "Height, time, or the end of a date", "高度、时间，或某日结束时"}});
+    on_call(command, context, [&context, state]() -> Status {
+        SANQUAN_TRY(resolve_at(context, *state));
         return prove(context, *state, state_target(state->first, state->at),
                      is_of_key(state->first, state->at));
     });
@@ -377,7 +440,8 @@ void add_rights_proof(Subcommand& prover, Context& context) {
          "机构（别名或编号）；省略则为全部机构，每条记录一个文件，写入 --out 目录"},
     });
     add_html_flag(*command, *rights);
-    command->add_options({{"--at", &rights->at, "Height", "高度"}});
+    command->add_options(
+        {{"--at", &rights->at, "Height, time, or the end of a date", "高度、时间，或某日结束时"}});
     on_call(command, context, [&context, rights]() -> Status {
         if (rights->holder.empty() && rights->html) {
             return fail(
@@ -385,6 +449,7 @@ void add_rights_proof(Subcommand& prover, Context& context) {
                 context.say("--html needs a holder: sanquan prove rights ASSET HOLDER --html",
                             "--html 须指定持有方：sanquan prove rights ASSET HOLDER --html"));
         }
+        SANQUAN_TRY(resolve_at(context, *rights));
         if (rights->holder.empty()) {
             return prove_all_rights(context, *rights);
         }
@@ -408,9 +473,12 @@ void add_anchor_proofs(Subcommand& prover, Context& context) {
                    "获取可作为信任锚点的已确定区块，附审计节点签名",
                    "sanquan prove checkpoint -o today.checkpoint", checkpoint);
     command->add_options(
-        {{"--at", &checkpoint->at, "Height (default: the newest)", "高度（默认最新）"}});
-    on_call(command, context,
-            [&context, checkpoint] { return prove_checkpoint(context, *checkpoint); });
+        {{"--at", &checkpoint->at, "Height, time, or the end of a date (default: the newest)",
+          "高度、时间，或某日结束时（默认最新）"}});
+    on_call(command, context, [&context, checkpoint]() -> Status {
+        SANQUAN_TRY(resolve_at(context, *checkpoint));
+        return prove_checkpoint(context, *checkpoint);
+    });
 }
 
 }  // namespace

@@ -90,7 +90,13 @@ std::string trade_details(const Context& context, const VerifiedTrade& trade) {
             "  paid   into a deposit, from which the seller is paid for calls or month by month\n",
             "  付款  已转为预付款，随调用或按月付给卖方\n");
     }
-    return text;
+    return text + trade_limits(context);
+}
+
+std::string trade_limits(const Context& context) {
+    return context.say(
+        "  This does not prove that the right still holds, or that nothing was refunded.\n",
+        "  本凭证不证明该权利至今有效，也不证明此后没有退款。\n");
 }
 
 boost::json::object trade_json(const Context& context, const VerifiedTrade& trade) {

@@ -13,6 +13,8 @@ namespace sanquan::cli {
 std::string trade_sentence(const Context& context, const VerifiedTrade& trade);
 // The ids and the payments, one on each line.
 std::string trade_details(const Context& context, const VerifiedTrade& trade);
+// A line on what no voucher of a trade proves.
+std::string trade_limits(const Context& context);
 boost::json::object trade_json(const Context& context, const VerifiedTrade& trade);
 
 }  // namespace sanquan::cli

@@ -61,6 +61,7 @@ function source(): string {
     actors: phrases(['ledger/model/actors.def'], 'SANQUAN_ACTOR'),
     subjects: phrases(['ledger/model/actors.def'], 'SANQUAN_SUBJECT'),
     duties: duties(),
+    rightSentences: wordRows('right_proof').map(([name, en, zh]) => [name, { en, zh }]),
     headings: wordRows('inventory_headings').map(([name, term, others]) => [name, [term, name, ...others.split(' ')]]),
     headingParts: wordRows('heading_parts').flatMap(([part, words]) => words.split(' ').map((word) => [word, part])),
     headingPatterns: wordRows('heading_patterns').map(([field, kind, all]) => [

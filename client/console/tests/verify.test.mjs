@@ -4,6 +4,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import test from 'node:test';
 import { pathToFileURL } from 'node:url';
+import { rightProofs } from './right-proofs.mjs';
 import { files, startStage } from './stage.mjs';
 
 const TITLE = '<img src=x onerror=alert(1)>';
@@ -54,6 +55,8 @@ async function trade(stage) {
   await stage.play('do', [buyer, 'accept_delivery'], { order, received: content });
   const settlement = await send('X-DATA-EXCHANGE', { settle_order: { order } });
   return {
+    owner,
+    order,
     buyer,
     seller,
     asset,
@@ -68,7 +71,7 @@ async function trade(stage) {
 test('Verify', async (t) => {
   const stage = await startStage();
   t.after(() => stage.close());
-  const { buyer, seller, asset, prove, refused, settlement, unsettled, settled } = await trade(stage);
+  const { owner, order, buyer, seller, asset, prove, refused, settlement, unsettled, settled } = await trade(stage);
   const page = await stage.open('#/verify');
 
   await t.test('names and titles need vouchers of their own', async () => {
@@ -89,6 +92,7 @@ test('Verify', async (t) => {
       assert.match(await verdict(page, file), /Verified\s+“.+” bought a licence for “<img .+” from “.+” for ¥100.00/);
     }
     assert.equal(await page.locator('main img').count(), 0);
+    assert.match(await page.innerText('article'), /does not prove .* that nothing was refunded/);
     voucher[voucher.indexOf(TITLE)] ^= 1;
     assert.match(await verdict(page, voucher), /Not verified/);
   });
@@ -147,4 +151,6 @@ test('Verify', async (t) => {
       .setInputFiles({ name: 'code.png', mimeType: 'image/png', buffer });
     assert.match(await checked, /Verified/);
   });
+
+  await rightProofs(t, stage, await stage.open('#/verify'), verdict, { owner, seller, buyer, asset, order });
 });

@@ -7,6 +7,7 @@
 #include "contracts/rights/paid.h"
 #include "contracts/rights/revocations.h"
 #include "contracts/rights/rights_query.h"
+#include "contracts/rights/sources.h"
 #include "contracts/rights/stops.h"
 #include "ledger/base/amount.h"
 #include "ledger/base/limits.h"
@@ -25,7 +26,9 @@
 #include "node/gateway/views/grant_terms.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/own_grants.h"
+#include "node/gateway/views/present_time.h"
 #include "node/gateway/views/team_view.h"
+#include "node/gateway/views/use_view.h"
 
 namespace sanquan::node {
 namespace {
@@ -320,6 +323,35 @@ Result<PastState> read_state(const RouteContext& context, const Call& call,
     return context.ledger.state_at(height);
 }
 
+// A licence may end between two blocks, so ?time_ms= can move the moment on, as far as the present.
+Result<TimeMs> read_judged_time(const RightsQuestion& question, const StateSnapshot& state) {
+    const auto asked = parse_whole<std::uint64_t>(question.call.parameter("time_ms").value_or("0"));
+    if (!asked) {
+        return fail(Code::kBadRequest, "time_ms: write milliseconds since 1970");
+    }
+    return std::max(state.time,
+                    std::min(TimeMs{*asked}, present_time(question.now, question.call)));
+}
+
+// Adds `use` for the grants in `body`, if ?edition= asks for it. Returns how many it has judged.
+Result<std::size_t> add_use(const RightsQuestion& question, const ReadView& view,
+                            const contracts::BlockContext& block, json::object& body) {
+    const auto asked = question.call.parameter("edition");
+    if (!asked) {
+        return 0;
+    }
+    const auto edition = parse_whole<std::uint32_t>(*asked);
+    if (!edition || !check_organisation_id(question.holder)) {
+        return fail(Code::kBadRequest, "edition: write a number, and give a holder's id with it");
+    }
+    UseQuestion use{question.asset, question.holder, *edition, {}};
+    for (const json::value& grant : body.at("grants").as_array()) {
+        use.grants.emplace_back(grant.at("id").as_string());
+    }
+    SANQUAN_TRY_ASSIGN(body["use"], use_json(view, block, use));
+    return use.grants.size();
+}
+
 Result<Answer> show_rights(const RouteContext& context, const Call& call, const Viewer& viewer) {
     const StateSnapshot now = context.ledger.state();
     RightsQuestion question{call,
@@ -330,7 +362,13 @@ Result<Answer> show_rights(const RouteContext& context, const Call& call, const 
                             call.parameter("holder").value_or("")};
     SANQUAN_TRY_ASSIGN(const auto asset, load_asset(now, question.asset));
     question.sees_all = sees_asset(now, question.asset, asset, viewer);
-    if (!question.holder.empty() && !question.sees_all && viewer.organisation != question.holder) {
+    // SECURITY: the owner of a source learns who may use the product, but not the grants' records.
+    const bool sees_only_use =
+        !question.holder.empty() && !question.sees_all && viewer.organisation != question.holder;
+    question.sees_all |= sees_only_use;
+    if (sees_only_use &&
+        (!call.parameter("edition") || !contracts::owners_with_sources(*now.view, question.asset)
+                                            .contains(viewer.organisation))) {
         return fail(Code::kForbidden,
                     "only the holder, the asset's owners, its authority and auditors may read "
                     "these grants");
@@ -343,20 +381,25 @@ Result<Answer> show_rights(const RouteContext& context, const Call& call, const 
     json::object body;
     body["asset"] = question.asset;
     body["at"] = std::to_string(state.height.value);
-    const auto scanned = answer_rights(
-        question, view,
-        contracts::block_on(*now.view, context.ledger.chain(), state.height, state.time), body);
+    SANQUAN_TRY_ASSIGN(const TimeMs time, read_judged_time(question, state));
+    const auto block = contracts::block_on(*now.view, context.ledger.chain(), state.height, time);
+    const auto scanned = answer_rights(question, view, block, body);
+    const auto judged = scanned ? add_use(question, once, block, body) : scanned;
     SANQUAN_TRY(past.complete());  // else what could not be read might pass for "no such asset"
-    SANQUAN_TRY(scanned);
+    SANQUAN_TRY(judged);
     json::array facts;
-    if (question.sees_all || !question.holder.empty()) {  // else keys would name others' grants
+    if (sees_only_use) {
+        body["grants"] = json::array();
+    } else if (question.sees_all ||
+               !question.holder.empty()) {  // else keys would name others' grants
         for (const auto& key : view.keys()) {
             facts.push_back(json::string(key));
         }
     }
     body["proof_keys"] = std::move(facts);
     Answer answer = json_answer(stamp_of(state), std::move(body));
-    answer.work = static_cast<double>(*scanned) / kGrantsScannedPerToken;
+    answer.work =
+        static_cast<double>(*scanned) / kGrantsScannedPerToken + static_cast<double>(*judged);
     return answer;
 }
 
@@ -400,7 +443,7 @@ void add_party_routes(Router& router, const RouteContextPtr& context) {
                member_read(context, for_member(&show_balances)));
     router.add({"GET",
                 "/v1/rights",
-                {"asset", "holder", "at", "cursor"},
+                {"asset", "holder", "at", "cursor", "edition", "time_ms"},
                 member_list(router, context, for_member(&show_rights))});
 }
 

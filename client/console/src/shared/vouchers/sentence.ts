@@ -243,6 +243,26 @@ export function tradeSentence(records: Records, proven: Trade): string {
   );
 }
 
+/** What a reader might wrongly conclude from the voucher of a trade or a receipt. Other sentences say it themselves. */
+export function limits(proof: { fact: Fact }): string {
+  if (proof.fact.kind === 'receipt')
+    return t(
+      '本凭证不反映此后的变化，如退款或撤销。',
+      'This does not show what happened later, such as a refund or a revocation.',
+    );
+  if (!proof.fact.value || !/^(order|voucher|trades)\//.test(proof.fact.key ?? '')) return '';
+  const edition = t(
+    '本凭证不证明该许可包含所附版次。',
+    ' Nor does it prove that the licence includes the enclosed edition.',
+  );
+  return (
+    t(
+      '本凭证不证明该权利至今有效，也不证明此后没有退款。',
+      'This does not prove that the right still holds, or that nothing was refunded.',
+    ) + ('edition' in proof ? edition : '')
+  );
+}
+
 export function sentence(records: Records, fact: Fact): string {
   if (fact.kind === 'checkpoint')
     return t(
