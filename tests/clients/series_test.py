@@ -136,11 +136,13 @@ class Subscription(unittest.TestCase):
         self.repeat_refunds_in_other_programs(renewal.order.id)
 
     def trace_the_series(self, renewal):
-        trace = self.seller.trace(next(self.folder.rglob("000003-*")))
+        trace = self.seller.trace(self.folder / "000002.3-fixed.csv")
         self.assertEqual((trace.asset.code, trace.edition, trace.complete), (self.asset, 3, True))
         self.assertIn((self.buyer.organisation, "paid"), [(one.holder, one.basis) for one in trace.asset.holders])
         self.assertEqual((trace.deals[0].id, str(trace.deals[0].price)), (renewal, "CNY 330.00"))
-        self.assertGreater(trace.totals["CNY"].held.minor, 0)
+        total = trace.totals["CNY"]
+        self.assertGreater(min(total.held.minor, total.returned.minor), 0)
+        self.assertEqual(total.promised.minor, total.received.minor + total.held.minor + total.returned.minor)
         self.assertTrue(self.buyer.trace(self.asset).asset.holders_hidden)
         self.refused("NOT_FOUND", self.seller.trace, "0" * 64)
 

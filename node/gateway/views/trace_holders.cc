@@ -8,6 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/market/delivery/included_editions.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/sources.h"
 #include "ledger/codec/json_format.h"
@@ -35,6 +36,11 @@ void TraceHolders::add_holder(const contracts::HeldGrant& grant, json::array& ho
     const wire::GrantRecord& record = grant.record;
     ++read_;
     if (grant.state == Code::kGrantRevoked || grant.until_ms <= now.time.value) {
+        return;
+    }
+    // An owner that sells its own data grants itself the operation, which tells nobody anything.
+    if (record.right() != wire::USAGE && record.holder() == record.grantor() &&
+        contracts::share_of(contracts::load_asset(view, record.asset()), record.holder()) > 0) {
         return;
     }
     // SECURITY: a source's owner reads this, so it has no order, price, purpose or other term.

@@ -45,7 +45,7 @@ const code = computed(() =>
           }}</span>
           <AssetName :code="one.asset" />
           <span v-if="one.edition && one.standing === 'original'"
-            >{{ editionText(one.edition) }} · {{ word(one.edition_status) }} {{ one.date }}</span
+            >{{ editionText(one.edition) }} {{ one.date }} · {{ word(one.edition_status) }}</span
           >
           <OwnerList :owners="one.owners" />
           <a v-if="one.asset !== code" :href="link('trace', one.asset)">{{ t('追溯该资产', 'Trace this one') }}</a>
