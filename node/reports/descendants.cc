@@ -1,13 +1,13 @@
-// The report `descendants`. Every member may read derivations; the journal decides which trades it sees.
+// The report `descendants`. Every member may read derivations; the table of deals decides which trades it sees.
 #include <map>
-#include <set>
 #include <utility>
 #include <vector>
 
 #include "contracts/core/records.h"
 #include "contracts/rights/asset_rules.h"
 #include "ledger/model/state_keys.h"
-#include "node/reports/figures.h"
+#include "node/reports/deals/deals.h"
+#include "node/reports/price_cells.h"
 #include "node/reports/reports.h"
 
 namespace sanquan::reports {
@@ -15,34 +15,7 @@ namespace {
 
 constexpr std::uint64_t kTradesShown = 1'000;
 
-struct Descendant {
-    std::string asset;
-    std::uint64_t depth = 0;
-    std::string made_from = {};
-};
-
-// The asset itself, then its products, nearest first. A product that two paths lead to appears once.
-Result<std::vector<Descendant>> family_of(const Source& source, const std::string& asset) {
-    std::map<std::string, std::vector<std::string>> products;
-    SANQUAN_TRY(source.each<wire::DerivationRecord>(
-        "derivation/", [&](const std::string& code, const auto& derivation) {
-            for (const auto& input : derivation.inputs()) {
-                products[input.asset()].push_back(code);
-            }
-        }));
-    std::vector<Descendant> family{{asset}};
-    std::set<std::string> seen;
-    for (std::size_t i = 0; i < family.size(); ++i) {
-        for (const std::string& product : products[family[i].asset]) {
-            if (seen.insert(product).second) {
-                family.push_back({product, family[i].depth + 1, family[i].asset});
-            }
-        }
-    }
-    return family;
-}
-
-std::vector<Cell> product_row(const ReadView& state, const Descendant& product) {
+std::vector<Cell> product_row(const ReadView& state, const deals::Descendant& product) {
     const auto made =
         contracts::load_existing<wire::DerivationRecord>(state, keys::derivation(product.asset));
     const auto entry =
@@ -52,37 +25,64 @@ std::vector<Cell> product_row(const ReadView& state, const Descendant& product) 
             made.operator_(), TimeMs{made.time_ms()}};
 }
 
-// Adds up all that the asset's owners were paid, and keeps the newest trades.
+struct OwnerIncome {
+    std::uint64_t payments = 0;
+    GrossAndNet sums;
+};
+
+// Adds up the owners' parts, and keeps the newest trades.
 struct Earnings {
     const wire::AssetRecord& asset;
-    std::uint64_t rows_max = 0;
+    const Options& options;
+    bool sees_all_owners = false;  // as the only one
     std::uint64_t trades = 0;
     std::map<journal::Place, std::vector<Cell>> newest = {};
-    std::map<std::pair<std::string, std::string>, Turnover> received = {};  // by owner and currency
+    std::map<std::pair<std::string, std::string>, OwnerIncome> received =
+        {};  // by owner and currency
 
-    void add(const journal::Row& row) {
-        Turnover paid;
-        for (const auto& movement : row.movements) {
-            if (!movement.is_debit && contracts::share_of(asset, movement.party) > 0) {
-                paid.add(movement.amount);
-                received[{movement.party, row.currency}].add(movement.amount);
+    // The released report counts whatever raised a present owner's balance, for whichever source.
+    [[nodiscard]] bool counts(const deals::Part& part) const {
+        return options.is_net
+                   ? part.role == accounting::Entry::kShare && part.source == options.asset
+                   : contracts::share_of(asset, part.payee) > 0;
+    }
+
+    void add(const deals::Deal& deal, const deals::Step& step) {
+        std::map<std::string, deals::Sum> owners;
+        for (const deals::Part& part : step.parts) {
+            if (part.received != 0 && counts(part)) {
+                owners[part.payee] += part.received;
             }
         }
+        const bool is_refund =
+            step.kind == journal::Kind::kRefund && (step.sums.refunded != 0 || !owners.empty());
+        if (!step.is_trade && !is_refund) {
+            return;
+        }
+        deals::Sum paid = 0;
+        for (const auto& [owner, sum] : owners) {
+            OwnerIncome& income = received[{owner, step.currency}];
+            income.payments += step.is_trade ? 1U : 0U;
+            income.sums.add(step.is_trade ? deals::Sums{.gross = sum}
+                                          : deals::Sums{.refunded = -sum});
+            paid += sum;
+        }
         const auto if_known = [&](const std::string& party) {
-            return row.is_partial && party.empty() ? Cell::hidden() : Cell(party);
+            return deal.hides_parties && party.empty() ? Cell::hidden() : Cell(party);
         };
-        ++trades;
-        newest[row.place] = {
-            id_of(row.place),
-            row.time,
-            Cell(std::string(word_of(row.kind)), std::string(chinese_of(row.kind))),
-            row.asset,
-            if_known(row.seller),
-            if_known(row.buyer),
-            row.currency,
-            row.is_partial ? Cell::hidden() : Cell(row.amount.value_or(Amount())),
-            row.hides_split && paid.count == 0 ? Cell::hidden() : Cell(paid.value.to_string())};
-        if (newest.size() > rows_max) {
+        trades += step.is_trade ? 1U : 0U;
+        newest[step.place] = {
+            id_of(step.place),
+            step.time,
+            Cell(std::string(word_of(step.kind)), std::string(chinese_of(step.kind))),
+            deal.asset,
+            if_known(deal.seller),
+            if_known(deal.buyer),
+            step.currency,
+            step.hides_sums ? Cell::hidden() : accounting::sum_cell(step.sums.net()),
+            deal.hides_parts && owners.empty() && !sees_all_owners ? Cell::hidden()
+                                                                   : accounting::sum_cell(paid)};
+        if (newest.size() > options.top.value_or(kTradesShown)) {
             newest.erase(newest.begin());
         }
     }
@@ -119,15 +119,15 @@ Tables descendant_tables(const std::string& asset, const Table& products,
                     {"amount", "金额", kMoney}}};
     for (const auto& [account, paid] : earnings.received) {
         received.rows.push_back(
-            {account.first, account.second, paid.count, paid.value.to_string()});
+            with_net({account.first, account.second, paid.payments, paid.sums.gross.to_string()},
+                     paid.sums, earnings.options));
     }
-    return {totals, products, trades, received};
+    return {totals, products, trades, with_net_columns(received, earnings.options)};
 }
 
 }  // namespace
 
 Result<Tables> descendants(const Source& source, const Options& options) {
-    using enum journal::Kind;
     if (options.asset.empty()) {
         return fail(Code::kBadRequest,
                     "this report needs an asset: sanquan report descendants --asset CODE");
@@ -137,7 +137,7 @@ Result<Tables> descendants(const Source& source, const Options& options) {
         return fail(Code::kNotFound, "asset " + options.asset + " at height " +
                                          std::to_string(source.context.height.value));
     }
-    SANQUAN_TRY_ASSIGN(const auto family, family_of(source, options.asset));
+    SANQUAN_TRY_ASSIGN(const auto family, deals::family_of(source, options.asset));
     Table products{"products",
                    "衍生产品",
                    {{"asset", "资产"},
@@ -146,14 +146,17 @@ Result<Tables> descendants(const Source& source, const Options& options) {
                     {"made_from", "来源"},
                     {"maker", "加工方", kParty},
                     {"time", "时间", kTime}}};
-    Earnings earnings{*asset, options.top.value_or(kTradesShown)};
-    for (const Descendant& one : family) {
+    Earnings earnings{
+        *asset, options,
+        options.is_net && contracts::share_of(*asset, source.reader.organisation) == 10'000};
+    for (const deals::Descendant& one : family) {
         if (one.depth > 0) {
             products.rows.push_back(product_row(source.state, one));
         }
-        SANQUAN_TRY(source.each_row({.kinds = {kSale, kSettlement, kPaidUse}, .asset = one.asset},
-                                    [&](const journal::Row& row) { earnings.add(row); }));
     }
+    SANQUAN_TRY(deals::each_step(
+        source, {.asset = options.asset, .with_products = true, .as_released = !options.is_net},
+        [&](const deals::Deal& deal, const deals::Step& step) { earnings.add(deal, step); }));
     Tables tables = descendant_tables(options.asset, products, earnings);
     if (!source.reader.sees_everything) {
         tables.push_back(scope_note());

@@ -3,12 +3,15 @@
 #include <set>
 #include <string>
 #include <string_view>
+#include <tuple>
 #include <utility>
 
 #include "contracts/market/market_rules.h"
 #include "contracts/policy/dates.h"
 #include "contracts/policy/forms.h"
 #include "contracts/rights/asset_records.h"
+#include "node/reports/deals/deals.h"
+#include "node/reports/price_cells.h"
 #include "node/reports/reports.h"
 #include "node/reports/statement_rows.h"
 
@@ -53,6 +56,67 @@ Result<Table> undisclosed_sellers(const Source& source, const std::set<std::stri
     return sellers;
 }
 
+// What each seller sold in each calendar year, whatever the report's period: accounts come a year later.
+class LedgerRevenue {
+  public:
+    Status load(Source source) {
+        source.from = Height{1};
+        return deals::each_step(source, {}, [&](const deals::Deal& deal, const deals::Step& step) {
+            if (deal.asset.empty() || deal.way == deals::Way::kShares || step.sums.net() == 0) {
+                return;
+            }
+            Sales& sales = sales_[{std::to_string(contracts::statement_year(step.time)),
+                                   deal.seller, step.currency}];
+            sales.all.add(step.sums);
+            if (contracts::load_asset(source.state, deal.asset).source_class() <=
+                wire::PUBLIC_DATA) {
+                sales.of_public_data.add(step.sums);
+            }
+        });
+    }
+
+    // `row` begins with year, party, figure and currency.
+    void append_to(std::vector<Cell>& row, const Reader& reader) {
+        if (!reader.sees_everything && reader.organisation != row[1].text) {
+            row.insert(row.end(), 2, Cell::hidden());
+            return;
+        }
+        const Sales& sales = sales_[{row[0].text, row[1].text, row[3].text}];
+        row.insert(row.end(), {sales.all.net.to_string(), sales.of_public_data.net.to_string()});
+    }
+
+  private:
+    struct Sales {
+        GrossAndNet all;
+        GrossAndNet of_public_data;
+    };
+    std::map<std::tuple<std::string, std::string, std::string>, Sales> sales_;
+};
+
+Status add_ledger_revenue(const Source& source, Tables& tables) {
+    Table& declared = tables.front();
+    declared.columns.insert(declared.columns.end(), {{"ledger_net", "账本净销售额", kMoney},
+                                                     {"of_public_data", "其中公共数据", kMoney}});
+    LedgerRevenue revenue;
+    Status loaded = declared.rows.empty() ? Status() : revenue.load(source);
+    if (!loaded && loaded.error().code != Code::kHistoryPruned &&
+        loaded.error().code != Code::kHistoryLost) {
+        return loaded;
+    }
+    for (std::vector<Cell>& row : declared.rows) {
+        if (loaded && row[2].text == "revenue") {
+            revenue.append_to(row, source.reader);
+        }
+        row.resize(declared.columns.size());
+    }
+    if (!loaded) {
+        tables.emplace_back(scope_note()).rows.front().front() =
+            Cell("The ledger's revenue is left out, because this node lacks earlier blocks.",
+                 "该节点缺少早期区块，故未列出账本记载的收入。");
+    }
+    return {};
+}
+
 }  // namespace
 
 Result<Tables> disclosure(const Source& source, const Options& options) {
@@ -88,6 +152,9 @@ Result<Tables> disclosure(const Source& source, const Options& options) {
                      {"amount", "金额", kMoney},
                      {"statement", "声明编号"}}},
                    tables);
+    if (options.is_net) {
+        SANQUAN_TRY(add_ledger_revenue(source, tables));
+    }
     SANQUAN_TRY_ASSIGN(auto sellers, undisclosed_sellers(source, disclosed));
     tables.push_back(std::move(sellers));
     ceilings.append({"ceilings",

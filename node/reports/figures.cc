@@ -10,10 +10,12 @@ namespace {
 constexpr std::size_t kLowDigits = 38;
 constexpr std::uint64_t kRootOfUnit = 10'000'000'000'000'000'000U;
 
+Amount total_unit() { return *Amount(kRootOfUnit).times(kRootOfUnit); }
+
 }  // namespace
 
 void Total::add(Amount amount) {
-    static const Amount unit = *Amount(kRootOfUnit).times(kRootOfUnit);
+    static const Amount unit = total_unit();
     for (Amount room = *unit.minus(low_); amount >= room; room = unit) {
         amount = *amount.minus(room);
         low_ = Amount();
@@ -22,7 +24,20 @@ void Total::add(Amount amount) {
     low_ = *low_.plus(amount);
 }
 
+void Total::subtract(Amount amount) {
+    Total taken;
+    taken.add(amount);
+    high_ -= taken.high_ + 1;
+    add(*total_unit().minus(taken.low_));
+}
+
 std::string Total::to_string() const {
+    if (high_ < 0) {
+        Total opposite;
+        opposite.high_ = -high_;
+        opposite.subtract(low_);
+        return '-' + opposite.to_string();
+    }
     std::string low = low_.to_string();
     if (high_ == 0) {
         return low;

@@ -20,11 +20,12 @@ using enum journal::Type;
 class Total {
   public:
     void add(Amount amount);
+    void subtract(Amount amount);
     [[nodiscard]] std::string to_string() const;
     auto operator<=>(const Total&) const = default;
 
   private:
-    std::uint64_t high_ = 0;  // units of 10^38
+    std::int64_t high_ = 0;  // units of 10^38, rounded down
     Amount low_;
 };
 

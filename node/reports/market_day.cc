@@ -1,10 +1,10 @@
 // The report `market-day`. Currencies are never added together.
 #include <algorithm>
 #include <map>
-#include <tuple>
 #include <utility>
 #include <vector>
 
+#include "node/reports/deals/deals.h"
 #include "node/reports/price_cells.h"
 #include "node/reports/reports.h"
 
@@ -12,39 +12,43 @@ namespace sanquan::reports {
 namespace {
 
 using journal::Kind;
-using Traders = std::map<std::string, Turnover>;
+using TradesByName = std::map<std::string, Trades>;
 
 constexpr std::uint64_t kTopTraders = 10;
 
 // The trades in one currency.
 struct Market {
     std::map<Kind, std::uint64_t> kinds;
-    std::map<std::string, std::vector<Amount>> prices_by_sector;
-    Traders sellers;
-    Traders buyers;
+    Trades all;
+    TradesByName sectors;
+    TradesByName sellers;
+    TradesByName buyers;
 
-    void add(const journal::Row& row) {
-        const Amount price = row.amount.value_or(Amount());
-        ++kinds[row.kind];
-        prices_by_sector[row.sector].push_back(price);
-        sellers[row.seller].add(price);
-        buyers[row.buyer].add(price);
+    void add(const deals::Deal& deal, const deals::Step& step, deals::Sum price) {
+        ++kinds[step.kind];
+        for (Trades* trades :
+             {&all, &sectors[deal.sector], &sellers[deal.seller], &buyers[deal.buyer]}) {
+            trades->add(step.is_trade, price, step.sums);
+        }
     }
 };
 
-void rank_traders(Table& table, const std::string& currency, const Traders& traders,
-                  std::uint64_t top) {
-    std::vector<const Traders::value_type*> ranking;
-    ranking.reserve(traders.size());
+// A gross report reads no refunds, so its net is its value.
+void rank_traders(Table& table, const std::string& currency, const TradesByName& traders,
+                  const Options& options) {
+    std::multimap<Total, const TradesByName::value_type*, std::greater<>> ranking;
     for (const auto& trader : traders) {
-        ranking.push_back(&trader);
+        ranking.emplace(trader.second.sums.net, &trader);
     }
-    std::sort(ranking.begin(), ranking.end(), [](const auto* a, const auto* b) {
-        return std::tie(b->second.value, a->first) < std::tie(a->second.value, b->first);
-    });
-    for (std::uint64_t i = 0; i < top && i < ranking.size(); ++i) {
-        const auto& [party, turnover] = *ranking[i];
-        table.rows.push_back({currency, i + 1, party, turnover.count, turnover.value.to_string()});
+    std::uint64_t rank = 0;
+    for (const auto& entry : ranking) {
+        if (++rank > options.top.value_or(kTopTraders)) {
+            break;
+        }
+        const auto& [party, trades] = *entry.second;
+        table.rows.push_back(
+            with_net({currency, rank, party, trades.prices.size(), trades.sums.gross.to_string()},
+                     trades.sums, options));
     }
 }
 
@@ -69,16 +73,15 @@ Table refusals_table(const std::map<Code, std::uint64_t>& refusals) {
 Result<Tables> market_day(const Source& source, const Options& options) {
     std::map<std::string, Market> markets;
     std::map<Code, std::uint64_t> refusals;
-    const journal::Filter filter{
-        .kinds = {Kind::kSale, Kind::kSettlement, Kind::kPaidUse, Kind::kRefusal},
-        .sector = options.sector};
-    SANQUAN_TRY(source.each_row(filter, [&](const journal::Row& row) {
-        if (row.kind == Kind::kRefusal) {
-            ++refusals[row.code];
-        } else if (!row.is_partial) {
-            markets[row.currency].add(row);
-        }
-    }));
+    SANQUAN_TRY(source.each_row({.kinds = {Kind::kRefusal}, .sector = options.sector},
+                                [&](const journal::Row& row) { ++refusals[row.code]; }));
+    SANQUAN_TRY(deals::each_step(
+        source, {.sector = options.sector, .as_released = !options.is_net},
+        [&](const deals::Deal& deal, const deals::Step& step) {
+            if (is_turnover(step, options)) {
+                markets[step.currency].add(deal, step, price_of_step(source, options, deal, step));
+            }
+        }));
 
     Table totals = with_price_columns({"totals",
                                        "成交总览",
@@ -86,34 +89,36 @@ Result<Tables> market_day(const Source& source, const Options& options) {
                                         {"trades", "成交笔数", kNumber},
                                         {"sales", "所有权转让", kNumber},
                                         {"settlements", "订单结算", kNumber},
-                                        {"paid_uses", "付费使用", kNumber}}});
+                                        {"paid_uses", "付费使用", kNumber}}},
+                                      options);
     Table sectors = with_price_columns({"sectors",
                                         "分行业成交",
                                         {{"sector", "行业"},
                                          {"name", "名称"},
                                          {"currency", "币种"},
-                                         {"trades", "成交笔数", kNumber}}});
-    Table sellers{"sellers",
-                  "卖方排名",
-                  {{"currency", "币种"},
-                   {"rank", "名次", kNumber},
-                   {"party", "机构", kParty},
-                   {"trades", "成交笔数", kNumber},
-                   {"value", "成交额", kMoney}}};
+                                         {"trades", "成交笔数", kNumber}}},
+                                       options);
+    Table sellers = with_net_columns({"sellers",
+                                      "卖方排名",
+                                      {{"currency", "币种"},
+                                       {"rank", "名次", kNumber},
+                                       {"party", "机构", kParty},
+                                       {"trades", "成交笔数", kNumber},
+                                       {"value", "成交额", kMoney}}},
+                                     options);
     Table buyers{"buyers", "买方排名", sellers.columns};
     for (auto& [currency, market] : markets) {
-        std::vector<Amount> all;
-        for (auto& [sector, prices] : market.prices_by_sector) {
+        for (auto& [sector, trades] : market.sectors) {
             sectors.rows.push_back(with_prices(
-                {sector, sector_name(source.state, sector), currency, prices.size()}, prices));
-            all.insert(all.end(), prices.begin(), prices.end());
+                {sector, sector_name(source.state, sector), currency, trades.prices.size()}, trades,
+                options));
         }
         totals.rows.push_back(
-            with_prices({currency, all.size(), market.kinds[Kind::kSale],
+            with_prices({currency, market.all.prices.size(), market.kinds[Kind::kSale],
                          market.kinds[Kind::kSettlement], market.kinds[Kind::kPaidUse]},
-                        all));
-        rank_traders(sellers, currency, market.sellers, options.top.value_or(kTopTraders));
-        rank_traders(buyers, currency, market.buyers, options.top.value_or(kTopTraders));
+                        market.all, options));
+        rank_traders(sellers, currency, market.sellers, options);
+        rank_traders(buyers, currency, market.buyers, options);
     }
     Tables tables{totals, sectors, sellers, buyers, refusals_table(refusals)};
     if (!source.reader.sees_everything) {

@@ -1,11 +1,12 @@
 // The report `market-trend`: the trades of one currency in equal steps of time.
 #include <algorithm>
 #include <array>
-#include <optional>
+#include <map>
 #include <string>
 #include <vector>
 
 #include "ledger/base/rfc3339.h"
+#include "node/reports/deals/deals.h"
 #include "node/reports/price_cells.h"
 #include "node/reports/reports.h"
 
@@ -16,6 +17,13 @@ constexpr std::int64_t kTrendHour = 3'600;
 constexpr std::int64_t kTrendDay = 24 * kTrendHour;
 // BOUND: about so many rows, however long the period is.
 constexpr std::int64_t kTrendStepsMax = 40;
+
+struct TrendPayment {
+    deals::Sum gross;
+    deals::Sum refunded;
+    deals::Sum price;
+    bool is_trade;
+};
 
 // Its times are seconds on the reader's clock.
 struct TrendStep {
@@ -35,6 +43,7 @@ struct TrendStep {
     [[nodiscard]] std::int64_t after(std::int64_t start) const { return start_of(start + seconds); }
 };
 
+constexpr TrendStep kTrendMonth{"month", 31 * kTrendDay, 7};
 constexpr auto kTrendSteps = std::to_array<TrendStep>({{"second", 1},
                                                        {"second", 2},
                                                        {"second", 5},
@@ -49,7 +58,7 @@ constexpr auto kTrendSteps = std::to_array<TrendStep>({{"second", 1},
                                                        {"hour", 3 * kTrendHour},
                                                        {"day", kTrendDay},
                                                        {"week", 7 * kTrendDay},
-                                                       {"month", 31 * kTrendDay, 7},
+                                                       kTrendMonth,
                                                        {"year", 366 * kTrendDay, 4}});
 
 const TrendStep& trend_step_for(std::int64_t span) {
@@ -61,69 +70,51 @@ const TrendStep& trend_step_for(std::int64_t span) {
 }  // namespace
 
 Result<Tables> market_trend(const Source& source, const Options& options) {
-    using journal::Kind;
     const std::int64_t zone = std::int64_t{options.zone_minutes} * 60;
     const std::string currency = options.currency.empty() ? "CNY" : options.currency;
-    // Visits the time and the price of each trade until `visit` returns false.
-    const auto walk = [&](bool descending, const auto& visit) {
-        const journal::Filter filter{.from = source.from,
-                                     .to = source.context.height,
-                                     .kinds = {Kind::kSale, Kind::kSettlement, Kind::kPaidUse},
-                                     .sector = options.sector,
-                                     .descending = descending};
-        return source.rows.walk(filter, [&](const journal::Row& row) {
-            return row.is_partial || row.currency != currency ||
-                   visit(static_cast<std::int64_t>(row.time.value / 1'000) + zone,
-                         row.amount.value_or(Amount()));
-        });
-    };
+    std::multimap<std::int64_t, TrendPayment> seconds;
+    SANQUAN_TRY(deals::each_step(
+        source, {.sector = options.sector, .as_released = !options.is_net},
+        [&](const deals::Deal& deal, const deals::Step& step) {
+            if (step.currency == currency && is_turnover(step, options)) {
+                seconds.emplace(
+                    static_cast<std::int64_t>(step.time.value / 1'000) + zone,
+                    TrendPayment{step.sums.gross, step.sums.refunded,
+                                 price_of_step(source, options, deal, step), step.is_trade});
+            }
+        }));
     Table table = with_price_columns({"trend",
                                       "成交走势",
                                       {{"start", "起始时间", kTime},
                                        {"end", "结束时间", kTime},
                                        {"unit", "时间单位"},
                                        {"currency", "币种"},
-                                       {"trades", "成交笔数", kNumber}}});
-    // The step follows the trades, because a young ledger fills only minutes of the month that was asked for.
-    std::optional<std::int64_t> last;
-    SANQUAN_TRY(walk(/*descending=*/true, [&](std::int64_t time, Amount /*price*/) {
-        last = time;
-        return false;
-    }));
-    if (!last) {
+                                       {"trades", "成交笔数", kNumber}}},
+                                     options);
+    if (seconds.empty()) {
         return Tables{table};
     }
-    const TrendStep* step = nullptr;
-    std::int64_t start = 0;
-    std::int64_t end = 0;
-    std::vector<Amount> prices;
-    const auto finish_step = [&] {
-        const auto on_ledger = [&](std::int64_t time) {
-            return TimeMs{static_cast<std::uint64_t>(std::max<std::int64_t>(time - zone, 0)) *
-                          1'000};
-        };
-        table.rows.push_back(with_prices(
-            {on_ledger(start), on_ledger(end), step->unit, currency, prices.size()}, prices));
-        prices.clear();
-        start = end;
-        end = step->after(start);
+    // The step follows the trades, because a young ledger fills only minutes of the month that was asked for.
+    auto next = seconds.begin();
+    const TrendStep& step =
+        options.by_month ? kTrendMonth : trend_step_for(seconds.rbegin()->first - next->first);
+    const auto on_ledger = [&](std::int64_t time) {
+        return TimeMs{static_cast<std::uint64_t>(std::max<std::int64_t>(time - zone, 0)) * 1'000};
     };
-    SANQUAN_TRY(walk(/*descending=*/false, [&](std::int64_t time, Amount price) {
-        if (step == nullptr) {
-            step = &trend_step_for(*last - time);
-            start = step->start_of(time);
-            end = step->after(start);
+    for (std::int64_t start = step.start_of(next->first); next != seconds.end();) {
+        const std::int64_t end = step.after(start);
+        Trades trades;
+        for (; next != seconds.end() && next->first < end; ++next) {
+            const TrendPayment& paid = next->second;
+            trades.add(paid.is_trade, paid.price, {.gross = paid.gross, .refunded = paid.refunded});
         }
-        while (time >= end) {
-            finish_step();
-        }
-        prices.push_back(price);
-        return true;
-    }));
-    if (step != nullptr) {
-        finish_step();
+        table.rows.push_back(with_prices(
+            {on_ledger(start), on_ledger(end), step.unit, currency, trades.prices.size()}, trades,
+            options));
+        start = end;
     }
-    return Tables{table};
+    return options.is_net && !source.reader.sees_everything ? Tables{table, scope_note()}
+                                                            : Tables{table};
 }
 
 }  // namespace sanquan::reports

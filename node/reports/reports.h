@@ -18,6 +18,9 @@ struct Options {
     std::optional<std::uint64_t> within_days = {};  // what "ends soon" means
     std::string currency = {};
     std::int32_t zone_minutes = 0;  // east of UTC
+    bool is_net =
+        false;  // allows for refunds, other sources and repeated editions, unlike the released tables
+    bool by_month = false;
 };
 
 // Volume, value, prices, top traders and refusals.

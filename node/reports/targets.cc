@@ -23,6 +23,9 @@ namespace {
 constexpr std::uint64_t kSummaryAgeMs = (48 - 8) * 3'600'000ULL;
 constexpr std::uint64_t kHeartbeatsPerMiss = 20;  // 95% on time
 
+// BOUND: more than a year of a daily series.
+constexpr std::uint32_t kEditionsCompared = 400;
+
 struct LatestDay {
     std::string day;
     bool is_met = false;
@@ -87,9 +90,34 @@ Status judge_series(const Source& source, std::set<std::string>& punctual) {
     });
 }
 
-Result<Datasets> all_datasets(const Source& source, bool recorded_only) {
+// Lists the series that repeat their bytes. Those that do so too often to be live go into `stuck`.
+Result<Table> repeating_series(const Source& source, std::set<std::string>& stuck) {
+    Table table{"repeats",
+                "内容重复的系列",
+                {{"asset", "资产"},
+                 {"editions", "核查版次", kNumber},
+                 {"repeated", "重复版次", kNumber},
+                 {"excluded", "不计入实时采集"}}};
+    SANQUAN_TRY(source.each<wire::SeriesRecord>("series/", [&](const std::string& code,
+                                                               const wire::SeriesRecord& series) {
+        const std::uint64_t compared = std::min(series.editions(), kEditionsCompared);
+        const std::uint64_t repeats = steps::count_repeats(source.state, code, kEditionsCompared);
+        if (repeats > compared / kHeartbeatsPerMiss) {
+            stuck.insert(code);
+        }
+        if (repeats > 0) {
+            table.rows.push_back({may_read(source, "series/" + code) ? Cell(code) : Cell::hidden(),
+                                  compared, repeats, yes_or_no(stuck.contains(code))});
+        }
+    }));
+    return table;
+}
+
+Result<Datasets> all_datasets(const Source& source, const std::set<std::string>& stuck,
+                              bool recorded_only) {
     SANQUAN_TRY_ASSIGN(auto punctual, punctual_assets(source, recorded_only));
     SANQUAN_TRY(judge_series(source, punctual));
+    std::erase_if(punctual, [&](const std::string& code) { return stuck.contains(code); });
     SANQUAN_TRY_ASSIGN(const auto sectors, count_datasets(source, punctual));
     Datasets all;
     for (const auto& entry : sectors) {
@@ -109,8 +137,8 @@ std::vector<Cell> real_time_row(const char* measure, const Cell& name, const Dat
             std::to_string(all.punctual) + '/' + std::to_string(all.active)};
 }
 
-Status add_dataset_targets(const Source& source, Table& goals) {
-    SANQUAN_TRY_ASSIGN(const Datasets all, all_datasets(source, /*recorded_only=*/false));
+Status add_dataset_targets(const Source& source, const std::set<std::string>& stuck, Table& goals) {
+    SANQUAN_TRY_ASSIGN(const Datasets all, all_datasets(source, stuck, /*recorded_only=*/false));
     goals.rows.push_back({"datasets", Cell("Active datasets", "有效数据集"), all.active,
                           kDatasetsTarget, yes_or_no(all.active >= kDatasetsTarget), Cell()});
     goals.rows.push_back(
@@ -143,7 +171,7 @@ Status add_company_targets(const Source& source, Table& goals) {
 
 }  // namespace
 
-Result<Tables> targets(const Source& source, const Options& /*options*/) {
+Result<Tables> targets(const Source& source, const Options& options) {
     Table goals{"targets",
                 "政策目标",
                 {{"measure", "指标"},
@@ -152,7 +180,12 @@ Result<Tables> targets(const Source& source, const Options& /*options*/) {
                  {"target", "目标", kNumber},
                  {"met", "已达标"},
                  {"fraction", "占比"}}};
-    SANQUAN_TRY(add_dataset_targets(source, goals));
+    std::set<std::string> stuck;
+    Table repeats;
+    if (options.is_net) {
+        SANQUAN_TRY_ASSIGN(repeats, repeating_series(source, stuck));
+    }
+    SANQUAN_TRY(add_dataset_targets(source, stuck, goals));
     SANQUAN_TRY(add_company_targets(source, goals));
     Table monitoring{"monitoring",
                      "监测评估",
@@ -176,13 +209,16 @@ Result<Tables> targets(const Source& source, const Options& /*options*/) {
     }
     Tables tables{goals, monitoring};
     if (source.context.has(contracts::Change::kRequirementsCompareValues)) {
-        SANQUAN_TRY_ASSIGN(const Datasets all, all_datasets(source, /*recorded_only=*/true));
+        SANQUAN_TRY_ASSIGN(const Datasets all, all_datasets(source, stuck, /*recorded_only=*/true));
         Table& recorded = tables.emplace_back(Table{"recorded", "有账本记录的目标", goals.columns});
         recorded.rows.push_back(
             real_time_row("real-time-recorded",
                           Cell("Collected in real time, with recorded batches (%)",
                                "有批次记录的实时采集率（%）"),
                           all));
+    }
+    if (options.is_net) {
+        tables.push_back(std::move(repeats));
     }
     return tables;
 }

@@ -78,6 +78,28 @@ def save_month(trade: Trade, party: str, month: str, opening: int, closing: int)
     return book
 
 
+def save_year(trade: Trade, month: str) -> None:
+    """The regulator's year has the buyer's cost as its net, in every format."""
+    year = month[:4]
+    trade.run(SELLER, "attest", "public-disclosure", "--of", trade.id_of(SELLER), "--set", f"year={year}",
+              "--set", "revenue=100.00:CNY", "--set", "cost=1.00:CNY", "--file", "rain.csv")
+    saved = trade.answer("regulator", "report", "year", year)
+    book = open_workbook(trade.home("regulator") / saved["workbook"])
+    for title in ("Turnover", "Months", "Sectors", "Top sellers", "Top buyers"):
+        expect(f"{title}: {book[title]}", columns(book[title], "Trades", "Value", "Refunded", "Net") == [(2, 1500, 53, 1447)])
+    expect("the page has four charts", (trade.home("regulator") / saved["page"]).read_text().count("<figure>") == 4)
+    expect("a member hears what is hidden", any("hidden" in note for note in trade.answer(BUYER, "report", "year", year)["notes"]))
+    for outside in ("2001", "2099", month):
+        trade.refused("BAD_REQUEST", "regulator", "report", "year", outside)
+    for reader, seen in (("regulator", "144700"), (SELLER, "144700"), (BUYER, None)):
+        row = trade.answer(reader, "report", "disclosure")["tables"][0]["rows"][0]
+        expect(f"both revenues: {row}", (row["amount"], row.get("ledger_net"), "hidden" in row) == ("10000", seen, not seen))
+    both = trade.answer("regulator", "report", "market-day")
+    expect(f"JSON keeps its tables: {both}", [one["tables"][0]["rows"][0].get("net") for one in (both, both["net"])] == [None, "144700"])
+    expect("CSV has the net", "53.00,1447.00" in trade.run("regulator", "report", "market-day", "--csv").stdout)
+    expect("an export says what it lacks", "--details" in trade.run(SELLER, "statement", "--csv").stderr)
+
+
 def month_end(bin_dir: str) -> None:
     """A month's workbook leads from the opening to the proven closing balance, and from each sale to its invoice."""
     now = datetime.now(UTC)
@@ -103,6 +125,7 @@ def month_end(bin_dir: str) -> None:
         for outside in ("2001-01", "2099-01"):
             trade.refused("BAD_REQUEST", SELLER, "month", outside)
         expect("programs keep their columns", "gross" not in trade.run(SELLER, "statement", "--csv").stdout)
+        save_year(trade, month)
 
 
 def accountant_guide(bin_dir: str) -> None:

@@ -160,6 +160,7 @@ void add_books_commands(Subcommand& app, Context& context) {
         return flags->has_run ? Status() : list_invoices(context, *flags);
     });
     add_month_command(app, context);
+    add_year_command(*app.get_subcommand("report"), context);
 }
 
 }  // namespace sanquan::cli

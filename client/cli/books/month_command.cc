@@ -2,7 +2,6 @@
 #include <filesystem>
 #include <memory>
 
-#include "client/books/workbook_writer.h"
 #include "client/cli/books/books_query.h"
 #include "client/cli/books/closing_vouchers.h"
 #include "client/cli/books/commands.h"
@@ -12,8 +11,6 @@
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
-#include "client/support/wait_notice.h"
-#include "client/support/write_file.h"
 
 namespace sanquan::cli {
 namespace {
@@ -22,16 +19,6 @@ struct MonthFlags {
     BooksQuery query;
     std::filesystem::path folder;
 };
-
-Status write_month(const Context& context, const MonthPage& page,
-                   const std::filesystem::path& stem) {
-    const Wait wait("writing the workbook", "正在写入工作簿");
-    SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(page.sheets));
-    std::error_code shown_by_writing;
-    std::filesystem::create_directories(stem.parent_path(), shown_by_writing);
-    SANQUAN_TRY(replace_file(stem.string() + ".xlsx", workbook));
-    return replace_file(stem.string() + ".html", make_month_page(context, page));
-}
 
 Status save_month(Context& context, MonthFlags flags) {
     BooksQuery& query = flags.query;
@@ -74,7 +61,7 @@ Status save_month(Context& context, MonthFlags flags) {
         context.say("Times are Beijing time. Money in escrow is not part of the balance.",
                     "时间均为北京时间。托管中的款项不计入余额。"));
     const std::string stem = (flags.folder / (party + '-' + query.month)).string();
-    SANQUAN_TRY(write_month(context, page, stem));
+    SANQUAN_TRY(write_page_and_workbook(context, page, stem));
 
     text += context.say("Saved the workbook {0}.xlsx and the printable page {0}.html\n",
                         "已保存工作簿 {0}.xlsx 和打印页 {0}.html\n", stem);

@@ -2,8 +2,11 @@
 
 #include <algorithm>
 
+#include "client/books/workbook_writer.h"
 #include "client/import/trades/cell_words.h"
 #include "client/support/visible.h"
+#include "client/support/wait_notice.h"
+#include "client/support/write_file.h"
 
 namespace sanquan::cli {
 namespace {
@@ -30,6 +33,9 @@ tr, footer { break-inside: avoid }
 
 // The title, or another column or table, says the same.
 bool is_repeated_column(const books::ReportSheet& sheet, const std::string& name) {
+    if (sheet.name.find('/') != std::string::npos) {  // a report's table, which has many parties
+        return false;
+    }
     if (sheet.name == "to_issue" || sheet.name == "to_receive") {
         return name == "month" ||
                name.starts_with(sheet.name == "to_issue" ? "issuer" : "customer");
@@ -89,6 +95,7 @@ std::string make_month_page(const Context& context, const MonthPage& page) {
     for (const std::string& note : page.notes) {
         html += html_element("p", note);
     }
+    html += page.charts;
     for (const books::ReportSheet& sheet : page.sheets) {
         html += sheet.rows.empty() ? "" : printed_table(context, sheet);
     }
@@ -101,6 +108,16 @@ std::string make_month_page(const Context& context, const MonthPage& page) {
         html += enclosure_html(enclosure.voucher);
     }
     return html + "</html>\n";
+}
+
+Status write_page_and_workbook(const Context& context, const MonthPage& page,
+                               const std::filesystem::path& stem) {
+    const Wait wait("writing the workbook", "正在写入工作簿");
+    SANQUAN_TRY_ASSIGN(const Bytes workbook, books::make_workbook(page.sheets));
+    std::error_code shown_by_writing;
+    std::filesystem::create_directories(stem.parent_path(), shown_by_writing);
+    SANQUAN_TRY(replace_file(stem.string() + ".xlsx", workbook));
+    return replace_file(stem.string() + ".html", make_month_page(context, page));
 }
 
 }  // namespace sanquan::cli

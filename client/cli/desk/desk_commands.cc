@@ -1,4 +1,4 @@
-// The flags and help of `journal`, `trades`, `refusals`, `statement`, `report` and `waiting`.
+// The flags and help of `journal`, `trades`, `deals`, `refusals`, `statement`, `report` and `waiting`.
 #include <algorithm>
 #include <cstdint>
 #include <memory>
@@ -36,6 +36,8 @@ constexpr DeskFlag kDeskFlags[] = {
     {"currency", "Only this currency, such as CNY", "仅限该币种，如 CNY"},
     {"rule", "Only this rule, such as return or price-jump; combination is shown only when named",
      "仅限该规则，如 return、price-jump；combination 仅在指定时显示"},
+    {"table", "deals (default), parts for each payee's share, or steps for each payment",
+     "deals 交易（默认）、parts 各方分成或 steps 逐笔款项"},
     {"within", "Days to look ahead (default: 30)", "提前提示的天数（默认 30）"},
     {"top", "Rows to list of each kind", "每类列出的条数"},
 };
@@ -71,6 +73,13 @@ constexpr DeskCommand kDeskCommands[] = {
      "--as data-exchange --from yesterday --csv > trades.csv", "party asset sector reference order",
      Paging::kLimited, "No matching trades are visible to you.\n", "没有本方可见的相关交易。\n",
      "time kind asset seller buyer amount reference", "reference kind", "trade"},
+    {"deals", "List deals with what was agreed, held, earned and returned",
+     "交易台账：成交价、托管、结算和退款", "--as regulator --from -30d --csv > deals.csv",
+     "party asset sector table", Paging::kLimited, "No matching deals are visible to you.\n",
+     "没有本方可见的相关交易。\n",
+     "time deal kind way asset seller buyer payee role source listed agreed promised received held "
+     "gross refunded net standing",
+     "deal listed standing refunded asset time"},
     {"refusals", "List refused operations and their reasons", "列出被拒绝的操作及原因",
      "--as data-exchange --day today", "party asset sector code reference order", Paging::kLimited,
      "No matching refusals are visible to you.\n", "没有本方可见的被拒绝操作。\n",
@@ -87,8 +96,11 @@ constexpr DeskCommand kDeskCommands[] = {
 };
 
 constexpr DeskCommand kDeskReports[] = {
-    {"market-day", "Volume, value, prices, top traders and refusals",
-     "市场日报：成交量、金额、价格、排名和拒绝原因", "--as regulator --day yesterday", "sector top",
+    {"market-day", "Volume, gross and net value, prices, top traders and refusals",
+     "市场日报：成交量、总额与净额、价格、排名和拒绝原因", "--as regulator --day yesterday",
+     "sector top", Paging::kNone, "No trades in this period.\n", "该时段内没有成交。\n"},
+    {"market-trend", "Volume, gross and net value and prices over time",
+     "成交量、总额、净额和价格的走势", "--as regulator --from -30d", "sector currency",
      Paging::kNone, "No trades in this period.\n", "该时段内没有成交。\n"},
     {"alerts", "Suspicious trades and banks' shortfalls (for supervisors)",
      "交易和存管资金预警（限监管方）", "--as regulator --from yesterday", "rule sector party asset",
@@ -163,6 +175,12 @@ void add_row_flags(Subcommand& app, const Context& context, const DeskCommand& c
                 }
             },
             context.say("Show which of your keys signed", "显示由本方哪把密钥签署"));
+    }
+    if (query.path == "/v1/deals") {
+        app.add_flag_callback(
+            "--products", [&query] { query.typed["products"] = "true"; },
+            context.say("With --asset: also the deals of its products",
+                        "与 --asset 同用：包括其衍生产品的交易"));
     }
     if (query.path == "/v1/statement") {
         app.add_options(

@@ -106,6 +106,11 @@ std::string series_text(const Context& context, const api::Series& series) {
     }
     append_clause(context, text, context.say("editions: {0}", "共 {0} 个版次", series.editions()));
     append_clause(context, text, punctuality_clause(context, series));
+    if (series.repeated() > 0) {
+        append_clause(context, text,
+                      context.say("recent editions that repeat earlier bytes: {0}",
+                                  "近期有 {0} 个版次与此前内容相同", series.repeated()));
+    }
     return text;
 }
 
@@ -175,6 +180,9 @@ std::string edition_state_text(const Context& context, const api::Edition& editi
     if (const std::uint64_t earlier = edition.replaces(); earlier != 0) {
         append_clause(context, text, context.say("corrects {0}", "更正第 {0} 版", earlier));
     }
+    if (const std::uint64_t same = edition.repeats(); same != 0) {
+        append_clause(context, text, context.say("same bytes as {0}", "与第 {0} 版内容相同", same));
+    }
     append_clause(context, text, edition.late() ? context.say("late", "逾期发布") : "");
     return text;
 }
@@ -210,7 +218,7 @@ std::string edition_page(const Context& context, const api::Edition& edition) {
                     paint(context, 'b', edition_state_text(context, edition)));
     json::object shown = edition.json();
     for (const char* told : {"asset", "number", "status", "state", "replaces", "replaced_by",
-                             "original", "latest", "late", "dated_ms"}) {
+                             "original", "latest", "late", "dated_ms", "repeats"}) {
         shown.stable_erase(told);
     }
     if (edition.size() == 0) {

@@ -33,6 +33,7 @@ test('the market has charts, a comparison, and an export that leads with words',
   await visit(regulator, '#/market');
   await regulator.page.getByRole('img', { name: /^Prices over time/ }).waitFor();
   assert.match(await regulator.main.locator('.stat').first().innerText(), /¥80,100\.00\s+None in the period before/);
+  await regulator.sees('Net ¥80,100.00, after refunds of ¥0.00');
   await region(regulator, 'Alerts').getByText('3 of 3 open').waitFor();
   await stage.shot(regulator.page, 'market');
   const csv = await readFile(await stage.save(regulator.page, /^Export$/), 'utf8');

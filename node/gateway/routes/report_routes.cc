@@ -6,6 +6,7 @@
 #include "ledger/model/state_keys.h"
 #include "ledger/state/read_cache.h"
 #include "node/gateway/routes/routes.h"
+#include "node/gateway/views/listing.h"
 #include "node/gateway/views/report_source.h"
 #include "node/gateway/views/table_answer.h"
 #include "node/gateway/views/task_answer.h"
@@ -54,6 +55,11 @@ Result<reports::Options> report_options(const Call& call, const ReadView& state)
     SANQUAN_TRY_ASSIGN(options.zone_minutes, zone_of(call));
     SANQUAN_TRY_ASSIGN(options.top, read_bounded(call, "top", kReportRowsMax));
     SANQUAN_TRY_ASSIGN(options.within_days, read_bounded(call, "within", kWithinDaysMax));
+    SANQUAN_TRY_ASSIGN(options.is_net, read_switch(call, "net"));
+    options.by_month = call.parameter("step").has_value();
+    if (options.by_month && call.parameter("step") != "month") {
+        return fail(Code::kBadRequest, "step must be month, or be left out");
+    }
     return options;
 }
 
@@ -80,7 +86,7 @@ Result<Answer> show_report(const RouteContext& context, const Call& call, const 
         return scan_records(ledger, context.indexes->history(), past, prefix, visit);
     };
     auto tables = report({state, scan, contracts::question_context(block), rows, period.from,
-                          make_reader(now, viewer)},
+                          make_reader(now, viewer), &context.indexes->history()},
                          options);
     if (const Status complete = past.complete(); !complete) {
         tables = tl::unexpected(complete.error());
@@ -108,17 +114,17 @@ void add_report_routes(Router& router, const RouteContextPtr& context) {
         router.add({"GET", path, std::move(parameters),
                     member_list(router, context, show, Reach::kWholeState)});
     };
-    route("/v1/reports/market-day", reports::market_day, {"sector", "top"});
-    route("/v1/reports/market-trend", reports::market_trend, {"sector", "currency"});
+    route("/v1/reports/market-day", reports::market_day, {"sector", "top", "net"});
+    route("/v1/reports/market-trend", reports::market_trend, {"sector", "currency", "net", "step"});
     route("/v1/reports/catalogue", reports::catalogue, {});
     route("/v1/reports/platforms", reports::platforms, {});
-    route("/v1/reports/targets", reports::targets, {});
+    route("/v1/reports/targets", reports::targets, {"net"});
     route("/v1/reports/plan", reports::plan, {"sector", "top"});
     route("/v1/reports/requests", reports::requests, {"sector", "top"});
-    route("/v1/reports/disclosure", reports::disclosure, {"top"});
+    route("/v1/reports/disclosure", reports::disclosure, {"top", "net"});
     route("/v1/reports/scorecard", reports::scorecard, {});
     route("/v1/reports/due", reports::due, {"party", "within", "top"});
-    route("/v1/reports/descendants", reports::descendants, {"asset", "top"});
+    route("/v1/reports/descendants", reports::descendants, {"asset", "top", "net"});
     route("/v1/reports/money", reports::money, {});
     route("/v1/reports/custody", reports::custody, {"party", "currency", "top"});
     route("/v1/reports/reconciliation", reports::reconciliation, {"currency", "top"});

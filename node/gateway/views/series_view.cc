@@ -14,6 +14,7 @@
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/edition_keys.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/steps/series_facts.h"
 
 namespace sanquan::node {
 namespace {
@@ -83,6 +84,10 @@ json::object series_json(const ReadView& view, const contracts::BlockContext& bl
         {"waiting", json::array(series->waiting().begin(), series->waiting().end())},
         {"reviewers", reviewers_json(view, now, code)},
         {"publishers", publishers_json(view, code, *series)}};
+    if (const auto repeats = steps::count_repeats(view, code, steps::kRecentEditions);
+        repeats > 0) {
+        shown["repeated"] = repeats;
+    }
     if (const wire::Calendar calendar = contracts::calendar_of(view, now, code);
         now.has(contracts::Change::kSeriesHaveCalendars) && contracts::has_periods(calendar)) {
         shown["calendar"] = to_json(calendar);
@@ -115,6 +120,9 @@ json::object edition_json(const ReadView& view, const contracts::BlockContext& b
     shown["state"] = text(contracts::decide_edition(view, block, edition));
     if (contracts::exists(view, keys::calendar(edition.asset()))) {
         shown["dated_ms"] = std::to_string(contracts::edition_rank(view, edition).value);
+    }
+    if (const auto earlier = steps::repeated_edition(view, edition); earlier != 0) {
+        shown["repeats"] = earlier;
     }
     if (licence) {
         const contracts::Verdict verdict = licence->check(view, edition);

@@ -1,5 +1,7 @@
 #include "node/reports/steps/series_facts.h"
 
+#include <algorithm>
+#include <set>
 #include <string>
 
 #include "contracts/core/checks.h"
@@ -22,6 +24,33 @@ SeriesLacks series_lacks(const ReadView& state, const contracts::Context& now,
 std::uint64_t overdue_since_ms(const ReadView& state, const std::string& code, TimeMs now) {
     const TimeMs due = contracts::next_edition_due(state, code, *contracts::series_of(state, code));
     return now > due ? due.value : 0;
+}
+
+std::uint32_t count_repeats(const ReadView& state, const std::string& code, std::uint32_t newest) {
+    const std::uint32_t last = contracts::series_of(state, code)->editions();
+    std::set<Bytes> seen;
+    std::uint32_t repeats = 0;
+    for (std::uint32_t before = last - std::min(last, newest); before < last; ++before) {
+        const auto edition = contracts::find_edition(state, code, before + 1);
+        if (edition && !seen.insert(edition->content()).second && edition->replaces() == 0) {
+            ++repeats;
+        }
+    }
+    return repeats;
+}
+
+std::uint32_t repeated_edition(const ReadView& state, const wire::EditionRecord& edition) {
+    if (edition.replaces() != 0) {
+        return 0;
+    }
+    for (std::uint32_t back = 1; back < std::min(edition.number(), kRecentEditions); ++back) {
+        const auto earlier =
+            contracts::find_edition(state, edition.asset(), edition.number() - back);
+        if (earlier && earlier->content() == edition.content()) {
+            return earlier->number();
+        }
+    }
+    return 0;
 }
 
 bool holds_office_for(const ReadView& state, const contracts::Context& office,

@@ -47,6 +47,10 @@ def custody(walk):
     graph = walk.sees(f"asset provenance {blend.content} --format prov", blend.buyer, *blend.sources, *blend.grants)
     expect("the export links the product to its sources", len(json.loads(graph)["wasDerivedFrom"]) >= 2)
     walk.sees(f"report descendants --asset {blend.sources[0]}", blend.asset, reader=blend.owner)
+    incomes = [int(line["net"]) for asset in (*blend.sources, blend.asset)
+               for line in walk.reads(f"report descendants --asset {asset}", blend.owner)["tables"][3]["rows"]]
+    credited = int(walk.counts("statement", "statement", reader=blend.owner, kind="settlement")["credit"])
+    expect(f"the incomes {incomes} count the owner's {credited} once", sum(incomes) == credited)
 
 
 @row(38, "3.1", "informatisation authority; auditor", word="Alerts know only the trades and stakes on the ledger.")

@@ -14,6 +14,7 @@
 #include "contracts/core/records.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/model/state_keys.h"
+#include "node/reports/figures.h"
 #include "node/reports/journal/derive.h"
 #include "node/reports/journal/row_table.h"
 #include "node/reports/remedies.h"
@@ -217,6 +218,11 @@ TEST_CASE("Reports follow a series and its customers", "[reports]") {
     words.questions["rate"] = [](const World& world, const Words& /*given*/) {
         return cells(report_of(reports::targets, world), "targets", {"fraction"}).at(1);
     };
+    words.questions["fresh"] = [](const World& world, const Words& /*given*/) {
+        const Tables net = report_of(reports::targets, world, {.is_net = true});
+        return cells(net, "targets", {"fraction"}).at(1) + ',' +
+               sorted_list(cells(net, "repeats", {"repeated", "excluded"}));
+    };
     CHECK_FALSE(run_script(path_in_tree("tests/unit/contracts/reminders.table"), words).empty());
 }
 
@@ -282,6 +288,19 @@ TEST_CASE("Turnover stays exact beyond the largest amount", "[reports]") {
           Words{"1701411834604692317316873037158841057270"});
 }
 
+TEST_CASE("A net total stays exact and ordered below zero", "[reports]") {
+    reports::Total net;
+    net.subtract(Amount(7));
+    CHECK(net.to_string() == "-7");
+    CHECK(net < reports::Total());
+    net.add(Amount(7));
+    CHECK(net == reports::Total());
+    for (int i = 0; i < 10; ++i) {
+        net.subtract(*Amount::parse("170141183460469231731687303715884105727"));
+    }
+    CHECK(net.to_string() == "-1701411834604692317316873037158841057270");
+}
+
 TEST_CASE("A platform's score follows the formula, and strangers do not see it", "[reports]") {
     World world;
     world.franchise("S01", "PC", kStart + 1'000);
@@ -308,6 +327,7 @@ TEST_CASE("A product that two paths lead to is counted once", "[reports]") {
     asset.mutable_owners(0)->set_basis_points(10'000);
     store(world.state(), keys::asset("A"), asset);
     std::vector<Row> rows;
+    std::vector<Row> derivations;
     for (const auto& [code, inputs] : std::map<std::string, Words>{
              {"B", {"A"}}, {"C", {"A"}}, {"D", {"B", "C"}}, {"E", {"X"}}}) {
         wire::DerivationRecord made;
@@ -316,12 +336,15 @@ TEST_CASE("A product that two paths lead to is counted once", "[reports]") {
         }
         store(world.state(), keys::derivation(code), made);
         store(world.state(), keys::dataset(code), wire::DatasetRecord());
+        derivations.emplace_back(deal("PC", "0", Kind::kDerivation)).asset = code;
+        derivations.back().sources = inputs;
         Row& row = rows.emplace_back(deal("PC", "100"));
         row.place.transaction = static_cast<std::uint32_t>(rows.size());
         row.asset = code;
         row.movements = {{"OW1", Amount(25)}, {"PC", Amount(75)}, {"US", Amount(100), true}};
     }
     rows[2].is_partial = true;
+    rows.insert(rows.begin(), derivations.begin(), derivations.end());
     const Tables found = report_of(reports::descendants, world, {.asset = "A", .top = 2}, rows);
     CHECK(cells(found, "products", {"asset", "depth"}) == Words{"B:1", "C:1", "D:2"});
     CHECK(cells(found, "trades", {"asset", "amount", "received"}) == Words{"C:100:25", "D:?:25"});

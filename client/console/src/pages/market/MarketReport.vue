@@ -4,7 +4,7 @@ import { computed } from 'vue';
 import { LoadState, count, dateTime, t, useLoad } from '../../frame';
 import { isSupervisor } from '../../frame/roles';
 import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
-import { loadFigures, REPORT_PATH, type Turnover } from '../../shared/figures/figures';
+import { hasNet, loadFigures, REPORT_PATH, type Turnover } from '../../shared/figures/figures';
 import MarketFigures from '../../shared/figures/MarketFigures.vue';
 import MarketRankings from '../../shared/figures/MarketRankings.vue';
 import ExportButton from '../../shared/lists/ExportButton.vue';
@@ -30,9 +30,12 @@ const currencies = computed(() =>
       />
       <MarketRankings :figures="figures.data" :link-to="linkTo" />
       <div class="row">
-        <ExportButton name="market" :path="REPORT_PATH" :query="{ ...scope(), at: figures.data.report.height }">{{
-          t('导出报表', 'Export report')
-        }}</ExportButton>
+        <ExportButton
+          name="market"
+          :path="REPORT_PATH"
+          :query="{ ...scope(), at: figures.data.report.height, net: hasNet(figures.data.report) || undefined }"
+          >{{ t('导出报表', 'Export report') }}</ExportButton
+        >
         <span class="muted"
           >{{ t('截至高度', 'As of height') }} {{ count(figures.data.report.height) }} ·
           {{ dateTime(figures.data.report.time_ms) }}</span

@@ -1,7 +1,8 @@
 <!-- The policy's targets against the ledger: the report `targets`. -->
 <script setup lang="ts">
-import { count, dateTime, get, language, LoadState, t, useLoad } from '../../frame';
-import { rowsOf, type Sheet } from '../../shared/records/tables';
+import { count, dateTime, language, LoadState, t, useLoad } from '../../frame';
+import { getNet } from '../../shared/figures/figures';
+import { rowsOf } from '../../shared/records/tables';
 
 interface Target {
   measure: string;
@@ -12,7 +13,8 @@ interface Target {
   met?: string;
 }
 
-const report = useLoad(() => get<Sheet>('/v1/reports/targets', { lang: language.value }));
+const report = useLoad(() => getNet('/v1/reports/targets', { lang: language.value }));
+const stuck = () => rowsOf<{ excluded: string }>(report.data, 'repeats').filter((row) => row.excluded === 'yes').length;
 </script>
 
 <template>
@@ -40,6 +42,14 @@ const report = useLoad(() => get<Sheet>('/v1/reports/targets', { lang: language.
         </div>
       </div>
     </div>
+    <p v-if="stuck()">
+      {{
+        t(
+          `${stuck()} 个系列的版次内容重复，不计入实时采集。`,
+          `Series that repeat their bytes, and do not count as real-time: ${stuck()}.`,
+        )
+      }}
+    </p>
     <p class="muted">
       {{ t('截至高度', 'As of height') }} {{ count(report.data?.height) }} · {{ dateTime(report.data?.time_ms) }}
     </p>

@@ -1,14 +1,14 @@
 <!-- The monthly report: the choice of month, and the document that prints on A4. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { get, go, LoadState, me, monthName, route, SignInPrompt, t, useLoad } from '../../frame';
+import { go, LoadState, me, monthName, route, SignInPrompt, t, useLoad } from '../../frame';
 import { isSupervisor } from '../../frame/roles';
 import { loadCases } from '../../shared/alerts/cases';
 import CurrencyChoice from '../../shared/figures/CurrencyChoice.vue';
-import { loadFigures, type Turnover } from '../../shared/figures/figures';
+import { getNet, loadFigures, type Turnover } from '../../shared/figures/figures';
 import MonthChoice from '../../shared/figures/MonthChoice.vue';
 import { monthIn, monthOf, periodQuery } from '../../shared/figures/period';
-import { rowsOf, type Sheet } from '../../shared/records/tables';
+import { rowsOf } from '../../shared/records/tables';
 import { loadDays } from './days';
 import MonthlyReport from './MonthlyReport.vue';
 
@@ -22,7 +22,7 @@ const loaded = useLoad(async () => {
   const at = figures.report.height;
   const [steps, targets, cases] = await Promise.all([
     loadDays(figures, period),
-    get<Sheet>('/v1/reports/targets', { at, lang: 'zh' }),
+    getNet('/v1/reports/targets', { at, lang: 'zh' }),
     loadCases({ ...periodQuery(period), at, currency: figures.currency, limit: CASES_NAMED }),
   ]);
   return { which, period, figures: { ...figures, steps }, targets, cases };

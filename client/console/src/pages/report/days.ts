@@ -1,8 +1,7 @@
 // A month's charts have one step for each of its days, however few of them had trades.
-import { dateTime, get, isoDay } from '../../frame';
-import { type Figures, REPORT_PATH, type Step, type Turnover, turnoverIn } from '../../shared/figures/figures';
+import { dateTime, isoDay } from '../../frame';
+import { type Figures, getNet, REPORT_PATH, type Step, type Turnover, turnoverIn } from '../../shared/figures/figures';
 import { type Period, periodQuery } from '../../shared/figures/period';
-import type { Sheet } from '../../shared/records/tables';
 
 const DAY_MS = 86_400_000;
 
@@ -14,7 +13,7 @@ async function loadTradedDays({ steps, report, currency }: Figures): Promise<Map
   for (const day of days.keys()) {
     // Only the last day can have had trades since the report's height.
     const query = { ...periodQuery({ from: day, to: day }), top: 0, at: day === last ? report.height : undefined };
-    const sheet = days.size === 1 ? report : await get<Sheet>(REPORT_PATH, query);
+    const sheet = days.size === 1 ? report : await getNet(REPORT_PATH, query);
     days.set(day, turnoverIn(sheet, 'totals', currency)[0]);
   }
   return days;

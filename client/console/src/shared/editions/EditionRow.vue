@@ -51,6 +51,9 @@ const obstacle = computed(() => {
           >{{ t('发布于', 'Published') }} {{ dateTime(edition.published_ms) }}</span
         >
       </p>
+      <p v-if="edition.repeats">
+        {{ t(`与第 ${edition.repeats} 版内容相同。`, `It has the same bytes as edition ${edition.repeats}.`) }}
+      </p>
       <p v-if="edition.note" translate="no">{{ visible(edition.note) }}</p>
       <p v-if="isWithdrawn">
         {{ t('撤回理由：', 'Why it was withdrawn: ') }}<bdi translate="no">{{ visible(edition.withdrawal) }}</bdi>

@@ -37,6 +37,10 @@ function punctuality(): string {
       <dt>{{ t('下一版最迟', 'Next one due by') }}</dt>
       <dd>{{ dateTime(series.due_ms) }}</dd>
     </template>
+    <template v-if="series.repeated">
+      <dt>{{ t('近期内容重复的版次', 'Recent editions that repeat earlier bytes') }}</dt>
+      <dd>{{ count(series.repeated) }}</dd>
+    </template>
     <template v-if="series.no_data_ms?.length">
       <dt>{{ t('声明无数据的周期', 'Periods without data') }}</dt>
       <dd>{{ noData() }}</dd>

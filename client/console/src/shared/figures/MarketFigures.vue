@@ -17,6 +17,14 @@ function totalsOf(report?: Sheet) {
   return [value, trades, median, String(refusals)];
 }
 
+const netText = computed(() => {
+  const [total] = turnoverIn(figures.report, 'totals', figures.currency);
+  if (!total || !figures.currency) return '';
+  if (total.net === undefined) return t('该节点不提供退款数据', 'This node leaves out refunds');
+  const [net, refunded] = [amount(total.net), amount(total.refunded)];
+  return t(`净额 ${net}（已退款 ${refunded}）`, `Net ${net}, after refunds of ${refunded}`);
+});
+
 const stats = computed(() => {
   const [now, before] = [totalsOf(figures.report), totalsOf(figures.before?.report)];
   return [
@@ -50,8 +58,11 @@ const stats = computed(() => {
         </template>
       </div>
     </div>
-    <p v-if="figures.before" class="muted compared">
-      {{ t('对比时段：', 'Compared with ') + periodText(figures.before.period) }}
+    <p v-if="netText || figures.before" class="compared">
+      <strong v-if="netText">{{ netText }}</strong>
+      <span v-if="figures.before" class="muted">{{
+        t('对比时段：', 'Compared with ') + periodText(figures.before.period)
+      }}</span>
     </p>
     <template v-if="figures.steps.length">
       <div class="charts">
@@ -71,13 +82,14 @@ const stats = computed(() => {
                 <th class="num">{{ t('最低价', 'Lowest') }}</th>
                 <th class="num">{{ t('中位价', 'Median') }}</th>
                 <th class="num">{{ t('最高价', 'Highest') }}</th>
+                <th class="num">{{ t('净额', 'Net') }}</th>
               </tr>
             </thead>
             <tbody>
               <tr v-for="step in figures.steps" :key="step.start">
                 <th>{{ startText(step) }}</th>
                 <td class="num">{{ count(step.trades) }}</td>
-                <td v-for="name in ['value', 'lowest', 'median', 'highest'] as const" :key="name" class="num">
+                <td v-for="name in ['value', 'lowest', 'median', 'highest', 'net'] as const" :key="name" class="num">
                   {{ amount(step[name]) }}
                 </td>
               </tr>
@@ -97,6 +109,9 @@ const stats = computed(() => {
   display: block;
 }
 .compared {
+  display: flex;
+  flex-wrap: wrap;
+  column-gap: 16px;
   margin-top: 8px;
   font-size: 13px;
 }

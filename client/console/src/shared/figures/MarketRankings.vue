@@ -4,10 +4,15 @@ import { computed } from 'vue';
 import { count, explain, money, type Query, sectorName, t, text } from '../../frame';
 import { rowsOf } from '../records/tables';
 import BarList, { type Bar } from './BarList.vue';
-import { type Figures, turnoverIn } from './figures';
+import { type Figures, type Turnover, turnoverIn } from './figures';
 
 const { figures, linkTo } = defineProps<{ figures: Figures; linkTo: (filter: Query) => string; isWhole?: boolean }>();
 const partyName = (id: string): string => text(figures.report.names[id]) || id;
+
+function netText({ value, net = value, currency }: Turnover): string {
+  const [gross, kept] = [money(value, currency), money(net, currency)];
+  return net === value ? gross : t(`净额 ${kept}（总额 ${gross}）`, `${kept} net of ${gross} gross`);
+}
 
 function ranking(table: string, column: 'sector' | 'party', nameOf: (id: string) => string): Bar[] {
   return turnoverIn(figures.report, table, figures.currency).map((row) => {
@@ -15,8 +20,8 @@ function ranking(table: string, column: 'sector' | 'party', nameOf: (id: string)
     return {
       id,
       name: nameOf(id),
-      size: Number(row.currency ? row.value : row.trades),
-      figure: row.currency ? money(row.value, row.currency) : count(row.trades),
+      size: Math.max(0, Number(row.currency ? (row.net ?? row.value) : row.trades)),
+      figure: row.currency ? netText(row) : count(row.trades),
       href: linkTo({ [column]: id, kind: '', code: '' }),
     };
   });

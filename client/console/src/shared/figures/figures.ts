@@ -1,5 +1,5 @@
 // The figures of a period and of the one before, in one currency, because currencies are never added together.
-import { count, get, lacksHistory, locale, money, t } from '../../frame';
+import { count, get, lacksHistory, locale, money, type Query, t } from '../../frame';
 import { type Sheet, rowsOf } from '../records/tables';
 import { type Period, periodBefore, periodQuery } from './period';
 
@@ -7,6 +7,9 @@ export interface Turnover {
   currency?: string;
   trades: string;
   value: string;
+  /** An older node sends neither of these two. */
+  refunded?: string;
+  net?: string;
   lowest?: string;
   median?: string;
   highest?: string;
@@ -32,19 +35,27 @@ export const REPORT_PATH = '/v1/reports/market-day';
 /** What an address says in place of a currency for the free trades. */
 export const FREE = 'free';
 
+/** Asks for the net figures too. An older node refuses that, and gives only the gross. */
+export const getNet = (path: string, query: Query): Promise<Sheet> =>
+  get<Sheet>(path, { ...query, net: true }).catch((error: { code?: string }) =>
+    error.code === 'BAD_REQUEST' ? get<Sheet>(path, query) : Promise.reject(error),
+  );
+
+export const hasNet = (report: Sheet) => rowsOf<Turnover>(report, 'totals').some((row) => row.net !== undefined);
+
 /** All parts rest on one height. Unless a currency is wanted, it is the yuan, or else the first with trades. */
 export async function loadFigures(period: Period, sector = '', wanted = ''): Promise<Figures> {
   const asked = { ...periodQuery(period), sector };
-  const report = await get<Sheet>(REPORT_PATH, asked);
+  const report = await getNet(REPORT_PATH, asked);
   const traded = rowsOf<Turnover>(report, 'totals').flatMap((row) => row.currency ?? []);
   const currency = wanted === FREE ? '' : wanted || (traded.includes('CNY') ? 'CNY' : (traded[0] ?? 'CNY'));
   const earlier = periodBefore(period);
   const [trend, before] = await Promise.all([
     traded.includes(currency)
-      ? get<Sheet>('/v1/reports/market-trend', { ...asked, currency, at: report.height })
+      ? getNet('/v1/reports/market-trend', { ...asked, currency, at: report.height })
       : undefined,
     earlier &&
-      get<Sheet>(REPORT_PATH, { ...periodQuery(earlier), sector, top: 0 }).then(
+      getNet(REPORT_PATH, { ...periodQuery(earlier), sector, top: 0 }).then(
         (found) => ({ period: earlier, report: found }),
         // A node that joined from a snapshot may lack the earlier blocks.
         (error) => (lacksHistory(error) ? undefined : Promise.reject(error)),
