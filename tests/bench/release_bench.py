@@ -21,7 +21,7 @@ EXECUTOR = "market_executor_us"
 # The ratios that a build should reach against a release. Where none is named, it should be no slower.
 GOALS = {"dc14a9b": {MARKET: 2, LICENCES: 2, BOTH_SIGNED: 2, UNBUNDLED: 1.5, BATCHES: 1.5},
          "0985a185": {MARKET: 1.3, UNBUNDLED: 1.25, BATCHES: 1.3, EXECUTOR: 0.5},
-         "83ee3b56": {LICENCES: 0.95}}
+         "83ee3b56": {MARKET: 0.95, LICENCES: 0.95}}
 CHARTED = {MARKET: "a trade in the market", UNBUNDLED: "a single sale", BATCHES: "a sale in a batch"}
 # For each network: its options, and the options of each benchmark on it.
 NETWORKS = (
