@@ -42,14 +42,16 @@ def follow_guide(bin_dir, name, ports=()):
     script, promised = [], []
     for line in re.split(r"(?<!\\)\n", commands):
         if line.startswith(SHOWS):
-            script[-1] = f"echo '{MARK}'\n{script[-1]}\necho '{MARK}'"
-            promised.append(line.removeprefix(SHOWS))
+            if MARK not in script[-1]:
+                script[-1] = f"echo '{MARK}'\n{script[-1]}\necho '{MARK}'"
+                promised.append([])
+            promised[-1].append(line.removeprefix(SHOWS))
         else:
             script.append(line)
     printed = run_commands(bin_dir, name, "\n".join(script))
     expect(f"{name} promises some output", promised)
-    for text, output in zip(promised, printed.split(MARK)[1::2], strict=True):
-        expect(f"{name} promises {text!r}:\n{output}", text in output)
+    for texts, output in zip(promised, printed.split(MARK)[1::2], strict=True):
+        expect(f"{name} promises {texts}:\n{output}", all(text in output for text in texts))
 
 
 def quick_start(bin_dir):
@@ -78,6 +80,54 @@ def guides(bin_dir):
     """Every command of the three working days and of the integration guide succeeds and shows what its guide says."""
     for name in ("member.md", "regulator.md", "owner.md", "integrate.md"):
         follow_guide(bin_dir, name)
+
+
+PRODUCT_SALE = r"""
+says() { local wanted=$1; shift; "$@" > said 2>&1 || { cat said; exit 1; }; cat said; grep -q -e "$wanted" said; }
+refuses() { local wanted=$1; shift; if "$@" > said 2>&1; then exit 1; fi; cat said; grep -q -e "$wanted" said; }
+register() {
+    echo "$1" > "$1.csv"
+    sanquan sell "$1.csv" --sector Tourism --price 5.00:CNY --term 9d --access members --as lake-weather --json | jq -er .asset
+}
+entrust() {
+    sanquan right grant --asset "$1" --holder platform-company --right OPERATION_MANAGEMENT --action AGGREGATE LIST PRICE SUBLICENSE \
+        --owners-share "$2" --price-min 10.00:CNY --until +100d --as lake-weather
+}
+offices() {
+    until sanquan asset show "$1" --json --as sector-authority | jq -e '.asset.certificate | length > 0'; do
+        sleep 0.5
+        sanquan approve --as sector-authority
+    done
+    sanquan approve --as secrecy-authority
+}
+a=$(register a); b=$(register b); c=$(register c)
+offices "$c"
+echo flows > flows.csv
+product() { sanquan sell flows.csv --from "$b" --price "${price:-100.00}:CNY" --term "${term:-30d}" --as platform-company "$@"; }
+refuses 'no grant in force' product --from "$a"
+entrust "$a" 2500; entrust "$b" 1500; entrust "$c" 9000
+refuses 'two different sources' product --from "$b"
+refuses 'add up to 10500' product --from "$c"
+price=9.00 refuses 'at least CNY 10.00' product --from "$a"
+term=200d refuses 'ends before' product --from "$a"
+says '至少 25.00%' product --from "$a" --dry-run --lang zh
+says 'at least 15.00%' product --from "$a"
+made=$(product --from "$a" --json | jq -er .asset)
+refuses 'not registered with these sources' product --from "$c"
+rm -r net/serve
+test "$(product --from "$a" --json | jq -er .asset)" = "$made"
+offices "$made"
+says 'Lake Weather.* 40.00%' sanquan sell flows.csv --as platform-company
+sanquan approve --as data-exchange
+product --from "$a" --json | jq -e .on_sale
+echo more > more.csv
+says 'contains.*15.00%' sanquan sell more.csv --from "$made" --from "$a" --price 20.00:CNY --term 9d --dry-run --as platform-company
+"""
+
+
+def sell_product(bin_dir):
+    """`sell --from` takes sources that were never sold, refuses terms that their grants rule out, and finds its product again."""
+    run_commands(bin_dir, "sell --from", next(iter(blocks("guides/owner.md"))) + PRODUCT_SALE)
 
 
 def calls_and_sealed_guide(bin_dir):
@@ -119,4 +169,4 @@ def desk(bin_dir):
             expect(f"{flags} is refused: {done.stdout}", done.returncode != 0 and done.stderr and not done.stdout)
 
 
-CASES = [quick_start, guides, calls_and_sealed_guide, desk]
+CASES = [quick_start, guides, sell_product, calls_and_sealed_guide, desk]

@@ -51,11 +51,16 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
     };
     const char* source = context.say("the company's own data, without personal information",
                                      "企业数据，不含个人信息");
-    if (asset.source_class() == wire::PUBLIC_DATA) {
+    if (asset.source_class() == wire::PUBLIC_DATA && !sale.sources.empty()) {
+        source = context.say("a product of public data", "公共数据产品");
+    } else if (asset.source_class() == wire::PUBLIC_DATA) {
         source = context.say("public data, which is not listed until it has been processed",
                              "公共数据，经处理加工后方可挂牌");
     } else if (asset.source_class() == wire::PERSONAL_DATA) {
         source = context.say("personal data; its fingerprint is salted", "个人数据；指纹已加盐");
+    } else if (!sale.sources.empty()) {
+        source =
+            context.say("enterprise data, without personal information", "企业数据，不含个人信息");
     }
     lines.emplace_back(context.say("title", "名称"), both_languages(asset.dataset().title()));
     lines.emplace_back(context.say("description", "描述"),
@@ -87,6 +92,59 @@ void add_declarations(const Context& context, const trade::Sale& sale, PreviewLi
             paint(context, 'y', directory.asset(sale.same_content_as)) +
                 context.say("; to sell that one, add --asset", "；如需出售该资产，请加 --asset"));
     }
+}
+
+std::string source_share_text(const Context& context, const trade::ProductSource& source) {
+    if (!source.terms) {
+        return source.through.empty()
+                   ? context.say("your grant states no share", "授权未约定分成")
+                   : context.say("its share is hidden or was not stated", "其分成不可见或未约定");
+    }
+    std::string owners;
+    for (const auto& owner : source.record.owners()) {
+        owners +=
+            (owners.empty() ? "" : ", ") + context.directory().organisation(owner.organisation());
+    }
+    std::string text = context.say("at least {0} to {1}", "至少 {0} 归 {1}",
+                                   percent_text(source.terms->owners_basis_points()), owners);
+    if (!source.terms->stated()) {
+        text += context.say(" (the network's default, once for each owner)",
+                            "（网络默认值，每个所有权人只计一次）");
+    }
+    if (source.terms->has_price_min()) {
+        text += context.say("; least price {0}", "；最低价 {0}",
+                            price_text(context, source.terms->price_min()));
+    }
+    return text;
+}
+
+void add_source_lines(const Context& context, const trade::Sale& sale, PreviewLines& lines) {
+    for (const trade::ProductSource& source : sale.sources) {
+        lines.emplace_back(
+            source.through.empty() ? context.say("made from", "来源")
+                                   : context.say("  contains", "  其中含有"),
+            context.say("{0}: {1}", "{0}：{1}", context.directory().asset(source.asset),
+                        source_share_text(context, source)));
+    }
+}
+
+std::string split_preview(const Context& context, const trade::Sale& sale,
+                          const wire::CreateListing& listing) {
+    // Only the node knows the exact dues, and only once the product exists.
+    const bool lacks_dues = sale.file.asset.empty() && !sale.sources.empty();
+    std::string split =
+        lacks_dues ? context.say("the sources' owners as above", "各来源的所有权人（见上）") : "";
+    for (const wire::SplitShare& share : listing.split()) {
+        const bool is_rest = lacks_dues && share.organisation() == sale.terms.seller;
+        split +=
+            (split.empty() ? "" : ", ") +
+            (share.organisation().empty()
+                 ? context.say("the exchange", "交易中心")
+                 : context.directory().organisation(share.organisation())) +
+            ' ' +
+            (is_rest ? context.say("the rest", "其余部分") : percent_text(share.basis_points()));
+    }
+    return split;
 }
 
 std::string licence_text(const Context& context, const wire::CreateListing& listing) {
@@ -287,7 +345,6 @@ std::string tariff_preview(const Context& context, const trade::Sale& sale,
 
 void add_offer_lines(const Context& context, const trade::SellingParty& party,
                      const trade::Sale& sale, PreviewLines& lines) {
-    Directory& directory = context.directory();
     const auto listing = trade::planned_listing(context, sale).value_or(wire::CreateListing());
     if (sale.options.call_price.is_set &&
         (sale.terms.seller != party.id || trade::owners_of(sale).size() > 1)) {
@@ -315,14 +372,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     add_plan_lines(context, sale, listing, lines);
     add_end_and_exchange(context, sale, listing, lines);
     std::ranges::move(api_preview(context, sale, listing.calls()), std::back_inserter(lines));
-    std::string split;
-    for (const wire::SplitShare& share : listing.split()) {
-        split += (split.empty() ? "" : ", ") +
-                 (share.organisation().empty() ? context.say("the exchange", "交易中心")
-                                               : directory.organisation(share.organisation())) +
-                 ' ' + percent_text(share.basis_points());
-    }
-    lines.emplace_back(context.say("paid to", "收益分配"), split);
+    lines.emplace_back(context.say("paid to", "收益分配"), split_preview(context, sale, listing));
     lines.emplace_back(context.say("tariff", "收费标准"), tariff_preview(context, sale, listing));
     if (party.has_rules_4 && listing.has_calls() && listing.has_price()) {
         lines.emplace_back(
@@ -384,6 +434,7 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
         PreviewLines lines;
         if (sale.file.asset.empty()) {
             add_declarations(context, sale, lines);
+            add_source_lines(context, sale, lines);
         } else {
             lines.emplace_back(context.say("asset", "资产"), visible(sale.file.asset));
         }

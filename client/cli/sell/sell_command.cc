@@ -69,6 +69,8 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {&SaleOptions::description_zh, "Chinese description, beside an English one",
      "中文描述（--description 为英文时）"},
     {&SaleOptions::sector, "Sector, by name or code", "行业（名称或代码）"},
+    {&SaleOptions::from, "Code of an asset that this product is made from; give two or more",
+     "该产品的来源资产编码；须指定两个或以上", true},
     {&SaleOptions::price, "Price of one licence, such as 500.00:CNY",
      "每份许可的价格，如 500.00:CNY"},
     {&SaleOptions::vat, "VAT in the price, such as 6%; '6% extra' if the buyer owes it on top",
@@ -179,6 +181,10 @@ Result<std::vector<trade::Sale>> named_sales(Context& context, const trade::Sell
                                              const SellFlags& flags, const SaleOptions& options) {
     const bool may_ask = !flags.yes && !flags.dry_run;
     SANQUAN_TRY(question_short_term(context, options, may_ask));
+    if (options.from.is_set && (flags.files.size() > 1 || !flags.table.empty())) {
+        return fail(Code::kBadRequest, context.say("--from describes one product; give one file",
+                                                   "--from 只用于一个产品；请只指定一个文件"));
+    }
     const std::array given{!flags.files.empty(), !flags.table.empty(), options.api.is_set};
     if (std::ranges::count(given, true) == 0 && !options.asset.text.empty() &&
         !options.identifier.is_set && !flags.packs) {

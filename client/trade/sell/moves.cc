@@ -7,6 +7,7 @@
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
@@ -191,7 +192,7 @@ Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, 
     const OwnerShares owners = owners_of(sale);
     const bool revises = will_revise_frequency(sale) && !sale.has_signed("updates");
     if (sale.file.asset.empty()) {
-        *add_move(moves, "register").mutable_register_asset() = sale.registration;
+        moves = registration_moves(sale);
     } else if (revises) {
         add_move(moves, "updates") = frequency_revision(sale);
         if (!sale.series.is_live && !sale.series.authority.empty()) {

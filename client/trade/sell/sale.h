@@ -146,6 +146,15 @@ struct RouteFinding {
     std::string sentence;
 };
 
+// An asset that a product is made from.
+struct ProductSource {
+    std::string asset;
+    std::string grant;
+    api::AssetRecord record;
+    std::string through = {};  // the source that contains it; empty if the user named it
+    std::optional<wire::RevenueTermsRecord> terms = {};  // unless the grant has none, or hides them
+};
+
 struct Sale {
     std::string name;  // of the file, as the user would type it; without a file, the asset's code
     seller::ServedFile file;  // its asset is empty until it is registered
@@ -167,6 +176,7 @@ struct Sale {
     seller::ApiText api = {};  // if the party serves calls; `file.object` is then the API's name
     seller::RouteGuides guides = {};
     std::vector<RouteFinding> findings = {};
+    std::vector<ProductSource> sources = {};  // read only if the file may be new
 
     SaleWay way = {};
     bool is_changed = false;  // the file is neither the asset's content nor one of its editions

@@ -10,6 +10,7 @@
 #include "client/support/file_digest.h"
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
@@ -24,16 +25,6 @@ namespace sanquan::trade {
 namespace {
 
 constexpr std::uint32_t kUsualOwnersShare = 6'000;
-
-std::vector<std::string> comma_list(const std::string& text) {
-    std::vector<std::string> words;
-    std::istringstream stream(imports::plain_cell(text));
-    for (std::string word; std::getline(stream >> std::ws, word, ',');) {
-        words.push_back(word.substr(0, word.find_last_not_of(' ') + 1));
-    }
-    std::erase(words, "");
-    return words;
-}
 
 // "ORGANISATION:BASIS_POINTS".
 std::optional<wire::OwnershipShare> share_in(const client::Profile& profile,
@@ -270,6 +261,16 @@ Status name_owners(Session& session, const SellingParty& party, Sale& sale) {
 
 }  // namespace
 
+std::vector<std::string> comma_list(const std::string& text) {
+    std::vector<std::string> words;
+    std::istringstream stream(imports::plain_cell(text));
+    for (std::string word; std::getline(stream >> std::ws, word, ',');) {
+        words.push_back(word.substr(0, word.find_last_not_of(' ') + 1));
+    }
+    std::erase(words, "");
+    return words;
+}
+
 Status describe_sale(Session& session, const SellingParty& party, Sale& sale) {
     std::string missing;
     const bool is_government = party.record.kind() == api::OrganisationKind::kGovernmentBody;
@@ -337,6 +338,8 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
     SANQUAN_TRY(read_offer_end(session, ledger, sale));
     SANQUAN_TRY(read_api_terms(session, party, sale));
     SANQUAN_TRY(read_sample(session, sale));
+    SANQUAN_TRY(sale.file.asset.empty() ? read_product_sources(session, ledger, party, sale)
+                                        : Status());
     // Hashing may take minutes, so every choice is checked first.
     SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(session, party, sale)
                                         : name_owners(session, party, sale));

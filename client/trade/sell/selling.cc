@@ -22,6 +22,7 @@
 #include "client/trade/sell/listing_choice.h"
 #include "client/trade/sell/listing_plan.h"
 #include "client/trade/sell/listing_vat.h"
+#include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sale_fee.h"
 #include "client/trade/sell/sale_note.h"
@@ -105,8 +106,9 @@ void note_signed(const std::string& step, const std::string& subject, Sale& sale
 void Selling::find_new_files(const std::vector<Sale*>& sales) {
     new_files_.clear();
     std::vector<const Sale*> unknown;
-    std::ranges::copy_if(sales, std::back_inserter(unknown),
-                         [](const Sale* sale) { return sale->file.asset.empty(); });
+    std::ranges::copy_if(sales, std::back_inserter(unknown), [](const Sale* sale) {
+        return sale->file.asset.empty() && sale->sources.empty();
+    });
     for (std::span left(unknown); left.size() > 1;) {
         Trial trial;
         for (const Sale* sale : left) {
@@ -138,9 +140,12 @@ Status Selling::find_asset(Sale& sale) {
     if (new_files_.erase(&sale) > 0) {
         return {};
     }
-    const json::object trial{
-        {"sender", party_.id},
-        {"operations", json::array{json::object{{"register_asset", to_json(sale.registration)}}}}};
+    const SaleMoves moves = registration_moves(sale);
+    json::array operations;
+    for (const wire::Operation& operation : moves.operations) {
+        operations.emplace_back(to_json(operation));
+    }
+    const json::object trial{{"sender", party_.id}, {"operations", std::move(operations)}};
     SANQUAN_TRY_ASSIGN(const auto answer, api::DryRun::read(ledger_.post(kDryRunTarget, trial)));
     for (const auto& result : answer.receipt().results()) {
         const Code code = result_code(result);
@@ -274,6 +279,7 @@ Status Selling::look_at(Sale& sale) {
     }
     SANQUAN_TRY(read_way(sale));
     if (!is_ended_asset(sale.way.asset)) {
+        SANQUAN_TRY(require_same_sources(session_, ledger_, sale));
         SANQUAN_TRY_ASSIGN(const auto conflict,
                            find_sale_conflict(session_, party_, ledger_, sale));
         if (conflict) {
@@ -290,6 +296,7 @@ Status Selling::look_at(Sale& sale) {
     sale.series = {};
     sale.is_changed = false;
     sale.listed.reset();
+    SANQUAN_TRY(read_product_sources(session_, ledger_, party_, sale));
     SANQUAN_TRY(describe_sale(session_, party_, sale));
     SANQUAN_TRY(find_asset(sale));
     return sale.file.asset.empty() ? read_tariff(sale) : read_way(sale);
