@@ -15,8 +15,7 @@ bool is_turnover(const deals::Step& step, const Options& options) {
 
 deals::Sum price_of_step(const Source& source, const Options& options, const deals::Deal& deal,
                          const deals::Step& step) {
-    if (step.kind == journal::Kind::kSettlement && step.sums.gross == 0 &&
-        (options.is_net || source.context.has(contracts::Change::kOrdersHaveAccounts))) {
+    if (step.kind == journal::Kind::kSettlement && step.sums.gross == 0 && options.is_net) {
         if (const auto deposit = contracts::find_deposit(source.state, deal.order)) {
             return accounting::sum_of(contracts::amount_of(deposit->price()));
         }

@@ -13,7 +13,7 @@ namespace sanquan::reports {
 bool is_turnover(const deals::Step& step, const Options& options);
 
 // An order whose price stays in escrow pays nobody at its settlement, yet it was not free.
-// Under the released rules, only a net report says so.
+// Only a net report says so, because the released tables equal the SQL views.
 deals::Sum price_of_step(const Source& source, const Options& options, const deals::Deal& deal,
                          const deals::Step& step);
 

@@ -11,6 +11,7 @@
 #include "client/cli/queries/steps_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/aliases.h"
+#include "client/support/answer.h"
 #include "client/support/directory.h"
 #include "client/support/patience.h"
 #include "client/support/reader.h"
@@ -310,6 +311,27 @@ Result<bool> print_pages(Context& context, client::LedgerClient& ledger, const T
     return !cursor.empty();
 }
 
+// The node's gross tables count a price that stays in escrow as zero.
+void correct_zero_prices(json::object& row, const api::Tables& net) {
+    if (member_text(row, "lowest") != "0") {
+        return;
+    }
+    for (const auto& source : net.tables()) {
+        for (const auto& other : source.rows()) {
+            const auto is_same = [&](const char* name) {
+                return member_text(row, name) == member_text(other.json(), name);
+            };
+            if (other.json().contains("median") && is_same("currency") && is_same("sector") &&
+                is_same("trades") && is_same("value")) {
+                for (const char* name : {"lowest", "median", "highest"}) {
+                    row[name] = member_text(other.json(), name);
+                }
+                return;
+            }
+        }
+    }
+}
+
 // Programs rely on the gross ranking in `tables`, so the screen's tables stand beside it.
 Result<bool> print_gross_and_net(Context& context, client::LedgerClient& ledger, TableQuery query,
                                  const std::string& net_target) {
@@ -320,6 +342,11 @@ Result<bool> print_gross_and_net(Context& context, client::LedgerClient& ledger,
     SANQUAN_TRY_ASSIGN(const auto gross_page, load_table_page(context, ledger, target));
     SANQUAN_TRY_ASSIGN(const auto gross, read_table_page(gross_page));
     json::object both = gross.json();
+    for (json::value& source : both["tables"].as_array()) {
+        for (json::value& row : source.as_object()["rows"].as_array()) {
+            correct_zero_prices(row.as_object(), net);
+        }
+    }
     both["net"] = net.json();
     show(context, both, "");
     return false;
