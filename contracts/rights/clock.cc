@@ -83,7 +83,7 @@ Spans stops_of_seller(const ReadView& view, const Context& context, std::string_
 Spans stops_of_servers(const ReadView& view, const Context& context,
                        const wire::GrantRecord& licence) {
     std::vector<Heir> servers;
-    if (!licence.order().empty()) {
+    if (context.has(Change::kSubscribersFollowSeries) && !licence.order().empty()) {
         servers = heirs_of(view, *peek_existing<tables::Order>(view, licence.order()));
     }
     servers.insert(servers.begin(), Heir{.organisation = licence.grantor()});
@@ -254,13 +254,15 @@ std::uint64_t sold_until(const ReadView& view, const Context& context, std::stri
     for (const Bytes& seller : longest.sellers) {
         add_stops(view, seller, spans);
     }
-    for (const std::string& seller : sellers_of_paid_licences(view, code)) {
-        add_spans(stops_of_seller(view, context, code, seller), spans);
-    }
-    add_stops_of_single_file(view, code, spans);
-    const auto editions = or_blank(peek<tables::DataStops>(view, keys::series(code)));
-    for (const wire::DataStop& stop : editions->stops()) {
-        spans.push_back({stop.from_ms(), stop.until_ms()});
+    if (context.has(Change::kEditionStopsAreStops)) {
+        for (const std::string& seller : sellers_of_paid_licences(view, code)) {
+            add_spans(stops_of_seller(view, context, code, seller), spans);
+        }
+        add_stops_of_single_file(view, code, spans);
+        const auto editions = or_blank(peek<tables::DataStops>(view, keys::series(code)));
+        for (const wire::DataStop& stop : editions->stops()) {
+            spans.push_back({stop.from_ms(), stop.until_ms()});
+        }
     }
     return std::max(of_older_licences, end_after({longest.start_ms, end}, std::move(spans)));
 }
