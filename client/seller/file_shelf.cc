@@ -190,8 +190,7 @@ Result<OfferedFile> FileShelf::open(const std::string& asset, const std::string&
             refusal = opened.error();
         }
     }
-    return look_through(*list, asset) ? fail(Code::kFileNotReady)
-                                      : tl::unexpected(std::move(refusal));
+    return look_through(*list, asset) ? fail(Code::kFileNotReady) : tl::unexpected(refusal);
 }
 
 ListedPlaces FileShelf::places_of(const std::string& asset) {

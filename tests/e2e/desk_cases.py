@@ -94,14 +94,11 @@ entrust() {
         --owners-share "$2" --price-min 10.00:CNY --until +100d --as lake-weather
 }
 offices() {
-    until sanquan asset show "$1" --json --as sector-authority | jq -e '.asset.certificate | length > 0'; do
-        sleep 0.5
-        sanquan approve --as sector-authority
-    done
+    sanquan approve "$@" --wait --as sector-authority
     sanquan approve --as secrecy-authority
 }
 a=$(register a); b=$(register b); c=$(register c)
-offices "$c"
+offices "$a" "$b" "$c"
 echo flows > flows.csv
 product() { sanquan sell flows.csv --from "$b" --price "${price:-100.00}:CNY" --term "${term:-30d}" --as platform-company "$@"; }
 refuses 'no grant in force' product --from "$a"
