@@ -7,7 +7,7 @@ import re
 import zipfile
 
 from audited_network import audited_network
-from guarantees.play import AUDITOR, KA, Play, cny, digest
+from guarantees.play import AUDITOR, EX, KA, Play, cny, digest
 from network import expect, wait_for
 
 CYBER = "X-CYBER-SECURITY-AUTHORITY"
@@ -58,11 +58,30 @@ def check_openings(play, case):
     expect("a case cites the named row", table(second, "journal") == [row])
     listed = [one["id"] for one in ask(play, AUDITOR, "case", "list")["cases"]]
     expect(f"both stand above the alerts: {listed}", listed[:2] == [second["id"], case["id"]] and listed[2:])
+    expect("the report shows an alert's id", listed[2] in play.cli("report", "alerts", "--as", AUDITOR).stdout)
     rest = table(play.get(f"/v1/alert-cases?deals=true&cursor={second['id']}"), "cases")
     expect("a page continues below one", [one["id"] for one in rest] == listed[1:])
     play.do(AUDITOR, "end_statement", statement=table(second, "opening")[0]["statement"], reason="a mistake")
     play.network.agreed()
     expect_refusal(play, "NOT_FOUND", "case", "show", second["id"], "--as", AUDITOR)
+
+
+def check_refund(play):
+    owner, seller, buyer = play.member("owner"), play.member("seller", 10_000), play.member("buyer", 10_000)
+    content = digest("refunded")
+    asset = play.asset(owner, content=content)
+    order = play.order(buyer, play.listing(owner, asset, seller, play.operate(owner, asset, seller)))
+    play.do(seller, "deliver", order=order, delivered=content)
+    play.do(buyer, "accept_delivery", order=order, received=content)
+    play.do(EX, "settle_order", order=order)
+    play.do(seller, "refund_order", reference="all", order=order, money=cny(10_000))
+    play.network.agreed()
+    rows = table(ask(play, AUDITOR, "journal", "--asset", asset, "--kind", "settlement,refund"), "journal")
+    case = ask(play, AUDITOR, "case", "open", *(row["id"] for row in rows), "--reason", "refunded")
+    file = str(play.network.directory / "refund.html")
+    saved = ask(play, AUDITOR, "case", "save", case["id"], "-o", file)
+    expect(f"the trade's voucher does not prove its refund: {saved}", (saved["rows"], saved["proven_trades"]) == (2, 1))
+    expect("the file verifies", "signed this case file" in play.cli("verify", file).stdout)
 
 
 def with_rows(page, change):
@@ -127,6 +146,7 @@ def case_file(bin_dir):
         case = ask(play, AUDITOR, "case", "open", "--party", first, "--reason", "a <tip>")
         check_openings(play, case)
         check_referral(play, case, first)
+        check_refund(play)
         check_file(play, case)
 
 

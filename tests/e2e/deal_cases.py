@@ -85,5 +85,13 @@ def deals(bin_dir):
             done = play.cli("get", f"/v1/deals?{query}", "--as", owner, check=False)
             expect(f"{query} is refused: {done.stderr}", done.stderr.startswith("BAD_"))
 
+        odd = play.order(buyer, play.listing(owner, product, maker, grant, price=cny(10_001)), price=cny(10_001))
+        play.do(maker, "deliver", order=odd, delivered=digest(rain + wind))
+        play.do(buyer, "accept_delivery", order=odd, received=digest(rain + wind))
+        play.do(EX, "settle_order", order=odd)
+        parts = [one for one in rows_of(network, "/v1/deals?table=parts") if one["deal"] == odd]
+        expect(f"the owner is rounded up: {parts}", sum(int(one["received"]) for one in parts if one["payee"] == owner) == 5_001)
+        shows(parts, "promised", [one["received"] for one in parts])
+
 
 CASES = [deals]

@@ -108,6 +108,8 @@ refuses 'add up to 10500' product --from "$c"
 price=9.00 refuses 'at least CNY 10.00' product --from "$a"
 term=200d refuses 'ends before' product --from "$a"
 says '至少 25.00%' product --from "$a" --dry-run --lang zh
+preview=$(product --from "$a" --dry-run 2>&1)
+test "${preview#*sold as it is}" = "$preview"
 says 'at least 15.00%' product --from "$a"
 made=$(product --from "$a" --json | jq -er .asset)
 refuses 'not registered with these sources' product --from "$c"

@@ -81,12 +81,15 @@ def save_month(trade: Trade, party: str, month: str, opening: int, closing: int)
 def save_year(trade: Trade, month: str) -> None:
     """The regulator's year has the buyer's cost as its net, in every format."""
     year = month[:4]
+    page = trade.home("regulator") / trade.answer("regulator", "report", "year", year)["page"]
+    expect("the page says that disclosures are missing", "Nobody has made a disclosure" in page.read_text())
     trade.run(SELLER, "attest", "public-disclosure", "--of", trade.id_of(SELLER), "--set", f"year={year}",
               "--set", "revenue=100.00:CNY", "--set", "cost=1.00:CNY", "--file", "rain.csv")
     saved = trade.answer("regulator", "report", "year", year)
     book = open_workbook(trade.home("regulator") / saved["workbook"])
     for title in ("Turnover", "Months", "Sectors", "Top sellers", "Top buyers"):
         expect(f"{title}: {book[title]}", columns(book[title], "Trades", "Value", "Refunded", "Net") == [(2, 1500, 53, 1447)])
+    expect("it misses none now", "Nobody has made a disclosure" not in page.read_text())
     expect("the page has four charts", (trade.home("regulator") / saved["page"]).read_text().count("<figure>") == 4)
     expect("a member hears what is hidden", any("hidden" in note for note in trade.answer(BUYER, "report", "year", year)["notes"]))
     for outside in ("2001", "2099", month):

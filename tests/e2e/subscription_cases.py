@@ -66,6 +66,8 @@ def prove_right(trade: Trade, asset: str) -> None:
 
     expect("the subscriber may use the newest edition", ask() == (4, "OK"))
     expect("but not one that has yet to appear", ask("--edition", "5") == (5, "EDITION_UNKNOWN"))
+    own = trade.run(SELLER, "trace", asset, "--holder", trade.id_of(SELLER)).stdout
+    expect(f"the proof claims only a registration: {own}", "was registered as an owner of this asset" in own)
 
 
 def inspect_before_owning(trade: Trade, asset: str) -> None:

@@ -34,6 +34,9 @@ def copies(market, stranger):
     file.write_text("rain")
     copy = market.do(stranger, "register_asset", **market.registration(stranger, content=digest("rain")))
     market.shows(["trace", str(file), "--as", market.owner], "These bytes are edition 1 of Rain", f"({copy}), and has no title")
+    text = market.shows(["trace", copy, "--as", stranger], f"({copy}), and has no title")
+    expect(f"a copy's code leads to the original first: {text}", text.startswith("These bytes are edition 1 of Rain"))
+    expect("an original's code needs no matches", "content" not in market.answer("trace", market.source, "--as", market.owner))
     expect("only the owner is told", [notices(market, one, "copied") for one in (market.owner, market.buyer)] == [[copy], []])
     file.write_text("rain ")
     for subject, reason in ((str(file), "every byte"), ("missing.csv", "is not a file")):
@@ -62,6 +65,8 @@ def gifts(market, friend):
 def check_trace(market):
     stranger = market.member("copier")
     income(market)
+    market.shows(["trace", market.product, "--as", market.buyer], "(hidden)")
+    market.shows(["trace", "--help"], "  sanquan trace rain.csv --holder")
     for reader in ([], ["--as", stranger]):
         text = market.shows(["trace", market.source, *reader], "Whether others hold it is hidden", "deals of others are hidden")
         expect(f"a stranger sees neither holders nor money: {text}", market.buyer not in text and "CNY" not in text)

@@ -10,7 +10,6 @@
 #include "client/cli/books/year_charts.h"
 #include "client/cli/desk/table_query.h"
 #include "client/import/trades/cell_words.h"
-#include "client/support/answer.h"
 #include "client/support/reader.h"
 #include "client/support/visible.h"
 #include "ledger/base/number.h"
@@ -63,6 +62,11 @@ void add_year_sheets(const Context& context, const api::Tables& answer, MonthPag
             continue;
         }
         sheet.name = answer.name() + '/' + sheet.name;
+        if (sheet.name == "disclosure/disclosures" && sheet.rows.empty()) {
+            page.notes.emplace_back(context.say(
+                "Nobody has made a disclosure, so there is no declared revenue to compare.",
+                "尚无机构作出年度披露，故没有可对比的申报收入。"));
+        }
         if (!context.chinese && kTitles.contains(sheet.name)) {
             sheet.title = kTitles.at(sheet.name);
         }
@@ -102,7 +106,8 @@ Result<api::Tables> load_year(Context& context, const YearFlags& flags, MonthPag
     end = std::to_string(market.height());
     std::vector<api::Tables> trends;
     for (const auto& total : market.tables().front().rows()) {
-        if (const std::string currency = member_text(total.json(), "currency"); !currency.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto money, api::Money::read(total.json()));
+        if (const std::string currency = money.currency(); !currency.empty()) {
             SANQUAN_TRY_ASSIGN(trends.emplace_back(),
                                load("market-trend", {{"currency", currency}, {"step", "month"}}));
         }
@@ -141,8 +146,7 @@ books::ReportSheet year_notes(const Context& context, const api::Tables& market,
         context.say("One node computed these figures. The page leaves out empty tables and ids, "
                     "which the workbook has.",
                     "以上数据由单个节点计算。打印页不含空表和编号，完整内容见工作簿。"));
-    notes.push_back(
-        context.say("State root: {0}", "状态根：{0}", member_text(market.json(), "state_root")));
+    notes.push_back(context.say("State root: {0}", "状态根：{0}", market.state_root()));
     books::ReportSheet sheet{
         "year/notes", context.say("Notes", "编制说明"), {{"note", context.say("Note", "说明")}}};
     for (const std::string& note : notes) {

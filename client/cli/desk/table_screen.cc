@@ -228,9 +228,10 @@ class TableScreen {
         }
         const std::string separator = '\n' + std::string(2 + kLabelWidth, ' ');
         for (const ScreenColumn& column :
-             chosen({"rule", "time", "asset", "sector", name_ == "waiting" ? "" : "party",
-                     row.contains("party") ? "" : "parties", "amount", "compared", "span_ms",
-                     "threshold", "deadline", "transactions", "command"})) {
+             chosen({name_ == "alerts" ? "id" : "", "rule", "time", "asset", "sector",
+                     name_ == "waiting" ? "" : "party", row.contains("party") ? "" : "parties",
+                     "amount", "compared", "span_ms", "threshold", "deadline", "transactions",
+                     "command"})) {
             if (const std::string value = cell(row, column, separator); !value.empty()) {
                 const std::size_t used = std::min(display_width(column.heading), kLabelWidth - 1);
                 all.append("  ").append(column.heading).append(kLabelWidth - used, ' ');

@@ -25,13 +25,39 @@ struct TraceFlags {
     RightQuestion question;
 };
 
+// Anybody can register another's bytes, so the owners of such an asset must not be shown alone.
+Status add_matches_unless_original(client::LedgerClient& ledger, bool is_member,
+                                   FoundAsset& found) {
+    const auto entry = api::Asset::read(get_page(ledger, "/v1/assets/" + found.code));
+    if (!entry &&
+        (entry.error().code == Code::kNotFound || entry.error().code == Code::kForbidden)) {
+        return {};
+    }
+    SANQUAN_TRY(entry);
+    const auto asset = entry->asset();
+    // The search reads all assets, so a known original skips it. Only members are told of a copy here.
+    if (asset.content().empty() ||
+        (is_member && !asset.certificate().empty() && !entry->has_copy())) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto content, api::ContentMatches::read(get_page(
+                                               ledger, "/v1/contents/" + asset.content())));
+    for (const auto& match : content.matches()) {
+        if (match.asset() == found.code && match.standing() == "original") {
+            return {};
+        }
+    }
+    found.content = content;
+    return {};
+}
+
 Status run_trace(Context& context, const TraceFlags& flags) {
     RightQuestion question = flags.question;
     SANQUAN_TRY_ASSIGN(const Bytes salt,
                        flags.salt.empty() ? Result<Bytes>(Bytes()) : parse_salt(flags.salt));
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, question.as));
-    SANQUAN_TRY_ASSIGN(const FoundAsset found, find_meant_asset(context, ledger, flags.subject,
-                                                                !question.as.empty(), salt));
+    SANQUAN_TRY_ASSIGN(FoundAsset found, find_meant_asset(context, ledger, flags.subject,
+                                                          !question.as.empty(), salt));
     if (!parse_asset_code(found.code)) {
         return fail(Code::kBadRequest,
                     context.say("{0} is not a file, an asset's code or a fingerprint",
@@ -46,6 +72,9 @@ Status run_trace(Context& context, const TraceFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(auto answer, get_page(ledger, "/v1/assets/" + found.code + "/trace"));
     SANQUAN_TRY_ASSIGN(const auto trace, api::Trace::read(answer));
+    if (!found.content) {
+        SANQUAN_TRY(add_matches_unless_original(ledger, !question.as.empty(), found));
+    }
     std::string text;
     if (found.content) {
         answer["content"] = found.content->json();
@@ -65,8 +94,8 @@ void add_trace_command(Subcommand& app, Context& context) {
         app.add_command("trace", "Show whose data this is, who holds it and what it earned",
                         "追溯数据的归属、去向、持有方与收益",
                         "sanquan trace rain.csv --as lake-weather\n"
-                        "sanquan trace rain.csv --holder lake-ferry --at 2026-12-15 -o proof.html "
-                        "--as lake-weather");
+                        "  sanquan trace rain.csv --holder lake-ferry --at 2026-12-15 "
+                        "-o proof.html --as lake-weather");
     command->add_options({
         {"subject", &flags->subject, "A file, an asset's code or a fingerprint",
          "文件、资产编码或指纹", mandatory()},

@@ -226,7 +226,10 @@ std::vector<std::string> case_account(const Context& context, const api::Tables&
 }
 
 bool shows_row(const VerifiedTrade& trade, const boost::json::object& row) {
-    return trade.terms && trade.asset == member_text(row, "asset") &&
+    // An order and its full refund have the same parties and sum as the trade, but the voucher proves neither.
+    const std::string kind = member_text(row, "kind");
+    return (kind == "sale" || kind == "settlement" || kind == "paid-use") && trade.terms &&
+           trade.asset == member_text(row, "asset") &&
            trade.terms->seller.id == member_text(row, "seller") &&
            trade.terms->buyer.id == member_text(row, "buyer") &&
            trade.currency == member_text(row, "currency") &&

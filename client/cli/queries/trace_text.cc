@@ -164,9 +164,13 @@ struct TraceScreen {
             rows.push_back({time.substr(0, time.find(' ')), visible(deal.asset()),
                             party(deal.buyer()), price(deal)});
             const auto income = deal.income();
+            // A reader who sees all deals finds no income only where there was none.
+            const bool is_unpaid =
+                !trace.deals_hidden() || deal.kind() == "free" || deal.kind() == "exchange";
+            const std::string absent = is_unpaid ? "" : context.say("(hidden)", "（不可见）");
             for (const auto& sum :
                  {income.promised(), income.received(), income.held(), income.returned()}) {
-                rows.back().push_back(deal.has_income() ? money(sum) : "");
+                rows.back().push_back(deal.has_income() ? money(sum) : absent);
             }
         }
         std::string text = first_rows(std::move(rows));

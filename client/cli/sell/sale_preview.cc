@@ -387,7 +387,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
                                                  : context.say("taken", "接受"));
     }
     const api::Stage stage = sale.way.asset.stage();
-    if (stage != api::Stage::kProcessed && stage != api::Stage::kTraded &&
+    if (sale.sources.empty() && stage != api::Stage::kProcessed && stage != api::Stage::kTraded &&
         stage != api::Stage::kApplied && sale.options.source.text != "PERSONAL_DATA") {
         lines.emplace_back(context.say("processing", "处理加工"),
                            context.say("none: the data is sold as it is", "无：数据按原样出售"));

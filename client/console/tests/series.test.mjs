@@ -136,6 +136,7 @@ test('the owner traces a file to its edition, its holder and its money, which a 
   await card('deals')
     .getByRole('row', { name: /Lake Ferry ¥300.00/ })
     .waitFor();
+  await seller.sees('payments before any refunds');
   await readsWell(seller, 'series-trace');
   const visitor = await stage.open(`#/trace/${code}`);
   await visitor.getByText('Whether others hold it is hidden from you').waitFor();

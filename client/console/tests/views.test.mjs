@@ -187,3 +187,12 @@ test('a long list turns its pages and exports all of them', async () => {
   const csv = await readFile(await saved(list.getByRole('button', { name: 'Export' })), 'utf8');
   assert.equal(new Set(csv.split('\n').filter((line) => line.includes('settle_order'))).size, 1020);
 });
+
+test('the trace of a copy names its original', async () => {
+  const { content } = (await cli(['get', `/v1/assets/${source}`, '--as', owner])).asset;
+  const copy = await act(buyer, 'register_asset', await stage.play('registration', [buyer], { content }));
+  await visit(`#/trace/${copy}`);
+  const matches = page.locator('[data-test=matches]');
+  await matches.getByText('Copy without a title').waitFor();
+  await matches.locator('.row').first().getByText(HOSTILE).waitFor();
+});

@@ -85,9 +85,13 @@ class Promises {
                 sum.role == Entry::kShare ? weights_of(sum.payee, payees) : Weights{{"", 0}};
             const Sum written = written_points(sum);
             const Weights points = written > 0 ? spread(written, weights) : weights;
+            // The ledger rounds a share either way, and may round up for each source. That keeps the promise.
+            const Sum excess = (sum.received * kAllPoints) - (price * total_weight(points));
+            const bool is_kept =
+                excess > -kAllPoints && excess < kAllPoints * static_cast<Sum>(points.size());
             for (const auto& [source, amount] : spread(sum.received, weights)) {
                 // The seller, and whoever has no stated share, is promised what the others leave.
-                const Sum promised = points.at(source) == 0 || sum.payee == deal_.seller
+                const Sum promised = is_kept || points.at(source) == 0 || sum.payee == deal_.seller
                                          ? amount
                                          : price * points.at(source) / kAllPoints;
                 parts.push_back({sum.payee, sum.role, source, amount,

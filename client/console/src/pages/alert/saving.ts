@@ -11,6 +11,7 @@ import {
   caseDigest,
   casePart,
   caseRows,
+  isTradeRow,
   showsRow,
   verifyCase,
   verifyRows,
@@ -46,7 +47,7 @@ async function proofsOf(answer: CaseAnswer): Promise<string> {
   for (const row of caseRows(answer)) {
     if (!parts.has(row.transaction))
       parts.set(row.transaction, casePart('receipt', await prove(`receipt/${row.transaction}`)));
-    if (!['sale', 'settlement', 'paid-use'].includes(row.kind)) continue;
+    if (!isTradeRow(row)) continue;
     const voucher = await prove('trade', { id: row.id }).catch((error) =>
       error instanceof Problem && ['UNSUPPORTED', 'NOT_FOUND'].includes(error.code) ? undefined : Promise.reject(error),
     );

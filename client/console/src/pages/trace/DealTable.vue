@@ -4,7 +4,7 @@ import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { AssetName, NoticeBar, PartyName, date, explain, money, partyName, t } from '../../frame';
 import SomeOf from '../../shared/lists/SomeOf.vue';
-import { hiddenText, priceText } from './words';
+import { hiddenText, noIncomeText, priceText } from './words';
 
 defineProps<{ trace: api.Trace }>();
 const sums = computed(() => ({
@@ -38,7 +38,7 @@ const sums = computed(() => ({
               <td><PartyName :id="deal.buyer" />{{ deal.buyer ? '' : hiddenText() }}</td>
               <td class="sum">{{ priceText(deal) }}</td>
               <td v-for="(_, name) in sums" :key="name" class="sum">
-                {{ deal.income ? money(deal.income[name]) : '–' }}
+                {{ deal.income ? money(deal.income[name]) : noIncomeText(trace, deal) }}
               </td>
             </tr>
           </tbody>

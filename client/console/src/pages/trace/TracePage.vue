@@ -2,7 +2,7 @@
 // Whose data is this, where did it go, and what did it earn? The address names an asset or a fingerprint.
 import type { api } from '@sanquan/client';
 import { computed, ref } from 'vue';
-import { AssetName, LoadState, NoticeBar, editionText, get, go, link, route, t, useLoad, word } from '../../frame';
+import { AssetName, LoadState, NoticeBar, editionText, get, go, link, me, route, t, useLoad, word } from '../../frame';
 import OwnerList from '../../shared/assets/OwnerList.vue';
 import FileDigest from '../../shared/forms/FileDigest.vue';
 import TraceView from './TraceView.vue';
@@ -11,9 +11,20 @@ import { standingText } from './words';
 const subject = route.id;
 const typed = ref(subject);
 const isFingerprint = /^[0-9a-f]{64}$/i.test(subject);
-const content = useLoad(async () =>
-  isFingerprint ? await get<api.ContentMatches>(`/v1/contents/${subject.toLowerCase()}`) : undefined,
-);
+
+// Anybody can register another's bytes, so the owners of such an asset must not be shown alone.
+async function fingerprintUnlessOriginal(): Promise<string | undefined> {
+  if (!subject) return undefined;
+  const { asset, copy } = await get<api.Asset>(`/v1/assets/${encodeURIComponent(subject)}`);
+  // Only members are told that a certified asset is a copy.
+  return me.value && asset.certificate && !copy ? undefined : asset.content;
+}
+
+const content = useLoad(async () => {
+  const fingerprint = isFingerprint ? subject.toLowerCase() : await fingerprintUnlessOriginal();
+  const found = fingerprint ? await get<api.ContentMatches>(`/v1/contents/${fingerprint}`) : undefined;
+  return found?.matches.some((one) => one.asset === subject && one.standing === 'original') ? undefined : found;
+});
 const code = computed(() =>
   isFingerprint ? content.data?.matches.find((one) => one.standing === 'original')?.asset : subject,
 );
@@ -36,7 +47,7 @@ const code = computed(() =>
         <button class="button primary" type="submit">{{ t('追溯', 'Trace') }}</button>
       </form>
     </section>
-    <section v-if="isFingerprint" class="card" data-test="matches">
+    <section v-if="isFingerprint || content.data || content.error" class="card" data-test="matches">
       <h2>{{ t('文件归属', 'Whose file it is') }}</h2>
       <LoadState :of="content">
         <div v-for="one in content.data?.matches" :key="one.asset" class="row">

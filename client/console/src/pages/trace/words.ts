@@ -24,6 +24,9 @@ export const basisText = (basis: string) =>
     cancelled: t('已取消', 'cancelled'),
   })[basis] ?? basis;
 
+export const noIncomeText = (trace: api.Trace, { kind }: api.TracedDeal) =>
+  !trace.deals_hidden || ['free', 'exchange'].includes(kind) ? '–' : hiddenText();
+
 export function priceText({ kind, price }: api.TracedDeal): string {
   if (['free', 'cancelled', 'exchange'].includes(kind) || (kind === 'per-use' && !price)) return basisText(kind);
   return price ? money(price) : hiddenText();

@@ -95,8 +95,8 @@ onMounted(reset);
     <span class="muted">
       {{
         t(
-          '实线为授权，虚线为付款。点击方框或用方向键查看详情。',
-          'Solid arrows are grants, and dashed ones are payments. Click a box or use the arrow keys for details.',
+          '实线为授权，虚线为付款（未扣除退款）。点击方框或用方向键查看详情。',
+          'Solid arrows are grants, and dashed ones are payments before any refunds. Click a box or use the arrow keys for details.',
         )
       }}
     </span>

@@ -40,7 +40,7 @@ function groupBy<T, K>(items: T[], keyOf: (item: T) => K): Map<K, T[]> {
   return groups;
 }
 
-/** The prices that the reader may see, with one sum for each currency. */
+/** The prices that the reader may see, before any refunds, with one sum for each currency. */
 export function totals(trades: api.Trade[]): Money[] {
   const prices = trades.flatMap((trade) => trade.price ?? []);
   return [...groupBy(prices, (price) => price.currency)].map(([currency, group]) => ({

@@ -52,7 +52,11 @@ function insist(holds: unknown, why: string): asserts holds {
   if (!holds) throw Object.assign(new Error(why), { code: 'PROOF_INVALID' });
 }
 
+/** An order and its full refund have the same parties and sum as the trade, but the voucher proves neither. */
+export const isTradeRow = ({ kind }: CitedRow) => ['sale', 'settlement', 'paid-use'].includes(kind);
+
 export const showsRow = ({ asset, seller, buyer, price }: Trade, row: CitedRow) =>
+  isTradeRow(row) &&
   !!seller &&
   asset === row.asset &&
   seller.id === row.seller &&
