@@ -91,6 +91,7 @@ class Examples:
 
 def parties(cli):
     cli.run("org", "register")
+    cli.run("org", "rename")
     cli.network.cli("key", "new", "X-CITY-BUREAU")
     cli.run("org", "claim")
     member_key = cli.answer(["key", "new", "X-NEW-MEMBER"])["key_id"]
@@ -100,6 +101,7 @@ def parties(cli):
     new_key(cli)
     cli.run("org", "issue-money")
     cli.run("org", "redeem-money")
+    debt(cli)
     cli.ids["MANDATE"] = cli.run("org", "grant-mandate")["subject"]
     cli.run("org", "revoke-mandate")
     cli.run("govern", "pilot-sector")
@@ -108,9 +110,20 @@ def parties(cli):
     cli.run("govern", "threshold")
     form = cli.network.directory / "form.json"
     form.write_text(json.dumps(cli.answer(["forms", "show", "inspection"])))
-    for command in ("require", "code-list", "form", "policy"):
+    for command in ("require", "code-list", "form", "policy", "holidays"):
         cli.run("govern", command, **{"form.json": str(form)})
     cli.run("attest", **{"decision.pdf": str(form)})
+
+
+def debt(cli):
+    """The bank corrects a credit that was partly spent, and the next deposit repays that part."""
+    debtor = {"informatisation-authority": "platform-company"}
+    cli.run("org", "issue-money", **debtor, **{"booking-1": "mistake"})
+    cli.run("org", "redeem-money", **debtor, **{"booking-2": "spent"})
+    cli.network.cli("bank", "correct", "--reference", "mistake", "--money", "500.00:CNY", "--reason", "wrong member",
+                    "--as", "settlement-bank", "--also", "data-exchange")
+    cli.run("org", "issue-money", **debtor, **{"booking-1": "deposit"})
+    cli.run("org", "settle-debt")
 
 
 def new_key(cli):

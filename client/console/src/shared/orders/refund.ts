@@ -33,7 +33,8 @@ async function isUsed(reference: string): Promise<boolean> {
 /** A colleague or a program may have made this refund already, so the same sum goes back again only on request. */
 function repeatGuard(order: string, currency: string) {
   const [repeated, fresh] = [ref<string>(), makeReference()];
-  const spellings = ({ price }: Answers) => references.refund(order, parseMoney(price, currency)?.amount ?? '', currency);
+  const spellings = ({ price }: Answers) =>
+    references.refund(order, parseMoney(price, currency)?.amount ?? '', currency);
   const field: Field = {
     name: 'again',
     label: t('再次退还相同金额', 'Pay it a second time'),
