@@ -22,6 +22,7 @@
     SANQUAN_INSTANCE class std::vector<__VA_ARGS__>; \
     SANQUAN_INSTANCE __VA_ARGS__& std::vector<__VA_ARGS__>::emplace_back(__VA_ARGS__&&)
 
+// NOLINTBEGIN(bugprone-std-namespace-modification): only a quick build with gcc reads this, and libstdc++ allows it.
 SANQUAN_INSTANCE class std::basic_string<char>;
 SANQUAN_INSTANCE class std::basic_string_view<char>;
 SANQUAN_INSTANCE std::string::basic_string(const char*, const std::allocator<char>&);
@@ -42,3 +43,4 @@ SANQUAN_INSTANCE class std::map<std::string, std::string>;
 SANQUAN_INSTANCE class std::map<std::string, std::uint64_t>;
 SANQUAN_INSTANCE class std::optional<std::string>;
 SANQUAN_INSTANCE class std::optional<std::uint64_t>;
+// NOLINTEND(bugprone-std-namespace-modification)
