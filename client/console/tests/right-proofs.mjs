@@ -49,7 +49,7 @@ export async function rightProofs(t, stage, page, verdict, { owner, seller, buye
     assert.match((await cli('trace', asset, '--holder', buyer, '--as', friend)).stderr, /FORBIDDEN/);
     assert.match((await cli('trace', asset, '--holder', 'X-MISSPELT', '--as', owner)).stderr, /NOT_FOUND/);
     assert.match((await cli('trace', asset, '--holder', buyer, '--at', 'tomorrow', '--as', owner)).stderr, /future/);
-    assert.match((await trace(owner)).sentence, /could use .* It was an owner/);
+    assert.match((await trace(owner)).sentence, /could use .* It was registered as an owner/);
   });
 
   await t.test('it follows the term and the revocation, and cannot be edited into its opposite', async () => {
