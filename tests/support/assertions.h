@@ -42,13 +42,13 @@ template <typename Value>
 struct Left {
     const Value& left;
 
-#define SANQUAN_RELATION(relation)                      \
-    template <typename Right>                           \
-    Outcome operator relation(const Right& right) {     \
-        return {static_cast<bool>(left relation right), \
-                {&left, show<Value>},                   \
-                #relation,                              \
-                {&right, show<Right>}};                 \
+#define SANQUAN_RELATION(relation)                                \
+    template <typename Right>                                     \
+    Outcome operator relation(const Right& right) {               \
+        return {static_cast<bool>(left relation right),           \
+                {static_cast<const void*>(&left), show<Value>},   \
+                #relation,                                        \
+                {static_cast<const void*>(&right), show<Right>}}; \
     }
     SANQUAN_RELATION(==)
     SANQUAN_RELATION(!=)
@@ -60,13 +60,22 @@ struct Left {
 
     // One function for literals of every length.
     Outcome operator==(const char* right) {
-        return {left == right, {&left, show<Value>}, "==", {right, show_characters}};
+        return {left == right,
+                {static_cast<const void*>(&left), show<Value>},
+                "==",
+                {right, show_characters}};
     }
     Outcome operator!=(const char* right) {
-        return {left != right, {&left, show<Value>}, "!=", {right, show_characters}};
+        return {left != right,
+                {static_cast<const void*>(&left), show<Value>},
+                "!=",
+                {right, show_characters}};
     }
 
-    operator Outcome() { return {static_cast<bool>(left), {&left, show<Value>}, nullptr, {}}; }
+    operator Outcome() {
+        return {
+            static_cast<bool>(left), {static_cast<const void*>(&left), show<Value>}, nullptr, {}};
+    }
 };
 
 #pragma GCC diagnostic pop
