@@ -7,6 +7,7 @@
 #include <optional>
 
 #include "client/lib/ledger_client.h"
+#include "client/seller/samples.h"
 #include "client/support/visible.h"
 #include "ledger/base/number.h"
 
@@ -205,6 +206,24 @@ Status check_service(const DownloadPlan& plan, const Bytes& content) {
     return ask_while_busy(plan, [&](const TransferHooks& hooks) {
         return plan.link->transfer(plan.service, request, hooks);
     });
+}
+
+Result<Bytes> download_sample(const DownloadPlan& plan) {
+    client::HttpRequest request;
+    request.target = std::string(seller::kSamplesPath) + client::percent_encode(plan.what.asset);
+    Bytes sample;
+    const auto keep = [&sample](ByteView piece) -> Status {
+        if (piece.size() > seller::kSampleBytesMax - sample.size()) {
+            return fail(Code::kSellerAnswerInvalid, "the sample is too large");
+        }
+        sample.append(piece);
+        return {};
+    };
+    const auto ask = [&](const TransferHooks& hooks) {
+        return plan.link->transfer(plan.service, request, {hooks.on_head, keep, hooks.on_tick});
+    };
+    SANQUAN_TRY(ask_while_busy(plan, ask));
+    return sample;
 }
 
 Status request_delivery(const DownloadPlan& plan) {

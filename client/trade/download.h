@@ -55,6 +55,9 @@ Status download(const DownloadPlan& plan, Receiver& receiver);
 // Whether the service answers and has the asset's file. It signs nothing, so it can be asked before paying.
 Status check_service(const DownloadPlan& plan, const Bytes& content);
 
+// The bytes that the service gives as the asset's sample. The caller checks their digest.
+Result<Bytes> download_sample(const DownloadPlan& plan);
+
 // Has the service record the delivery of an order for calls, which comes with no file.
 Status request_delivery(const DownloadPlan& plan);
 

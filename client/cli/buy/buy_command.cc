@@ -3,6 +3,7 @@
 #include <string>
 
 #include "client/cli/buy/commands.h"
+#include "client/cli/buy/description_text.h"
 #include "client/cli/buy/folder_dialogue.h"
 #include "client/cli/buy/holding_text.h"
 #include "client/cli/buy/purchase_dialogue.h"
@@ -20,10 +21,11 @@ namespace sanquan::cli::buy {
 namespace {
 
 std::string result_text(Context& context, const PurchaseFlags& flags,
-                        const trade::PurchaseReport& report, const ChainId& chain) {
+                        const trade::PurchaseReport& report, const ChainId& chain,
+                        const std::string& agreeing_lines) {
     const trade::Order& order = report.order;
     if (report.proven) {
-        return (report.fills_folder ? "" : output_line(context, report.file)) +
+        return (report.fills_folder ? "" : output_line(context, report.file) + agreeing_lines) +
                context.say(
                    "{0}\nThe voucher is saved. Anybody can check it:\n    sanquan verify {1} "
                    "--genesis-digest {2}\n",
@@ -33,8 +35,12 @@ std::string result_text(Context& context, const PurchaseFlags& flags,
                    visible(shell_word(report.voucher.string())), chain.hex()) +
                (report.was_settled ? order_advice(context, flags, order) : "");
     }
+    if (order.status() == wire::DELIVERED && !report.check.differences.empty()) {
+        return output_line(context, report.file) + misdescription_advice(context, flags, order);
+    }
     if (order.status() == wire::DELIVERED) {
-        return output_line(context, report.file) + acceptance_advice(context, flags, order) + '\n' +
+        return output_line(context, report.file) + agreeing_lines +
+               acceptance_advice(context, flags, order) + '\n' +
                complaint_advice(context, flags, order);
     }
     return order_advice(context, flags, order);
@@ -88,7 +94,10 @@ Status run_buy(Context& context, PurchaseFlags& flags, trade::Buyer& buyer) {
         return explain_failure(context, buyer, flags, report);
     }
     boost::json::object result = result_json(flags, report);
-    std::string text = result_text(context, flags, report, buyer.chain().id);
+    std::string text =
+        result_text(context, flags, report, buyer.chain().id,
+                    tell_of_check(context, report.check,
+                                  report.fills_folder ? flags.out : report.file, result));
     if (report.proven && !report.order.buys_ownership()) {
         const std::string& asset = report.order.record.asset();
         if (report.fills_folder) {
@@ -128,9 +137,13 @@ void add_buy(Subcommand& app, Context& context) {
           "挂牌编号，见 `sanquan market search`；也可填本方待完成的订单（含所有权订单）",
           mandatory()}});
     add_file_flags(*command, context, *flags, *flags, flags->purpose);
-    command->add_options({{"--inspect", &flags->inspect,
-                           "Stop before accepting, so that you can open the file first",
-                           "在验收前停止，以便先查看文件"}});
+    command->add_options(
+        {{"--inspect", &flags->inspect,
+          "Stop before accepting, so that you can open the file first",
+          "在验收前停止，以便先查看文件"},
+         {"--accept-anyway", &flags->accept_anyway,
+          "Accept even a file that differs from its signed inspection or its sample",
+          "即使文件与已签署的检查结果或样例不符，仍予验收", not_with("--inspect")}});
     command
         ->add_option(
             "--complain", flags->complaint,

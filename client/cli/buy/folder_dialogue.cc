@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "client/cli/buy/description_text.h"
 #include "client/cli/buy/holding_text.h"
 #include "client/cli/buy/purchase_dialogue.h"
 #include "client/cli/buy/terminal_buyer.h"
@@ -74,15 +75,18 @@ void FolderDialogue::on_edition(trade::EditionEvent event, const trade::Edition&
     const wire::EditionRecord& record = edition.record;
     const auto [name, text] = edition_event_words(context_, event, record, visible(file.string()));
     warnings_.clear();
-    announce({{"event", name},
-              {"asset", record.asset()},
-              {"edition", record.number()},
-              {"replaces", record.replaces()},
-              {"date", record.date()},
-              {"note", record.note()},
-              {"content", to_hex(record.content())},
-              {"file", file.string()}},
-             text);
+    boost::json::object told{{"event", name},
+                             {"asset", record.asset()},
+                             {"edition", record.number()},
+                             {"replaces", record.replaces()},
+                             {"date", record.date()},
+                             {"note", record.note()},
+                             {"content", to_hex(record.content())},
+                             {"file", file.string()}};
+    const std::string promise = event == trade::EditionEvent::kReceived
+                                    ? tell_of_fetched_edition(context_, buyer_, edition, file, told)
+                                    : "";
+    announce(std::move(told), promise.empty() ? text : text + "\n  " + promise);
 }
 
 // The limit was the user's answer, so nothing is asked.

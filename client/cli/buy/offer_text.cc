@@ -4,6 +4,7 @@
 
 #include "client/cli/buy/holding_text.h"
 #include "client/cli/queries/call_price.h"
+#include "client/cli/queries/content_text.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/cli/queries/vat_text.h"
 #include "client/cli/shell/record_text.h"
@@ -21,7 +22,10 @@ std::string term_text(const Context& context, const trade::Offer& offer, const c
 }
 
 std::string offer_text(const Context& context, const trade::Offer& offer) {
-    std::string text;
+    // A sealed order gets the registered file, which may not be the edition that the listing describes.
+    const bool is_described =
+        !offer.calls && offer.about.inspections().file() == to_hex(offer.content);
+    std::string text = is_described ? product_content_text(context, offer.about.json()) : "";
     const auto add = [&](std::string_view field, const std::string& value) {
         if (!value.empty()) {
             text += fmt::format("  {0}: {1}\n", field_label(context, field), value);

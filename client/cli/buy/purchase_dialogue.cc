@@ -134,6 +134,9 @@ Status explain_failure(Context& context, trade::Buyer& buyer, const PurchaseFlag
                    ? trade::with_advice(error, agreeing_advice(context, flags, report.offer))
                    : report.outcome;
     }
+    if (error.code == Code::kNotAsDescribed && !report.check.differences.empty()) {
+        return trade::with_advice(error, misdescription_advice(context, flags, report.order));
+    }
     if (error.code == Code::kAccessUseNeeded && report.order.status() != wire::SETTLED) {
         return trade::with_advice(error, order_advice(context, flags, report.order) + "\n  " +
                                              unpaid_fee_advice(context, flags, report.order));

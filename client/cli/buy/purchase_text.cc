@@ -191,6 +191,14 @@ std::string acceptance_advice(const Context& context, const PurchaseFlags& flags
                        continuing_command(context, flags, order));
 }
 
+std::string misdescription_advice(Context& context, const PurchaseFlags& flags,
+                                  const trade::Order& order) {
+    return complaint_advice(context, flags, order) +
+           context.say("\n  To accept the file all the same:\n    {0} --accept-anyway",
+                       "\n  如仍愿验收该文件：\n    {0} --accept-anyway",
+                       continuing_command(context, flags, order));
+}
+
 std::string order_advice(Context& context, const PurchaseFlags& flags, const trade::Order& order) {
     const std::string id = visible(order.id());
     const std::string command = continuing_command(context, flags, order);

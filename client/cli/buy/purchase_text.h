@@ -42,6 +42,10 @@ std::string agreeing_advice(const Context& context, const PurchaseFlags& flags,
 std::string acceptance_advice(const Context& context, const PurchaseFlags& flags,
                               const trade::Order& order);
 
+// For a file that is not as described: how to complain, and how to accept it all the same.
+std::string misdescription_advice(Context& context, const PurchaseFlags& flags,
+                                  const trade::Order& order);
+
 // For an open order that was placed without the fee for its first download.
 std::string unpaid_fee_advice(const Context& context, const BuyerFlags& flags,
                               const trade::Order& order);

@@ -10,6 +10,7 @@
 #include "client/api/answers.h"
 #include "client/cli/queries/answer_text.h"
 #include "client/cli/queries/commands.h"
+#include "client/cli/queries/content_text.h"
 #include "client/cli/queries/edition_text.h"
 #include "client/cli/queries/order_text.h"
 #include "client/cli/queries/steps_text.h"
@@ -81,6 +82,10 @@ Status ask_listing(Context& context, const QueryFlags& flags) {
         return {};
     }
     json::object about = member_object(answer, "about");
+    if (!member_object(answer, "listing").contains("calls")) {
+        std::cout << product_content_text(context, about);
+    }
+    about.stable_erase("inspections");
     const std::string product = take_product_lines(context, about);
     json::object records = answer;
     records["about"] = std::move(about);

@@ -14,7 +14,7 @@
 #include "client/trade/buy/agreed_price.h"
 #include "client/trade/buy/edition_folder.h"
 #include "client/trade/buy/holding.h"
-#include "client/trade/buy/inspection.h"
+#include "client/trade/buy/ordered_editions.h"
 #include "client/trade/buy/quote.h"
 #include "client/trade/buy/voucher_file.h"
 #include "ledger/crypto/digest.h"
@@ -245,15 +245,28 @@ class Purchase {
         SANQUAN_TRY(obtain_file());
         SANQUAN_TRY(await_delivery_record());
         SANQUAN_TRY(check_not_ended());
+        if (status() == wire::DELIVERED) {
+            SANQUAN_TRY_ASSIGN(report_.check,
+                               check_delivered_file(buyer_, offer_, order_, target_.out));
+        }
         SANQUAN_TRY(obtain_other_editions());
         if (options_.inspect && status() == wire::DELIVERED) {
             return {};
         }
+        SANQUAN_TRY(options_.accept_anyway ? Status() : check_as_described());
         // The operations stand alone, because an objection may hold the price back although the delivery is accepted.
         if (status() != wire::SETTLED) {
             SANQUAN_TRY(advance_order(buyer_, order_, settling_operations(order_), wire::SETTLED));
         }
         return keep_voucher();
+    }
+
+    Status check_as_described() const {
+        std::string lines;
+        for (const std::string& difference : report_.check.differences) {
+            lines.append(lines.empty() ? "" : "\n  ").append(difference);
+        }
+        return lines.empty() ? Status() : fail(Code::kNotAsDescribed, lines);
     }
 
     // No deposit stays behind to complain about, so all that the price buys must come before the acceptance.
@@ -265,7 +278,7 @@ class Purchase {
             return {};
         }
         if (folder_) {
-            return receive_ordered_editions(buyer_, order_, target_, *folder_);
+            return receive_ordered_editions(buyer_, order_, target_, *folder_, report_.check);
         }
         session_.warn(
             session_.say("This order buys several editions, and only one was checked. A folder as "
@@ -368,10 +381,13 @@ class Purchase {
         if (error.code != Code::kUnreachable && error.code != Code::kTimeout) {
             std::ignore = reload_order(buyer_, order_);
         }
-        if (error.code == Code::kWrongContent && status() == wire::DELIVERED &&
+        const bool is_misdescribed =
+            error.code == Code::kNotAsDescribed && !report_.check.complaint.empty();
+        if ((error.code == Code::kWrongContent || is_misdescribed) && status() == wire::DELIVERED &&
             buyer_.ledger.time() <= order_.complaint_deadline &&
             listener_.wants_complaint(order_, error)) {
-            return complain("the data does not have the registered fingerprint");
+            return complain(is_misdescribed ? report_.check.complaint
+                                            : "the data does not have the registered fingerprint");
         }
         return tl::unexpected(error);
     }

@@ -9,6 +9,7 @@
 #include <optional>
 #include <string>
 
+#include "client/trade/buy/description_check.h"
 #include "client/trade/buy/offer.h"
 #include "client/trade/buy/order.h"
 #include "client/trade/buy/receive.h"
@@ -24,6 +25,7 @@ struct PurchaseOptions : OrderOptions, ReceiveOptions {
     std::string complaint;                 // a reason to complain instead of accepting
     std::filesystem::path voucher;         // empty: beside the file
     bool inspect = false;                  // stop before accepting
+    bool accept_anyway = false;            // even if the file is not as described
     bool order_anyway = false;             // even if the file cannot be downloaded or saved now
     std::shared_ptr<const Offer> earlier;  // the terms that the buyer expects; empty: the listing's
 
@@ -43,6 +45,7 @@ class PurchaseListener : public SealedListener {
     // A failure declines, and ends the purchase with that error.
     virtual Status confirm_order(const Offer& offer) = 0;
     virtual Status confirm_acceptance(const Order& order) = 0;
+    // The error is kWrongContent or kNotAsDescribed.
     virtual bool wants_complaint(const Order& order, const Error& wrong_content) = 0;
 };
 
@@ -58,6 +61,7 @@ struct PurchaseReport {
     bool fills_folder = false;
     std::filesystem::path file;
     std::filesystem::path voucher;
+    DescriptionCheck check;               // of a delivery that was not accepted before this run
     std::optional<VerifiedTrade> proven;  // once the voucher is saved
 };
 

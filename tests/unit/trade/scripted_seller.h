@@ -30,6 +30,7 @@ class ScriptedSeller final : public SellerLink {
     bool records_delivery = true;
     Bytes bytes;                              // the file, or the sealed copy
     std::map<std::uint32_t, Bytes> editions;  // one that is asked for replaces `bytes`
+    Bytes sample;
     std::size_t bytes_per_answer = SIZE_MAX;  // then the line is cut
     std::size_t bytes_left = SIZE_MAX;        // over all answers
     std::chrono::milliseconds pause_per_byte{};
@@ -54,6 +55,10 @@ class ScriptedSeller final : public SellerLink {
         client::HttpResponse response;
         response.status = 200;
         if (request.target.starts_with("/readyz")) {
+            return response;
+        }
+        if (request.target.starts_with("/v1/samples/")) {
+            SANQUAN_TRY(hooks.on_data(sample));
             return response;
         }
         if (!refusals.empty()) {

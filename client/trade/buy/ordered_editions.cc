@@ -1,4 +1,4 @@
-#include "client/trade/buy/inspection.h"
+#include "client/trade/buy/ordered_editions.h"
 
 #include <fmt/core.h>
 
@@ -20,10 +20,26 @@ Status receive_ordered_edition(Buyer& buyer, const Order& order, const ReceiveOp
     return is_present ? file->keep() : receive_file(buyer, target, *file, what, content);
 }
 
+Status check_ordered_edition(Buyer& buyer, const Edition& edition,
+                             const std::filesystem::path& file, DescriptionCheck& all) {
+    SANQUAN_TRY_ASSIGN(const auto told, load_inspections(buyer.ledger, edition.record.asset(),
+                                                         edition.record.content()));
+    SANQUAN_TRY_ASSIGN(const auto check,
+                       check_against_inspection(buyer.session, told.counted(), file));
+    for (const std::string& difference : check.differences) {
+        all.differences.push_back(
+            buyer.session.say("Edition {0}: {1}", "第 {0} 版：{1}", edition.number(), difference));
+    }
+    if (all.complaint.empty()) {
+        all.complaint = check.complaint;
+    }
+    return {};
+}
+
 }  // namespace
 
 Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveOptions& options,
-                                EditionFolder& folder) {
+                                EditionFolder& folder, DescriptionCheck& check) {
     for (std::uint32_t after = 0;;) {
         SANQUAN_TRY_ASSIGN(const EditionPage page,
                            load_editions(buyer, order.record.asset(),
@@ -44,6 +60,7 @@ Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveO
                             buyer.session.say("edition {0}: {1}", "第 {0} 版：{1}",
                                               edition.number(), received.error().context));
             }
+            SANQUAN_TRY(check_ordered_edition(buyer, edition, target.out, check));
         }
         if (page.next <= after) {
             return {};
