@@ -127,6 +127,14 @@ class Market(unittest.TestCase):
                 server.shutdown()
                 self.seller.send({"publish_service": {"address": self.market.service.address, "tls_key": self.market.service.tls_pin}})
 
+    def test_signed_inspections_are_shown(self):
+        told = self.buyer.assets.inspections(self.rain.asset)
+        self.assertEqual((told.counted.rows, told.counted.size, told.counted.signer), (1, len(RAIN), self.seller.organisation))
+        self.assertEqual([(column.name, column.empty) for column in told.counted.columns], [("field1", 0), ("field2", 0)])
+        self.assertEqual(self.buyer.listings.get(self.rain).inspections, told)
+        self.assertIsNone(self.buyer.assets.inspections(self.rain.asset, content=EVIDENCE).counted)
+        self.assertIsNone(self.large.inspections.counted)
+
     def test_a_sale_says_who_must_act_and_is_the_command_lines_too(self):
         self.assertLessEqual({("grade", "sector-authority"), ("secrecy-review", "secrecy-authority")},
                              {(step.name, step.role) for step in self.first_answer.next})

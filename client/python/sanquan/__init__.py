@@ -28,6 +28,7 @@ from .trade.edition_folder import HeldEdition
 from .trade.escrow import Complaint, Deposit
 from .trade.fetching import Fetched
 from .trade.holdings import Customer, HeldLicence, Holding
+from .trade.inspections import Column, Inspection, Inspections
 from .trade.listings import Listing, Share
 from .trade.meters import Meter
 from .trade.offers import Offer
@@ -46,11 +47,11 @@ from .transaction import Outcome, Transaction
 from .units import from_now, money
 
 __all__ = [
-    "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Complaint",
-    "Customer", "Deposit", "DescribedRoute", "Edition", "Event", "Fact", "Fetched", "FolderUpdate", "Grant", "HeldEdition",
-    "HeldLicence", "Holding", "Listing", "Meter", "Money", "Node", "Offer", "Order", "OrderAccount", "Outcome", "OutcomeUnknown",
-    "Parameter", "Party", "Payment", "Plan", "PrivateKey", "Profile", "ProvenEdition", "PublicKey", "Purchase", "Quote", "Refused",
-    "Renewal", "Report", "Route", "Sale", "SanquanError", "Series", "Share", "Signer", "Step", "Table", "Tariff", "Trace", "Trade",
-    "Transaction", "Trust", "WrongContent", "fingerprint", "from_now", "key_registration", "money", "verify", "verify_edition",
-    "verify_trade", "verify_trust", "wire",
+    "Anchor", "Answer", "Api", "AsyncApi", "AsyncClient", "CallOffer", "CallUnanswered", "Case", "Chain", "Client", "Column",
+    "Complaint", "Customer", "Deposit", "DescribedRoute", "Edition", "Event", "Fact", "Fetched", "FolderUpdate", "Grant",
+    "HeldEdition", "HeldLicence", "Holding", "Inspection", "Inspections", "Listing", "Meter", "Money", "Node", "Offer", "Order",
+    "OrderAccount", "Outcome", "OutcomeUnknown", "Parameter", "Party", "Payment", "Plan", "PrivateKey", "Profile", "ProvenEdition",
+    "PublicKey", "Purchase", "Quote", "Refused", "Renewal", "Report", "Route", "Sale", "SanquanError", "Series", "Share", "Signer",
+    "Step", "Table", "Tariff", "Trace", "Trade", "Transaction", "Trust", "WrongContent", "fingerprint", "from_now",
+    "key_registration", "money", "verify", "verify_edition", "verify_trade", "verify_trust", "wire",
 ]

@@ -97,6 +97,7 @@ class Ownership(Blocking[AsyncOwnership]):
 
 class Assets(Blocking[AsyncAssets]):
     steps = blocking(AsyncAssets.steps)
+    inspections = blocking(AsyncAssets.inspections)
 
 
 class Rights(Blocking[AsyncRights]):

@@ -37,6 +37,7 @@ export { type EditionFile, editionOperation, type EditionOptions, type EditionQu
 export type { OrderAccount } from "./trade/account.js";
 export type { Complaint, Deposit } from "./trade/escrow.js";
 export type { Customer, HeldLicence, Holding } from "./trade/holdings.js";
+export type { Column, Inspection, Inspections } from "./trade/inspections.js";
 export type { Listing, ListingOptions, PlanChange, Share } from "./trade/listings.js";
 export type { Meter } from "./trade/meters.js";
 export { Money, type Price } from "./trade/money.js";

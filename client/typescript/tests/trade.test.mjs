@@ -115,6 +115,15 @@ test("a sale says who must act, and is the command line's too", async () => {
   await assert.rejects(seller.sell(other, TERMS), { code: "NOT_AS_REGISTERED" });
 });
 
+test("signed inspections are shown", async () => {
+  const told = await buyer.assets.inspections(rain.asset);
+  assert.deepEqual([told.counted.rows, told.counted.size, told.counted.signer], [1, 13, SELLER]);
+  assert.equal(told.counted.columns.map(({ name }) => name).join(), "field1,field2");
+  assert.deepEqual((await buyer.listings.get(rain)).inspections, told);
+  assert.equal((await buyer.assets.inspections(rain.asset, { content: evidence })).counted, undefined);
+  assert.equal(large.inspections.counted, undefined);
+});
+
 test("offices refuse, and never approve what has changed", async () => {
   const { to, reference } = await scene();
   writeFileSync(to, reference);

@@ -1,10 +1,11 @@
-"""`client.assets`: what stands between an asset and its first sale."""
+"""`client.assets`: what stands between an asset and its first sale, and what its file holds."""
 
 from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Literal, Self
 
 from .. import answers
+from .inspections import Inspections
 from .session import Session, segment
 from .values import optional_time_of, text_of
 
@@ -61,3 +62,8 @@ class AsyncAssets:
     async def steps(self, asset: str) -> Sale:
         """Every step to the asset's first sale, with who must act."""
         return Sale.from_json(await self._session.get(answers.AssetSteps, f"/v1/assets/{segment(asset)}/steps"), self._session.language)
+
+    async def inspections(self, asset: str, *, content: str | None = None) -> Inspections:
+        """The signed results for the file that a buyer would get now, or for the edition with the fingerprint `content`."""
+        answer = await self._session.get(answers.InspectionsAnswer, f"/v1/assets/{segment(asset)}/inspections", file=content)
+        return Inspections.from_json(answer.get("inspections"))

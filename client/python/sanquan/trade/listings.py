@@ -11,6 +11,7 @@ from .. import answers, wire
 from ..amounts import Money, Price
 from ..errors import Refused, require
 from .call_offer import CallOffer, read_call_offer
+from .inspections import Inspections
 from .plans import Plan, derived_listing
 from .series import Series
 from .session import Session, collect, segment
@@ -52,6 +53,7 @@ class Listing:
     undeliverable: datetime | None = field(default=None, repr=False)  # since when the seller's service says that it cannot deliver
     trial_used: bool = field(default=False, repr=False)  # it is a trial, and you have had yours
     customers: int | None = field(default=None, repr=False)  # the asset's running licences; only `get` tells their seller
+    inspections: Inspections | None = field(default=None, repr=False, compare=False)  # `get` tells them, and `search` does not
 
     @property
     def fee(self) -> int:
@@ -225,4 +227,4 @@ class AsyncListings:
             plan=Plan.from_json(about["plan"]) if "plan" in about else None, successor=about.get("successor") or None,
             series=Series.from_json(about["series"]) if "series" in about else None, trial_used=about.get("trial_used", False),
             undeliverable=time_of(about["undeliverable"]["since_ms"]) if "undeliverable" in about else None,
-            customers=about.get("customers"))
+            customers=about.get("customers"), inspections=Inspections.from_json(about["inspections"]) if "inspections" in about else None)

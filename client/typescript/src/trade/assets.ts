@@ -1,6 +1,7 @@
-// `client.assets`: what stands between an asset and its first sale.
+// `client.assets`: what stands between an asset and its first sale, and what its file holds.
 import type * as api from "../generated/answers.js";
 import type { Having } from "../http/answers.js";
+import { type Inspections, readInspections } from "./inspections.js";
 import type { Session } from "./session.js";
 import { optionalTimeOf, segment } from "./values.js";
 
@@ -53,6 +54,12 @@ export class Assets {
   /** Every step to the asset's first sale, with who must act. */
   async steps(asset: string): Promise<Sale> {
     return readSale(this.session, await this.session.get(`/v1/assets/${segment(asset)}/steps`));
+  }
+
+  /** The signed results for the file that a buyer would get now, or for the edition with the fingerprint `content`. */
+  async inspections(asset: string, { content }: { content?: string } = {}): Promise<Inspections> {
+    const path = `/v1/assets/${segment(asset)}/inspections`;
+    return readInspections((await this.session.get<api.InspectionsAnswer>(path, { file: content })).inspections);
   }
 }
 

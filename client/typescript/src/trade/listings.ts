@@ -6,6 +6,7 @@ import type * as api from "../generated/answers.js";
 import type { Action, Constraint, CreateListing, ListingChange, SplitPart } from "../generated/wire.js";
 import type { Outcome } from "../http/answers.js";
 import { type CallOffer, readCallOffer } from "./call_offer.js";
+import { type Inspections, readInspections } from "./inspections.js";
 import type { Money, Price } from "./money.js";
 import { type Plan, planOperation, type PlanOptions, planTerms, readPlan } from "./plans.js";
 import { orderPrice } from "./purchase_operations.js";
@@ -56,6 +57,8 @@ export interface Listing {
   trialUsed: boolean;
   /** The asset's running licences that you have sold. Only `get` tells its seller. */
   customers?: number;
+  /** What the file holds. `get` tells it, and `search` does not. */
+  inspections?: Inspections;
   /** The exchange's share of each payment, in basis points. It is 0 for a visitor, who sees no split. */
   fee: number;
   raw: api.Listing;
@@ -271,6 +274,7 @@ export class Listings {
       undeliverable: about.undeliverable && timeOf(about.undeliverable.since_ms),
       trialUsed: about.trial_used ?? false,
       customers: about.customers === undefined ? undefined : Number(about.customers),
+      inspections: about.inspections && readInspections(about.inspections),
       fee: feeOf(terms.split),
       raw,
     };
