@@ -78,7 +78,8 @@ class Licences:
         return dict(self.network.json(
             "sell", str(file), "--updates", "daily", "--history", "all", "--title", series.title.en, "--title-zh", series.title.zh,
             "--description", series.description.en, "--description-zh", series.description.zh, "--sector", series.sector,
-            "--price", f"{series.price // 100}.00:CNY", "--term", "90d", "--fee", str(FEE), "--public", "--as", series.seller.alias,
+            "--price", f"{series.price // 100}.00:CNY", "--term", "90d", "--fee", str(FEE), "--public", "--promise-columns",
+            "--as", series.seller.alias,
         ))  # fmt: skip
 
     def continue_selling(self) -> None:
@@ -105,7 +106,7 @@ class Licences:
         for seller in self.sellers:
             self.write_files(seller)
         self.continue_selling()
-        step.note(f"sanquan sell      {len(self.offers)} invented files are registered; the ledger holds only their fingerprints 登记")
+        step.note(f"sanquan sell      {len(self.offers)} invented files are registered; the ledger holds fingerprints and counts 登记")
         assets = [offer["asset"] for offer in self.offers.values()]
         for office in (cast.SECRECY, cast.INFORMATISATION):  # the latter leads the sectors of these files
             self.approve(office, assets, "--wait")

@@ -48,9 +48,18 @@ class Subscription:
         step.note(f"  Its {amounts.shown('CNY', self.series.price)} stay in escrow. "
                   "The seller is paid month by month, while editions come. 按月结算")  # fmt: skip
 
+    def publish_error_page(self, step: Step) -> None:
+        file = self.licences.folder / self.seller.alias / datasets.rain_edition(DAYS[-1])[0]
+        file.write_text("<html><body>502 Bad Gateway</body></html>\n")
+        held = self.network.json("publish", self.offer["asset"], str(file), "--as", self.seller.alias, check=False)
+        if held.get("code") != "COLUMNS_PROMISED":
+            raise AssertionError(f"an error page was not held back: {held}")
+        step.note("sanquan publish   a failed export is held back, because it lacks the promised columns 表结构不符，不予发布")
+
     def play(self, step: Step, figures: Json) -> None:
         self.subscribe(step)
         step.doing("publishing")
+        self.publish_error_page(step)
         self.publish(*datasets.rain_edition(DAYS[-1]))
         self.publish(*datasets.rain_edition(FAULTY_DAY), "--replaces", str(FAULTY_DAY), "--note", "Gauge at 1,600 m corrected")
         step.note("sanquan publish   the seller adds the third day, and corrects the second, on which a gauge had failed 发布与更正")

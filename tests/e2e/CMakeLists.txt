@@ -23,9 +23,10 @@ endfunction()
 # ./check takes one real path through every feature. Where a guide plays that path, no second case does.
 sanquan_cases(everyday 1
   alerts api_contract bank_guide books buy_through_web_proxy calls_and_sealed_guide catalogue_search console deals desk edition_desk
-  guides import_catalogue import_inventory import_trades journal mirror monitoring month_end one_escrow policy_guide
-  portal_serves_members publish_and_serve queries quick_start reports restored_ledger sell_openapi sell_series serve_delivers
-  sheets_as_seen sm_trade statement_views trade_doubts usage walk)
+  guides import_catalogue import_inventory import_trades journal mirror monitoring month_end office_inspects one_escrow policy_guide
+  portal_serves_members publish_and_serve queries quick_start reports restored_ledger sell_looks_inside
+  sell_openapi sell_series serve_delivers
+  inspect_files not_as_described sheets_as_seen sm_trade statement_views trade_doubts usage walk)
 sanquan_cases(everyday 2
   agree backup_restore busy_node node_keys_rotate plan_on_one_machine restart_all rules_upgrade snapshot validators_change)
 

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "client/cli/sell/inside_text.h"
 #include "client/cli/shell/confirm.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/seller/service_keys.h"
@@ -29,6 +30,7 @@ struct PublishFlags {
     trade::PublishRequest request;
     std::string as;
     std::vector<std::string> also;
+    std::vector<std::string> not_personal;
     bool yes = false;
     bool no_data = false;
 };
@@ -238,7 +240,9 @@ std::string publication_text(const Context& context, const PublishFlags& flags,
         case PublishOutcome::kRefused:
             return context.say("{0} was not published.\n", "{0} 未能发布。\n",
                                visible(flags.request.file)) +
-                   receipt_text(context, done.answer) + refusal_advice(context, flags, done);
+                   (done.answer.empty() ? edition_check_text(context, done)
+                                        : receipt_text(context, done.answer) +
+                                              refusal_advice(context, flags, done));
         case PublishOutcome::kNotSigned:
             break;
     }
@@ -334,6 +338,13 @@ Status publish_file(Context& context, const PublishFlags& flags) {
     if (flags.no_data) {
         return publish_no_data(context, seller, request);
     }
+    for (const std::string& line : flags.not_personal) {
+        request.not_personal += line + '\n';
+    }
+    // A job that discards its output still mails what it has written to standard error.
+    request.on_checked = [&](const Publication& planned) {
+        std::cerr << (context.json ? "" : edition_check_text(context, planned));
+    };
     request.agrees_to_correct = [&] { return agrees_to_correct(context, *seller.ledger, flags); };
     SANQUAN_TRY_ASSIGN(const auto done, trade::publish_edition(context, seller, request));
     const std::string state = done.edition.state();
@@ -354,6 +365,10 @@ Status publish_file(Context& context, const PublishFlags& flags) {
     }
     if (done.older_than != 0) {
         shown["older_than"] = done.older_than;
+    }
+    if (done.check) {
+        add_edition_check_json(*done.check, shown);
+        shown["inspection_signed"] = done.is_inspection_signed;
     }
     show(context, shown, publication_text(context, flags, done) + calendar_remarks(context, done));
     if (done.outcome == PublishOutcome::kRefused || is_barred) {
@@ -398,6 +413,12 @@ void add_publish_command(Subcommand& app, Context& context) {
          "不提供文件，声明该日期所在周期无数据（第 5 版规则）"},
         {"--note", &request.note, "What buyers should know about this edition",
          "供买方阅读的版次说明"},
+        {"--not-personal", &flags->not_personal,
+         "'COLUMN=REASON' why its identifiers are not personal; may be repeated",
+         "'列名=理由'，说明该列的标识为何不属于个人信息；可多次指定", one_value_each()},
+        {"--new-columns", &request.has_new_columns,
+         "Change the promised columns to this file's, and tell subscribers",
+         "将承诺的表结构改为本文件的各列，并告知订阅方"},
         {"--standard", &request.standard,
          "The standard that the correction of a one-off file follows",
          "更正一次性文件所依据的标准"},
@@ -408,6 +429,7 @@ void add_publish_command(Subcommand& app, Context& context) {
         {"--yes", &flags->yes, "Do not ask before correcting a one-off file",
          "更正一次性文件前不再确认"},
     });
+    command->get_option("--no-data")->excludes("--new-columns")->excludes("--not-personal");
     on_call(command, context, [&context, flags] { return publish_file(context, *flags); });
 }
 

@@ -120,7 +120,7 @@ Status check_sales(const Context& context, const std::vector<trade::Sale>& sales
                                 "共有 {0} 个文件；请提供 1 至 {1} 个", sales.size(), kSalesMax));
     }
     const trade::SaleOptions& first = sales.front().options;
-    for (const auto* option : {&first.sample, &first.listing, &first.date}) {
+    for (const auto* option : {&first.sample, &first.listing, &first.date, &first.schema}) {
         if (sales.size() > 1 && option->is_set) {
             return fail(Code::kBadRequest, context.say("--{0} goes with one file",
                                                        "--{0} 只能用于单个文件", option->name));

@@ -6,6 +6,7 @@
 
 #include "client/cli/queries/call_price.h"
 #include "client/cli/queries/vat_text.h"
+#include "client/cli/sell/inside_text.h"
 #include "client/cli/sell/plan_text.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/record_text.h"
@@ -438,6 +439,7 @@ std::string sales_preview(Context& context, const trade::SellingParty& party,
         } else {
             lines.emplace_back(context.say("asset", "资产"), visible(sale.file.asset));
         }
+        add_inside_lines(context, party, sale, lines);
         add_series_lines(context, sale, lines);
         add_offer_lines(context, party, sale, lines);
         if (trade::needs_longer_grant(sale)) {

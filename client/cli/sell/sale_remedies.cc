@@ -254,6 +254,12 @@ std::string operators_command(const trade::Sale& sale) {
           &options.window, &options.plan, &options.history, &options.vat}) {
         terms.emplace_back(option->name, option->text);
     }
+    // Before rules version 5, the operator cannot read the explanations from the ledger.
+    if (!sale.inside.known.is_supported) {
+        for (const auto& [column, reason] : sale.inside.explanations) {
+            terms.emplace_back(options.not_personal.name, fmt::format("{}={}", column, reason));
+        }
+    }
     // Only the operator knows where its own server reaches the service.
     terms.insert(terms.end(), {{"url", sale.is_api() ? "URL" : ""},
                                {"route", sale.is_api() ? "GET /PATH" : ""},

@@ -5,6 +5,7 @@
 #include <map>
 
 #include "client/cli/queries/steps_text.h"
+#include "client/cli/sell/inside_text.h"
 #include "client/cli/sell/plan_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/directory.h"
@@ -241,6 +242,7 @@ json::object sales_json(const std::vector<trade::Sale>& sales) {
         if (!findings.empty()) {
             shown["findings"] = std::move(findings);
         }
+        add_inside_json(sale, shown);
         if (sale.registration.has_dataset()) {
             shown["registration"] = to_json(sale.registration);
         }

@@ -20,6 +20,7 @@
 #include "client/support/signing_keys.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/api_sale.h"
+#include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_run.h"
 
 namespace sanquan::cli {
@@ -52,6 +53,8 @@ struct SellFlags {
     bool allows_cut_answers = false;
     bool withholds_cut_answers = false;
     bool skips_probes = false;
+    bool promises_columns = false;
+    bool ends_promise = false;
 };
 
 struct SellOption {
@@ -95,6 +98,11 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
     {&SaleOptions::until, "End of the offer (default: in a year)", "挂牌截止时间（默认一年后）"},
     {&SaleOptions::source, "enterprise (default), personal or public data",
      "数据类别：enterprise 企业（默认）、personal 个人、public 公共"},
+    {&SaleOptions::not_personal,
+     "'COLUMN=REASON' why its identifiers are not personal; may be repeated",
+     "'列名=理由'，说明该列的标识为何不属于个人信息；可多次指定", true},
+    {&SaleOptions::schema, "A Table Schema with your descriptions of the columns",
+     "含各列描述的 Table Schema 文件"},
     {&SaleOptions::level, "general (default) or important",
      "级别：general 一般（默认）、important 重要"},
     {&SaleOptions::access, "Who sees the description: public (default) or members",
@@ -212,7 +220,8 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
                                             const SellFlags& flags) {
     SaleOptions options;
     for (const auto& [member, values] : flags.values) {
-        const bool has_lines = member == &SaleOptions::route || member == &SaleOptions::example;
+        const bool has_lines = member == &SaleOptions::route || member == &SaleOptions::example ||
+                               member == &SaleOptions::not_personal;
         for (const std::string& value : values) {
             (options.*member).append(value, has_lines ? "\n" : ",");
         }
@@ -225,6 +234,9 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
     }
     if (flags.is_sealed_only || flags.allows_unsealed) {
         options.sealed_only.set(flags.is_sealed_only ? "yes" : "no");
+    }
+    if (flags.promises_columns || flags.ends_promise) {
+        options.promise_columns.set(flags.promises_columns ? "yes" : "no");
     }
     if (flags.allows_cut_answers || flags.withholds_cut_answers) {
         options.allow_cut_answers.set(flags.allows_cut_answers ? "yes" : "no");
@@ -262,14 +274,31 @@ class SaleScreen final : public trade::SaleListener {
         if (!context_.json) {
             std::cerr << sales_preview(context_, party_, sales) << '\n';
         }
+        suggests_promise_ = std::ranges::any_of(sales, [&](const trade::Sale& sale) {
+            return trade::could_promise_columns(party_, sale);
+        });
         tell_findings(sales.front());
     }
 
     bool agrees() override {
-        return flags_.yes || !can_ask(context_) ||
-               ask_yes(
-                   context_.say("Is this true, and do you sign it?", "以上内容是否属实并签署？"));
+        if (flags_.yes || !can_ask(context_)) {
+            return true;
+        }
+        // One question serves both, so an answer that was typed ahead keeps its meaning.
+        if (suggests_promise_) {
+            std::cerr << context_.say(
+                "Answer p to sign and also promise the columns, which subscribers can then rely "
+                "on.\n",
+                "输入 p 即签署并同时承诺表结构，便于订阅方稳定使用。\n");
+        }
+        const std::string answer =
+            ask_word(context_.say("Is this true, and do you sign it?", "以上内容是否属实并签署？"),
+                     suggests_promise_ ? "y/p/N" : "y/N");
+        promises_ = suggests_promise_ && answer == "p";
+        return promises_ || is_yes_word(answer);
     }
+
+    [[nodiscard]] bool promises_columns() const override { return promises_; }
 
     void on_waiting(const std::vector<trade::Sale>& sales, const Status& contact) override {
         if (context_.json) {
@@ -320,6 +349,8 @@ class SaleScreen final : public trade::SaleListener {
     const trade::SellingParty& party_;
     std::string told_;
     bool has_told_findings_ = false;
+    bool suggests_promise_ = false;
+    bool promises_ = false;
 };
 
 Status sell_files(Context& context, const SellFlags& flags) {
@@ -370,6 +401,10 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
          "试用套餐，每个买方限一次；不加 --price 即免费"},
         {"--extend", &flags.extends, "Offer it for another year, and extend your right to match",
          "将挂牌延长至一年后，并相应延长本方的经营权"},
+        {"--promise-columns", &flags.promises_columns,
+         "Promise that every edition has this file's columns", "承诺每个版次的列均与本文件相同"},
+        {"--no-promise", &flags.ends_promise, "Undo an earlier --promise-columns",
+         "取消此前的 --promise-columns"},
         {"--public", &flags.is_public, "Show the offer to visitors of the shop",
          "向商城的访客展示此挂牌"},
         {"--sealed", &flags.is_sealed,
@@ -396,6 +431,7 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
     });
     command.get_option("--allow-unsealed")->excludes("--sealed-only");
     command.get_option("--withhold-cut-answers")->excludes("--allow-cut-answers");
+    command.get_option("--no-promise")->excludes("--promise-columns");
     command.get_option("--extend")->excludes("--until");
     command.get_option("--zip")->excludes("--table")->excludes("--api");
 }
@@ -421,14 +457,16 @@ void add_sell_command(Subcommand& app, Context& context) {
         "replace your listing;\nwhat cannot change is refused.\nA table has the column file, and "
         "may have title, title_zh, description, description_zh, sector, price,\ncurrency, vat, "
         "term, "
-        "purpose, uses, source, level, access, identifier, asset, updates, history and plan.\nIts "
+        "purpose, uses, source, level, access, identifier, asset, updates, history, plan and "
+        "not_personal.\nIts "
         "prices are in whole units, and its terms may read 90d, 6 months or 1 year.\n"
         "An API costs --call-price for each call, or --price for a package of --uses calls.\n",
         "首次出售须指定 --sector、--price 与 "
         "--term，此后无须重复；给出新条件即重新挂牌，无法变更的将予拒绝。\n"
         "表格须有“文件”列，可有名称、描述、行业、价格、币种、增值税率、期限、用途、次数、数据类别、"
         "级别、标识"
-        "、资产编码、更新频率、历史版次、套餐等列；价格以元为单位，期限可写 90天、半年、1年。\n"
+        "、资产编码、更新频率、历史版次、套餐、非个人信息说明等列；价格以元为单位，期限可写 "
+        "90天、半年、1年。\n"
         "接口可按 --call-price 逐次计费，或以 --price 出售含 --uses 次调用的套餐。\n");
     command->add_options({
         {"files", &flags->files, "Files, a folder, or s3://STORE/OBJECT",

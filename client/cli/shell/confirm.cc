@@ -13,8 +13,10 @@ bool can_ask(const Context& context) {
     return !context.json && ::isatty(STDIN_FILENO) == 1 && ::isatty(STDERR_FILENO) == 1;
 }
 
-bool ask_yes(const std::string& question) {
-    std::cerr << question << " [y/N] ";
+bool ask_yes(const std::string& question) { return is_yes_word(ask_word(question, "y/N")); }
+
+std::string ask_word(const std::string& question, const char* choices) {
+    std::cerr << question << " [" << choices << "] ";
     std::string line;
     std::getline(std::cin, line);
     std::string answer;
@@ -22,6 +24,10 @@ bool ask_yes(const std::string& question) {
     std::ranges::transform(answer, answer.begin(), [](unsigned char letter) {
         return static_cast<char>(std::tolower(letter));
     });
+    return answer;
+}
+
+bool is_yes_word(const std::string& answer) {
     return answer == "y" || answer == "yes" || answer == "是";
 }
 

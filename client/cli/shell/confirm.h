@@ -13,4 +13,8 @@ bool can_ask(const Context& context);
 // Prints the question with "[y/N]" and reads one line. Only "y", "yes" and "是" agree.
 bool ask_yes(const std::string& question);
 
+// For a question with further `choices`, such as "y/p/N". Returns the line's first word in lower case.
+std::string ask_word(const std::string& question, const char* choices);
+bool is_yes_word(const std::string& answer);
+
 }  // namespace sanquan::cli

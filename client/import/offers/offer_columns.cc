@@ -55,6 +55,9 @@ std::string further_offer_field(const std::string& heading) {
     if (is("vat|vat rate|增值税率|增值税税率", "")) {
         return "vat";
     }
+    if (is("not personal|非个人信息说明", "")) {
+        return "not-personal";
+    }
     if (is("history|历史版次", "")) {
         return "history";
     }

@@ -169,8 +169,9 @@ class OfferReader {
         if (field.starts_with("title")) {
             return read_title(row, field);
         }
-        return field.starts_with("description") ? std::string(forms::trim(cell.text))
-                                                : plain_cell(cell.text);
+        return field.starts_with("description") || field == "not-personal"
+                   ? std::string(forms::trim(cell.text))
+                   : plain_cell(cell.text);
     }
 
     // Spreadsheets wrap and pad titles with characters that the ledger refuses in a name.

@@ -17,6 +17,9 @@
 #include "client/trade/dated_name.h"
 #include "client/trade/publish/edition_file.h"
 #include "client/trade/publish/uploading.h"
+#include "client/trade/sell/file_inspection.h"
+#include "client/trade/sell/sale_note.h"
+#include "ledger/base/limits.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/crypto/digest.h"
@@ -43,7 +46,7 @@ Status check_publish_request(const Session& session, const PublishRequest& reque
                                 "--date '{0}'：请写作 2027-01-31、2027-01 或 2027-01-31T08:00:00Z",
                                 request.date));
     }
-    return {};
+    return check_explanations(session, request.not_personal);
 }
 
 std::uint64_t edition_in_fact(const api::Receipt& receipt, const char* name) {
@@ -55,6 +58,12 @@ std::uint64_t edition_in_fact(const api::Receipt& receipt, const char* name) {
         }
     }
     return 0;
+}
+
+Code last_code_of(const api::DryRun& trial) {
+    const auto results = trial.receipt().results();
+    return find_code(results.empty() ? trial.receipt().code() : results.back().code())
+        .value_or(Code::kBadAnswer);
 }
 
 class PublishRun {
@@ -78,10 +87,17 @@ class PublishRun {
             return result_;
         }
         SANQUAN_TRY(check_server_may_publish());
+        SANQUAN_TRY(look_inside());
+        if (result_.outcome == PublishOutcome::kRefused) {
+            return result_;
+        }
         SANQUAN_TRY_ASSIGN(const auto operation, make_operation());
         SANQUAN_TRY(try_out(operation));
-        if (result_.outcome == PublishOutcome::kNotSigned && !request_.is_dry_run &&
-            (is_series() || request_.agrees_to_correct())) {
+        if (result_.outcome != PublishOutcome::kNotSigned) {
+            return result_;
+        }
+        request_.on_checked(result_);
+        if (!request_.is_dry_run && (is_series() || request_.agrees_to_correct())) {
             SANQUAN_TRY(record(operation));
         }
         return result_;
@@ -223,6 +239,109 @@ class PublishRun {
                 request_.asset, shell_word(id)));
     }
 
+    // Where the ledger has no inspection, the service's copy of the last edition stands in.
+    [[nodiscard]] std::optional<SignedInspection> load_kept_inspection() const {
+        const std::string content = recent_.front().content();
+        const auto kept = seller::find_kept_edition(seller_.folder, request_.asset, content);
+        if (!kept) {
+            return std::nullopt;
+        }
+        const auto result = load_file_inspection(session_, seller_.folder, *kept, content);
+        if (!result || !result->is_inspected() || result->rows == 0) {
+            return std::nullopt;
+        }
+        SignedInspection earlier;
+        earlier.result = *result;
+        return earlier;
+    }
+
+    Result<EditionExpectation> load_expectation(const FileInspections& known,
+                                                bool has_identifiers) {
+        EditionExpectation expected;
+        expected.promised = known.promise.value_or(ColumnPromise()).columns;
+        expected.earlier = known.latest ? known.latest : load_kept_inspection();
+        expected.not_personal = request_.not_personal;
+        expected.has_new_columns = request_.has_new_columns;
+        if (const auto old = std::ranges::find(recent_, request_.replaces, &api::Edition::number);
+            old != recent_.end() && known.is_supported) {
+            SANQUAN_TRY_ASSIGN(const Bytes content, from_hex((*old).content()));
+            SANQUAN_TRY_ASSIGN(const auto of_old,
+                               load_inspections(ledger_, request_.asset, content));
+            expected.corrected = of_old.seller;
+        }
+        if (!has_identifiers) {
+            return expected;
+        }
+        if (!known.latest) {
+            const std::string noted = load_noted_explanations(seller_.folder, request_.asset);
+            if (auto& earlier = expected.earlier) {
+                add_explanations(noted, earlier->result, earlier->explanations);
+            } else {
+                expected.not_personal = noted + '\n' + request_.not_personal;
+            }
+        }
+        SANQUAN_TRY_ASSIGN(expected.is_personal, is_personal_data());
+        // A server must infer it. Offices also review data that is not personal, and need not review all that is.
+        if (const auto& earlier = expected.earlier; is_server_) {
+            const bool had_identifiers =
+                earlier && !unexplained_columns(earlier->result, earlier->explanations).empty();
+            expected.is_personal =
+                !file_.served().salt.empty() && (expected.is_personal || had_identifiers);
+        }
+        return expected;
+    }
+
+    // Judges what the file holds, and prepares what is signed beside the edition.
+    Status look_inside() {
+        SANQUAN_TRY_ASSIGN(const Bytes content, from_hex(file_.fingerprint()));
+        SANQUAN_TRY_ASSIGN(const auto known, load_inspections(ledger_, request_.asset, content));
+        SANQUAN_TRY_ASSIGN(
+            const auto found,
+            load_file_inspection(session_, seller_.folder, file_.served(), file_.fingerprint()));
+        SANQUAN_TRY_ASSIGN(const auto expected, load_expectation(known, found.identifiers() > 0));
+        EditionCheck& check = result_.check.emplace(check_edition(session_, found, expected));
+        if (check.refusal != Code::kOk) {
+            result_.outcome = PublishOutcome::kRefused;
+            result_.refusal = check.refusal;
+            return {};
+        }
+        if (request_.replaces == 0 && recent_.front().content() == file_.fingerprint()) {
+            check.findings.push_back(session_.say("The file has the same bytes as edition {0}.",
+                                                  "该文件与第 {0} 版完全相同。",
+                                                  recent_.front().number()));
+        }
+        if (known.may_sign && found.is_inspected() &&
+            (!known.seller || known.seller->explanations != check.explanations)) {
+            SANQUAN_TRY_ASSIGN(inspection_, make_inspection(request_.asset, content, check.result,
+                                                            check.explanations));
+        }
+        return check.change.empty() ? Status() : announce_columns(known, check);
+    }
+
+    // Every program of a subscriber shows the edition's note, also those that know no promise.
+    Status announce_columns(const FileInspections& known, const EditionCheck& check) {
+        const std::string own = request_.note.empty() ? "" : ' ' + request_.note;
+        const bool fits = check.change.size() + own.size() <= limits::kNameBytesMax;
+        note_.set_note(
+            (fits ? check.change : session_.say("The columns have changed.", "表结构已变更。")) +
+            own);
+        result_.edition = planned_edition();
+        if (!known.promise) {
+            return {};
+        }
+        if (!known.may_sign) {
+            return fail(Code::kColumnsPromised,
+                        session_.say("only an owner or its operator can change the promise; run "
+                                     "this with their keys",
+                                     "只有所有权人或其经营方可以变更承诺；请使用其密钥执行本命令"));
+        }
+        SANQUAN_TRY_ASSIGN(
+            promise_,
+            make_promise(request_.asset, renewed_promise(known.promise->columns, check.result),
+                         note_.note()));
+        return {};
+    }
+
     Result<wire::Operation> make_operation() {
         SANQUAN_TRY_ASSIGN(const Bytes content, from_hex(file_.fingerprint()));
         wire::Operation operation;
@@ -265,23 +384,45 @@ class PublishRun {
         if (is_server_ || !request_.also.empty()) {
             return {};
         }
-        const boost::json::object trial{{"sender", ledger_.member().id},
-                                        {"operations", boost::json::array({to_json(operation)})}};
-        SANQUAN_TRY_ASSIGN(const auto answer,
-                           api::DryRun::read(ledger_.post("/v1/transactions:dry-run", trial)));
+        SANQUAN_TRY_ASSIGN(auto answer, load_trial({operation}));
+        // A requirement may ask for the inspection that is about to be signed.
+        if (inspection_ && last_code_of(answer) != Code::kOk) {
+            SANQUAN_TRY_ASSIGN(const auto inspected, load_trial({*inspection_, operation}));
+            if (last_code_of(inspected) != last_code_of(answer)) {
+                answer = inspected;
+            }
+        }
         note_remarks(answer.receipt());
-        const auto results = answer.receipt().results();
-        const auto code =
-            find_code(results.empty() ? answer.receipt().code() : results.front().code());
-        return code == Code::kOk
-                   ? Status()
-                   : take_answer(answer, answer.receipt(), code.value_or(Code::kBadAnswer));
+        const Code code = last_code_of(answer);
+        return code == Code::kOk ? Status() : take_answer(answer, answer.receipt(), code);
+    }
+
+    Result<api::DryRun> load_trial(const std::vector<wire::Operation>& operations) {
+        boost::json::object trial{{"sender", ledger_.member().id}};
+        boost::json::array& list = trial["operations"].emplace_array();
+        for (const wire::Operation& operation : operations) {
+            list.emplace_back(to_json(operation));
+        }
+        return api::DryRun::read(ledger_.post("/v1/transactions:dry-run", trial));
+    }
+
+    // It has a transaction of its own, so its refusal cannot stop the edition, whose receipt scripts read.
+    Result<Sent> send_with_inspection(const wire::Operation& operation) {
+        if (inspection_) {
+            SANQUAN_TRY_ASSIGN(const Sent sent, ledger_.send({{*inspection_}}));
+            result_.is_inspection_signed = sent.refusal == Code::kOk;
+            if (!result_.is_inspection_signed) {
+                warn_of_unsigned_inspection(session_, request_.file, sent.refusal);
+            }
+        }
+        return promise_ ? ledger_.send({{operation, *promise_}, wire::ATOMIC, request_.also})
+                        : ledger_.send({{operation}, wire::INDEPENDENT, request_.also});
     }
 
     Status record(const wire::Operation& operation) {
         // ORDER: followers ask for the file as soon as the block is final.
         SANQUAN_TRY(keep_and_upload());
-        const auto sent = ledger_.send({{operation}, wire::INDEPENDENT, request_.also});
+        const auto sent = send_with_inspection(operation);
         if (!sent && info(sent.error().code).group != CodeGroup::kOperating) {
             file_.discard_copy();
         }
@@ -334,6 +475,8 @@ class PublishRun {
     api::ListOfEdition recent_;  // newest first
     std::uint64_t missing_ = 0;  // the edition that the service has reported
     wire::EditionNote note_;
+    std::optional<wire::Operation> inspection_;
+    std::optional<wire::Operation> promise_;
     Publication result_;
 };
 

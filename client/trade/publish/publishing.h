@@ -7,13 +7,17 @@
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
 #include "client/support/session.h"
+#include "client/trade/publish/edition_check.h"
 #include "client/trade/publish/seller_ledger.h"
 
 namespace sanquan::trade {
+
+struct Publication;
 
 struct PublishRequest {
     std::string asset;
@@ -27,6 +31,10 @@ struct PublishRequest {
     bool is_dry_run = false;
     // Asked before a one-off file is corrected, which takes it off sale until its review.
     std::function<bool()> agrees_to_correct = [] { return true; };
+    std::string not_personal = {};  // one COLUMN=REASON on each line
+    bool has_new_columns = false;
+    // Told of a file that may be published, before any question or signature.
+    std::function<void(const Publication&)> on_checked = [](const Publication& /*planned*/) {};
 };
 
 enum class PublishOutcome : std::uint8_t {
@@ -48,7 +56,9 @@ struct Publication {
     Code refusal = Code::kOk;
     boost::json::object answer = {};  // of the transaction or its trial, for printing
     api::Receipt receipt = {};
-    std::string transaction = {};  // its id; empty after a trial
+    std::string transaction = {};            // its id; empty after a trial
+    std::optional<EditionCheck> check = {};  // a repeat has none
+    bool is_inspection_signed = false;
 };
 
 // Whether this `state` of an edition forbids the seller to hand it out, and so to keep a copy.

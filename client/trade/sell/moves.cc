@@ -9,6 +9,7 @@
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/publicity.h"
+#include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
 
@@ -174,6 +175,8 @@ void add_owners_moves(const SellingParty& party, const Sale& sale, SaleMoves& mo
 
 Result<SaleMoves> next_moves(const Session& session, const SellingParty& party, const Sale& sale) {
     SaleMoves moves;
+    // The offices need the inspection whatever becomes of the sale, and a requirement may wait for it.
+    SANQUAN_TRY(add_inspection_moves(sale, moves));
     // Grants and stages cannot be taken back, so none is signed on a way that leads nowhere.
     // Data that cannot be delivered needs them all the same, before it is opened or processed.
     if (sale.way.leads_nowhere()) {

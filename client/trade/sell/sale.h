@@ -18,6 +18,7 @@
 #include "client/support/session.h"
 #include "client/trade/sell/sale_options.h"
 #include "client/trade/sell/sale_way.h"
+#include "client/trade/signed_inspection.h"
 #include "ledger/codec/invoice.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/transaction.pb.h"
@@ -155,6 +156,20 @@ struct ProductSource {
     std::optional<wire::RevenueTermsRecord> terms = {};  // unless the grant has none, or hides them
 };
 
+// What is inside the file and the sample, and what the ledger says about that.
+struct SaleInspection {
+    inspect::Inspection file;
+    inspect::Inspection sample;
+    std::string misfit;  // a warning, if the file lacks columns of the sample
+    std::vector<inspect::Column> schema;
+    Explanations explanations;
+    FileInspections known;        // before this run signed
+    std::string known_of;         // the asset
+    bool is_signed = false;       // by this run
+    bool stays_unsigned = false;  // the ledger refused it, or another plan of the asset signs it
+    bool has_changed_promise = false;
+};
+
 struct Sale {
     std::string name;  // of the file, as the user would type it; without a file, the asset's code
     seller::ServedFile file;  // its asset is empty until it is registered
@@ -169,6 +184,7 @@ struct Sale {
     std::uint64_t size = 0;  // in bytes
     Bytes sample = {};
     Bytes sample_digest = {};
+    SaleInspection inside = {};
     SaleTerms terms = {};
     wire::RegisterAsset registration = {};  // only the owners, unless the file may be new
     std::filesystem::path moved_from = {};

@@ -325,6 +325,14 @@ bool states_listing_terms(const Sale& sale) {
     });
 }
 
+std::string load_noted_explanations(const std::filesystem::path& folder, const std::string& asset) {
+    SellingParty party;
+    party.folder = folder;
+    return load_sale_note(note_of_asset(party, asset))
+        .value_or(SaleNote())
+        .options.not_personal.text;
+}
+
 bool was_sold_packed(const SellingParty& party, const std::filesystem::path& folder) {
     std::error_code absent;
     return std::filesystem::exists(

@@ -45,6 +45,9 @@ bool has_waiting_terms(const Sale& sale);
 // Whether the sale is a further plan that cannot be listed yet, so that its note must keep its terms.
 bool is_pending_plan(const Sale& sale);
 
+// The --not-personal that `sell` remembers in this service's folder.
+std::string load_noted_explanations(const std::filesystem::path& folder, const std::string& asset);
+
 // Whether an earlier run sold this folder as one dataset.
 bool was_sold_packed(const SellingParty& party, const std::filesystem::path& folder);
 

@@ -17,7 +17,7 @@ enum class OptionScope : std::uint8_t {
 struct SaleOption {
     const char* name;  // of the flag, and of the member in a sale's note
     OptionScope scope;
-    std::string text = {};  // commas join a list, and line breaks join routes and examples
+    std::string text = {};  // commas join a list, and line breaks join items that are free text
     bool is_set = false;
     bool is_stated = false;     // by this run; otherwise it is remembered or derived
     bool is_inherited = false;  // by a named plan, from the sale's own

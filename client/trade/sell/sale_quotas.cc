@@ -11,14 +11,6 @@
 namespace sanquan::trade {
 namespace {
 
-// A trial has no cosigners, and a registration takes the sender's place whoever the owners are.
-void make_sole_owner(const SellingParty& party, wire::RegisterAsset& registration) {
-    registration.clear_owners();
-    wire::OwnershipShare& share = *registration.add_owners();
-    share.set_organisation(party.id);
-    share.set_basis_points(kBasisPointsWhole);
-}
-
 // Whether it has held back a sale.
 bool try_turns(const SellingParty& party, Ledger& ledger, std::span<const SaleTurn> turns) {
     Trial trial;
@@ -54,6 +46,13 @@ std::optional<SaleConflict> quota_conflict(Code refusal, std::string_view step) 
                                             : SaleConflict::Kind::kTooManyUncertified};
     }
     return std::nullopt;
+}
+
+void make_sole_owner(const SellingParty& party, wire::RegisterAsset& registration) {
+    registration.clear_owners();
+    wire::OwnershipShare& share = *registration.add_owners();
+    share.set_organisation(party.id);
+    share.set_basis_points(kBasisPointsWhole);
 }
 
 bool waits_for_quota(const Sale& sale) {

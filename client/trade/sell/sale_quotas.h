@@ -24,4 +24,7 @@ bool hold_back_turns(Code refusal, std::span<const SaleTurn> turns);
 Status foresee_quotas(const Session& session, const SellingParty& party, Ledger& ledger,
                       std::vector<Sale>& sales);
 
+// A trial has no cosigners, and a registration takes the sender's place whoever the owners are.
+void make_sole_owner(const SellingParty& party, wire::RegisterAsset& registration);
+
 }  // namespace sanquan::trade

@@ -16,6 +16,7 @@
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/moves.h"
 #include "client/trade/sell/route_probe.h"
+#include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_records.h"
@@ -33,6 +34,9 @@ constexpr std::chrono::seconds kSalePauseMax{10};
 // BOUND: the registrations that one trial can judge.
 constexpr std::size_t kSalesRetriedMax = 256;
 
+// BOUND: each search for an original costs the node a trial, so a larger run searches only for salted files.
+constexpr std::size_t kSalesComparedMax = 16;
+
 bool needs_no_waiting(const Sale& sale) {
     if (waits_for_quota(sale)) {
         return false;
@@ -46,7 +50,8 @@ Sale pending_plan_of(const Sale& sale, const std::string& name) {
     Sale plan{sale.name, sale.file, {}};
     plan.options.plan.set(name);
     plan.packed_from = sale.packed_from;
-    for (const auto option : {&SaleOptions::asset, &SaleOptions::api}) {
+    plan.inside.stays_unsigned = true;
+    for (const auto option : {&SaleOptions::asset, &SaleOptions::api, &SaleOptions::not_personal}) {
         if ((sale.options.*option).is_stated) {
             plan.options.*option = sale.options.*option;
         }
@@ -66,6 +71,9 @@ class SaleRun {
         SANQUAN_TRY(selling_.look(sales_));
         SANQUAN_TRY(refuse_endless_terms());
         for (Sale& sale : sales_) {
+            if (sales_.size() <= kSalesComparedMax || !sale.file.salt.empty()) {
+                find_original(session_, party_, ledger_, sale);
+            }
             if (states_lower_level(sale)) {
                 listener_.on_level_kept(sale);
             }
@@ -85,6 +93,7 @@ class SaleRun {
             if (!listener_.agrees()) {
                 return false;
             }
+            note_promises();
         }
         SANQUAN_TRY(sign());
         SANQUAN_TRY(request_.waits ? wait() : Status());
@@ -146,6 +155,15 @@ class SaleRun {
             }
         }
         return {};
+    }
+
+    void note_promises() {
+        for (Sale& sale : sales_) {
+            if (listener_.promises_columns() && could_promise_columns(party_, sale)) {
+                sale.options.promise_columns.set("yes");
+                sale.options.promise_columns.is_stated = true;
+            }
+        }
     }
 
     void note_coming_failures() {

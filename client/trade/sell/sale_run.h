@@ -22,6 +22,8 @@ class SaleListener {
     virtual void on_planned(const std::vector<Sale>& sales) = 0;
     // Whether to sign what was shown. A run asks at most once, and never while it waits.
     virtual bool agrees() = 0;
+    // Whether that answer also took up the suggestion to promise the columns of a new series.
+    [[nodiscard]] virtual bool promises_columns() const { return false; }
     // Before each pause. `contact` fails while no node answers.
     virtual void on_waiting(const std::vector<Sale>& sales, const Status& contact) = 0;
 };

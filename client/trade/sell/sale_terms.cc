@@ -12,6 +12,7 @@
 #include "client/trade/sell/listing_vat.h"
 #include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/publicity.h"
+#include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sealed_offer.h"
 #include "client/trade/sell/series_sale.h"
 #include "client/trade/sell/tariff.h"
@@ -338,12 +339,14 @@ Status prepare_sale(Session& session, Ledger& ledger, const SellingParty& party,
     SANQUAN_TRY(read_offer_end(session, ledger, sale));
     SANQUAN_TRY(read_api_terms(session, party, sale));
     SANQUAN_TRY(read_sample(session, sale));
+    SANQUAN_TRY(read_inspection_choices(session, party, sale));
     SANQUAN_TRY(sale.file.asset.empty() ? read_product_sources(session, ledger, party, sale)
                                         : Status());
     // Hashing may take minutes, so every choice is checked first.
     SANQUAN_TRY(sale.file.asset.empty() ? describe_sale(session, party, sale)
                                         : name_owners(session, party, sale));
     SANQUAN_TRY(sale.has_file() ? take_fingerprint(session, party, sale) : Status());
+    SANQUAN_TRY(inspect_sale(session, party, sale));
     SANQUAN_TRY(prepare_sealed_offer(session, party, sale));
     sale.registration.set_content(sale.fingerprint);
     return {};

@@ -17,6 +17,7 @@
 #include "client/support/wait_notice.h"
 #include "client/trade/sell/api_sale.h"
 #include "client/trade/sell/co_owner_draft.h"
+#include "client/trade/sell/file_inspection.h"
 #include "client/trade/sell/grant_plan.h"
 #include "client/trade/sell/later_choices.h"
 #include "client/trade/sell/listing_choice.h"
@@ -25,6 +26,7 @@
 #include "client/trade/sell/product_sale.h"
 #include "client/trade/sell/publicity.h"
 #include "client/trade/sell/sale_fee.h"
+#include "client/trade/sell/sale_inspection.h"
 #include "client/trade/sell/sale_note.h"
 #include "client/trade/sell/sale_quotas.h"
 #include "client/trade/sell/sale_records.h"
@@ -92,6 +94,10 @@ Status note_failure(Sale& sale, const Status& status) {
 }
 
 void note_signed(const std::string& step, const std::string& subject, Sale& sale) {
+    // Scripts compare the list of signed steps, so these stay out of it.
+    if (note_inspection_step(step, sale)) {
+        return;
+    }
     sale.signed_steps.push_back(step);
     if (step == "register") {
         sale.file.asset = subject;
@@ -267,7 +273,7 @@ Status Selling::read_way(Sale& sale) {
     return read_consents(ledger_, sale);
 }
 
-Status Selling::look_at(Sale& sale) {
+Status Selling::read_sale(Sale& sale) {
     SANQUAN_TRY(sale.file.asset.empty() ? find_asset(sale) : Status());
     if (sale.file.asset.empty()) {
         note_first_edition(session_, ledger_.time(), sale);
@@ -300,6 +306,18 @@ Status Selling::look_at(Sale& sale) {
     SANQUAN_TRY(describe_sale(session_, party_, sale));
     SANQUAN_TRY(find_asset(sale));
     return sale.file.asset.empty() ? read_tariff(sale) : read_way(sale);
+}
+
+Status Selling::look_at(Sale& sale) {
+    SANQUAN_TRY(read_sale(sale));
+    if (sale.failure && !waits_for_quota(sale)) {
+        return {};
+    }
+    Status judged = read_inspections_of_sale(session_, party_, ledger_, sale);
+    if (!judged) {
+        sale.conflict.reset();
+    }
+    return judged;
 }
 
 Status Selling::look(std::vector<Sale>& sales, bool (*is_finished)(const Sale&)) {
@@ -340,7 +358,9 @@ Status Selling::send(std::span<SaleTurn> left, std::size_t count) {
     const auto turns = left.first(count);
     Submission submission{.operations = {}, .mode = wire::ATOMIC, .wait = client::Stage::kSealed};
     std::vector<Sale*> sale_of_operation;
+    std::vector<std::string> steps;
     for (const SaleTurn& turn : turns) {
+        std::ranges::copy(turn.moves.steps, std::back_inserter(steps));
         std::ranges::copy(turn.moves.co_owners, std::back_inserter(submission.cosigners));
         std::ranges::copy(turn.moves.operations, std::back_inserter(submission.operations));
         sale_of_operation.resize(submission.operations.size(), turn.sale);
@@ -364,6 +384,12 @@ Status Selling::send(std::span<SaleTurn> left, std::size_t count) {
         }
         const auto refused = std::ranges::find(left, &sale, &SaleTurn::sale);
         if (hold_back_turns(code, left.subspan(static_cast<std::size_t>(refused - left.begin())))) {
+            return {};
+        }
+        // A sale needs no inspection, but an explanation of identifiers must reach the offices.
+        if (steps[results.size() - 1] == "inspection" && sale.inside.explanations.empty()) {
+            sale.inside.stays_unsigned = true;
+            warn_of_unsigned_inspection(session_, sale.name, code);
             return {};
         }
         for (const SaleTurn& turn : turns) {

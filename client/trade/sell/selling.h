@@ -37,6 +37,7 @@ class Selling {
     Status read_grants(Sale& sale);
     Status read_effects(Sale& sale);
     Status read_way(Sale& sale);
+    Status read_sale(Sale& sale);
     Status look_at(Sale& sale);
     Status look_again(std::span<SaleTurn> turns);
     Result<SaleMoves> moves_of(Sale& sale);

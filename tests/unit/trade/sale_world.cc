@@ -23,6 +23,7 @@
 #include "node/gateway/views/agreed_price.h"
 #include "node/gateway/views/effective_status.h"
 #include "node/gateway/views/holding_view.h"
+#include "node/gateway/views/inspection_view.h"
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/series_view.h"
 #include "node/gateway/views/steps_view.h"
@@ -104,6 +105,16 @@ json::object listing_answer(const World& world, const wire::ListingRecord& recor
     node::EffectiveStatus(world.chain(), node::Viewer{}).add(state, record, shown);
     return {{"listing", as_received(shown)},
             {"about", node::listing_about(state, world.chain(), record)}};
+}
+
+json::object inspections_answer(const World& world, const std::string& asset,
+                                const std::string& file, const std::string& reader) {
+    const node::StateSnapshot state{
+        Height{0}, world.time(), {}, {&world.state(), [](const ReadView*) {}}, {}};
+    json::object answer;
+    node::add_inspections(state, asset, from_hex(file).value(), node::Viewer{reader}, answer);
+    node::add_related_inspections(state, asset, answer);
+    return as_received(stamped(answer));
 }
 
 json::object listings_answer(const World& world) {
@@ -351,6 +362,9 @@ Result<json::object> SaleWorld::get(const std::string& target) {
     }
     if (last == "editions") {
         return editions_answer(world, path.parent_path().filename());
+    }
+    if (last == "inspections") {
+        return inspections_answer(world, path.parent_path().filename(), asked["file"], member_.id);
     }
     if (last == "customers") {
         return customers_answer(world, path.parent_path().filename());

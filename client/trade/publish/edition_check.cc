@@ -1,0 +1,182 @@
+#include "client/trade/publish/edition_check.h"
+
+#include <algorithm>
+#include <cstddef>
+#include <map>
+#include <utility>
+
+#include "client/inspect/inspection_text.h"
+#include "client/support/visible.h"
+#include "client/trade/dated_name.h"
+#include "client/trade/sell/file_inspection.h"
+
+namespace sanquan::trade {
+namespace {
+
+constexpr std::size_t kColumnChangesShownMax = 12;
+
+// The files of a packed folder, and the sheets of a workbook, are often named after their day.
+std::string undated_label(const inspect::Column& column) {
+    const bool is_dated = !column.sheet.empty() && !date_in_name(column.sheet).empty();
+    return (is_dated ? name_without_date(column.sheet) : column.sheet) + '/' + column.name;
+}
+
+std::map<std::string, inspect::Column> by_undated_label(
+    const std::vector<inspect::Column>& columns) {
+    std::map<std::string, inspect::Column> found;
+    for (const inspect::Column& column : columns) {
+        found.emplace(undated_label(column), column);
+    }
+    return found;
+}
+
+// `is_whole` is false if `expected` lacks some columns of a very wide file.
+std::vector<std::string> column_changes(const Language& language,
+                                        const std::vector<inspect::Column>& expected, bool is_whole,
+                                        const inspect::Inspection& file) {
+    const auto before = by_undated_label(expected);
+    const auto now = by_undated_label(file.columns);
+    std::vector<std::string> changes;
+    for (const inspect::Column& column : expected) {
+        const auto found = now.find(undated_label(column));
+        if (found == now.end()) {
+            changes.push_back(language.say("The column {0} is missing.", "缺少列 {0}。",
+                                           visible(column.label())));
+        } else if (!inspect::fits_type(found->second.type, column.type)) {
+            changes.push_back(language.say(
+                "The column {0} has the type {1} instead of {2}.", "列 {0} 的类型由 {2} 变为 {1}。",
+                visible(column.label()), found->second.type, visible(column.type)));
+        }
+    }
+    for (const inspect::Column& column : expected_columns(file)) {
+        if (is_whole && !before.contains(undated_label(column))) {
+            changes.push_back(
+                language.say("The column {0} is new.", "新增列 {0}。", visible(column.label())));
+        }
+    }
+    if (const std::size_t count = changes.size(); count > kColumnChangesShownMax) {
+        changes.resize(kColumnChangesShownMax);
+        changes.push_back(
+            language.say("There are {0} changes in all.", "共有 {0} 处变化。", count));
+    }
+    return changes;
+}
+
+// "Shop hotlines" does not explain the ID numbers or cards that appear in that column later.
+bool has_graver_identifiers(const inspect::Column& before, const inspect::Column& now) {
+    const auto appears = [&](inspect::Identifier kind) {
+        const auto at = static_cast<std::size_t>(kind);
+        return before.kinds.at(at) == 0 && now.kinds.at(at) > 0;
+    };
+    return appears(inspect::Identifier::kIdNumber) || appears(inspect::Identifier::kBankCard);
+}
+
+void carry_explanations(const SignedInspection& earlier, EditionCheck& check) {
+    check.explanations = earlier.explanations;
+    const auto before = by_undated_label(earlier.result.columns);
+    for (const inspect::Column& column : check.result.columns) {
+        const auto found = before.find(undated_label(column));
+        const inspect::Column old = found == before.end() ? inspect::Column() : found->second;
+        if (auto reason = check.explanations.extract(old.label())) {
+            check.explanations[column.label()] = reason.mapped();
+        }
+        if (has_graver_identifiers(old, column)) {
+            check.explanations.erase(column.label());
+        }
+    }
+}
+
+void check_edition_columns(const Language& language, const EditionExpectation& expected,
+                           EditionCheck& check) {
+    const inspect::Inspection& file = check.result;
+    const auto changes_since = [&](const SignedInspection& other) {
+        return column_changes(language, expected_columns(other.result), other.omitted_columns == 0,
+                              file);
+    };
+    const bool is_promised = !expected.promised.empty();
+    if (!is_promised && !expected.earlier) {
+        return;
+    }
+    if (!file.is_inspected()) {
+        check.findings = {language.say("The file cannot be read as a table ({0}).",
+                                       "该文件无法按表格读取（{0}）。",
+                                       inspect::summary_text(language, file))};
+    } else if (file.rows == 0) {
+        check.findings = {language.say("The file has no rows.", "该文件没有数据行。")};
+    } else if (!expected.corrected || !changes_since(*expected.corrected).empty()) {
+        check.findings = is_promised
+                             ? column_changes(language, expected.promised, /*is_whole=*/true, file)
+                             : changes_since(expected.earlier.value_or(SignedInspection()));
+        if (expected.has_new_columns) {
+            for (const std::string& sentence : std::exchange(check.findings, {})) {
+                check.change.append(check.change.empty() ? "" : " ").append(sentence);
+            }
+        }
+    }
+    if (is_promised && !check.findings.empty()) {
+        check.refusal = Code::kColumnsPromised;
+    }
+}
+
+// Columns are promised by name, because the members of a JSON record have no order. Some readers count on one all the same.
+bool has_other_order(const inspect::Inspection& before, const inspect::Inspection& now) {
+    return before.columns.size() == now.columns.size() &&
+           !std::ranges::equal(before.columns, now.columns, {}, undated_label, undated_label) &&
+           std::ranges::equal(by_undated_label(before.columns), by_undated_label(now.columns),
+                              [](const auto& a, const auto& b) { return a.first == b.first; });
+}
+
+// Data that is declared personal may hold identifiers, but a desensitised series should not gain any unnoticed.
+void note_new_identifiers(const Language& language, const SignedInspection& earlier,
+                          EditionCheck& check) {
+    const auto before = by_undated_label(earlier.result.columns);
+    for (const auto& column : unexplained_columns(check.result, check.explanations)) {
+        const auto old = before.find(undated_label(column));
+        if (old == before.end() || old->second.identifiers == 0) {
+            check.findings.push_back(language.say("{0}, and held none before.", "{0}，而此前没有。",
+                                                  inspect::finding_text(language, column)));
+        }
+    }
+}
+
+}  // namespace
+
+EditionCheck check_edition(const Language& language, inspect::Inspection file,
+                           const EditionExpectation& expected) {
+    EditionCheck check;
+    check.result = std::move(file);
+    if (expected.earlier) {
+        inspect::describe_columns(check.result, expected.earlier->result.columns);
+        carry_explanations(*expected.earlier, check);
+    }
+    add_explanations(expected.not_personal, check.result, check.explanations);
+    check_edition_columns(language, expected, check);
+    if (const auto found = unexplained_columns(check.result, check.explanations);
+        !found.empty() && !expected.is_personal) {
+        check.findings.insert(check.findings.begin(), unexplained_text(language, found));
+        check.refusal = Code::kUndeclaredIdentifiers;
+    } else if (expected.earlier) {
+        note_new_identifiers(language, *expected.earlier, check);
+        if (has_other_order(expected.earlier->result, check.result)) {
+            check.findings.emplace_back(
+                language.say("The columns have another order.", "各列的顺序有变。"));
+        }
+    }
+    return check;
+}
+
+std::vector<inspect::Column> renewed_promise(const std::vector<inspect::Column>& promised,
+                                             const inspect::Inspection& file) {
+    const auto before = by_undated_label(promised);
+    const auto now = by_undated_label(file.columns);
+    auto columns = expected_columns(file);
+    for (inspect::Column& column : columns) {
+        const auto old = before.find(undated_label(column));
+        if (old != before.end() && inspect::fits_type(now.at(old->first).type, old->second.type)) {
+            column.type = old->second.type;
+        }
+    }
+    return columns;
+}
+
+}  // namespace sanquan::trade
