@@ -4,7 +4,6 @@
 #include <cstddef>
 #include <map>
 #include <set>
-#include <string_view>
 
 #include "client/inspect/inspection_text.h"
 #include "client/support/visible.h"
@@ -15,13 +14,11 @@ namespace {
 // BOUND: a file may have thousands of columns, and a person reads these sentences.
 constexpr std::size_t kDifferencesToldMax = 12;
 
+// A column without a heading is named by its place, as "#3".
 bool has_own_heading(const Column& column) {
-    constexpr std::string_view kGivenName = "field";
-    if (column.name == kNotesColumn) {
-        return false;
-    }
-    return !column.name.starts_with(kGivenName) || column.name == kGivenName ||
-           column.name.find_first_not_of("0123456789", kGivenName.size()) != std::string::npos;
+    const bool is_numbered = column.name.size() > 1 && column.name.starts_with('#') &&
+                             column.name.find_first_not_of("0123456789", 1) == std::string::npos;
+    return !is_numbered && column.name != kNotesColumn;
 }
 
 void add_total_differences(const Language& language, const Inspection& stated,

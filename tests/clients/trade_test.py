@@ -130,7 +130,7 @@ class Market(unittest.TestCase):
     def test_signed_inspections_are_shown(self):
         told = self.buyer.assets.inspections(self.rain.asset)
         self.assertEqual((told.counted.rows, told.counted.size, told.counted.signer), (1, len(RAIN), self.seller.organisation))
-        self.assertEqual([(column.name, column.empty) for column in told.counted.columns], [("field1", 0), ("field2", 0)])
+        self.assertEqual([(column.name, column.empty) for column in told.counted.columns], [("#1", 0), ("#2", 0)])
         self.assertEqual(self.buyer.listings.get(self.rain).inspections, told)
         self.assertIsNone(self.buyer.assets.inspections(self.rain.asset, content=EVIDENCE).counted)
         self.assertIsNone(self.large.inspections.counted)

@@ -133,8 +133,10 @@ std::string acceptance_notice(const Context& context, const PurchaseFlags& flags
                      "验收后不能再投诉。已指定 --inspect，本命令将在验收前停止。")
                : context.say(
                      "Accepting ends your right to complain. This command accepts once the "
-                     "fingerprint is right.\nTo open the file first, add --inspect.",
-                     "验收后不能再投诉。指纹核对无误后，本命令即予验收。\n如需先查看文件，请加上 "
+                     "fingerprint is right and the file is as described.\nTo open the file first, "
+                     "add --inspect.",
+                     "验收后不能再投诉。指纹无误且文件与描述相符的，本命令即予验收。\n如需先查看文"
+                     "件，请加上 "
                      "--inspect。");
 }
 

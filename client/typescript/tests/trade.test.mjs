@@ -118,7 +118,7 @@ test("a sale says who must act, and is the command line's too", async () => {
 test("signed inspections are shown", async () => {
   const told = await buyer.assets.inspections(rain.asset);
   assert.deepEqual([told.counted.rows, told.counted.size, told.counted.signer], [1, 13, SELLER]);
-  assert.equal(told.counted.columns.map(({ name }) => name).join(), "field1,field2");
+  assert.equal(told.counted.columns.map(({ name }) => name).join(), "#1,#2");
   assert.deepEqual((await buyer.listings.get(rain)).inspections, told);
   assert.equal((await buyer.assets.inspections(rain.asset, { content: evidence })).counted, undefined);
   assert.equal(large.inspections.counted, undefined);
