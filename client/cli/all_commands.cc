@@ -9,6 +9,7 @@
 #include "client/cli/desk/commands.h"
 #include "client/cli/health/commands.h"
 #include "client/cli/import/commands.h"
+#include "client/cli/inspect/inspect_command.h"
 #include "client/cli/mirror/commands.h"
 #include "client/cli/network/commands.h"
 #include "client/cli/operations/commands.h"
@@ -34,6 +35,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_trace_command(app, context);
     add_sell_command(app, context);
     add_publish_command(app, context);
+    add_inspect_command(app, context);
     add_watch_command(app, context);
     add_doctor_command(app, context);
     add_explain_command(app, context);
