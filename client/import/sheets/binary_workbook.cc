@@ -78,8 +78,12 @@ tl::unexpected<Error> damaged_binary_workbook(const Language& language) {
 
 class BinaryWorkbook {
   public:
-    BinaryWorkbook(std::string_view stream, const Language& language)
-        : language_(language), records_(stream), budget_(language), grid_(budget_) {}
+    BinaryWorkbook(std::string_view stream, const Language& language, HiddenSheets hidden)
+        : language_(language),
+          hidden_(hidden),
+          records_(stream),
+          budget_(language),
+          grid_(budget_) {}
 
     Result<std::vector<Sheet>> read() {
         if (records_.next() != biff::kBof) {
@@ -94,7 +98,7 @@ class BinaryWorkbook {
         if (is_one_sheet) {
             SANQUAN_TRY_ASSIGN(sheets.emplace_back(), grid_.take());
         }
-        for (auto& [offset, name] : std::exchange(visible_sheets_, {})) {
+        for (auto& [offset, name] : std::exchange(wanted_sheets_, {})) {
             auto type = records_.next();
             while (type && records_.offset() < offset) {
                 type = records_.next();
@@ -147,9 +151,10 @@ class BinaryWorkbook {
             return styles_.add_style(word(), budget_);
         } else if (type == biff::kBoundSheet) {
             const std::size_t offset = records_.number(4);
-            if ((word() & 0xFF03U) == 0) {  // neither hidden, nor a chart or macros
+            // The high byte marks a chart or macros, and the low bits hide a sheet.
+            if ((word() & (hidden_ == HiddenSheets::kRead ? 0xFF00U : 0xFF03U)) == 0) {
                 SANQUAN_TRY(budget_.spend_cells(1));
-                visible_sheets_[offset] = records_.text(1);
+                wanted_sheets_[offset] = records_.text(1);
             }
         } else if (type == biff::kSst) {
             records_.skip(4);
@@ -254,12 +259,13 @@ class BinaryWorkbook {
     }
 
     Language language_;
+    HiddenSheets hidden_;
     BiffRecords records_;
     WorkbookBudget budget_;
     SheetGrid grid_;
     CellStyles styles_;
     std::vector<std::string> strings_;
-    std::map<std::size_t, std::string> visible_sheets_;  // names by offset in the stream
+    std::map<std::size_t, std::string> wanted_sheets_;  // names by offset in the stream
     std::size_t row_ = 1;
     std::size_t column_ = 1;
     std::size_t style_ = 0;
@@ -273,13 +279,14 @@ bool is_binary_workbook(std::string_view bytes) {
     return bytes.starts_with(kCompoundFileMark) || bytes.starts_with("\x09\x08");
 }
 
-Result<std::vector<Sheet>> read_binary_workbook(std::string_view bytes, const Language& language) {
+Result<std::vector<Sheet>> read_binary_workbook(std::string_view bytes, const Language& language,
+                                                HiddenSheets hidden) {
     if (!bytes.starts_with(kCompoundFileMark)) {
-        return BinaryWorkbook(bytes, language).read();
+        return BinaryWorkbook(bytes, language, hidden).read();
     }
     for (const char* name : {"Workbook", "WORKBOOK", "Book", "BOOK"}) {
         if (const auto stream = read_compound_stream(bytes, name)) {
-            return BinaryWorkbook(*stream, language).read();
+            return BinaryWorkbook(*stream, language, hidden).read();
         }
     }
     return read_compound_stream(bytes, "EncryptionInfo") ? encrypted_workbook(language)

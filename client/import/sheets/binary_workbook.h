@@ -15,6 +15,7 @@ namespace sanquan::imports {
 bool is_binary_workbook(std::string_view bytes);
 
 // kBadEncoding, kTooLong.
-Result<std::vector<Sheet>> read_binary_workbook(std::string_view bytes, const Language& language);
+Result<std::vector<Sheet>> read_binary_workbook(std::string_view bytes, const Language& language,
+                                                HiddenSheets hidden = HiddenSheets::kSkip);
 
 }  // namespace sanquan::imports

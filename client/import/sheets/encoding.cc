@@ -17,6 +17,22 @@ bool has_zero_separators(std::string_view bytes) {
     return 2 * std::ranges::count(start, '\0') > std::ranges::count_if(start, is_separator);
 }
 
+// Windows-1252 fits any bytes, but its accents and signs seldom stand in pairs.
+bool is_western(std::string_view bytes) {
+    std::size_t alone = 0;
+    std::size_t paired = 0;
+    std::size_t run = 0;
+    for (const char c : std::string(bytes) + ' ') {
+        if (static_cast<unsigned char>(c) >= 0x80) {
+            ++run;
+        } else {
+            (run == 1 ? alone : paired) += run;
+            run = 0;
+        }
+    }
+    return alone > paired;
+}
+
 }  // namespace
 
 std::string marked_encoding(std::string_view bytes) {
@@ -57,6 +73,11 @@ std::string guess_encoding(std::string_view bytes) {
         return "Windows-1252";
     }
     return traditional > simplified ? "Big5" : "GB18030";
+}
+
+std::string guess_table_encoding(std::string_view bytes) {
+    const std::string guess = guess_encoding(bytes);
+    return guess == "Windows-1252" && !is_western(bytes) ? "GB18030" : guess;
 }
 
 }  // namespace sanquan::imports

@@ -66,27 +66,11 @@ Result<Sheet> read_text(std::string_view bytes, const std::string& encoding,
     return read_csv(text, language);
 }
 
-// Windows-1252 fits any bytes, but its accents and signs seldom stand in pairs.
-bool is_western(std::string_view bytes) {
-    std::size_t alone = 0;
-    std::size_t paired = 0;
-    std::size_t run = 0;
-    for (const char c : std::string(bytes) + ' ') {
-        if (static_cast<unsigned char>(c) >= 0x80) {
-            ++run;
-        } else {
-            (run == 1 ? alone : paired) += run;
-            run = 0;
-        }
-    }
-    return alone > paired;
-}
-
 // Earlier releases read every such file as GB18030, and may have booked its garbled references.
 Result<Sheet> read_legacy_text(std::string_view bytes, const Language& language) {
     auto earlier = read_text(bytes, "GB18030", language);
-    const std::string guess = guess_encoding(bytes);
-    if (guess == "GB18030" || (guess != "Big5" && !is_western(bytes))) {
+    const std::string guess = guess_table_encoding(bytes);
+    if (guess == "GB18030") {
         return earlier;
     }
     auto sheet = read_text(bytes, guess, language);

@@ -63,10 +63,16 @@ Result<std::vector<Sheet>> read_sheets(std::string_view bytes, const std::string
 // Whether the text is a table in HTML or XML, which many portals export under the name .xls.
 bool is_markup_table(std::string_view text);
 
+// The separator that a first line "sep=;" declares, or that fits the beginning of the text best.
+char separator_of(std::string_view text);
+
 // UTF-8 text as in RFC 4180, separated by commas, semicolons, tabs or bars. A table in HTML is read as such.
 Result<Sheet> read_csv(std::string_view text, const Language& language);
 
+enum class HiddenSheets : std::uint8_t { kSkip, kRead };
+
 // An Office Open XML workbook (ECMA-376). A merged cell's text is repeated in each of its rows.
-Result<std::vector<Sheet>> read_workbook(std::string_view bytes, const Language& language);
+Result<std::vector<Sheet>> read_workbook(std::string_view bytes, const Language& language,
+                                         HiddenSheets hidden = HiddenSheets::kSkip);
 
 }  // namespace sanquan::imports

@@ -47,7 +47,7 @@ class Workbook {
     Workbook(std::string_view bytes, const Language& language)
         : package_(bytes, language), budget_(language) {}
 
-    Result<std::vector<Sheet>> read() {
+    Result<std::vector<Sheet>> read(HiddenSheets hidden) {
         SANQUAN_TRY_ASSIGN(const std::string path, main_part());
         SANQUAN_TRY_ASSIGN(const auto part, package_.load(path, budget_));
         SANQUAN_TRY_ASSIGN(const auto links, package_.load_links(path, budget_));
@@ -65,9 +65,11 @@ class Workbook {
         }
         std::vector<Sheet> sheets;
         for (const pugi::xml_node entry : element(book, "sheets")) {
-            if (std::string_view(entry.attribute("state").as_string("visible")) == "visible") {
-                const auto id = entry.find_attribute(
-                    [](pugi::xml_attribute one) { return local_name(one.name()) == "id"; });
+            // An old macro module is listed as a hidden sheet, but has no part.
+            const auto id = entry.find_attribute(
+                [](pugi::xml_attribute one) { return local_name(one.name()) == "id"; });
+            if (std::string_view(entry.attribute("state").as_string("visible")) == "visible" ||
+                (hidden == HiddenSheets::kRead && paths.contains(id.value()))) {
                 SANQUAN_TRY_ASSIGN(sheets.emplace_back(), load_sheet(paths[id.value()]));
                 sheets.back().name = entry.attribute("name").value();
             }
@@ -209,8 +211,9 @@ class Workbook {
 
 }  // namespace
 
-Result<std::vector<Sheet>> read_workbook(std::string_view bytes, const Language& language) {
-    return Workbook(bytes, language).read();
+Result<std::vector<Sheet>> read_workbook(std::string_view bytes, const Language& language,
+                                         HiddenSheets hidden) {
+    return Workbook(bytes, language).read(hidden);
 }
 
 }  // namespace sanquan::imports
