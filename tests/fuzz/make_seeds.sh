@@ -185,6 +185,10 @@ raw code_list/last_column_missing "$columns\nS01,industry,a\n"
 raw code_list/twice "$columns\nS01,industry,a,b\nS01,field,c,d\n"
 raw code_list/header_alone "$columns"
 
+raw inspection/titles '雨量\n站点,电话,雨量,\n,,白天,夜间\n"甲""",138 0013 8000,2,3\n合计,,2,3\n'
+raw inspection/envelope '{"columns":["a","b"],"data":[[1,"\\u4e00"]],"more":[{"a":{"b":[1,null]}}]}\n'
+raw inspection/columns '{"a":{"0":1,"1":2},"b":{"0":3,"1":4}}\n'
+
 raw block_records/no_receipts '\x00\x00\x00\x00'
 raw block_records/receipts '\x00\x00\x00\x02\x00\x00\x00\x01a\x00\x00\x00\x00'
 raw block_records/receipts_cut '\x00\x00\x00\x02\x00\x00\x00\x01a\x00\x00\x00\x01'
