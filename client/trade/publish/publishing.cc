@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/object.hpp>
+#include <cstddef>
 #include <cstdint>
 #include <optional>
 #include <string>
@@ -32,6 +33,8 @@ namespace {
 
 // BOUND: a run reads only the newest editions. The ledger itself recognises the repeat of an older one with its date.
 constexpr const char* kRecentEditions = "/editions?newest=true&limit=100";
+// BOUND: the copies that are read in search of a table.
+constexpr std::size_t kComparedEditionsMax = 10;
 
 Status check_publish_request(const Session& session, const PublishRequest& request) {
     if (!seller::is_plain_code(request.asset)) {
@@ -239,24 +242,26 @@ class PublishRun {
                 request_.asset, shell_word(id)));
     }
 
-    // Where the ledger has no inspection, the service's copy of the last edition stands in.
+    // Where the ledger has no inspection, the service's copy of the last edition with rows stands in.
     [[nodiscard]] std::optional<SignedInspection> load_kept_inspection() const {
-        const std::string content = recent_.front().content();
-        const auto kept = seller::find_kept_edition(seller_.folder, request_.asset, content);
-        if (!kept) {
-            return std::nullopt;
+        for (std::size_t at = 0; at < std::min(recent_.size(), kComparedEditionsMax); ++at) {
+            const std::string content = recent_[at].content();
+            const auto kept = seller::find_kept_edition(seller_.folder, request_.asset, content);
+            if (!kept) {
+                continue;
+            }
+            const auto result = load_file_inspection(session_, seller_.folder, *kept, content);
+            if (result && result->rows > 0) {
+                SignedInspection earlier;
+                earlier.result = *result;
+                return earlier;
+            }
         }
-        const auto result = load_file_inspection(session_, seller_.folder, *kept, content);
-        if (!result || !result->is_inspected() || result->rows == 0) {
-            return std::nullopt;
-        }
-        SignedInspection earlier;
-        earlier.result = *result;
-        return earlier;
+        return std::nullopt;
     }
 
     Result<EditionExpectation> load_expectation(const FileInspections& known,
-                                                bool has_identifiers) {
+                                                const inspect::Inspection& found) {
         EditionExpectation expected;
         expected.promised = known.promise.value_or(ColumnPromise()).columns;
         expected.earlier = known.latest ? known.latest : load_kept_inspection();
@@ -269,13 +274,13 @@ class PublishRun {
                                load_inspections(ledger_, request_.asset, content));
             expected.corrected = of_old.seller;
         }
-        if (!has_identifiers) {
+        if (found.identifiers() == 0) {
             return expected;
         }
         if (!known.latest) {
             const std::string noted = load_noted_explanations(seller_.folder, request_.asset);
             if (auto& earlier = expected.earlier) {
-                add_explanations(noted, earlier->result, earlier->explanations);
+                add_explanations(noted, found, earlier->explanations);
             } else {
                 expected.not_personal = noted + '\n' + request_.not_personal;
             }
@@ -298,7 +303,7 @@ class PublishRun {
         SANQUAN_TRY_ASSIGN(
             const auto found,
             load_file_inspection(session_, seller_.folder, file_.served(), file_.fingerprint()));
-        SANQUAN_TRY_ASSIGN(const auto expected, load_expectation(known, found.identifiers() > 0));
+        SANQUAN_TRY_ASSIGN(const auto expected, load_expectation(known, found));
         EditionCheck& check = result_.check.emplace(check_edition(session_, found, expected));
         if (check.refusal != Code::kOk) {
             result_.outcome = PublishOutcome::kRefused;

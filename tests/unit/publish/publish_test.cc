@@ -210,6 +210,19 @@ constexpr auto kRecorded = PublishOutcome::kRecorded;
 constexpr auto kRepeated = PublishOutcome::kRepeated;
 using Numbers = std::vector<std::uint64_t>;
 
+TEST_CASE_METHOD(Publisher, "without signed inspections, the last kept table is compared",
+                 "[publish]") {
+    publish("rain.csv", "day,rain_mm\n2026-01-01,3\n");
+    for (const char* page : {"<html>502</html>", "<html>503</html>"}) {
+        const Publication done = try_publish("rain.csv", page).value();
+        CHECK(
+            (done.outcome == PublishOutcome::kRecorded && done.check.value().findings.size() == 1));
+    }
+    const std::string phones = "shop,phone\nNorth,13887214509\n";
+    CHECK(publish("rain.csv", phones) == PublishOutcome::kRefused);
+    CHECK((!has_copy(phones) && ledger.sent.size() == 3));
+}
+
 TEST_CASE_METHOD(Publisher, "the copy exists before the edition is signed", "[publish]") {
     ledger.before_sending = [this] { CHECK(has_copy(ledger.sent.empty() ? "12 mm" : "13 mm")); };
     CHECK(publish("rain-2026-12-28.csv", "12 mm") == kRecorded);
