@@ -501,6 +501,31 @@ paths:
         "401": {$ref: "#/components/responses/Problem"}
         "404": {$ref: "#/components/responses/Problem"}
         "429": {$ref: "#/components/responses/Problem"}
+  /v1/assets/{code}/inspections:
+    get:
+      operationId: getInspections
+      tags: [assets]
+      summary: What the seller and the offices counted in one file, and the promised columns
+      security: [{}, {challenge: []}, {certificate: []}]
+      parameters:
+        - {$ref: "#/components/parameters/AssetCode"}
+        - {name: file, in: query, description: "A fingerprint; by default, that of the file which a buyer would get now", schema: {type: string}}
+      responses:
+        "200":
+          description: Before rules version 5, the answer has no inspections
+          content:
+            application/json:
+              schema:
+                title: InspectionsAnswer
+                type: object
+                required: [stamp]
+                properties:
+                  inspections: {$ref: "#/components/schemas/FileInspections"}
+                  stamp: {$ref: "#/components/schemas/Stamp"}
+        "400": {$ref: "#/components/responses/Problem"}
+        "401": {$ref: "#/components/responses/Problem"}
+        "404": {$ref: "#/components/responses/Problem"}
+        "429": {$ref: "#/components/responses/Problem"}
   /v1/assets/{code}/customers:
     get:
       operationId: listCustomers
@@ -3823,6 +3848,81 @@ components:
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord", description: "The seller's server says that it cannot deliver"}
         trial_used: {type: boolean, description: "Of a trial, for members: the caller has had its trial of the asset"}
         customers: {type: integer, description: "For the seller, on a single listing: how many organisations have a running licence for the asset from it"}
+        inspections: {$ref: "#/components/schemas/FileInspections", description: "Only of a single listing, from rules version 5"}
+    FileInspections:
+      description: The signers' word about one file. Validators never see the data
+      type: object
+      required: [file, may_sign]
+      properties:
+        file: {$ref: "#/components/schemas/Hex", description: "The fingerprint"}
+        may_sign: {type: boolean, description: "The caller's organisation may sign an inspection of this asset"}
+        seller: {$ref: "#/components/schemas/SignedInspection"}
+        office: {$ref: "#/components/schemas/SignedInspection", description: "It outweighs the seller's"}
+        latest: {$ref: "#/components/schemas/SignedInspection", description: "The seller's newest, of any file. A listing leaves it out"}
+        before: {$ref: "#/components/schemas/SignedInspection", description: "Of the file that was desensitised into this one. A listing leaves it out"}
+        promise: {$ref: "#/components/schemas/ColumnPromise"}
+    SignedInspection:
+      type: object
+      required: [statement, signer, made_ms, contradicts, omitted_columns, explanations, result]
+      properties:
+        statement: {type: string}
+        signer: {type: string}
+        made_ms: {$ref: "#/components/schemas/Number64"}
+        contradicts: {type: boolean, description: "An office found the seller's counts to be wrong"}
+        omitted_columns: {type: integer, description: "How many columns of a very wide file the result leaves out"}
+        explanations: {type: object, additionalProperties: {type: string}, description: "Why identifiers are not personal, by NAME or SHEET/NAME of their column"}
+        result: {$ref: "#/components/schemas/Inspection"}
+    Inspection:
+      description: As `sanquan inspect --json` prints it
+      type: object
+      required: [version, inspected, bytes, rows, repeated_rows, identifiers, columns]
+      properties:
+        version: {type: integer, description: "Of the inspecting program's rules for counting"}
+        inspected: {type: boolean}
+        skipped_files: {type: integer, description: "Files of an archive that were not read"}
+        bytes: {type: integer}
+        rows: {type: integer}
+        repeated_rows: {type: integer}
+        repeated_rows_estimated: {type: boolean}
+        identifiers: {type: integer}
+        sheets:
+          type: array
+          items:
+            title: InspectedSheet
+            type: object
+            required: [name, rows]
+            properties:
+              name: {type: string}
+              rows: {type: integer}
+        columns: {type: array, items: {$ref: "#/components/schemas/InspectedColumn"}}
+    InspectedColumn:
+      type: object
+      required: [name, type, empty, identifiers]
+      properties:
+        name: {type: string}
+        sheet: {type: string, description: "Only if the file holds several tables"}
+        type: {type: string, description: "As in Table Schema"}
+        empty: {type: integer}
+        identifiers: {type: integer}
+        kinds:
+          title: IdentifierKinds
+          type: object
+          required: [id_number, mobile, bank_card, email]
+          properties:
+            id_number: {type: integer}
+            mobile: {type: integer}
+            bank_card: {type: integer}
+            email: {type: integer}
+        description: {type: string}
+    ColumnPromise:
+      type: object
+      required: [statement, signer, made_ms, note, columns]
+      properties:
+        statement: {type: string, description: "It changes with the promise"}
+        signer: {type: string}
+        made_ms: {$ref: "#/components/schemas/Number64"}
+        note: {type: string, description: "For subscribers"}
+        columns: {type: array, items: {$ref: "#/components/schemas/InspectedColumn"}}
     SealedOrder:
       description: Present for a sealed order. A cancelled order keeps its last step
       type: object

@@ -62,6 +62,7 @@ constexpr auto kRowsOf4 = std::to_array<DefaultRow>({
 
 constexpr auto kRowsOf5 = std::to_array<DefaultRow>({
 #include "contracts/rows/cases_5.def"
+#include "contracts/rows/inspections_5.def"
 #include "contracts/rows/reviews_5.def"
 });
 

@@ -54,6 +54,12 @@ constexpr auto kForms = std::to_array<Named>({
     {"withdrawal-request", kPayout},
 });
 
+// A network may have its own form under the name of these later defaults.
+constexpr auto kLaterForms = std::to_array<Named>({
+    {"column-promise", kSell},
+    {"data-inspection", kSell | kPublish | kDecide},
+});
+
 // The words of ledger/model/actors.def for somebody who signs in its own affairs.
 constexpr auto kParties = std::to_array<std::string_view>(
     {"public", "member", "exchange-member", "asset-owner", "data-user", "subject", "owner",
@@ -101,6 +107,12 @@ Powers powers_for_form(const std::string& form, const ReadView& view, Height hei
     const auto* known = std::ranges::find(power::kForms, form, &power::Named::first);
     if (known != power::kForms.end()) {
         return known->second;
+    }
+    const auto* later = std::ranges::find(power::kLaterForms, form, &power::Named::first);
+    if (later != power::kLaterForms.end() &&
+        find_default(view, height, kFormTable, form) != nullptr &&
+        !is_own_form(view, height, form)) {
+        return later->second;
     }
     // SECURITY: a network can enact forms, and nobody knows to what they bind a party that signs them.
     const auto row = find_row(view, height, kFormTable, form);

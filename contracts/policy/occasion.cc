@@ -191,7 +191,10 @@ void Occasion::describe(const wire::LicenseAsset& step) { set("asset", step.asse
 
 void Occasion::describe(const wire::ProcessAsset& step) { set("asset", step.asset()); }
 
-void Occasion::describe(const wire::RecordCollection& step) { set("asset", step.asset()); }
+void Occasion::describe(const wire::RecordCollection& step) {
+    set("asset", step.asset());
+    set("content", to_hex(step.content()));
+}
 
 void Occasion::describe(const wire::GrantRight& grant) {
     set_deal(grant.asset(), context_.sender, grant.holder());
@@ -301,6 +304,8 @@ void Occasion::read(Operand operand) {
             }
         } else if (operand == "access") {
             lend(operand, wire::AccessLevel_Name(asset->access()));
+        } else if (operand == "content") {
+            set(operand, to_hex(asset->content()));
         } else if (operand == "derived") {
             set_flag(operand, asset->derived());
         } else if (operand == "owner") {

@@ -59,6 +59,7 @@ inline constexpr auto kOperandInfos = std::to_array<OperandInfo>({
     {"buyer_kind", "buyer"},
     {"this_year", "sender", "", "", 3},
     {"accounts_year", "sender", "", "", 3},
+    {"content", "asset", "", "", 5},
 });
 
 // The size of kOperandInfos for an unknown name.

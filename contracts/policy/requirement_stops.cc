@@ -66,12 +66,14 @@ std::optional<StatementStop> RequirementCheck::find_stop(const Requirement& requ
                                     .value_or(wire::RuleRowVersion())
                                     .row()
                                     .form();
-        const bool grades = std::ranges::any_of(
-            requirement.condition, [&](const Comparison& one) { return is_grading(form, one); });
+        const bool grades = std::ranges::any_of(requirement.condition, [&](const Comparison& one) {
+            return is_grading(form, requirement, one);
+        });
         for (auto mark = marks.rbegin(); mark != marks.rend(); ++mark) {
             // A finding must be about the same thing as the statement that is needed, whatever its result.
             const auto is_relevant = [&](const Comparison& one) {
-                return (wanted && (is_grading(form, one) || is_ordering(one.relation))) ||
+                return (wanted &&
+                        (is_grading(form, requirement, one) || is_ordering(one.relation))) ||
                        any_holds(one, field_values(*mark, one.left.name), !wanted);
             };
             if ((wanted && !grades && !mark->negative()) || is_question_of_other_sector(*mark) ||

@@ -88,11 +88,20 @@ std::set<std::string> required_forms(const ReadView& view, const Context& contex
     return forms;
 }
 
-bool is_grading(const wire::Form& form, const policy::Comparison& comparison) {
+bool is_grading(const wire::Form& form, const policy::Requirement& requirement,
+                const policy::Comparison& comparison) {
     const wire::FormField* field = find_field(form, comparison.left.name);
-    // With a key field, a signer's statements are about different things, such as days or years.
-    if (field == nullptr || comparison.right || !form.key_field().empty()) {
+    if (field == nullptr || comparison.right) {
         return false;
+    }
+    // With a key field, a signer's statements are about different things, such as days or years. Counts of one file can still disagree.
+    if (!form.key_field().empty()) {
+        return field->type() == wire::FIELD_NUMBER &&
+               std::ranges::any_of(requirement.condition, [&](const policy::Comparison& one) {
+                   return one.left.name == form.key_field() &&
+                          one.relation == odrl::Operator::kEq && one.right &&
+                          one.right->name == "content";
+               });
     }
     if (field->type() == wire::FIELD_CODE) {
         return field->list() == "severity" || comparison.relation == odrl::Operator::kNeq ||
@@ -110,7 +119,8 @@ bool is_adverse(const wire::Form& form, const policy::Requirement& requirement,
     }
     return statement.terms().negative() ||
            std::ranges::any_of(requirement.condition, [&](const policy::Comparison& one) {
-               return is_grading(form, one) && has_value_that(Truth::kFalse, one, statement) &&
+               return is_grading(form, requirement, one) &&
+                      has_value_that(Truth::kFalse, one, statement) &&
                       !has_value_that(Truth::kTrue, one, statement);
            });
 }

@@ -36,7 +36,8 @@ StopEffect stop_effect(const ReadView& view, const Context& context,
 std::set<std::string> required_forms(const ReadView& view, const Context& context);
 
 // Whether a comparison grades the subject, as `risk neq high` does. Others choose the statements that are relevant.
-bool is_grading(const wire::Form& form, const policy::Comparison& comparison);
+bool is_grading(const wire::Form& form, const policy::Requirement& requirement,
+                const policy::Comparison& comparison);
 // Whether the statement is negative, or has a value that fails such a comparison.
 bool is_adverse(const wire::Form& form, const policy::Requirement& requirement,
                 const wire::StatementRecord& statement);

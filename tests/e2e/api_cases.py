@@ -197,6 +197,7 @@ def read_everything(api, market):
             f"/v1/assets/{asset}", f"/v1/assets/{asset}/history", f"/v1/assets/{asset}/history?limit=1",
             f"/v1/assets/{asset}/revisions", f"/v1/assets/{asset}/editions", f"/v1/assets/{asset}/editions/1",
             f"/v1/assets/{asset}/editions?newest=true&order={market.order}", f"/v1/assets/{asset}/customers", "/v1/holdings",
+            f"/v1/assets/{asset}/inspections",
             f"/v1/assets/{asset}/sale", f"/v1/assets/{asset}/steps", f"/v1/assets/{asset}/steps?seller={SELLER}&price=100:CNY",
             "/v1/steps", "/v1/steps?part=seller",
             "/v1/assets?q=&facets=true", "/v1/catalogue", "/v1/catalogue?format=dcat-us", "/v1/catalogue/entries",

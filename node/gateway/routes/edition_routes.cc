@@ -19,6 +19,7 @@
 #include "node/gateway/routes/routes.h"
 #include "node/gateway/views/asset_access.h"
 #include "node/gateway/views/host_access.h"
+#include "node/gateway/views/inspection_view.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/present_time.h"
 #include "node/gateway/views/record_access.h"
@@ -180,9 +181,30 @@ Result<Answer> show_edition(const RouteContext& context, const Call& call,
     return json_answer(stamp_of(state), std::move(body));
 }
 
+Result<Answer> show_inspections(const RouteContext& context, const Call& call,
+                                const MaybeViewer& viewer) {
+    const std::string& code = call.value("code");
+    const StateSnapshot state = context.ledger.state();
+    SANQUAN_TRY(require_readable_editions(context, state, code, viewer));
+    const auto asked = call.parameter("file");
+    const Bytes file = from_hex(asked.value_or("")).value_or(Bytes());
+    if (asked && file.size() != kDigestBytes) {
+        return fail(Code::kBadRequest,
+                    "file: write a fingerprint as 64 lower-case hexadecimal digits");
+    }
+    json::object body;
+    add_inspections(state, code, file, viewer, body);
+    add_related_inspections(state, code, body);
+    return json_answer(stamp_of(state), std::move(body));
+}
+
 }  // namespace
 
 void add_edition_routes(Router& router, const RouteContextPtr& context) {
+    router.add("GET", "/v1/assets/{code}/inspections", {"file"},
+               public_read(context, [context](const Call& call, const MaybeViewer& viewer) {
+                   return show_inspections(*context, call, viewer);
+               }));
     router.add("GET", "/v1/assets/{code}/editions",
                {"after", "before", "newest", "limit", "grant", "order"},
                public_read(context, [context](const Call& call, const MaybeViewer& viewer) {

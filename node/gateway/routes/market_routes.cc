@@ -23,6 +23,7 @@
 #include "node/gateway/views/hearing_view.h"
 #include "node/gateway/views/holding_view.h"
 #include "node/gateway/views/host_access.h"
+#include "node/gateway/views/inspection_view.h"
 #include "node/gateway/views/listing.h"
 #include "node/gateway/views/listing_about.h"
 #include "node/gateway/views/open_end.h"
@@ -288,6 +289,7 @@ Result<Answer> show_listing(const RouteContext& context, const Call& call,
     json::object body;
     body["listing"] = show(state, state, listing, viewer, effective);
     body["about"] = listing_about(state, context.ledger.chain(), listing, viewer, call.received);
+    add_inspections(state, listing.terms().asset(), {}, viewer, body["about"].as_object());
     const contracts::Context now = next_block(state, context, call);
     if (has_public_sample(*state.view, now, listing)) {
         body["about"].as_object()["has_sample"] = true;

@@ -92,7 +92,8 @@ bool knows_delivery_keys(std::string_view path) {
     if (path.starts_with(kAssets)) {
         const std::string_view part =
             path.substr(std::min(path.size(), kAssets.size() + kAssetCodeBytes));
-        return part == "/customers" || part == "/editions" || part.starts_with("/editions/");
+        return part == "/customers" || part == "/inspections" || part == "/editions" ||
+               part.starts_with("/editions/");
     }
     if (path.starts_with("/v1/services/")) {
         return path.ends_with("/assets");

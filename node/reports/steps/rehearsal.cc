@@ -116,6 +116,10 @@ bool Rehearsal::hides(const wire::RuleRow& row) const {
 }
 
 void Rehearsal::note_requirement(const wire::RuleRow& row, const contracts::Refusal& refusal) {
+    // What was found in the present file says nothing about the one that will be sold.
+    if (row.requirement().needs().find("$content") != std::string::npos && awaits_content()) {
+        return;
+    }
     Step step{Kind::kObstacle, State::kBlocked};
     step.refusal = refusal;
     step.sentence = row.title();

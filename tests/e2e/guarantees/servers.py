@@ -13,6 +13,7 @@ from .play import EX, IA, KA, Play, cny, digest, later
 
 ROUTES_OF_SERVERS = {"/v1/access", "/v1/market/orders", "/v1/market/orders/{id}", "/v1/meters", "/v1/meters/{id}", "/v1/deposits",
                      "/v1/assets/{code}/editions", "/v1/assets/{code}/editions/{number}", "/v1/assets/{code}/customers",
+                     "/v1/assets/{code}/inspections",
                      "/v1/services/{organisation}/assets", "/v1/hosts/{organisation}/assets", "/v1/hosts/{organisation}/uploader"}
 
 

@@ -8,7 +8,8 @@ from .walk import PAPER, limit, row
 
 
 @row(13, "3.4", "owner; sector authority",
-     word="That the registrant owns the data is the certifier's judgement. One changed byte makes other content.")
+     word="That the registrant owns the data is the certifier's judgement. One changed byte makes other content, "
+          "which an owner who has both files can show to be a copy.")
 def certificate(walk):
     """An asset is registered once, and it trades only while its certificate is in force. A copy of another
     owner's certified content needs that owner's consent, or an authority's decision."""
@@ -53,15 +54,30 @@ def annotation(walk):
     walk.sees(f"asset provenance {shop.asset}", provider)
 
 
-@row(24, "1", "any registrant", word="Both are the registrant's word.")
+@row(24, "1", "any registrant; reviewing offices",
+     word="All three are their signers' word. Our programs stop at undeclared identifiers of people, but validators never see the data.")
 def media_and_source(walk):
-    """A registration states the media type and where the data comes from."""
+    """A registration states the media type and where the data comes from. A vote can also require an inspection of the file,
+    and an office's count then outweighs the seller's."""
     owner = walk.member("owner")
     fields = walk.registration(owner, dataset={"media_type": "video/mp4"})
     walk.refused("CLASSIFICATION_MISSING", owner, "register_asset", **walk.registration(owner, dataset={"media_type": ""}))
     walk.refused("CLASSIFICATION_MISSING", owner, "register_asset", **fields | {"source_class": "SOURCE_CLASS_UNSPECIFIED"})
     asset = walk.do(owner, "register_asset", **fields)
     walk.sees(f"asset show {asset}", "video/mp4", "ENTERPRISE_DATA")
+    sector = walk.sector()
+    walk.decree(f"govern require inspected --sector {sector} --gate collect --title-en Inspected "
+                "--needs 'data-inspection of asset where file eq $content and unexplained eq 0'")
+    asset = walk.asset(owner, sector=sector, dataset={"real_time": True})
+    first, second = digest(walk.unique()), digest(walk.unique())
+    clean = {"rows": "9", "identifiers": "0", "unexplained": "0", "details": "{}"}
+    walk.attest(walk.member("rival"), "data-inspection", asset, code="STATEMENT_SIGNER", file=first, **clean)
+    walk.attest(owner, "data-inspection", asset, file=first, **clean)
+    walk.refused("STATEMENT_MISSING", owner, "record_collection", asset=asset, content=second)
+    walk.attest(SA, "data-inspection", asset, file=second, **clean | {"identifiers": "9", "unexplained": "9"})
+    walk.attest(owner, "data-inspection", asset, file=second, **clean)
+    walk.refused("ADVERSE_FINDING", owner, "record_collection", asset=asset, content=second)
+    walk.do(owner, "record_collection", asset=asset, content=first)
 
 
 @row(26, "5.3", "owner; operator", word="The ledger does not weigh the reason.")
@@ -98,7 +114,8 @@ def narrower_product(walk):
     walk.sees(f"record show derivation/{product}", "research", *blend.sources)
 
 
-@row(30, "5.3", "operator; accredited provider", word="How well the data was desensitised is the provider's word.")
+@row(30, "5.3", "operator; accredited provider",
+     word="How well the data was desensitised is the provider's word. Inspections before and after count only direct identifiers.")
 def processing_steps(walk):
     """Each step names its tool, operator, input and output. Personal data must be desensitised, and cannot come out as it
     went in."""

@@ -162,6 +162,8 @@ Asked target_of(const std::string& path, const std::string& id, const KeyId& key
          {"/v1/assets/" + asset + "/editions", "/v1/assets/" + asset + "/editions?after=x"}},
         {"/v1/assets/{code}/editions/{number}",
          {"/v1/assets/" + asset + "/editions/1", "/v1/assets/" + asset + "/editions/2"}},
+        {"/v1/assets/{code}/inspections",
+         {"/v1/assets/" + asset + "/inspections", "/v1/assets/" + asset + "/inspections?file=x"}},
         {"/v1/assets/{code}/customers",
          {"/v1/assets/" + asset + "/customers", "/v1/assets/x/customers"}},
         {"/v1/services/{organisation}/assets",
