@@ -119,10 +119,9 @@ PieceSource pieces_of(std::string_view bytes) {
 
 PieceSource gunzipped(ByteWindow& packed, const Error& damage) {
     constexpr int kGzipWindow = MAX_WBITS + 16;
-    const std::shared_ptr<z_stream> stream(new z_stream{}, [](z_stream* ended) {
-        inflateEnd(ended);
-        delete ended;
-    });
+    const auto storage = std::make_shared<z_stream>();
+    const std::shared_ptr<z_stream> stream(storage.get(),
+                                           [storage](z_stream* ended) { inflateEnd(ended); });
     inflateInit2(stream.get(), kGzipWindow);  // if it fails, so does inflate
     return [&packed, damage, stream](std::string& out) -> Result<bool> {
         const std::string_view bytes = packed.peek(1).substr(0, kWindowPieceBytes);

@@ -169,8 +169,13 @@ bool is_title_row(std::span<const HeldRow> rows, std::size_t width) {
     const HeldRow& row = rows.front();
     const std::size_t filled = filled_cells(row);
     const std::string first = judged_cell(row, 0);
-    if (rows.size() == 1 || width == 1 || look_of(first) == CellLook::kNumber) {
+    if (rows.size() == 1 || look_of(first) == CellLook::kNumber) {
         return false;
+    }
+    if (width == 1) {
+        return filled == 1 && rows.size() > 2 && !is_usual_heading(first) &&
+               is_usual_heading(judged_cell(rows[1], 0)) &&
+               look_of(judged_cell(rows[2], 0)) != CellLook::kWords;
     }
     if (filled == 1) {
         return row.size() != 2 || width != 2;  // the column of an index has no heading
@@ -296,7 +301,7 @@ bool is_prose(std::span<const HeldRow> rows) {
         identifying += std::ranges::any_of(row, may_identify) ? 1U : 0U;
         even += row.size() > 1 && row.size() == rows[rows.size() / 2].size() ? 1U : 0U;
     }
-    return identifying < 2 && 3 * even <= 2 * rows.size() &&
+    return identifying < std::min<std::size_t>(rows.size(), 2) && 3 * even <= 2 * rows.size() &&
            (rows.size() == 1 || 3 * sentences >= rows.size());
 }
 

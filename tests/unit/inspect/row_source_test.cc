@@ -110,6 +110,7 @@ TEST_CASE("one table gives the same rows in every layout and format") {
             "\n\"gauge\"\t\"rain\"\t\n G1\u00A0\t\"4\"\t\n\t\t\nG2\t\u30007\t\n",
             "Rain in 2026,\nUnit: mm,\n\ngauge,rain\nG1,4\nG2,7\nTotal,11\nSource: gauges\n",
             "gauge,rain\nG1,4\n小计,4\ngauge,rain\nG2,7\n合计,11\n",
+            ",,\n,Rain\n,gauge,rain\n,G1,4\n,G2,7\n",
             "<table><tr><th>gauge<th>rain<tr><td>G1<td>4<tr><td>G2<td>7</table>",
             R"([{"gauge":"G\u0031","rain":4},{"rain":7,"gauge":"G2"}])",
             "{\"gauge\":\"G1\",\"rain\":4}\r\n\n{\"gauge\":\"G2\",\"rain\":7}\n",
@@ -129,6 +130,12 @@ TEST_CASE("a first row is a header only if something shows it") {
         {"张三,男,昆明\n李四,女,大理\n", "[#1][#2][#3](张三|男|昆明)(李四|女|大理)"},
         {"姓名,城市\n李四,大理\n", "[姓名][城市](李四|大理)"},
         {"name,138 0013 8000\n1,2\n", "[#1][#2](name|138 0013 8000)(1|2)"},
+        {"张三,德钦\n" + times_over("李四,昆明\n王五,昆明\n", 5),
+         "[#1][#2](张三|德钦)" + times_over("(李四|昆明)(王五|昆明)", 5)},
+        {"ill\nill\n" + times_over("well\n", 10), "[#1](ill)(ill)" + times_over("(well)", 10)},
+        {"张三,五华区\n李四,人民中路5号\n", "[#1][#2](张三|五华区)(李四|人民中路5号)"},
+        {"会员名单\n手机号\n138\n", "[手机号](138)"},
+        {"13800138000", "[#1](13800138000)"},
         {"G1,NA\nG2,7\n", "[#1][#2](G1|NA)(G2|7)"},
         {"Ann,2001\nBob,17\n", "[#1][#2](Ann|2001)(Bob|17)"},
         {"Land,2024,2025\nLaos,3,4\n", "[Land][2024][2025](Laos|3|4)"},
@@ -191,6 +198,7 @@ TEST_CASE("other files, damage and limits fail after the rows that could be read
     const std::string packed = as_gzip(kGaugeCsv);
     check_transcripts({
         {"", "!"},
+        {"// export\n[{\"a\":1,\"b\":2}]", "!"},
         {"<html><body>502 Bad Gateway</body></html>", "!"},
         {"502 Bad Gateway\n", "!"},
         {"Dear reader,\nthis is a letter to you.\nIt has no table in it.\n", "!"},
