@@ -420,9 +420,10 @@ def printed_examples(bin_dir):
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",
                                                                             "provenance", "revisions", "sale", "search", "deposits")}, settlement)
         # A deposit is settled when its term has passed; parts_cases.py brings a node; upgrade_cases.py upgrades;
-        # key_cases.py recovers a node; first_week_cases.py renews a certificate; history_cases.py records a loss.
+        # key_cases.py recovers a node; first_week_cases.py renews a certificate; history_cases.py records a loss;
+        # office_inspection_cases.py has a provider desensitise a file.
         left = {("trade", "settle-deposit"), ("node", "admit"), ("node", "validators"), ("node", "recover"), ("node", "renew-certificate"),
-                ("govern", "upgrade"), ("govern", "record-loss")}
+                ("govern", "upgrade"), ("govern", "record-loss"), ("asset", "desensitise")}
         expect(f"all are run but {left}: {commands - cli.done}", commands - cli.done == left)
         network.agreed()
         for node in network.nodes:

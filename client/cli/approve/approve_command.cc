@@ -100,6 +100,7 @@ void add_approve_command(Subcommand& app, Context& context) {
     command->add_options({{"--limit", &flags->limit, "Cases in one run", "每次最多办理的事项数",
                            from_to(1U, kCasesPerRunMax)}});
     on_call(command, context, [&context, flags] { return run_approve(context, *flags); });
+    add_desensitise_command(*app.get_subcommand("asset"), context);
     add_tariff_command(*app.get_subcommand("market"), context);
 }
 

@@ -38,6 +38,7 @@ class CaseSession {
         SANQUAN_TRY_ASSIGN(queue_, await_cases(context_, ledger_, flags_));
         now_ = ripeness_time(context_);
         check_listings();
+        SANQUAN_TRY(load_case_inspections(context_, ledger_, queue_));
         SANQUAN_TRY(flags_.names.empty() ? ask_about_queue() : decide_named(named));
         SANQUAN_TRY(drop_changed());
         SANQUAN_TRY(make_decisions());

@@ -135,6 +135,21 @@ void add_edition_lines(const Context& context, const OfficeCase& one, LabelledLi
     }
 }
 
+void add_inspection_lines(const Context& context, const OfficeCase& one, LabelledLines& lines) {
+    if (one.asset.content().empty() || one.listing.terms().has_calls()) {
+        return;
+    }
+    wire::Text counted;
+    counted.set_en(trade::inspections_text(context, one.inspections));
+    add_both_texts(lines, "inspection", "数据检查", counted);
+    if (!one.inspections.office) {
+        lines.add("to check it", "自行核验",
+                  one.is_edition() ? fmt::format("sanquan inspect {0} --edition {1}", one.code,
+                                                 one.edition.number())
+                                   : "sanquan inspect " + one.subject);
+    }
+}
+
 std::string replaced_listing_text(const Context& context, const OfficeCase& one) {
     if (one.replaced.id().empty()) {
         return one.plan.replaces();
@@ -271,6 +286,7 @@ std::string case_lines(const Context& context, const OfficeCase& one, TimeMs unt
     if (one.edition.number() != 0) {
         add_edition_lines(context, one, lines);
     }
+    add_inspection_lines(context, one, lines);
     if (one.asset.open_objections() > 0) {
         lines.add("objections", "异议",
                   context.say("{0} open; see sanquan waiting", "{0} 项未处理；见 sanquan waiting",

@@ -6,6 +6,7 @@
 namespace sanquan::cli {
 
 void add_approve_command(Subcommand& app, Context& context);
+void add_desensitise_command(Subcommand& asset, Context& context);
 void add_join_command(Subcommand& app, Context& context);
 void add_team_join_command(Subcommand& app, Context& context);
 void add_tariff_command(Subcommand& market, Context& context);

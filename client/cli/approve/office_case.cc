@@ -213,6 +213,25 @@ Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClien
     return queue;
 }
 
+Status load_case_inspections(const Context& context, client::LedgerClient& ledger,
+                             OfficeQueue& queue) {
+    Progress progress(context, context.say("reading the inspections", "正在读取检查结果"));
+    const auto get = [&](const std::string& target) { return get_page(ledger, target); };
+    for (OfficeCase& one : queue.cases) {
+        const Bytes& file = one.is_edition() ? one.edition.content() : one.asset.content();
+        if (file.empty()) {
+            continue;
+        }
+        progress.update(one.subject);
+        SANQUAN_TRY_ASSIGN(one.inspections, trade::load_inspections(
+                                                get, one.code, one.is_listing() ? Bytes() : file));
+        if (!one.inspections.is_supported) {
+            break;
+        }
+    }
+    return {};
+}
+
 json::object office_case_json(const OfficeCase& one, TimeMs now) {
     json::object shown{{"case", one.name()},
                        {"subject", one.subject},
@@ -225,6 +244,9 @@ json::object office_case_json(const OfficeCase& one, TimeMs now) {
                        {"description", to_json(one.description)}};
     if (one.is_listing()) {
         shown["listing"] = to_json(one.listing);
+    }
+    if (one.inspections.is_supported) {
+        shown["inspections"] = one.inspections.json;
     }
     if (one.checks) {
         shown["checks"] = checks_json(*one.checks);

@@ -11,6 +11,7 @@
 #include "client/cli/approve/listing_checks.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/ledger_client.h"
+#include "client/trade/signed_inspection.h"
 #include "ledger/codec/edition.pb.h"
 #include "ledger/codec/state_asset.pb.h"
 #include "ledger/codec/state_market.pb.h"
@@ -33,6 +34,7 @@ struct OfficeCase {
     wire::EditionRecord edition;  // the subject, or the correction that the asset's review lets out
     TimeMs ripe;                  // the end of the public notice, if the case waits for it
     std::optional<ListingChecks> checks;  // they are no part of the name
+    trade::FileInspections inspections;   // nor are these
 
     [[nodiscard]] bool is_edition() const { return subject.find('/') != std::string::npos; }
     [[nodiscard]] bool is_listing() const { return subject != code && !is_edition(); }
@@ -61,6 +63,10 @@ Result<OfficeQueue> load_office_queue(const Context& context, client::LedgerClie
 // The cases with these subjects, as far as they wait for the reader.
 Result<OfficeQueue> load_named_cases(const Context& context, client::LedgerClient& ledger,
                                      const std::set<std::string>& subjects);
+
+// Adds what was counted in the file of each case.
+Status load_case_inspections(const Context& context, client::LedgerClient& ledger,
+                             OfficeQueue& queue);
 
 boost::json::object office_case_json(const OfficeCase& one, TimeMs now);
 
