@@ -109,10 +109,9 @@ std::vector<ColumnPair> candidate_pairs(const HashedTable& probe, const HashedTa
         }
         for (std::size_t p = 0; p < shared.size(); ++p) {
             const double weight = probe.columns[p].name == whole.columns[w].name ? 2 : 1;
-            // Line numbers agree with any small integers. They count only as a key that a sorted or cut copy has kept.
-            const bool is_line = probe.columns[p].is_line_number;
+            // Any two tables agree in the numbers of their lines.
             if (shared[p] > 0 &&
-                (is_line == whole.columns[w].is_line_number ? !is_line : weight > 1)) {
+                !(probe.columns[p].is_line_number && whole.columns[w].is_line_number)) {
                 pairs.push_back(
                     {p, w, shared[p] * (weight + 1 / static_cast<double>(values.size()))});
             }
@@ -178,8 +177,12 @@ Pairing grow_pairing(const HashedTable& probe, const HashedTable& whole,
                               !probe.columns[candidates[0].probe].is_line_number;
     const bool is_wide = pairing.pairs.size() * 2 > narrower ||
                          (pairing.pairs.size() >= 3 && different * 2 > pairing.rows);
+    // Among many columns of small numbers, the search always finds a few rows that agree.
+    const bool is_doubtful =
+        same_names * 2 <= pairing.pairs.size() && pairing.rows * 10 < probe.rows * 9;
     const bool beats_chance =
-        different >= kSharedRowsMin && pairing.rows >= 2 * by_chance + kSharedRowsMin;
+        is_doubtful ? different >= 20 * (by_chance + 1)
+                    : different >= kSharedRowsMin && pairing.rows >= 2 * by_chance + kSharedRowsMin;
     return is_contained || is_same_list || (is_wide && beats_chance) ? pairing : Pairing();
 }
 
