@@ -10,6 +10,7 @@ export default defineConfig(({ mode }) => {
   return {
     base: '/console/',
     plugins: [vue(), vocabulary(), zipInPage(), offline && oneFile()],
+    worker: { plugins: () => [vocabulary()] },
     resolve: { conditions: ['sanquan-source', ...defaultClientConditions] },
     build: {
       outDir: process.env.SANQUAN_CONSOLE_DIR ?? 'dist',

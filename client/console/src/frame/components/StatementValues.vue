@@ -20,6 +20,8 @@ const rows = computed(() =>
     value,
   })),
 );
+/** These are pieces of a JSON text, which the asset's page and the signing dialogue put into words. */
+const isMachineText = (name: string) => name === 'details' && ['data-inspection', 'column-promise'].includes(form);
 
 function valueText({ name, type, list = '', value }: (typeof rows.value)[number]): string {
   if (type === 'FIELD_MONEY' && /^\d+ [A-Z]{3}$/.test(value)) return money(value.slice(0, -4), value.slice(-3));
@@ -35,7 +37,7 @@ function valueText({ name, type, list = '', value }: (typeof rows.value)[number]
 
 <template>
   <dl class="field-list">
-    <div v-for="(row, index) in rows" :key="index">
+    <div v-for="(row, index) in rows" :key="index" :class="{ expert: isMachineText(row.name) }">
       <dt :title="row.name">{{ fieldTitle(row) }}</dt>
       <dd>
         <FieldValue v-if="row.type === 'FIELD_ORGANISATION'" name="organisation" :value="row.value" />

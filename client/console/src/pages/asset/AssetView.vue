@@ -29,6 +29,7 @@ import OfficerNotice from '../../shared/assets/OfficerNotice.vue';
 import OwnerList from '../../shared/assets/OwnerList.vue';
 import RecordStops from '../../shared/assets/RecordStops.vue';
 import { toneOf } from '../../shared/assets/tone';
+import AssetInspection from '../../shared/inspection/AssetInspection.vue';
 import OfferLink from '../../shared/listings/OfferLink.vue';
 import { useOffers } from '../../shared/listings/offers';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
@@ -160,6 +161,7 @@ watch(
           <FieldList :fields="shown.details" />
         </details>
       </section>
+      <AssetInspection v-if="me" :code="code" :asset="shown.asset" :is-office="!isMine && !!shown.review" />
       <ReviewCard v-if="shown.review" :shown="shown" />
       <EditionList v-if="hasRules4()" :asset="code" :owners="shown.asset.owners" />
       <OwnersFile v-if="isMine" :code="code" />

@@ -4,6 +4,7 @@ import type { api } from '@sanquan/client';
 import { editionText, LoadState, NoticeBar, PartyName, t, useLoad, visible } from '../../frame';
 import FileCard from '../../shared/downloads/FileCard.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
+import AssetInspection from '../../shared/inspection/AssetInspection.vue';
 import { askForFile } from '../../shared/reviews/file-requests';
 import SampleView from '../../shared/samples/SampleView.vue';
 import { loadReview } from './review';
@@ -65,6 +66,7 @@ const review = useLoad(() => loadReview(shown));
         {{ (review.data.supervises ? '' : t('待审：', 'To review: ')) + editionText(source.edition) }}
       </h2>
       <FileCard :id="`review-${source.content}`" :source="source" has-service />
+      <AssetInspection v-if="source.edition" :code="shown.code" :asset="shown.asset" :file="source.content" is-office />
     </template>
   </div>
   <LoadState v-else-if="review.error" :of="review" />

@@ -30,6 +30,7 @@ import type { Action } from '../../shared/forms/form';
 import { accept, anotherFileText, complain, orderActions } from '../../shared/orders/actions';
 import DepositCard from '../../shared/orders/DepositCard.vue';
 import HoldNotice from '../../shared/orders/HoldNotice.vue';
+import { recall } from '../../shared/orders/notes';
 import OrderBadge from '../../shared/orders/OrderBadge.vue';
 import OrderList from '../../shared/orders/OrderList.vue';
 import { loadTimes, story } from '../../shared/orders/story';
@@ -83,6 +84,11 @@ function verdicts(): Action[] {
   const paying = accept(id, { pays: !view.value?.hold });
   const open = () => ((wantsVoucher = true), paying.open());
   const mayAccept = arrival?.state !== 'running' && !arrival?.wrong;
+  if (mayAccept && (arrival?.differences?.length || recall('differs', id)))
+    return [
+      { ...complain(id, view.value?.order.delivered), primary: true },
+      { label: t('仍然验收', 'Accept anyway'), open },
+    ];
   return [...(mayAccept ? [{ ...paying, open }] : []), complain(id, arrival?.wrong?.fingerprint)];
 }
 const actions = computed(() => (view.value ? orderActions(view.value, verdicts()) : []));

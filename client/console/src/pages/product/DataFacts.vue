@@ -11,7 +11,11 @@ import type { Product } from './product';
 const { product } = defineProps<{ product: Product }>();
 const dataset = computed(() => product.asset.dataset.dataset);
 const isOwner = computed(() => product.asset.asset.owners.some(({ organisation }) => organisation === me.value?.id));
-const fields = computed(() => fieldsOf(dataset.value.keywords));
+/** The table of columns has usually named them already. */
+const fields = computed(() => {
+  const [all, { office, seller }] = [fieldsOf(dataset.value.keywords), { ...product.about.inspections }];
+  return all.every((field) => (office ?? seller)?.result.columns.some(({ name }) => name === field)) ? [] : all;
+});
 const topics = computed(() => topicsOf(dataset.value.keywords));
 const period = computed(() =>
   dataset.value.temporal

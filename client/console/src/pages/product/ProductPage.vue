@@ -4,6 +4,7 @@ import type { api } from '@sanquan/client';
 import { computed, defineAsyncComponent } from 'vue';
 import { get, hasRules4, link, LoadState, may, me, route, sectorName, t, text, useLoad } from '../../frame';
 import UsageCard from '../../shared/calls/UsageCard.vue';
+import InspectionCard from '../../shared/inspection/InspectionCard.vue';
 import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
 import ReachNotice from '../../shared/downloads/ReachNotice.vue';
 import SampleView from '../../shared/samples/SampleView.vue';
@@ -57,6 +58,10 @@ const manages = computed(() => sells.value || (!!me.value && product.value?.list
         <PublicityChoice v-if="sells && may('sell')" :product="product" />
       </div>
       <div class="stack">
+        <InspectionCard
+          v-if="product.about.inspections && !product.listing.calls"
+          :inspections="product.about.inspections"
+        />
         <DataFacts v-if="!manages" :product="product" />
         <EditionList
           v-if="product.about.series || (sells && hasRules4() && !product.listing.calls)"

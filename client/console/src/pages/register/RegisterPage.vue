@@ -1,19 +1,29 @@
 <!-- Register data: the form for one dataset, a spreadsheet of many or, given an asset's code, the steps that follow. -->
 <script setup lang="ts">
-import { computed, ref } from 'vue';
+import { computed, ref, watch } from 'vue';
 import { go, link, LoadState, me, NoticeBar, route, SignInPrompt, t, useLoad } from '../../frame';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
 import ActionForm from '../../shared/forms/ActionForm.vue';
 import '../../shared/forms/desk.css';
+import type { Answers } from '../../shared/forms/form';
 import { makeSuggester } from '../../shared/registration/description';
-import { loadRegistrant, registrationForm } from '../../shared/registration/registration';
+import { loadRegistrant, makeChosenFile, registrationForm } from '../../shared/registration/registration';
+import { leaveHandover } from '../../shared/selling/handover';
 import SaleProgress from '../../shared/selling/SaleProgress.vue';
 import SheetImport from './sheet/SheetImport.vue';
 
 const registrant = useLoad(async () => (me.value && !route.id ? loadRegistrant() : undefined));
 const isSheet = computed(() => route.query.from === 'sheet');
 const draft = ref('');
-const suggest = makeSuggester();
+const chosen = makeChosenFile();
+const suggest = makeSuggester(chosen);
+watch([isSheet, () => registrant.data === undefined], () => chosen.forget());
+
+function finish({ subject, isDraft }: { subject: string; isDraft: boolean }, answers: Answers) {
+  if (isDraft) return void (draft.value = subject);
+  leaveHandover(subject, { statements: chosen.operations(subject, answers) });
+  go('register', subject);
+}
 </script>
 
 <template>
@@ -46,11 +56,7 @@ const suggest = makeSuggester();
       </div>
       <SheetImport v-if="registrant.data && isSheet" :registrant="registrant.data" />
       <section v-else-if="registrant.data" class="card">
-        <ActionForm
-          :form="registrationForm(registrant.data)"
-          @file="suggest"
-          @sent="$event.isDraft ? (draft = $event.subject) : go('register', $event.subject)"
-        />
+        <ActionForm :form="registrationForm(registrant.data, chosen)" @file="suggest" @sent="finish" />
       </section>
     </LoadState>
     <ActionDialog />

@@ -8,10 +8,16 @@ import { daysMs, type Answers, type Form } from '../../shared/forms/form';
 import TariffNotice from '../../shared/listings/TariffNotice.vue';
 import { statedVat } from '../../shared/listings/vat';
 import { myId } from '../../shared/records/records';
-import { makeSuggester } from '../../shared/registration/description';
-import { registration, type Registrant } from '../../shared/registration/registration';
+import { makeSuggester, readHead } from '../../shared/registration/description';
+import {
+  makeChosenFile,
+  prepareRegistration,
+  registration,
+  type Registrant,
+} from '../../shared/registration/registration';
 import { isSeries } from '../../shared/registration/updates';
-import { mayHaveSample, openSample } from '../../shared/samples/consent';
+import { mayHaveSample, openSample, sampleMistake } from '../../shared/samples/consent';
+import MisfitNotice from '../../shared/samples/MisfitNotice.vue';
 import { firstRows } from '../../shared/samples/sample';
 import SampleTable from '../../shared/samples/SampleTable.vue';
 import { leaveHandover } from '../../shared/selling/handover';
@@ -22,7 +28,8 @@ import RegisteredNotice from './RegisteredNotice.vue';
 import { saleFields } from './sale-fields';
 
 const { registrant, outlets } = defineProps<{ registrant: Registrant; outlets: Outlets }>();
-const suggest = makeSuggester();
+const inspected = makeChosenFile();
+const suggest = makeSuggester(inspected);
 const file = shallowRef<File>();
 const head = shallowRef<string[][]>([]);
 const ownSample = shallowRef<File>();
@@ -30,7 +37,6 @@ const ownSample = shallowRef<File>();
 const live = shallowRef<Answers>();
 /** The asset that has the identifier already. */
 const registered = shallowRef<string>();
-let signed: Answers = {};
 
 const shelf = useLoad(() => loadChosenShelf(live.value));
 const checkHost = (_: string, answers: Answers = {}) => checkRoom(shelf.data, answers.content, file.value?.size);
@@ -49,13 +55,16 @@ function checkSample(choice: string, answers: Answers = {}) {
       'Only general data without personal information, offered to everybody, can have a sample.',
     );
   }
+  if (sample.loading) return false; // `prepare` waits for it, and asks again.
   if (sample.error) return errorText(sample.error);
-  return !sample.data && t('请选择一份样例文件，或不提供样例。', 'Choose a file for the sample, or offer none.');
+  if (sample.data) return sampleMistake(sample.data, inspected.result, inspected.explanations(answers));
+  return t('请选择一份样例文件，或不提供样例。', 'Choose a file for the sample, or offer none.');
 }
 
 async function takeFile(chosen: File, answers: Answers) {
   [file.value, live.value, head.value] = [chosen, answers, []];
-  const rows = await suggest(chosen, answers);
+  void suggest(chosen, answers);
+  const rows = await readHead(chosen);
   if (file.value === chosen) head.value = rows;
 }
 
@@ -76,8 +85,14 @@ async function requireNewIdentifier(answers: Answers) {
 }
 
 const form = (): Form => ({
-  fields: saleFields(registrant, outlets, { checkSample, checkHost }),
-  prepare: requireNewIdentifier,
+  fields: saleFields(registrant, outlets, inspected, { checkSample, checkHost }),
+  async prepare(answers) {
+    await prepareRegistration(inspected, answers);
+    while (sample.loading) await sample.reload();
+    const mistake = answers.sample && checkSample(answers.sample, answers);
+    if (mistake) throw new Error(mistake);
+    await requireNewIdentifier(answers);
+  },
   preview({ price, term }) {
     const amount = parseMoney(price);
     if (!amount || !(daysMs(term) > 0)) return [];
@@ -88,10 +103,10 @@ const form = (): Form => ({
       ],
     ];
   },
-  operations: (answers) => [registration(registrant, (signed = answers))],
+  operations: (answers) => [registration(registrant, answers)],
 });
 
-function finish(code: string) {
+function finish({ subject: code }: { subject: string }, signed: Answers) {
   const price = parseMoney(signed.price);
   const { name = '', size } = file.value ?? {};
   const first = { content: signed.content, name, size, date: dateInName(name) };
@@ -106,6 +121,7 @@ function finish(code: string) {
     });
   if (file.value)
     leaveHandover(code, {
+      statements: inspected.operations(code, signed),
       file: file.value,
       sample: signed.sample ? sample.data : undefined,
       address: signed.address,
@@ -117,13 +133,14 @@ function finish(code: string) {
 
 <template>
   <section class="card">
-    <ActionForm :form="form()" @file="takeFile" @sent="finish($event.subject)">
+    <ActionForm :form="form()" @file="takeFile" @sent="finish">
       <template #sample="{ answers }">
         <FileDrop
           v-if="answers.sample === 'own'"
           :label="ownSample?.name ?? t('选择样例文件', 'Choose the sample')"
           @file="ownSample = $event"
         />
+        <MisfitNotice :sample="sample.data?.result" :whole="inspected.result" />
         <SampleTable v-if="sample.data" :rows="sample.data.rows" />
       </template>
       <template #price="{ answers }"><TariffNotice :price="parseMoney(answers.price)" /></template>

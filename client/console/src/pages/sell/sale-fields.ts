@@ -1,6 +1,7 @@
 // The questions of the form that sells a file.
 import { parseMoney, t } from '../../frame';
 import { daysField, priceField, type Answers, type Field } from '../../shared/forms/form';
+import type { ChosenFile } from '../../shared/inspection/chosen-file';
 import { historyField } from '../../shared/listings/plan-fields';
 import { vatFields } from '../../shared/listings/vat';
 import { registrationFields, type Registrant } from '../../shared/registration/registration';
@@ -66,9 +67,10 @@ function fileHint({ isLocal, hosts }: Outlets): string | undefined {
 export function saleFields(
   registrant: Registrant,
   outlets: Outlets,
+  chosen: ChosenFile,
   { checkSample, checkHost }: Record<'checkSample' | 'checkHost', Field['check']>,
 ): Field[] {
-  const [file, ...rest] = registrationFields(registrant).filter(({ name }) => !IMPLIED.includes(name));
+  const [file, ...rest] = registrationFields(registrant, chosen).filter(({ name }) => !IMPLIED.includes(name));
   const warn = (kind: string) => kind === 'PUBLIC_DATA' && outlets.hosts.length > 0 && rawDataText();
   // Only the first edition could be sealed, and a host seals nothing.
   const maySeal = (answers: Answers) => outlets.isLocal && !hostIn(answers) && !isSubscription(answers);

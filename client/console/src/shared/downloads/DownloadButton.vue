@@ -4,6 +4,7 @@ import { computed } from 'vue';
 import { download, t } from '../../frame';
 import { recall } from '../orders/notes';
 import { arrivals, fetchFile, stopFile, type NamedSource } from './arrival';
+import DifferenceNotice from './DifferenceNotice.vue';
 import { reachesSellers } from './seller';
 
 const { id } = defineProps<{ id: string; source?: NamedSource }>();
@@ -27,6 +28,7 @@ function keepEvidence() {
       <button class="button" @click="stopFile(id)">{{ t('暂停', 'Pause') }}</button>
     </template>
     <template v-else>
+      <DifferenceNotice :arrival="arrival" />
       <template v-if="arrival?.wrong">
         <span class="desk-mistake" role="alert">{{
           t(

@@ -3,6 +3,7 @@
 import { computed } from 'vue';
 import { download, NoticeBar, sizeText, t } from '../../frame';
 import { arrivals, fetchFile, stopFile, type NamedSource } from './arrival';
+import DifferenceNotice from './DifferenceNotice.vue';
 import NoForwarder from './NoForwarder.vue';
 import { reachesSellers } from './seller';
 import { sweep } from './spool';
@@ -59,9 +60,10 @@ void sweep();
       <button class="button" @click="stopFile(id)">{{ t('暂停', 'Pause') }}</button>
     </template>
     <template v-else>
+      <DifferenceNotice :arrival="arrival" :may-complain="mayComplain" />
       <NoticeBar
         v-if="arrival?.state === 'saved'"
-        kind="good"
+        :kind="arrival.differences?.length ? 'info' : 'good'"
         :title="t('文件与登记的指纹一致', 'The file matches the registered fingerprint')"
       >
         <bdi translate="no">{{ arrival.name }}</bdi> · {{ sizeText(arrival.size) }} ·

@@ -8,6 +8,7 @@ import { openHasher } from '../../frame/fingerprint';
 import { remember } from '../orders/notes';
 import { loadContact, loadOrderView } from '../orders/view';
 import { loadEdition } from '../records/editions';
+import { checkDescription } from './description-check';
 import { cleanedContent, ownersSource, sourceOf } from './entitlement';
 import { openSpool } from './spool';
 import { probe, Transfer, type FileSource } from './transfer';
@@ -23,6 +24,8 @@ export interface Arrival {
   failure?: string;
   /** What arrived instead of the registered file. It is the evidence of a complaint. */
   wrong?: { fingerprint: string; file: Blob };
+  /** How the saved file differs from its inspection or sample. Absent if this browser could not tell. */
+  differences?: string[];
 }
 
 const PROGRESS_MS = 100;
@@ -93,8 +96,11 @@ async function receive(
   remember('use', id);
   if (fingerprint !== content) return show({ state: 'wrong', name, wrong: { fingerprint, file } });
   download(name, file);
+  const order = /^O-[^/]+$/.test(id) ? id : undefined;
+  const differences = await checkDescription(file, source, order, signal).catch(() => undefined);
+  if (differences) remember('differs', id, differences.join(t('', ' ')));
   remember('checked', id, content);
-  show({ state: 'saved', name, size: file.size });
+  show({ state: 'saved', name, size: file.size, differences });
 }
 
 function failureText(error: unknown): string {

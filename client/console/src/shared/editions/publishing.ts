@@ -8,6 +8,7 @@ import { findKeeper, loadArrangement } from '../selling/delivery';
 import { checkRoom, loadShelf, quotaText, type Shelf } from '../selling/host';
 import { hostReadsText } from '../selling/hosting';
 import { storeFile, type Keeper } from '../selling/upload';
+import { loadEditionCheck } from './edition-check';
 
 /** Who must get the file. It throws if somebody delivers for the reader whom this page cannot reach. */
 async function requireKeeper(code: string): Promise<Keeper | undefined> {
@@ -50,11 +51,12 @@ function publishingNote(isLive: boolean, isCorrection: boolean, isReviewed: bool
 }
 
 async function publishingForm(code: string, corrected?: api.Edition): Promise<Form> {
-  const [{ asset }, { series }, keeper] = await Promise.all([
+  const [entry, { series }, keeper] = await Promise.all([
     get<api.Asset>(`/v1/assets/${code}`),
     get<api.EditionPage>(editionsPath(code), { limit: 1 }),
     requireKeeper(code),
   ]);
+  const [{ asset }, check] = [entry, await loadEditionCheck(entry, series.live, corrected?.content)];
   const shelf = keeper?.host ? await loadShelf(keeper.host) : undefined;
   let file: File | undefined;
   const content: Field = {
@@ -79,17 +81,19 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
   const oneOff = series.live ? undefined : { content: asset.content, publisher: myId() };
   return {
     note: publishingNote(series.live, Boolean(corrected), series.reviewers.length > 0),
-    fields: corrected ? [content, note] : [content, day, note],
+    fields: [check.chosen.attach(content), ...check.fields, ...(corrected ? [] : [day]), note],
     signers: () => (isNamed ? [] : asset.owners.map(({ organisation }) => organisation)),
-    prepare: async (answers, onProgress) =>
-      keeper && file && storeFile(keeper, { asset: code, content: answers.content, file, isEdition: true }, onProgress),
-    operations: ({ content, date, note }) => [
-      editionOperation(
-        code,
-        { content, size: file?.size, name: file?.name, date, note, replaces: corrected?.number },
-        oneOff,
-      ),
-    ],
+    async prepare(answers, onProgress) {
+      await check.requirePassed(answers);
+      if (keeper && file)
+        await storeFile(keeper, { asset: code, content: answers.content, file, isEdition: true }, onProgress);
+    },
+    operations(answers) {
+      const { content, date, note, change } = answers;
+      const edition = { content, size: file?.size, name: file?.name, date, replaces: corrected?.number };
+      // A network may require the inspection, so it comes first.
+      return [...check.operations(answers), editionOperation(code, { ...edition, note: note || change }, oneOff)];
+    },
   };
 }
 

@@ -10,7 +10,7 @@ import PartyInput from './PartyInput.vue';
 import ShareRows from './ShareRows.vue';
 
 const { form } = defineProps<{ form: Form }>();
-const emit = defineEmits<{ sent: [{ subject: string; isDraft: boolean }]; file: [File, Answers] }>();
+const emit = defineEmits<{ sent: [{ subject: string; isDraft: boolean }, Answers]; file: [File, Answers] }>();
 const id = useId();
 const root = ref<HTMLFormElement>();
 const answers = reactive<Answers>(
@@ -23,6 +23,7 @@ const fields = computed(() =>
     .filter((field) => field.asked?.(answers) ?? true)
     .flatMap((field) => [
       field,
+      ...(field.followUps?.(answers) ?? []),
       ...added
         .filter(({ to }) => to === field.name)
         .map(({ name }) => ({ ...field, name, optional: true, many: false })),
@@ -86,7 +87,7 @@ async function submit() {
   // The reader may have closed the dialogue during a long upload.
   if (failure.value || !root.value) return;
   const sent = await send(form, given, shares.value);
-  if (sent) emit('sent', sent);
+  if (sent) emit('sent', sent, given);
 }
 </script>
 
@@ -135,6 +136,7 @@ async function submit() {
         >{{ field.warn(answers[field.name]) }}</NoticeBar
       >
       <p v-else :id="`${id}${field.name}-hint`" class="desk-hint">{{ field.kind === 'file' ? '' : field.hint }}</p>
+      <component :is="field.view(answers)" v-if="field.view?.(answers)" />
       <slot :name="field.name" :answers="answers" />
       <ElButton v-if="field.many" link type="primary" @click="addAnother(field)">{{
         t('再添加一项', 'Add another')

@@ -24,6 +24,10 @@ export interface Field {
   asked?: (answers: Answers) => boolean;
   /** Called when a file is chosen, before it has a fingerprint. It may fill in other answers. */
   chosen?: (file: File, answers: Answers) => void;
+  /** Drawn below the question. */
+  view?: (answers: Answers) => VNode | undefined;
+  /** Further questions that the answer has raised. */
+  followUps?: (answers: Answers) => Field[];
   /** Called as the user types. It may fill in other answers. */
   changed?: (answer: string, answers: Answers) => void;
   /** Says what is wrong with an answer that is not empty. */

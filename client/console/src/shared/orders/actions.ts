@@ -77,8 +77,10 @@ export const accept = (order: string, { pays = false } = {}) =>
       { accept_delivery: { order, received } },
       ...(pays ? [{ settle_order: { order } }] : []),
     ];
-    if (view.calls || recall('checked', order) === view.order.delivered) return { operations };
     const note = t('验收后不能再投诉。', 'Once you accept, you can no longer complain.');
+    const differences = recall('differs', order);
+    if (differences) return { note: differences + t('', ' ') + note, fields: [], operations };
+    if (view.calls || recall('checked', order) === view.order.delivered) return { operations };
     return { note, fields: [receivedField(view)], operations };
   });
 
@@ -89,7 +91,15 @@ export const complain = (order: string, arrived?: string) =>
       '卖方、交易中心和评审组都会看到理由。处理期间，款项继续托管。',
       'The seller, the exchange and any panel will read your reason. The money stays in escrow until they decide.',
     ),
-    fields: [reasonField(), { ...evidenceField(), optional: true }],
+    fields: [
+      {
+        ...reasonField(),
+        initial:
+          recall('differs', order) &&
+          t('文件与已签署的检查结果或样例不符。', 'The file differs from its signed inspection or its sample.'),
+      },
+      { ...evidenceField(), optional: true },
+    ],
     operations: ({ reason, evidence }) => [
       { complain: { order, reason, evidence: evidence || arrived || fingerprint(reason) } },
     ],

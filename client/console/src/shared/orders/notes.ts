@@ -1,7 +1,10 @@
 // What this browser remembers of an order across a reload. Nothing depends on it, so a browser may refuse to store it.
 
-/** `checked` is the fingerprint of the file that was saved; `use` is the reference of a use whose download is unfinished. */
-type Topic = 'checked' | 'use';
+/**
+ * `checked` is the fingerprint of the file that was saved, and `differs` says how that is not as described.
+ * `use` is the reference of a use whose download is unfinished.
+ */
+type Topic = 'checked' | 'differs' | 'use';
 
 export function recall(topic: Topic, order: string): string | undefined {
   try {

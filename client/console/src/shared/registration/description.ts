@@ -3,7 +3,10 @@ import type { wire } from '@sanquan/client';
 import { status, t } from '../../frame';
 import { fieldKeyword } from '../assets/field-keywords';
 import type { Answers, Field } from '../forms/form';
+import type { ChosenFile } from '../inspection/chosen-file';
+import { hasHeading, type Inspection } from '../inspection/result';
 import { readTable } from '../samples/sample';
+import { bytesOf } from '../sheets/cells';
 import { bilingual } from '../sheets/values';
 
 // Together they are the ledger's 64 keywords, of at most 128 bytes each.
@@ -19,7 +22,7 @@ const wordsOf = (answer = '') => [...new Set(answer.split(SEPARATORS).map((word)
 const checkWords = (most: number) => (answer: string) => {
   const words = wordsOf(answer);
   if (words.length > most) return t(`最多 ${most} 项。`, `Give at most ${most}.`);
-  const long = words.find((word) => new TextEncoder().encode(word).length > WORD_BYTES_MAX);
+  const long = words.find((word) => bytesOf(word) > WORD_BYTES_MAX);
   return long !== undefined && t(`“${long}”过长。`, `“${long}” is too long.`);
 };
 
@@ -31,7 +34,7 @@ export function descriptionFields(): Field[] {
       name: 'fields',
       label: t('数据字段', 'Fields'),
       wide: true,
-      hint: t('读取自文件的首行，可以修改。', 'They are read from the file’s first row, and you can change them.'),
+      hint: t('读取自文件的表头，可以修改。', 'They are read from the file’s headings, and you can change them.'),
       check: checkWords(FIELDS_MAX),
     },
     {
@@ -75,20 +78,18 @@ export async function readHead(file: File): Promise<string[][]> {
   }
 }
 
-/** A first row of numbers is data, which must not reach the ledger as names. */
-function fieldsIn([names = []]: string[][]): string {
-  if (names.filter((name) => /^[-+]?\d/.test(name)).length * 2 >= names.length) return '';
-  return names
-    .map((name) => name.replaceAll(SEPARATORS, ' '))
-    .filter(Boolean)
+/** The inspection tells headings from a first row of data, which must not reach the ledger as names. */
+export function fieldsIn(result?: Inspection): string {
+  return (result?.inspected ? result.columns.filter(hasHeading) : [])
+    .map(({ name }) => name.replaceAll(SEPARATORS, ' '))
+    .filter((name) => bytesOf(name) <= WORD_BYTES_MAX)
     .slice(0, FIELDS_MAX)
     .join(', ');
 }
 
-/** Makes a function that fills in what a file reveals, keeps what the user typed, and returns the file's first rows. */
-export function makeSuggester() {
+/** Makes a function that fills in what a file reveals, and keeps what the user typed. */
+export function makeSuggester(chosen: ChosenFile) {
   const suggested: Answers = {};
-  let newest: File | undefined;
   function fill(answers: Answers, values: Answers) {
     for (const [name, value] of Object.entries(values)) {
       if (!answers[name] || answers[name] === suggested[name]) answers[name] = value;
@@ -96,14 +97,12 @@ export function makeSuggester() {
     }
   }
   return async (file: File, answers: Answers) => {
-    newest = file;
     fill(answers, {
       title: file.name.replace(/\.\w+$/, ''),
       identifier: file.name,
       media_type: file.type || 'application/octet-stream',
+      fields: '',
     });
-    const rows = await readHead(file);
-    if (newest === file) fill(answers, { fields: fieldsIn(rows) });
-    return rows;
+    fill(answers, { fields: fieldsIn(await chosen.finished().catch(() => undefined)) });
   };
 }

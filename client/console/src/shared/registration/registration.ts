@@ -3,10 +3,11 @@ import type { api, wire } from '@sanquan/client';
 import { get, t, text } from '../../frame';
 import { basisPoints, choicesOf, type Answers, type Field, type Form, type Share } from '../forms/form';
 import { levelField } from '../governance/decisions';
+import { ChosenFile } from '../inspection/chosen-file';
 import { loadRecords, myId } from '../records/records';
 import { bilingual } from '../sheets/values';
-import { described, descriptionFields } from './description';
-import { updatesFields, updatesOf } from './updates';
+import { described, descriptionFields, fieldsIn } from './description';
+import { isSeries, updatesFields, updatesOf } from './updates';
 
 export async function loadRegistrant() {
   const [{ organisation }, sectors] = await Promise.all([
@@ -18,11 +19,29 @@ export async function loadRegistrant() {
 
 export type Registrant = Awaited<ReturnType<typeof loadRegistrant>>;
 
-export const registrationFields = ({ name, sectors }: Registrant): Field[] => [
-  { name: 'content', kind: 'file', label: t('数据文件', 'Data file') },
+export const makeChosenFile = () =>
+  new ChosenFile({
+    isDeclared: ({ source_class }) => source_class === 'PERSONAL_DATA',
+    advice: () =>
+      t(
+        '请从文件中删除这些内容，或在“数据来源”中选择个人数据，或在下方说明其为何不属于个人信息。',
+        'Remove them from the file, choose personal data under Kind of data, or explain below why they are not personal.',
+      ),
+  });
+
+/** The statements need the asset's code, so they are signed later. What would not fit must be said before the registration. */
+export async function prepareRegistration(chosen: ChosenFile, answers: Answers): Promise<void> {
+  if (!chosen.result) answers.fields ||= fieldsIn(await chosen.finished());
+  await chosen.requireExplained(answers);
+  chosen.operations('', answers);
+}
+
+export const registrationFields = ({ name, sectors }: Registrant, chosen: ChosenFile): Field[] => [
+  chosen.attach({ name: 'content', kind: 'file', label: t('数据文件', 'Data file') }),
   { name: 'title', label: t('数据名称', 'Title'), wide: true },
   { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true, wide: true },
   ...updatesFields(),
+  chosen.promiseField('yes', ({ updates, source_class }) => isSeries(updates) && source_class !== 'PERSONAL_DATA'),
   ...descriptionFields(),
   {
     name: 'sector',
@@ -97,8 +116,9 @@ export function registration(registrant: Registrant, answers: Answers, shares = 
   };
 }
 
-export const registrationForm = (registrant: Registrant): Form => ({
-  fields: registrationFields(registrant),
+export const registrationForm = (registrant: Registrant, chosen: ChosenFile): Form => ({
+  fields: registrationFields(registrant, chosen),
+  prepare: (answers) => prepareRegistration(chosen, answers),
   shares: { label: t('所有权人', 'Owners'), initial: soleOwner() },
   signers: (_, shares) => shares.map((share) => share.organisation),
   operations: (answers, shares) => [registration(registrant, answers, shares)],

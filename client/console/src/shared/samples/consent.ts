@@ -2,7 +2,16 @@
 import type { api, wire } from '@sanquan/client';
 import { getAll, t } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
-import { readTable, SAMPLE_BYTES_MAX } from './sample';
+import { SAMPLE_BYTES_MAX } from '../downloads/sample-bytes';
+import {
+  explanationOf,
+  findingsOf,
+  findingText,
+  inspect,
+  type Explanations,
+  type Inspection,
+} from '../inspection/result';
+import { readTable } from './sample';
 
 const FORM = 'sample-consent';
 
@@ -10,6 +19,7 @@ export interface Sample {
   bytes: Blob;
   digest: string;
   rows: string[][];
+  result: Inspection;
 }
 
 export const mayHaveSample = (data: { access?: string; level?: string; source_class?: string }) =>
@@ -25,7 +35,17 @@ export async function openSample(bytes: Blob, content?: string): Promise<Sample>
   const rows = await readTable(bytes).catch((cause) => {
     throw new Error(t('样例须为带表头的表格。', 'A sample must be a table with a row of headings.'), { cause });
   });
-  return { bytes, digest: found, rows };
+  return { bytes, digest: found, rows, result: await inspect(bytes) };
+}
+
+/** Why the sample cannot be shown beside the `whole` file, whose explanations hold for it too. */
+export function sampleMistake({ result }: Sample, whole?: Inspection, explanations: Explanations = {}): string | false {
+  const explained = whole?.columns.filter((column) => explanationOf(column, explanations)).map(({ name }) => name);
+  const found = findingsOf(result)
+    .filter(({ name }) => !explained?.includes(name))
+    .map(findingText);
+  const advice = t('样例对所有人公开，请另选一份。', 'Anybody can read a sample, so choose another.');
+  return found.length > 0 && [...found, advice].join(t('', ' '));
 }
 
 export const consentTo = (asset: string, sample: Sample): wire.Operation => ({

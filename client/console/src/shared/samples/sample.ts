@@ -1,9 +1,6 @@
 // A sample is a small table that a seller's delivery service shows while all owners consent to its very bytes.
-import { askSeller } from '../downloads/seller';
-import { askSigned } from '../downloads/signed';
+import { loadSampleBytes, SAMPLE_BYTES_MAX } from '../downloads/sample-bytes';
 import { readSheets } from '../sheets/file';
-
-export const SAMPLE_BYTES_MAX = 64 << 10;
 
 /** The rows of the first sheet of a CSV file or workbook. */
 export async function readTable(bytes: Blob): Promise<string[][]> {
@@ -12,10 +9,8 @@ export async function readTable(bytes: Blob): Promise<string[][]> {
 }
 
 export async function loadSample(seller: string, asset: string, isSigned = false): Promise<string[][] | undefined> {
-  const answer = await (isSigned ? askSigned : askSeller)(seller, `/v1/samples/${encodeURIComponent(asset)}`);
-  // SECURITY: the seller chooses the length, and the forwarder sends no more than it announced.
-  if (Number(answer.headers.get('Content-Length') ?? Infinity) > SAMPLE_BYTES_MAX) return void answer.body?.cancel();
-  return readTable(await answer.blob());
+  const bytes = await loadSampleBytes(seller, asset, isSigned);
+  return bytes && readTable(bytes);
 }
 
 /** The heading and the first rows as CSV. It never takes more than half of the rows, which would give the data away. */

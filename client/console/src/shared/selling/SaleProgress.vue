@@ -4,11 +4,12 @@ import { computed, watch, watchEffect } from 'vue';
 import { LoadState, NoticeBar, useAttempt, useLoad } from '../../frame';
 import { pending } from '../../frame/signing/transact';
 import { opened, startAction } from '../forms/form';
+import AssetInspection from '../inspection/AssetInspection.vue';
 import { myId } from '../records/records';
 import FileRequests from '../reviews/FileRequests.vue';
 import { mayHaveSample } from '../samples/consent';
 import AssetSteps from './AssetSteps.vue';
-import { canDeliver, hasServices } from './delivery';
+import { hasServices } from './delivery';
 import DeliveryCard from './DeliveryCard.vue';
 import { handOver, takeHandover } from './handover';
 import { keepPlan } from './plan';
@@ -27,11 +28,7 @@ const isSeller = computed(() => way.value?.seller === myId());
 const handover = takeHandover(code);
 const { busy, failure, attempt } = useAttempt();
 
-watch(
-  way,
-  () => handover && content.value && canDeliver.value && attempt(() => handOver(code, content.value, handover)),
-  { once: true },
-);
+watch(way, () => handover && attempt(() => handOver(code, content.value, handover)), { once: true });
 
 // Each signature is proposed once. After a "no", its button stays in the line.
 const proposed = new Set<string>();
@@ -53,7 +50,10 @@ watch(
 <template>
   <LoadState :of="progress">
     <div v-if="progress.data && way" class="split">
-      <div class="stack"><FileRequests :asset="code" /><AssetSteps :progress="progress.data" /></div>
+      <div class="stack">
+        <FileRequests :asset="code" /><AssetSteps :progress="progress.data" />
+        <AssetInspection v-if="isSeller || way.owners.includes(myId())" :code="code" :asset="way.asset" />
+      </div>
       <div v-if="hasServices && content" class="stack">
         <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
         <DeliveryCard v-if="isSeller" :code="code" :content="content" />

@@ -4,8 +4,11 @@ import { computed, shallowRef } from 'vue';
 import { FileDrop, LoadState, NoticeBar, PartyName, t, transact, useAttempt, useLoad } from '../../frame';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { action, primary, withReason } from '../forms/form';
+import type { Inspection } from '../inspection/result';
+import { loadInspections } from '../inspection/signed';
 import { myId } from '../records/records';
-import { consentTo, loadConsents, openSample, type Sample } from '../samples/consent';
+import { consentTo, loadConsents, openSample, sampleMistake, type Sample } from '../samples/consent';
+import MisfitNotice from '../samples/MisfitNotice.vue';
 import SampleTable from '../samples/SampleTable.vue';
 import { findKeeper, isOwnConsole } from './delivery';
 import { localKeeper } from './local';
@@ -15,6 +18,7 @@ const { way, suggested } = defineProps<{ way: Way; suggested?: Sample }>();
 const { code } = way;
 const consents = useLoad(() => loadConsents(code), { live: true });
 const chosen = shallowRef(suggested);
+const whole = shallowRef<Inspection>();
 const { failure, attempt } = useAttempt();
 
 const given = computed(() => consents.data?.filter(({ signer }) => way.owners.includes(signer)) ?? []);
@@ -35,7 +39,11 @@ async function store(sample: Sample) {
 async function choose(file: File) {
   chosen.value = undefined;
   const sample = await openSample(file, way.asset.content);
+  const signed = (await loadInspections(code))?.seller;
+  const mistake = sampleMistake(sample, signed?.result, signed?.explanations);
+  if (mistake) throw new Error(mistake);
   await store(sample);
+  whole.value = signed?.omitted_columns ? undefined : signed?.result;
   chosen.value = sample;
 }
 
@@ -73,6 +81,7 @@ const actions = computed(() => {
         <span v-if="hasAgreed(owner)" class="badge good">{{ t('已同意', 'Agreed') }}</span>
         <span v-else class="badge warn">{{ t('尚未同意', 'Not yet') }}</span>
       </div>
+      <MisfitNotice :sample="chosen?.result" :whole="whole" />
       <SampleTable v-if="chosen" :rows="chosen.rows" />
       <NoticeBar v-if="chosen && differs" kind="warn">
         {{ t('其他所有权人同意的是另一份样例。', 'Another owner agreed to a different file.') }}

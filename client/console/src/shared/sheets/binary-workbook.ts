@@ -38,7 +38,7 @@ const CELL_TYPES = [
   TYPE.boolErr,
   TYPE.formula,
 ];
-const [EXCEL_97, WORKSHEET, CALCULATE_ON_LOAD, HIDDEN_OR_NO_WORKSHEET] = [0x600, 0x10, 2, 0xff03];
+const [EXCEL_97, WORKSHEET, CALCULATE_ON_LOAD, NO_WORKSHEET, HIDDEN_SHEET] = [0x600, 0x10, 2, 0xff00, 3];
 const ERRORS: Record<number, string> = {
   0: '#NULL!',
   7: '#DIV/0!',
@@ -66,7 +66,7 @@ class BinaryWorkbook extends Grid {
   readonly formatCodes = new Map<number, string>();
   readonly formats = new Map<number, NumberFormat>();
   readonly formatIds: number[] = [];
-  readonly visibleSheets: { offset: number; name: string }[] = [];
+  readonly wantedSheets: { offset: number; name: string }[] = [];
   place = { row: 1, column: 0, style: 0 };
   awaitsCalculation = false;
 
@@ -81,7 +81,7 @@ class BinaryWorkbook extends Grid {
     const isOneSheet = this.word() === WORKSHEET;
     const rows = this.readSubstream();
     if (isOneSheet) return [{ name: '', rows }];
-    const sheets = this.visibleSheets.splice(0).sort((one, other) => one.offset - other.offset);
+    const sheets = this.wantedSheets.splice(0).sort((one, other) => one.offset - other.offset);
     return sheets.map(({ offset, name }) => {
       let type = records.next();
       while (records.offset < offset) type = records.next();
@@ -116,7 +116,8 @@ class BinaryWorkbook extends Grid {
     if (type === TYPE.string && !this.awaitsCalculation) this.putValue(records.text(2));
     if (type === TYPE.boundSheet) {
       const offset = records.number(4);
-      if (!(this.word() & HIDDEN_OR_NO_WORKSHEET)) this.visibleSheets.push({ offset, name: records.text(1) });
+      if (!(this.word() & (NO_WORKSHEET | (this.withHidden ? 0 : HIDDEN_SHEET))))
+        this.wantedSheets.push({ offset, name: records.text(1) });
     }
     if (type === TYPE.sst) {
       records.skip(4);
@@ -158,8 +159,10 @@ class BinaryWorkbook extends Grid {
     if (!this.formats.has(id)) this.spendText(FORMAT_COST);
     const format = this.formats.get(id) ?? numberFormat(id, this.formatCodes.get(id));
     this.formats.set(id, format);
-    if (typeof value === 'string') this.putShown(shownText(value.replaceAll('\0', ''), format));
-    else this.putShown(shownNumber(String(value), format, this.countsFrom1904));
+    const stored = String(value).replaceAll('\0', '');
+    const shown =
+      typeof value === 'string' ? shownText(stored, format) : shownNumber(stored, format, this.countsFrom1904);
+    this.putShown(this.textOf(shown, stored));
   }
 
   putShown(text: string): void {
@@ -172,7 +175,7 @@ class BinaryWorkbook extends Grid {
 }
 
 /** Some portals export the bare stream, without its container. */
-export function readBinaryWorkbook(bytes: Uint8Array): { name: string; rows: Row[] }[] {
+export function readBinaryWorkbook(bytes: Uint8Array, withHidden = false): { name: string; rows: Row[] }[] {
   const stream = bytes[0] === 0xd0 ? readCompoundStream(bytes, ['workbook', 'book']) : bytes;
-  return new BinaryWorkbook(new BiffRecords(stream)).read();
+  return Object.assign(new BinaryWorkbook(new BiffRecords(stream)), { withHidden }).read();
 }

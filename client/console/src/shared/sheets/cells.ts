@@ -60,6 +60,8 @@ export const isPlaceholder = (cell = '') =>
 /** Whether a code looks as if a spreadsheet had taken it for a number: 5.30102E+17, or only zeros after fifteen digits. */
 export const isRoundedCode = (code = '') => /^(\d([.,]\d+E\+?|E\+)\d+|\d{15}0+)$/i.test(code);
 
+export const bytesOf = (text: string) => (/[\x80-\uffff]/.test(text) ? new TextEncoder().encode(text) : text).length;
+
 /** The number of cells up to the last one that has a text. */
 export const widthOf = ({ cells }: Row) => cells.findLastIndex(Boolean) + 1;
 

@@ -1,6 +1,8 @@
 // Reads a CSV file, an Excel workbook or an HTML table into cells of text. Each parser is loaded when a file needs it.
 import { t } from '../../frame';
 import { widthOf, type Row } from './cells';
+import { CsvRows, separatorOf } from './csv';
+import { guessEncoding } from './encoding';
 
 export interface Sheet {
   name: string;
@@ -12,7 +14,6 @@ export const ENCODINGS = ['utf-8', 'gb18030', 'big5', 'windows-1252', 'utf-16le'
 const FILE_BYTES_MAX = 16 << 20;
 const ROWS_MAX = 20_000;
 const COLUMNS_MAX = 256;
-const SAMPLE_BYTES = 1 << 16;
 
 const tooLarge = () =>
   new Error(
@@ -29,59 +30,16 @@ const unreadable = () =>
     ),
   );
 
-function guessEncoding(bytes: Uint8Array): string {
-  if ((bytes[0] === 0xff && bytes[1] === 0xfe) || bytes[1] === 0) return 'utf-16le';
-  if ((bytes[0] === 0xfe && bytes[1] === 0xff) || bytes[0] === 0) return 'utf-16be';
-  // A text that begins in Chinese has its first zero byte later, at the latest in a line break.
-  const lineEnd = bytes.subarray(0, SAMPLE_BYTES).findIndex((byte, at) => byte === 10 && bytes[at ^ 1] === 0);
-  // In UTF-16 every separator has a zero byte. A stray NUL before a line break must not pass for that.
-  const count = (...wanted: number[]) => bytes.subarray(0, SAMPLE_BYTES).filter((byte) => wanted.includes(byte)).length;
-  if (lineEnd >= 0 && 2 * count(0) > count(...new TextEncoder().encode(',;\t\n')))
-    return lineEnd % 2 ? 'utf-16be' : 'utf-16le';
-  const start = Math.max(
-    0,
-    bytes.findIndex((byte) => byte > 127),
-  );
-  const found = (encoding: string, pattern: RegExp) =>
-    new TextDecoder(encoding).decode(bytes.subarray(start, start + SAMPLE_BYTES)).match(pattern)?.length ?? 0;
-  if (found('utf-8', /\ufffd/g) * 4 <= found('utf-8', /\P{ASCII}/gu)) return 'utf-8';
-  // Each Chinese encoding keeps its everyday characters in one block, while Western accents stand among ASCII letters.
-  let [pairs, high, simplified, traditional] = [0, 0, 0, 0];
-  for (let at = 0; at < bytes.length; at++) {
-    if (bytes[at] < 0x80) continue;
-    const [lead, trail] = [bytes[at], bytes[++at]];
-    pairs++;
-    high += Number(trail >= 0x80);
-    simplified += Number(lead >= 0xb0 && lead <= 0xd7 && trail >= 0xa1);
-    traditional += Number(lead >= 0xa4 && lead <= 0xc6 && trail >= 0x40);
-  }
-  if (4 * Math.min(high, Math.max(simplified, traditional)) < pairs) return 'windows-1252';
-  return traditional > simplified ? 'big5' : 'gb18030';
-}
-
 const rowsOf = (grid: string[][]): Row[] =>
   grid.map((cells, index) => ({ number: index + 1, cells: cells.map((cell) => cell.trim()) })).filter(widthOf);
 
-/** The size of the largest block of equally wide rows, which the right separator yields. */
-function blockOf(rows: Row[]): number {
-  const sizes = new Map<number, number>();
-  for (const width of rows.map(widthOf)) sizes.set(width, (sizes.get(width) ?? 0) + width - 1);
-  return Math.max(0, ...sizes.values());
-}
-
-async function readCsv(written: string): Promise<Row[]> {
-  const { default: Papa } = await import('papaparse');
+function readCsv(written: string): Row[] {
   const body = written.replace(/\r\n?/g, '\n');
-  const separators = ['\t', ';', ',', '|'];
-  const blocks = separators.map((delimiter) =>
-    blockOf(rowsOf(Papa.parse<string[]>(body.slice(0, SAMPLE_BYTES), { delimiter }).data)),
-  );
-  const best = Math.max(...blocks);
-  const delimiter = /^sep=(.)/.exec(body)?.[1] ?? (best ? separators[blocks.indexOf(best)] : ',');
-  const { data, errors } = Papa.parse<string[]>(body, { delimiter, preview: 2 * ROWS_MAX });
-  if (data.length >= 2 * ROWS_MAX) throw tooLarge();
-  if (errors.length === 0) return rowsOf(data);
-  const row = (errors[0].row ?? 0) + 1;
+  const rows = new CsvRows(body, separatorOf(body));
+  const grid: string[][] = [];
+  for (let cells; rows.hasMore && (cells = rows.take()); ) if (grid.push(cells) >= 2 * ROWS_MAX) throw tooLarge();
+  if (!rows.hasMore) return rowsOf(grid);
+  const row = grid.length + 1;
   throw new Error(
     t(
       `第 ${row} 行的引号不成对，请修改后重新选择文件。`,
@@ -118,13 +76,9 @@ async function readWorkbookSheets(bytes: Uint8Array, isZip: boolean): Promise<Sh
 
 /** Many portals export such a page under the name .xls. */
 async function readPage(name: string, page: string): Promise<Sheet[]> {
-  const lower = page.toLowerCase();
-  const lastCell = lower.lastIndexOf('<td');
-  if (lastCell < 0) throw unreadable();
-  // The parser closes whatever is open, so a download that ended inside a cell would pass.
-  if (!/<\/(table|html)/.test(lower.slice(lastCell)))
-    throw new Error(t('表格不完整，请重新导出。', 'The HTML table is cut off. Export it again.'));
-  const { readHtmlTables } = await import('./html-table');
+  const { isCutOff, readHtmlTables } = await import('./html-table');
+  if (!/<td/i.test(page)) throw unreadable();
+  if (isCutOff(page)) throw new Error(t('表格不完整，请重新导出。', 'The HTML table is cut off. Export it again.'));
   return readGrids(() => [{ name, rows: readHtmlTables(page) }]);
 }
 
@@ -139,7 +93,7 @@ async function readText(name: string, written: string): Promise<Sheet[]> {
       ),
     );
   }
-  return /^\s*</.test(written) ? readPage(name, written) : [{ name, rows: await readCsv(written) }];
+  return /^\s*</.test(written) ? readPage(name, written) : [{ name, rows: readCsv(written) }];
 }
 
 /** Returns the sheets that have content. A workbook has no `encoding`. */

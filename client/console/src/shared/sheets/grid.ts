@@ -29,7 +29,13 @@ export class Grid {
   readonly spendText = budget(CHARACTERS_MAX);
   readonly merges: Range[] = [];
   countsFrom1904 = false;
+  /** An inspection reads all that a buyer gets: hidden sheets, and the values that a format hides or scales. */
+  withHidden = false;
   readonly #rows = new Map<number, Row>();
+
+  textOf(shown: string, stored: string): string {
+    return this.withHidden && /^#.*!$/.test(shown) ? stored : shown;
+  }
 
   /** For cells that come in any order. */
   put(number: number, column: number, text: string): void {

@@ -1,6 +1,6 @@
 // Takes headings apart and judges the values below them, as heading_parts.cc and column_values.cc in client/import/sheets do.
 import { accessLevels, headingParts, mediaTypes, officeWords, periods, simplified } from 'virtual:vocabulary';
-import { plainCell, widthOf, type Row } from './cells';
+import { bytesOf, plainCell, widthOf, type Row } from './cells';
 import { dateReadings } from './dates';
 
 const [HEADING_BYTES_MAX, OFFICE_BYTES_MAX, SAMPLED_CHARACTERS_MAX, SAMPLED_ROWS_MAX] = [120, 90, 300, 200];
@@ -15,9 +15,9 @@ export interface Parts {
   endsUnknown: boolean;
 }
 
-const bytesOf = (text: string) => new TextEncoder().encode(text).length;
-const simplifiedCell = (cell = '') =>
+export const simplifiedCell = (cell = '') =>
   [...plainCell(cell).toLowerCase()].map((one) => simplified.get(one) ?? one).join('');
+export const headingWords = (heading: string) => simplifiedCell(heading.replace(/([a-z])([A-Z])/g, '$1 $2'));
 
 // Chinese has no blanks, so the longest known word is taken.
 const CHINESE_WORDS = [...headingParts.keys()].filter((word) => /^[^a-z]/.test(word));
@@ -27,7 +27,7 @@ const WORD = new RegExp(
 );
 
 export function partsOf(heading: string): Parts {
-  const words = simplifiedCell(heading.replace(/([a-z])([A-Z])/g, '$1 $2')).match(WORD) ?? [];
+  const words = headingWords(heading).match(WORD) ?? [];
   const parts = bytesOf(heading) > HEADING_BYTES_MAX ? [''] : words.map((word) => headingParts.get(word) ?? '');
   return {
     known: [...new Set(parts.filter((part) => !['', 'data', 'filler'].includes(part)))].sort().join('+'),

@@ -82,6 +82,12 @@ class HtmlTables extends Grid {
   }
 }
 
+/** The parser closes whatever is open, so a download that ended inside a cell would pass. */
+export function isCutOff(page: string): boolean {
+  const lower = page.toLowerCase();
+  return !/<\/(table|html)/.test(lower.slice(lower.lastIndexOf('<td') + 1));
+}
+
 /** The rows of all tables, one below the other. */
 export function readHtmlTables(page: string): Row[] {
   const tables = new HtmlTables();

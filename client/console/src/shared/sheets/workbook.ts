@@ -1,4 +1,4 @@
-// Reads the visible sheets of an .xlsx file as their author saw them, as client/import/sheets/workbook.cc does.
+// Reads the sheets of an .xlsx file as their author saw them, as client/import/sheets/workbook.cc does.
 import { NOT_CALCULATED, type Row } from './cells';
 import { FORMAT_COST, Grid, type Range } from './grid';
 import { numberFormat, shownNumber, shownText, type NumberFormat } from './number-format';
@@ -77,7 +77,7 @@ class Workbook extends Grid {
       else if (!shown) continue;
       this.spendCells(column + 1 - row.cells.length);
       this.spendText(shown.length);
-      [row.cells[column], row.earlier[column]] = [shown.trim(), earlier.trim()];
+      [row.cells[column], row.earlier[column]] = [this.textOf(shown, earlier).trim(), earlier.trim()];
     }
   }
 
@@ -99,18 +99,21 @@ class Workbook extends Grid {
       // Only a formula that yields text can have an empty result.
       const result = child(cell, 'v') ?? child(cell, 'is');
       if (!isStale && result && (result.text || /^(str|inlineStr)$/.test(cell.attributes.t ?? ''))) continue;
-      row.cells[column] = NOT_CALCULATED;
+      row.cells[column] = this.textOf(
+        NOT_CALCULATED,
+        row.cells[column] || ((cell.attributes.t ?? 'n') === 'n' ? '#N/A' : ''),
+      );
       const { t: kind, ref = '' } = child(cell, 'f')?.attributes ?? {};
-      if (kind === 'array') this.cover(rows, rangeOf(ref), NOT_CALCULATED);
+      if (kind === 'array' && !this.withHidden) this.cover(rows, rangeOf(ref), NOT_CALCULATED);
     }
     return this.take(rows);
   }
 }
 
 /** The rows have holes where cells are blank. Throws a RangeError if the workbook is too large. */
-export function readWorkbook(bytes: Uint8Array): { name: string; rows: Row[] }[] {
+export function readWorkbook(bytes: Uint8Array, withHidden = false): { name: string; rows: Row[] }[] {
   const parts = new Parts(bytes);
-  const book = new Workbook(parts);
+  const book = Object.assign(new Workbook(parts), { withHidden });
   const main = parts.has('_rels/.rels') ? parts.links('').find(({ type }) => type === 'officeDocument') : undefined;
   const path = main?.path ?? 'xl/workbook.xml';
   const entries: XmlNode['attributes'][] = [];
@@ -126,6 +129,6 @@ export function readWorkbook(bytes: Uint8Array): { name: string; rows: Row[] }[]
     if (link.type === 'styles') book.readStyles(link.path);
   }
   return entries
-    .filter(({ state = 'visible' }) => state === 'visible')
+    .filter(({ state = 'visible', id = '' }) => (withHidden && paths.has(id)) || state === 'visible')
     .map(({ name = '', id = '' }) => ({ name, rows: book.readSheet(paths.get(id) ?? '') }));
 }

@@ -6,6 +6,7 @@ import type { TablesOf } from '../../ledger';
 import { refundOf } from '../../refunds';
 import { hasRules5 } from '../../state';
 import type { Deed, Wordings } from './deed';
+import { inspectionDeed, promiseDeed } from './inspections';
 import { quoted, until, when } from './marks';
 import { readOrder, statementText, subjectText } from './phrases';
 import { unless, type Reading } from './reading';
@@ -85,6 +86,8 @@ const OWN = new Map<string, Own>(
       does: t(`同意向任何人展示${about}的样例`, `let anybody see the sample of ${about}`),
       notes: [t('此同意可随时撤回', 'This consent can be withdrawn')],
     }),
+    'data-inspection': inspectionDeed,
+    'column-promise': promiseDeed,
     'sealed-consent': ({ about }) => ({
       does: t(`同意以密封方式交付${about}`, `allow sealed delivery of ${about}`),
       notes: [

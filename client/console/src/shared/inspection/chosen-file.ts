@@ -1,0 +1,137 @@
+// The inspection of the file that a form was given, and the questions that its identifiers raise.
+import { h, shallowRef } from 'vue';
+import { hasRules5, t } from '../../frame';
+import type { Answers, Field } from '../forms/form';
+import ChosenFileView from './ChosenFileView.vue';
+import { explanationOf, findingsOf, findingText, inspect, labelOf, namesText } from './result';
+import type { Column, Explanations, Inspection } from './result';
+import { inspectionOperation, promiseOperation } from './signed';
+
+const EXPLANATION_LETTERS_MAX = 120;
+const questionOf = (column: Column) => `explain-${encodeURIComponent(labelOf(column))}`;
+
+interface Circumstances {
+  /** The identifiers need no explanation, as in data that is declared personal. */
+  isDeclared(answers: Answers): boolean;
+  /** What else the reader can do about them. */
+  advice(): string;
+  /** The explanations that still hold for this result. */
+  carried?(result: Inspection): Explanations;
+  describe?(column: Column): string | undefined;
+  remarks?(result: Inspection): string[];
+}
+
+export class ChosenFile {
+  readonly #file = shallowRef<File>();
+  readonly #result = shallowRef<Inspection>();
+  #stop?: AbortController;
+  #work?: Promise<Inspection>;
+
+  constructor(private readonly circumstances: Circumstances) {}
+
+  /** Absent while the file is being read. */
+  get result(): Inspection | undefined {
+    return this.#result.value;
+  }
+
+  /** Makes a form's question for a file inspect it, and show the result. */
+  attach(field: Field): Field {
+    return {
+      ...field,
+      chosen: (file, answers) => {
+        field.chosen?.(file, answers);
+        this.#take(file);
+      },
+      view: (answers) =>
+        this.#file.value &&
+        h(ChosenFileView, {
+          result: this.result,
+          findings: this.#open(answers),
+          advice: this.circumstances.advice(),
+          remarks: (this.result && this.circumstances.remarks?.(this.result)) ?? [],
+        }),
+      followUps: (answers) => this.#open(answers).map(explanationField),
+    };
+  }
+
+  /** It fails if another file is chosen meanwhile. */
+  finished = async () => this.#work;
+
+  /** A form can be sent before its file is read, so `prepare` must call this before any upload. */
+  async requireExplained(answers: Answers): Promise<void> {
+    await this.finished();
+    const open = this.#open(answers).filter((column) => !answers[questionOf(column)]);
+    if (open.length) throw new Error([...open.map(findingText), this.circumstances.advice()].join(t('', ' ')));
+  }
+
+  explanations(answers: Answers): Explanations {
+    const given = this.#open(answers).map((column) => [labelOf(column), answers[questionOf(column)]]);
+    return { ...this.#carried(), ...Object.fromEntries(given.filter(([, reason]) => reason)) };
+  }
+
+  /** What there is to sign, given the answers `content` and `promise`. */
+  operations(asset: string, answers: Answers, contradicts = false) {
+    if (!hasRules5() || !this.result?.inspected) return [];
+    return [
+      inspectionOperation(asset, answers.content, this.result, this.explanations(answers), contradicts),
+      ...(answers.promise === 'yes' ? [promiseOperation(asset, this.result.columns)] : []),
+    ];
+  }
+
+  promiseField(initial: 'yes' | 'no', applies: (answers: Answers) => boolean): Field {
+    return {
+      name: 'promise',
+      wide: true,
+      label: t('表结构承诺', 'Promise of columns'),
+      choices: [
+        { value: 'yes', label: t('今后各版均含这些列（建议）', 'Every edition will have these columns (recommended)') },
+        { value: 'no', label: t('不作承诺', 'No promise') },
+      ],
+      initial,
+      hint: t(
+        '不符合承诺的版次会被拦下。贵方可变更承诺，订阅方会得知。',
+        'An edition that breaks the promise is held back. You can change it, and subscribers are told.',
+      ),
+      asked: (answers) => hasRules5() && this.result?.inspected !== false && applies(answers),
+    };
+  }
+
+  forget(): void {
+    this.#stop?.abort();
+    this.#file.value = this.#result.value = undefined;
+  }
+
+  #take(file: File): void {
+    this.forget();
+    this.#file.value = file;
+    this.#stop = new AbortController();
+    this.#work = inspect(file, this.#stop.signal).then((result) => {
+      const columns = result.columns.map((one) => ({ ...one, description: this.circumstances.describe?.(one) }));
+      return (this.#result.value = { ...result, columns });
+    });
+    this.#work.catch(() => undefined); // The form shows the failure when it is sent.
+  }
+
+  #carried = () => this.result && this.circumstances.carried?.(this.result);
+
+  #open(answers: Answers): Column[] {
+    const carried = this.#carried();
+    return this.circumstances.isDeclared(answers)
+      ? []
+      : findingsOf(this.result).filter((one) => !explanationOf(one, carried));
+  }
+}
+
+function explanationField(column: Column): Field {
+  const [name, most] = [namesText([column]), EXPLANATION_LETTERS_MAX];
+  return {
+    name: questionOf(column),
+    wide: true,
+    label: t(`“${name}”列为何不属于个人信息`, `Why “${name}” is not personal`),
+    hint: t(
+      '例如“门店服务热线”。该说明会随检查结果公开，请勿抄录其中的号码。',
+      'For example, “shop hotlines”. It is published with the inspection, so quote no value.',
+    ),
+    check: (answer) => answer.length > most && t(`最多 ${most} 字。`, `Use at most ${most} characters.`),
+  };
+}
