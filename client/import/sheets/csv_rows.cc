@@ -39,7 +39,8 @@ CsvStep CsvRows::take_quoted(std::string_view& text, bool is_whole) {
     return CsvStep::kDone;
 }
 
-CsvStep CsvRows::take(std::string_view& text, bool is_whole, bool heeds_quotes) {
+// Without the attribute, a tenth of an inspection goes into calls of push_back.
+[[gnu::flatten]] CsvStep CsvRows::take(std::string_view& text, bool is_whole, bool heeds_quotes) {
     cells_.clear();
     unquoted_.clear();
     for (std::string_view rest = text; cells_.size() < cells_max_; rest.remove_prefix(1)) {
