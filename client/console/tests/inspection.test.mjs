@@ -113,5 +113,6 @@ test('a false count leads the buyer to a complaint, and an office outweighs it',
   await office.act('Inspect the file', { 'Data file': SECOND });
   await office.sees('An office contradicts the seller’s counts');
   assert.match(await card(office).innerText(), /Rows\s+12.*not 5,000.*shop hotlines/s);
+  assert.deepEqual((await signed()).office.explanations, {});
   await readsWell(office, 'inspection-office');
 });

@@ -92,7 +92,10 @@ async function publishingForm(code: string, corrected?: api.Edition): Promise<Fo
       const { content, date, note, change } = answers;
       const edition = { content, size: file?.size, name: file?.name, date, replaces: corrected?.number };
       // A network may require the inspection, so it comes first.
-      return [...check.operations(answers), editionOperation(code, { ...edition, note: note || change }, oneOff)];
+      return [
+        ...check.operations(answers),
+        editionOperation(code, { ...edition, note: `${change} ${note}`.trim() }, oneOff),
+      ];
     },
   };
 }

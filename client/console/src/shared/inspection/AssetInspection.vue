@@ -19,7 +19,7 @@ const { code, asset, file, isOffice } = defineProps<{
 }>();
 const loaded = useLoad(() => loadInspections(code, file));
 
-function inspectionForm({ file: registered, seller }: api.FileInspections): Form {
+function inspectionForm({ file: registered, seller, latest }: api.FileInspections): Form {
   const contradictions = (result?: Inspection) => (isOffice && seller && result ? differences(seller, result) : []);
   const chosen = new ChosenFile({
     isDeclared: () => isOffice || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised),
@@ -28,7 +28,7 @@ function inspectionForm({ file: registered, seller }: api.FileInspections): Form
         '请在下方说明其为何不属于个人信息，否则请更正该文件。',
         'Explain below why they are not personal, or correct the file.',
       ),
-    carried: () => (isOffice && seller?.explanations) || {},
+    carried: () => (isOffice && (seller ?? latest)?.explanations) || {},
     remarks: contradictions,
   });
   const check = (digest: string) =>
@@ -43,7 +43,12 @@ function inspectionForm({ file: registered, seller }: api.FileInspections): Form
       await chosen.requireExplained(answers);
       if (chosen.result?.inspected === false) throw new Error(notInspectedText(chosen.result));
     },
-    operations: (answers) => chosen.operations(code, answers, contradictions(chosen.result).length > 0),
+    operations: (answers) =>
+      chosen.operations(
+        code,
+        answers,
+        isOffice ? { contradicts: contradictions(chosen.result).length > 0 } : undefined,
+      ),
   };
 }
 

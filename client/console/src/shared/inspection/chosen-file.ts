@@ -70,10 +70,10 @@ export class ChosenFile {
   }
 
   /** What there is to sign, given the answers `content` and `promise`. */
-  operations(asset: string, answers: Answers, contradicts = false) {
+  operations(asset: string, answers: Answers, office?: { contradicts: boolean }) {
     if (!hasRules5() || !this.result?.inspected) return [];
     return [
-      inspectionOperation(asset, answers.content, this.result, this.explanations(answers), contradicts),
+      inspectionOperation(asset, answers.content, this.result, this.explanations(answers), office),
       ...(answers.promise === 'yes' ? [promiseOperation(asset, this.result.columns)] : []),
     ];
   }

@@ -66,13 +66,13 @@ function inspectionDetails(result: Inspection, explanations: Explanations): wire
   }
 }
 
-/** With `negative`, an office contradicts the seller's counts. */
+/** An `office` counts what the seller has explained, but does not sign those explanations as its own. */
 export function inspectionOperation(
   asset: string,
   file: string,
   result: Inspection,
   explanations: Explanations,
-  negative = false,
+  office?: { contradicts: boolean },
 ): wire.Operation {
   const { rows, identifiers, columns } = result;
   const unexplained = columns.reduce((sum, one) => sum + (explanationOf(one, explanations) ? 0 : one.identifiers), 0);
@@ -80,8 +80,10 @@ export function inspectionOperation(
     name,
     value: String(value),
   }));
-  const values = [...counts, ...inspectionDetails(result, explanations)];
-  return { make_statement: { form: 'data-inspection', subject: `asset/${asset}`, values, negative } };
+  const values = [...counts, ...inspectionDetails(result, office ? {} : explanations)];
+  return {
+    make_statement: { form: 'data-inspection', subject: `asset/${asset}`, values, negative: office?.contradicts },
+  };
 }
 
 export function promiseOperation(asset: string, columns: Column[], note?: string): wire.Operation {
