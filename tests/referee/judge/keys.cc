@@ -95,7 +95,9 @@ void KeyWatch::note(const Event& event) {
         employ(operation.change_team_key().key_id(), operation.change_team_key().powers());
     } else if (operation.has_create_listing() || operation.has_make_private_offer() ||
                operation.has_open_meter() || operation.has_submit_draft() ||
-               operation.has_propose_agreement()) {
+               operation.has_propose_agreement() ||
+               operation.change_listing().change() == wire::UNPAUSE) {
+        // Whoever puts a listing back on sale signs that offer anew.
         begun_[event.receipt.subject] = {event.act.sender, event.act.key};
     }
     for (auto& [id, begun] : begun_) {
