@@ -8,6 +8,7 @@
 #include "contracts/core/records.h"
 #include "contracts/core/rules.h"
 #include "contracts/market/deposits/escrow.h"
+#include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/market/orders/holding.h"
@@ -75,14 +76,34 @@ bool was_obtainable(const ReadView& view, const wire::OrderRecord& order, std::u
            require_released(view, order.asset(), edition->content()).passed();
 }
 
+// An order passes over a file that is withdrawn or stopped at that moment, and only a history or an earlier term includes it.
+bool was_passed_over(const ReadView& view, const wire::OrderRecord& order, std::uint32_t number) {
+    const auto original_of_number = [&](std::uint32_t one) {
+        return find_edition(view, order.asset(), one)->original();
+    };
+    const auto first = find_edition(view, order.asset(), original_of_number(number));
+    const std::uint64_t placed = order.placed_ms();
+    if (first->published_ms() == 0 || first->published_ms() >= placed ||
+        edition_moment(view, *first).value >= placed) {
+        return false;
+    }
+    const auto place = holding_record(view, order.id());
+    return place->renews().empty() &&
+           first->number() != (place->edition() == 0 ? 1 : original_of_number(place->edition())) &&
+           placed - first->published_ms() > plan_of(view, order.listing())->plan().history_ms();
+}
+
 // kUntilDecided if the buyer could have none of the period's files.
 std::uint64_t obtainable_since(const ReadView& view, const wire::OrderRecord& order,
                                const wire::PeriodEntry& entry) {
-    if (was_obtainable(view, order, entry.edition())) {
+    const auto counts = [&](std::uint32_t number) {
+        return was_obtainable(view, order, number) && !was_passed_over(view, order, number);
+    };
+    if (counts(entry.edition())) {
         return entry.since_ms();
     }
     for (const std::uint32_t number : entry.others()) {
-        if (was_obtainable(view, order, number)) {
+        if (counts(number)) {
             return find_edition(view, order.asset(), number)->published_ms();
         }
     }
@@ -130,9 +151,9 @@ std::map<std::uint64_t, std::uint64_t> obtained_periods(const ReadView& view,
     const std::uint64_t lead = paid.from - std::min(paid.from, account->from_ms());
     for (std::size_t i = 0; i < entries.size(); ++i) {
         const std::uint64_t begins = period_begin(calendar, entries[i].period()).value;
-        const bool was_ahead =
-            entries[i].since_ms() < order.placed_ms() && order.placed_ms() < begins;
-        const std::uint64_t since = was_ahead || i + kRereadEditionsMax >= entries.size()
+        const bool predates_order = entries[i].since_ms() < order.placed_ms() &&
+                                    std::min(order.placed_ms(), paid.from) <= begins;
+        const std::uint64_t since = predates_order || i + kRereadEditionsMax >= entries.size()
                                         ? obtainable_since(view, order, entries[i])
                                         : entries[i].since_ms();
         // SECURITY: no period earns before its turn, or a seller could fill them all and then sell the series.

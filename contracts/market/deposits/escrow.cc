@@ -32,6 +32,7 @@
 #include "contracts/rights/stops.h"
 #include "ledger/model/escrow_keys.h"
 #include "ledger/model/holding_keys.h"
+#include "ledger/model/stop_keys.h"
 
 namespace sanquan::contracts {
 namespace {
@@ -165,13 +166,23 @@ void end_refunded_licence(Overlay& overlay, const Context& context,
 }
 
 // The editions that paused are paid for, so a licence that ran out during the complaint opens once more.
+// If a stop still keeps them away, the pause joins that stop, so that they earn only when it ends.
 void reopen_for_paused_editions(Overlay& overlay, const Context& context,
                                 const wire::OrderRecord& order) {
     constexpr std::uint64_t kLastDownloadsMs = 3ULL * 86'400'000;
     const std::uint64_t complained = complained_at(overlay, order).value;
     const std::uint64_t ends = deposit_term_end(overlay, context, order).value;
-    if (complained < std::min(ends, find_account(overlay, order.id())->until_ms()) &&
-        ends <= context.time.value) {
+    const auto account = find_account(overlay, order.id());
+    if (complained >= std::min(ends, account->until_ms())) {
+        return;
+    }
+    if (const TimeMs stopped = obtainable_before(overlay, context, order);
+        account->has_calendar() && complained < stopped.value && stopped <= context.time) {
+        note_past_stop(overlay, keys::grant(order.usage_grant()),
+                       {complained + 1, context.time.value});
+        note_settlement(overlay, context, order.usage_grant());
+    }
+    if (ends <= context.time.value) {
         const TimeMs until{context.time.value + std::min(kLastDownloadsMs, ends - complained)};
         note_past_stop(overlay, keys::grant(order.usage_grant()),
                        {ends - 1, reach_working_day(overlay, context, until).value});
@@ -224,19 +235,31 @@ bool settle_rest(Overlay& overlay, const Context& context, const wire::OrderReco
     return kept.is_zero();
 }
 
+// Priced calls need their listing, so they end when its revocation is final. Orders of earlier rules have no account.
+std::uint64_t priced_calls_end(const ReadView& view, const Context& context,
+                               const wire::OrderRecord& order) {
+    if (!context.has(Change::kOrdersHaveAccounts) || !find_account(view, order.id()) ||
+        !or_blank(find_call_offer(view, order.listing()))->has_price()) {
+        return kUntilDecided;
+    }
+    const auto revocation = peek<tables::Revocation>(view, keys::listing(order.listing()));
+    return revocation && revocation->by() != order.buyer() ? revocation->final_ms() : kUntilDecided;
+}
+
 }  // namespace
 
 // A buyer that is an owner or an office gains no refund by its own act.
 TimeMs licence_lost_at(const ReadView& view, const Context& context,
                        const wire::OrderRecord& order) {
     const auto licence = licence_of_deposit(view, order);
+    const std::uint64_t calls_end = priced_calls_end(view, context, order);
     if (licence->revoked_ms() != 0 && licence->revoked_by() != order.buyer()) {
-        return TimeMs{licence->revoked_ms()};
+        return TimeMs{std::min(calls_end, licence->revoked_ms())};
     }
     const auto asset = peek_asset(view, order.asset());
     const bool is_ruled = has_ended(asset->status()) && asset->appeal_ends_ms() != 0 &&
                           !judges_asset(view, context, order.buyer(), order.asset());
-    return TimeMs{is_ruled ? asset->appeal_ends_ms() : kUntilDecided};
+    return TimeMs{std::min(calls_end, is_ruled ? asset->appeal_ends_ms() : kUntilDecided)};
 }
 
 bool becomes_deposit(const ReadView& view, const Context& context, const wire::OrderRecord& order) {

@@ -3,10 +3,12 @@
 #include <algorithm>
 #include <cstdint>
 
+#include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/market/orders/holding.h"
+#include "contracts/money/deposit_records.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/money/vat.h"
 #include "contracts/rights/calendar.h"
@@ -29,6 +31,14 @@ std::uint64_t span_end_of(const ReadView& view, const std::string& order) {
                ? find_account(view, order)->until_ms()
                : peek_existing<tables::Grant>(view, peek_order(view, order).record->usage_grant())
                      ->valid_until_ms();
+}
+
+// The order was to pay for its delivered edition, but the whole price went back.
+bool left_edition_unpaid(const ReadView& view, const std::string& order) {
+    const auto account = find_account(view, order);
+    return has_span(view, order) && !account->repeats_edition() &&
+           deposit_status(view, order) == wire::DEPOSIT_RETURNED &&
+           amount_of(account->released()).is_zero();
 }
 
 // A renewal leaves no gap. But a licence can long outlast its span, and nobody should buy a term that lies in the past.
@@ -118,7 +128,8 @@ void fix_terms(Overlay& overlay, const Context& context, const wire::OrderRecord
         const auto edition = find_edition(overlay, order.asset(), std::max(place->edition(), 1U));
         account.set_repeats_edition(!placed.renews().empty() && edition &&
                                     edition->published_ms() <
-                                        span_end_of(overlay, placed.renews()));
+                                        span_end_of(overlay, placed.renews()) &&
+                                    !left_edition_unpaid(overlay, placed.renews()));
         if (const wire::Calendar calendar = calendar_of(overlay, context, order.asset());
             has_periods(calendar)) {
             fix_periods(overlay, order, *place, calendar, account);
