@@ -50,6 +50,8 @@ std::set<std::string> stops_that_would_reach(const ReadView& view, const Context
     add_halts_of_copies(view, context, code, names);
     for (const wire::AggregationInput& source : sources_of_asset(view, code)) {
         add_halts_of(source.asset(), names);
+        // A product of core data has no grading of its own to appeal.
+        names.insert(keys::join({"grading", source.asset()}));
         add_halts_of_copies(view, context, source.asset(), names);
     }
     for (const std::string& seller : sellers_of_paid_licences(view, code)) {
