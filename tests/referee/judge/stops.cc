@@ -8,11 +8,12 @@ namespace sanquan::referee {
 namespace {
 
 // Every name that the manual could give to the decision.
-Names names_of_decision(const Event& event) {
+Names names_of_decision(const Event& event, const std::string& asset) {
     const wire::Operation& operation = event.act.operation;
     Names ids = texts_in(operation);
     ids.insert({event.receipt.subject, fact_in(event.receipt, "stop")});
-    Names names;
+    // A product inherits the review of a source under its own code.
+    Names names{"review/" + asset + "/" + wire::ReviewKind_Name(operation.record_review().kind())};
     for (const std::string& id : ids) {
         for (const char* kind : {"", "statement/", "suspension/", "grading/", "revocation/asset/",
                                  "revocation/grant/", "revocation/agreement/"}) {
@@ -34,7 +35,7 @@ bool can_appeal(Ledger& ledger, const Event& event, const std::string& party,
         return code == Code::kOk || code == Code::kStopAppealed;
     };
     Act appeal = make_act(party, "appeal_stop { reason: 'It harms us.' evidence: # }");
-    for (const std::string& name : names_of_decision(event)) {
+    for (const std::string& name : names_of_decision(event, asset)) {
         for (const std::string& subject : {name, std::string(name).append("/").append(asset)}) {
             appeal.operation.mutable_appeal_stop()->set_subject(subject);
             if (is_heard(appeal)) {
