@@ -4,8 +4,10 @@
 #include <sstream>
 #include <utility>
 
+#include "client/books/invoice_lines.h"
 #include "client/books/invoice_total.h"
 #include "client/books/invoice_values.h"
+#include "client/books/unread_money.h"
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/cell_values.h"
 #include "client/import/sheets/columns.h"
@@ -76,7 +78,8 @@ class InvoiceTable {
         return report;
     }
 
-    void read(InvoiceFile& file, RowFaults& faults) const {
+    void read(InvoiceFile& file, const InvoiceFileOptions& options, RowFaults& faults) const {
+        std::vector<TypedInvoice> lines;
         for (const imports::SheetRow& row : table_.rows) {
             const char* field = text(row, "number").empty() ? "paper" : "number";
             const std::string number = text(row, field);
@@ -84,18 +87,72 @@ class InvoiceTable {
                 number == text(table_.header, field)) {
                 continue;
             }
-            if (imports::is_one_of(imports::upper_cell(text(row, "status")),
-                                   "VOID|CANCELLED|作废|已作废") ||
-                imports::is_one_of(imports::upper_cell(text(row, "void")),
-                                   "Y|YES|TRUE|1|是|VOID|CANCELLED|作废|已作废")) {
-                ++file.cancelled;
+            if (std::ranges::count(options.skipped,
+                                   read_invoice_number(number, language_).value_or(number)) > 0) {
                 continue;
             }
-            faults.note(row.number, read_row(row, field, file.invoices.emplace_back()));
+            const auto state = read_state(row);
+            TypedInvoice& line = lines.emplace_back();
+            line.state = state.value_or(InvoiceState::kValid);
+            const Status status =
+                state ? read_row(row, field, line) : Status(tl::unexpected(state.error()));
+            // A void form may be blank, and only its number matters.
+            faults.note(row.number, line.state == InvoiceState::kVoid ? Status() : status);
         }
+        // The tax system's sheet of lines gives each its own total.
+        const auto joined = join_lines(
+            lines, options.adds_equal_lines || table_.columns.contains("line"), language_);
+        file.invoices.insert(file.invoices.end(), joined.begin(), joined.end());
     }
 
   private:
+    [[nodiscard]] Result<InvoiceState> read_state(const imports::SheetRow& row) const {
+        const auto says = [&](const char* field, const char* kind) {
+            return cell_says(text(row, field), kind);
+        };
+        if (says("status", "void-words") || says("void", "void-words") ||
+            says("void", "yes-words")) {
+            return InvoiceState::kVoid;
+        }
+        if (says("status", "reversed-words") || says("status", "partly-words")) {
+            return says("status", "partly-words") ? InvoiceState::kPartlyReversed
+                                                  : InvoiceState::kReversed;
+        }
+        for (const char* field : {"status", "void"}) {
+            if (!text(row, field).empty() && !says(field, "valid-words") &&
+                (std::string_view(field) == "status" || !says(field, "no-words"))) {
+                return fail(Code::kBadRequest,
+                            language_.say("the status '{0}' is unknown; write valid, void, "
+                                          "reversed or partly reversed, "
+                                          "or ignore the column with --columns {1}=",
+                                          "无法识别状态“{0}”；请改为 正常、已作废、已红冲-全额 或 "
+                                          "已红冲-部分，或加 --columns {1}= 忽略该列",
+                                          visible(text(row, field)), field));
+            }
+        }
+        return InvoiceState::kValid;
+    }
+
+    // The rate and the reversed number stand in columns that may also cast doubt on the total, so they are not fields.
+    Status read_notes(const imports::SheetRow& row, TypedInvoice& invoice) const {
+        for (std::size_t i = 0; i < std::min(row.cells.size(), table_.header.cells.size()); ++i) {
+            const std::string cell = imports::plain_cell(row.cells[i].text);
+            if (invoice.is_credit_note && invoice.reverses.empty()) {
+                invoice.reverses = reversed_in_remark(cell);
+            }
+            const bool is_rate = cell.size() > 1 && cell.ends_with('%') &&
+                                 cell.find_first_not_of(imports::kCellDigits) == cell.size() - 1;
+            if ((is_rate || cell_says(cell, "exempt-words")) &&
+                heading_has(table_.header.cells[i].text, "rate-words")) {
+                invoice.rates.insert(is_rate ? cell : "exempt");
+            }
+        }
+        if (invoice.is_credit_note && !text(row, "reverses").empty()) {
+            SANQUAN_TRY_ASSIGN(invoice.reverses, read_number(table_.cell(row, "reverses")));
+        }
+        return {};
+    }
+
     [[nodiscard]] std::string text(const imports::SheetRow& row, const char* field) const {
         const std::string plain = imports::plain_cell(table_.cell(row, field).text);
         return !plain.starts_with('#') && imports::is_placeholder(plain) ? "" : plain;
@@ -125,6 +182,7 @@ class InvoiceTable {
                                                         "只有红字发票的金额可以为负"));
         }
         invoice.is_credit_note = invoice.is_credit_note || total.is_negative;
+        invoice.is_negative = total.is_negative;
         invoice.total = total.units;
         SANQUAN_TRY_ASSIGN(invoice.currency, totals_.currency(row, invoice.currency));
         return {};
@@ -166,8 +224,10 @@ class InvoiceTable {
         const std::string currency = imports::upper_cell(text(row, "currency"));
         invoice.currency = imports::is_one_of(currency, "RMB|人民币") ? "CNY" : currency;
         invoice.is_credit_note =
-            imports::mentions(imports::upper_cell(text(row, "document")), "CREDIT|红");
-        return read_total(row, invoice);
+            imports::mentions(imports::upper_cell(text(row, "document")), "CREDIT|红") ||
+            cell_says(text(row, "positive"), "no-words");
+        SANQUAN_TRY(read_total(row, invoice));
+        return read_notes(row, invoice);
     }
 
     imports::SheetTable table_;
@@ -179,7 +239,7 @@ class InvoiceTable {
 
 void add_invoice_columns(std::vector<ReportSheet>& sheets, const Language& language) {
     for (ReportSheet& sheet : sheets) {
-        if (sheet.name == "to_issue" || sheet.name == "items") {
+        if (sheet.name == "to_issue" || sheet.name == "items" || sheet.name == "prepaid") {
             sheet.columns.insert(sheet.columns.begin(),
                                  {{"new_number", language.say(kNewNumber, kNewNumberZh), true},
                                   {"new_total", language.say(kNewTotal, kNewTotalZh), true}});
@@ -204,10 +264,10 @@ bool is_filled_in(const imports::Sheet& sheet) {
 Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
                                       const std::string& sheet_name,
                                       const std::vector<std::string>& columns,
-                                      const Language& language) {
+                                      const Language& language, const InvoiceFileOptions& options) {
     SANQUAN_TRY_ASSIGN(const auto fields,
                        imports::choose_headings(invoice_fields(), columns, language));
-    // Our own workbook has two sheets to fill in. Any other file has one table, somewhere.
+    // Our own workbook has several sheets to fill in. Any other file has one table, somewhere.
     std::vector<std::vector<imports::Sheet>> places;
     for (const imports::Sheet& sheet : sheets) {
         if (sheet_name.empty() && has_column_to_fill(sheet)) {
@@ -216,7 +276,10 @@ Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
     }
     const bool is_foreign = places.empty();
     if (is_foreign) {
-        places.push_back(std::move(sheets));
+        // The tax system's workbook lists the same invoices twice: by line, and as a whole.
+        const auto whole = std::ranges::find(sheets, "发票基础信息", &imports::Sheet::name);
+        places.push_back(sheet_name.empty() && whole != sheets.end() ? std::vector{*whole}
+                                                                     : std::move(sheets));
     }
     InvoiceFile file;
     RowFaults faults(language);
@@ -225,18 +288,19 @@ Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
                            imports::find_table(std::move(place), sheet_name, fields, language,
                                                {.prefers_earlier_heading = true}));
         const InvoiceTable invoices(std::move(table), language);
-        invoices.read(file, faults);
+        invoices.read(file, options, faults);
         if (is_foreign) {
             file.columns = invoices.columns();
         }
     }
     SANQUAN_TRY(faults.verdict());
-    if (file.invoices.empty() && file.cancelled == 0) {
+    if (file.invoices.empty() && options.skipped.empty()) {
         return fail(
             Code::kBadRequest,
             language.say("no row has an invoice number; fill in the column, and save the file",
                          "没有任何一行填写了发票号码；请填写后保存文件"));
     }
+    link_red_invoices(file.invoices);
     return file;
 }
 

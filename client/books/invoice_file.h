@@ -1,7 +1,6 @@
 // The file in which a seller hands back its invoice numbers: Sanquan's own workbook, or a list from another program. Any thread.
 #pragma once
 
-#include <cstddef>
 #include <string>
 #include <vector>
 
@@ -20,8 +19,12 @@ bool is_filled_in(const imports::Sheet& sheet);
 
 struct InvoiceFile {
     std::vector<TypedInvoice> invoices;
-    std::size_t cancelled = 0;      // rows that the file itself calls void
     imports::ColumnReport columns;  // empty for our own workbook
+};
+
+struct InvoiceFileOptions {
+    bool adds_equal_lines = false;
+    std::vector<std::string> skipped = {};  // numbers
 };
 
 // Rows without a number are skipped. `sheet_name` and the FIELD=HEADING `columns` may be empty.
@@ -29,6 +32,7 @@ struct InvoiceFile {
 Result<InvoiceFile> read_invoice_file(std::vector<imports::Sheet> sheets,
                                       const std::string& sheet_name,
                                       const std::vector<std::string>& columns,
-                                      const Language& language);
+                                      const Language& language,
+                                      const InvoiceFileOptions& options = {});
 
 }  // namespace sanquan::books

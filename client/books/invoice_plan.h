@@ -2,6 +2,8 @@
 #pragma once
 
 #include <cstddef>
+#include <cstdint>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -11,6 +13,8 @@
 #include "ledger/codec/invoice.pb.h"
 
 namespace sanquan::books {
+
+enum class InvoiceState : std::uint8_t { kValid, kPartlyReversed, kReversed, kVoid };
 
 // Empty members are taken from the node's row, if only one fits.
 struct TypedInvoice {
@@ -22,12 +26,22 @@ struct TypedInvoice {
     std::string currency = {};
     std::string issuer = {};
     bool is_credit_note = false;
-    std::size_t row = 0;  // in its file
+    std::size_t row = 0;       // in its file
+    bool is_negative = false;  // as its total was written
+    InvoiceState state = InvoiceState::kValid;
+    std::string reverses = {};         // the number that a red invoice corrects
+    std::set<std::string> rates = {};  // such as "6%" or "exempt"
+    std::string doubt = {};            // refuses it, unless it is left out anyway
 };
 
 struct InvoicePlan {
     std::vector<wire::RecordInvoice> fresh;
-    std::size_t known = 0;  // recorded before
+    std::size_t known = 0;            // recorded before
+    std::set<std::string> to_void;    // recorded before, and now void or reversed
+    std::set<std::string> cancelled;  // void invoices, and reversed ones with their red ones
+    std::set<std::string> outside;    // the numbers for customers who are not in these books
+    std::set<std::string> outsiders;
+    std::vector<std::string> warnings;
 };
 
 // `answer` is that of /v1/books/invoices for the months in question. Rows with one number and different sales are one invoice.

@@ -148,6 +148,11 @@ Result<InvoiceTotal> InvoiceTotals::read_cell(const imports::SheetRow& row,
 
 Result<InvoiceTotal> InvoiceTotals::add_tax(const imports::SheetRow& row) const {
     SANQUAN_TRY_ASSIGN(const InvoiceTotal net, read_cell(row, "net"));
+    const std::string& written = table_.cell(row, "tax").text;
+    // An exempt invoice prints stars in place of its VAT.
+    if (!net.units.empty() && (written == "***" || cell_says(written, "exempt-words"))) {
+        return net;
+    }
     SANQUAN_TRY_ASSIGN(const InvoiceTotal tax, read_cell(row, "tax"));
     if (net.units.empty() || tax.units.empty() ||
         (net.is_negative != tax.is_negative && !imports::says_nothing(tax.units))) {

@@ -140,6 +140,14 @@ bool has_doubtful_number(const UnreadCell& unread, bool has_amount) {
 
 }  // namespace
 
+bool cell_says(std::string_view cell, std::string_view kind) {
+    std::string word = imports::simplified_cell(cell);
+    std::erase_if(word, [](char one) {
+        return one == ' ' || one == '-' || one == '_' || one == '(' || one == ')';
+    });
+    return std::ranges::count(invoice_words(kind), word) > 0;
+}
+
 bool heading_has(std::string_view heading, std::string_view kind) {
     const std::string plain = imports::simplified_cell(heading);
     return std::ranges::any_of(invoice_words(kind), [&](const std::string& word) {

@@ -9,6 +9,9 @@ namespace sanquan::books {
 // `kind` names a row of words/invoice_headings.tsv.
 bool heading_has(std::string_view heading, std::string_view kind);
 
+// Whether the whole cell is one of those words.
+bool cell_says(std::string_view cell, std::string_view kind);
+
 // The code of the currency that a heading or a cell names; empty if it names none.
 std::string currency_named(std::string_view text);
 

@@ -5,6 +5,7 @@
 #include "contracts/core/explain.h"
 #include "contracts/core/operations.h"
 #include "contracts/core/records.h"
+#include "contracts/invoices/exemption.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/money/vat.h"
 #include "ledger/model/invoice_keys.h"
@@ -44,6 +45,9 @@ Verdict SetVatContract::preflight(const Operation& operation, const Context& /*c
         return refuse(Code::kBadVat, {fact("basis_points", operation.rate_basis_points())},
                       {fact("at_most", kVatBasisPointsMax)});
     }
+    if (operation.exempt() && (operation.rate_basis_points() != 0 || operation.not_included())) {
+        return refuse(Code::kBadVat, {fact("field", "exempt")});
+    }
     return operation.not_included() && is_usual_vat(operation)
                ? refuse(Code::kBadVat, {fact("field", "not_included")})
                : kPass;
@@ -61,7 +65,9 @@ Verdict SetVatContract::check(const Preflighted<Operation>& stage, const ReadVie
         }
     }
     const auto record = or_blank(peek<tables::Vat>(view, subject));
-    if (record->rates_size() >= kVatRatesMax && changes_vat(*record, operation)) {
+    if (record->rates_size() >= kVatRatesMax &&
+        (changes_vat(*record, operation) ||
+         operation.exempt() != is_exempt_before(view, subject))) {
         return refuse(Code::kTooLong, {fact("field", "rates")},
                       {fact("at_most", std::uint64_t{kVatRatesMax})});
     }
@@ -72,7 +78,13 @@ Outcome SetVatContract::apply(const Checked<Operation>& stage, Overlay& overlay)
     const auto& [operation, context] = stage;
     const std::string subject = subject_of_vat(overlay, context, operation);
     wire::VatRecord record = *or_blank(peek<tables::Vat>(overlay, subject));
-    if (changes_vat(record, operation)) {
+    const bool changes_exemption = operation.exempt() != is_exempt_before(overlay, subject);
+    if (changes_exemption) {
+        auto exemption = *or_blank(peek<tables::VatExemption>(overlay, subject));
+        exemption.add_changed_ms(context.time.value);
+        store(overlay, keys::vat_exemption(subject), exemption);
+    }
+    if (changes_exemption || changes_vat(record, operation)) {
         wire::VatRate& rate = *record.add_rates();
         rate.set_rate_basis_points(operation.rate_basis_points());
         rate.set_not_included(operation.not_included());

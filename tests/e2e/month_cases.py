@@ -43,6 +43,20 @@ def sell_twice(trade: Trade) -> None:
     trade.run(SELLER, "refund", first, "--money", "53.00:CNY", "--reason", "a day was missing")
 
 
+def reissue_invoice(trade: Trade, month: str) -> None:
+    """The tax system's list reverses the recorded invoice, replaces it by one of two lines, and has an outside customer."""
+    buyer, file = trade.id_of(BUYER), trade.home(SELLER) / "issued.csv"
+    file.write_text(f"发票号码,购方识别号,价税合计,发票状态\n{INVOICE},{buyer},1630,已红冲-全额\n00000002,{buyer},-1630,正常\n"
+                    f"00000003,{buyer},500,正常\n00000003,{buyer},1130,正常\n00000004,X-SHOP,9,正常\n")
+    for count in (2, 0):
+        done = trade.answer(SELLER, "invoices", "record", "--file", file, "--months", "6")
+        expect(f"the list is recorded once: {done}", (done["recorded"], done["voided"], done["outside"]) == (count, [], ["00000004"]))
+    tables = {one["name"]: one["rows"] for one in trade.answer(BUYER, "invoices", "--month", month)["tables"]}
+    expect(f"only the new invoice counts: {tables}", columns(tables["to_receive"], "status", "invoices")[0] == ("invoiced", ["00000003"]))
+    for signed in (["vat"], []):
+        expect("an exemption is stated once", trade.answer(SELLER, "sell", "rain.csv", "--vat", "免税")["signed"] == signed)
+
+
 def record_invoices(trade: Trade, month: str) -> None:
     file = trade.home(SELLER) / "invoices.xlsx"
     trade.run(SELLER, "invoices", "--month", month, "-o", file, "--lang", "zh")
@@ -127,6 +141,7 @@ def month_end(bin_dir: str) -> None:
         expect(f"no invoice is missing: {book['To receive']}", columns(book["To receive"], "Status") == [("invoiced",)] * 2)
         for outside in ("2001-01", "2099-01"):
             trade.refused("BAD_REQUEST", SELLER, "month", outside)
+        reissue_invoice(trade, month)
         expect("programs keep their columns", "gross" not in trade.run(SELLER, "statement", "--csv").stdout)
         save_year(trade, month)
 

@@ -28,6 +28,13 @@ Result<std::string> books_target(Context& context, const char* route, const Book
     }
     if (!query.vat.empty()) {
         SANQUAN_TRY_ASSIGN(const auto vat, trade::parse_vat(context, query.vat));
+        if (vat.exempt()) {
+            return fail(Code::kBadVat,
+                        context.say("an exemption cannot be assumed; use --vat 0% for past income, "
+                                    "and `sanquan invoices vat exempt` for the future",
+                                    "免税不能事后指定；既往收入请用 --vat 0%，今后的收入请执行 "
+                                    "`sanquan invoices vat 免税`"));
+        }
         if (vat.not_included()) {
             return fail(Code::kBadVat, "--vat " + query.vat);
         }
@@ -67,13 +74,20 @@ Result<std::string> month_named(Context& context, const std::string& typed) {
 
 Result<api::Tables> load_books(Context& context, client::LedgerClient& ledger, const char* route,
                                const BooksQuery& query) {
-    SANQUAN_TRY_ASSIGN(const std::string target, books_target(context, route, query));
+    SANQUAN_TRY_ASSIGN(const std::string plain, books_target(context, route, query));
+    std::string target = plain + "&as_issued=true";
     Progress progress(context, context.say("reading the books", "正在读取账目"));
     std::vector<api::Tables> pages;
     std::string asked = target;
     while (std::ssize(pages) < kBooksPagesMax) {
         auto loaded =
             ask_patiently([&] { return ledger.get(asked); }, Patience(progress, kBooksStalledMax));
+        // An older node does not know the parameter.
+        if (!loaded && loaded.error().code == Code::kBadRequest && pages.empty() &&
+            target != plain) {
+            asked = target = plain;
+            continue;
+        }
         if (!loaded && loaded.error().code == Code::kNoSuchResource) {
             return fail(
                 Code::kUnsupported,

@@ -38,12 +38,24 @@ std::string invoices_screen(const Context& context, const api::Tables& answer,
             .only_table = name};
         return tables_screen(context, answer, layout);
     };
+    std::string prepaid =
+        tables_screen(context, answer,
+                      {.columns = {"month", "issuer", "customer", "sale", "vat_rate", "total"},
+                       .spare = {"vat_rate"},
+                       .as = {},
+                       .only_table = "prepaid"});
+    if (!prepaid.empty()) {
+        prepaid +=
+            context.say("The seller may invoice a prepaid order now, or as it is paid out.\n",
+                        "预付订单可由卖方现在全额开票，也可随结算分期开票。\n");
+    }
     if (flags.shows_sales) {
         return screen("items", {"month", "document", "issuer", "customer", "sale", "title",
-                                "order_reference"});
+                                "order_reference"}) +
+               prepaid;
     }
     return screen("to_issue", {"month", "document", "customer"}) +
-           screen("to_receive", {"month", "document", "issuer"});
+           screen("to_receive", {"month", "document", "issuer"}) + prepaid;
 }
 
 std::string invoices_advice(const Context& context, const api::ListOfInvoiceSumRow& to_issue,

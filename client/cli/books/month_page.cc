@@ -40,7 +40,8 @@ bool is_repeated_column(const books::ReportSheet& sheet, const std::string& name
         return name == "month" ||
                name.starts_with(sheet.name == "to_issue" ? "issuer" : "customer");
     }
-    if (sheet.name == "items" && imports::is_one_of(name, "paid|vat_outside|invoiced|corrects")) {
+    if (imports::is_one_of(sheet.name, "items|prepaid") &&
+        imports::is_one_of(name, "paid|vat_outside|invoiced|corrects")) {
         return true;
     }
     return imports::is_one_of(name,

@@ -24,6 +24,7 @@
 #include "client/trade/ledger.h"
 #include "client/trade/sell/listing_vat.h"
 #include "ledger/codec/json_format.h"
+#include "ledger/model/invoice_links.h"
 
 namespace sanquan::cli {
 namespace {
@@ -40,6 +41,8 @@ struct RecordingFlags {
     std::string reason;
     std::string rate;
     std::string listing;
+    books::InvoiceFileOptions reading;
+    unsigned months = kUsualInvoiceMonths;
     bool allows_excess = false;
     bool is_dry_run = false;
 };
@@ -49,20 +52,17 @@ Result<std::vector<books::TypedInvoice>> load_invoice_file(Context& context,
     SANQUAN_TRY_ASSIGN(const Bytes bytes, read_whole_file(flags.file, imports::kSheetFileBytesMax));
     SANQUAN_TRY_ASSIGN(auto sheets, imports::read_sheets(bytes, flags.encoding, context));
     SANQUAN_TRY_ASSIGN(auto file, books::read_invoice_file(std::move(sheets), flags.sheet,
-                                                           flags.columns, context));
+                                                           flags.columns, context, flags.reading));
     for (const std::string& line : imports::column_lines(file.columns, context)) {
         context.warn(visible(line));
-    }
-    if (file.cancelled > 0) {
-        context.warn(context.say("Rows left out because the file calls them void: {0}",
-                                 "已略过文件中标为作废的 {0} 行", file.cancelled));
     }
     return std::move(file.invoices);
 }
 
 Result<std::vector<books::TypedInvoice>> read_one_invoice(Context& context,
                                                           books::TypedInvoice typed) {
-    if (typed.number.empty() || (typed.customer.empty() && typed.sale.empty())) {
+    if (typed.number.empty() ||
+        (typed.customer.empty() && typed.sale.empty() && typed.reverses.empty())) {
         return fail(Code::kBadRequest,
                     context.say("give a number with --customer or --sale, or give --file; see "
                                 "`sanquan invoices record --help`",
@@ -79,6 +79,10 @@ Result<std::vector<books::TypedInvoice>> read_one_invoice(Context& context,
         typed.total = decimal_text(money.amount.to_string(), decimals);
         typed.currency = money.currency;
     }
+    if (!typed.reverses.empty()) {
+        SANQUAN_TRY_ASSIGN(typed.reverses, books::read_invoice_number(typed.reverses, context));
+        typed.is_credit_note = true;
+    }
     typed.month.clear();
     return std::vector{std::move(typed)};
 }
@@ -93,8 +97,11 @@ Result<api::Tables> load_invoiced_months(Context& context, const RecordingFlags&
             invoice.month = usual;
         }
         months.insert(invoice.month);
+        if (!invoice.reverses.empty()) {
+            months.insert("");  // the reversed invoice may be older
+        }
     }
-    for (auto left = months.erase("") * kUsualInvoiceMonths; left > 0; --left) {
+    for (auto left = months.erase("") * flags.months; left > 0; --left) {
         months.insert(std::exchange(usual, books::month_before(usual)));
     }
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, flags.as));
@@ -139,6 +146,71 @@ Status send_invoices(Context& context, trade::Ledger& ledger,
     return {};
 }
 
+Status void_cancelled_invoices(trade::Ledger& ledger, const books::InvoicePlan& plan,
+                               const Language& language) {
+    for (const std::string& number : plan.to_void) {
+        wire::Operation operation;
+        operation.mutable_void_invoice()->set_number(number);
+        operation.mutable_void_invoice()->set_reason(
+            language.say("void or reversed in the tax system", "已在税务系统作废或红冲"));
+        SANQUAN_TRY_ASSIGN(const trade::Sent sent, ledger.send({.operations = {operation}}));
+        if (sent.refusal != Code::kOk) {
+            return fail(sent.refusal, number);
+        }
+    }
+    return {};
+}
+
+std::string first_names(const std::set<std::string>& names) {
+    constexpr std::size_t kBytesMax = 400;
+    std::string text;
+    for (const std::string& name : names) {
+        if (text.size() > kBytesMax) {
+            return text + " …";
+        }
+        text.append(text.empty() ? "" : ", ").append(visible(name));
+    }
+    return text;
+}
+
+void warn_of_invoice_plan(Context& context, const books::InvoicePlan& plan) {
+    if (!plan.outside.empty()) {
+        context.warn(
+            context.say("Invoices left out, because these months show no business with their "
+                        "customers: {0} ({1}). --months looks further back.",
+                        "已略过 {0} 张发票，其购买方在这些月份没有场内业务（{1}）。可用 --months "
+                        "查找更早的月份。",
+                        plan.outside.size(), first_names(plan.outsiders)));
+    }
+    if (!plan.cancelled.empty()) {
+        context.warn(
+            context.say("Invoices left out, because they are void or cancel each other: {0}",
+                        "已略过作废或红蓝相抵的发票 {0} 张", plan.cancelled.size()));
+    }
+    if (!plan.to_void.empty()) {
+        context.warn(
+            context.say("The file calls these recorded invoices void or reversed, so recording it "
+                        "voids them: {0}",
+                        "以下已登记的发票在文件中标为作废或已红冲，登记该文件即作废其记录：{0}",
+                        first_names(plan.to_void)));
+    }
+    for (const std::string& warning : plan.warnings) {
+        context.warn(warning);
+    }
+}
+
+std::string invoice_document_text(const Language& language, const wire::RecordInvoice& invoice) {
+    const std::string sale = invoice.sales().empty() ? "" : invoice.sales(0);
+    if (const std::string blue = link_target(kReversesLink, sale); !blue.empty()) {
+        return language.say("reverses {0}", "红冲 {0}", visible(blue));
+    }
+    if (sale.starts_with(kPrepaidLink)) {
+        return language.say("invoice in advance", "预付款发票");
+    }
+    return invoice.credit_note() ? language.say("credit note", "红字发票")
+                                 : language.say("invoice", "发票");
+}
+
 void show_invoice_plan(Context& context, const books::InvoicePlan& plan, bool is_dry_run) {
     boost::json::array fresh;
     std::vector<std::vector<std::string>> rows{
@@ -157,9 +229,7 @@ void show_invoice_plan(Context& context, const books::InvoicePlan& plan, bool is
                             number));
         }
         fresh.emplace_back(to_json(invoice));
-        rows.push_back({invoice.number(),
-                        invoice.credit_note() ? context.say("credit note", "红字发票")
-                                              : context.say("invoice", "发票"),
+        rows.push_back({invoice.number(), invoice_document_text(context, invoice),
                         visible(invoice.month()),
                         context.directory().organisation(invoice.customer()),
                         context.directory().money(
@@ -170,7 +240,10 @@ void show_invoice_plan(Context& context, const books::InvoicePlan& plan, bool is
         context,
         {{"invoices", fresh},
          {"recorded", is_dry_run ? 0 : fresh.size()},
-         {"recorded_before", plan.known}},
+         {"recorded_before", plan.known},
+         {"voided", boost::json::array(plan.to_void.begin(), plan.to_void.end())},
+         {"cancelled", plan.cancelled.size()},
+         {"outside", boost::json::array(plan.outside.begin(), plan.outside.end())}},
         (fresh.empty() ? "" : table(context, rows)) +
             (is_dry_run ? context.say("To record: {0}. Recorded before: {1}. Nothing was signed.\n",
                                       "待登记 {0} 张，此前已登记 {1} 张。未签署任何内容。\n",
@@ -185,8 +258,18 @@ Status record_invoices(Context& context, trade::Ledger& ledger, const RecordingF
                                                       : load_invoice_file(context, flags));
     SANQUAN_TRY_ASSIGN(const auto answer, load_invoiced_months(context, flags, typed));
     context.directory().learn(answer);
-    SANQUAN_TRY_ASSIGN(const auto plan, books::plan_invoices(typed, answer, ledger.member().id,
-                                                             flags.allows_excess, context));
+    const auto planned =
+        books::plan_invoices(typed, answer, ledger.member().id, flags.allows_excess, context);
+    if (!planned && planned.error().code == Code::kBadRequest && !flags.file.empty()) {
+        return fail(
+            Code::kBadRequest,
+            planned.error().context +
+                context.say("\nTo leave out an invoice for other business, add --skip NUMBER",
+                            "\n如需略过场外业务的发票，请加 --skip 号码"));
+    }
+    SANQUAN_TRY_ASSIGN(const auto plan, planned);
+    warn_of_invoice_plan(context, plan);
+    SANQUAN_TRY(flags.is_dry_run ? Status() : void_cancelled_invoices(ledger, plan, context));
     SANQUAN_TRY(flags.is_dry_run ? Status() : send_invoices(context, ledger, plan.fresh));
     show_invoice_plan(context, plan, flags.is_dry_run);
     return {};
@@ -218,7 +301,7 @@ Status state_vat_rate(Context& context, trade::Ledger& ledger, const RecordingFl
     wire::SetVat& vat = *operation.mutable_set_vat();
     SANQUAN_TRY_ASSIGN(vat, trade::parse_vat(context, flags.rate));
     vat.set_listing(flags.listing);
-    const std::string words = vat_text(context, vat.rate_basis_points(), !vat.not_included());
+    const std::string words = vat_text(context, vat);
     return send_books_note(
         context, ledger, operation,
         flags.listing.empty()
@@ -241,19 +324,31 @@ void add_record_options(Subcommand& command, RecordingFlags& flags) {
          "价税合计，如 500.00:CNY（默认为全部待开票金额）", not_with("--file")},
         {"--credit-note", &one.is_credit_note, "It is a credit note for a refund",
          "为退款开具的红字发票", not_with("--file")},
+        {"--reverses", &one.reverses,
+         "It is a red invoice that takes back the one with this number",
+         "该红字发票所冲销的蓝字发票号码", not_with("--file")},
+        {"--months", &flags.months, "Months in which to look for the payments",
+         "在最近几个月中查找款项", from_to(1U, 24U)},
+        {"--skip", &flags.reading.skipped, "Numbers to leave out", "要略过的发票号码",
+         only_with("--file")},
+        {"--add-lines", &flags.reading.adds_equal_lines,
+         "Add up an invoice's rows even if their totals are equal",
+         "同一发票各行金额相同时仍然相加", only_with("--file")},
         {"--month", &one.month, "Of the payments (default: the only open one of the last three)",
          "款项的所属月份（默认为近三个月中唯一待开票的月份）"},
         {"--sheet", &flags.sheet, "The file's worksheet", "工作表名称", only_with("--file")},
         {"--encoding", &flags.encoding, "Its encoding, if not UTF-8, UTF-16 or GB18030",
          "文件编码（UTF-8、UTF-16、GB18030 可自动识别）", only_with("--file")},
         {"--columns", &flags.columns,
-         "FIELD=HEADING for number, customer, month, total, net, tax or sale",
-         "字段=列名；字段有 number、customer、month、total、net、tax、sale", only_with("--file")},
+         "FIELD=HEADING for number, customer, month, total, net, tax, sale, status or reverses",
+         "字段=列名；字段有 number、customer、month、total、net、tax、sale、status、reverses",
+         only_with("--file")},
         {"--allow-excess", &flags.allows_excess, "Accept a total above what is missing",
          "允许价税合计超过待开票金额"},
         {"--dry-run", &flags.is_dry_run, "Show what would be recorded", "只显示将登记的内容"},
     });
     command.get_option("--columns")->delimiter(',');
+    command.get_option("--skip")->delimiter(',');
 }
 
 }  // namespace
@@ -294,11 +389,12 @@ void add_recording_commands(Subcommand& invoices, Context& context, bool& has_ru
                       invoices.add_command("vat", "State the VAT rate of your future income",
                                            "设定本方今后收入的增值税税率",
                                            "sanquan invoices vat 6% --as data-exchange"));
-    command->add_options({{"rate", &flags->rate, "Such as 6%; for a listing also '6% extra'",
-                           "如 6%；挂牌也可写 6%不含税", mandatory()},
-                          {"--listing", &flags->listing,
-                           "Only this listing (default: all that has no rate of its own)",
-                           "仅限该挂牌（默认为未单独注明税率的全部收入）"}});
+    command->add_options(
+        {{"rate", &flags->rate, "Such as 6% or exempt; for a listing also '6% extra'",
+          "如 6% 或 免税；挂牌也可写 6%不含税", mandatory()},
+         {"--listing", &flags->listing,
+          "Only this listing (default: all that has no rate of its own)",
+          "仅限该挂牌（默认为未单独注明税率的全部收入）"}});
 }
 
 }  // namespace sanquan::cli

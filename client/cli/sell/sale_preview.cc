@@ -367,8 +367,7 @@ void add_offer_lines(const Context& context, const trade::SellingParty& party,
     add_meanwhile(context, party, sale, lines);
     lines.emplace_back(context.say("licence", "许可"), licence_text(context, listing));
     if (const auto vat = trade::planned_vat(sale)) {
-        lines.emplace_back(context.say("VAT", "增值税"),
-                           vat_text(context, vat->rate_basis_points(), !vat->not_included()));
+        lines.emplace_back(context.say("VAT", "增值税"), vat_text(context, *vat));
     }
     add_plan_lines(context, sale, listing, lines);
     add_end_and_exchange(context, sale, listing, lines);

@@ -21,6 +21,11 @@ wire::SetVat& add_vat_move(const wire::SetVat& vat, SaleMoves& moves) {
 Result<wire::SetVat> parse_vat(const Language& language, std::string_view typed) {
     std::string text = imports::upper_cell(typed);
     std::erase(text, ' ');
+    wire::SetVat vat;
+    if (imports::is_one_of(text, "EXEMPT|免税|免征")) {
+        vat.set_exempt(true);
+        return vat;
+    }
     text = text == "0" ? "0%" : text;
     // A bare 6 could be 6 % or, as with --fee, 0.06 %.
     const std::size_t end = text.find('%') + 1;
@@ -31,10 +36,10 @@ Result<wire::SetVat> parse_vat(const Language& language, std::string_view typed)
         !(is_extra || rest.empty() || imports::is_one_of(rest, "INCLUDED|含税"))) {
         return fail(
             Code::kBadVat,
-            language.say("'{0}': write 6% if the price includes VAT, or '6% extra' if it does not",
-                         "“{0}”：价格含税请写 6%，不含税请写 6%不含税", visible(typed)));
+            language.say(
+                "'{0}': write 6% if the price includes VAT, '6% extra' if it does not, or exempt",
+                "“{0}”：价格含税请写 6%，不含税请写 6%不含税，免税请写 免税", visible(typed)));
     }
-    wire::SetVat vat;
     vat.set_rate_basis_points(*rate);
     vat.set_not_included(is_extra);
     return vat;
@@ -49,6 +54,10 @@ Status read_vat_terms(const Session& session, const SellingParty& party, Sale& s
                     session.say("--vat needs rules version 4", "--vat 需要第 4 版规则"));
     }
     SANQUAN_TRY_ASSIGN(sale.terms.vat, parse_vat(session, sale.options.vat.text));
+    if (sale.terms.vat->exempt() && !party.has_rules_5) {
+        return fail(Code::kBadRequest, session.say("--vat exempt needs rules version 5",
+                                                   "--vat 免税 需要第 5 版规则"));
+    }
     return {};
 }
 

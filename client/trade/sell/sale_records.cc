@@ -92,6 +92,7 @@ Result<SaleListing> load_sale_listing(Ledger& ledger, const std::string& id) {
         SANQUAN_TRY_ASSIGN(const auto vat, load_record<api::VatRecord>(ledger, "vat/" + id));
         if (const auto rates = vat.rates(); !rates.empty()) {
             SANQUAN_TRY(read_record(rates.back().json(), listing.vat.emplace()));
+            listing.vat->set_exempt(answer.about().vat().exempt());
         }
     }
     plan.clear_replaces();

@@ -17,8 +17,8 @@ void add_books_routes(Router& router, const RouteContextPtr& context) {
                     member_list(router, context, show, Reach::kWholeState)});
     };
     route("/v1/books/statement", Book::kStatement, {"from", "to", "day", "at"});
-    route("/v1/books/invoices", Book::kInvoices, {"months", "vat", "table"});
-    route("/v1/books/month", Book::kMonth, {"vat", "table"});
+    route("/v1/books/invoices", Book::kInvoices, {"months", "vat", "table", "as_issued"});
+    route("/v1/books/month", Book::kMonth, {"vat", "table", "as_issued"});
 }
 
 }  // namespace sanquan::node

@@ -12,6 +12,7 @@
 #include "ledger/model/organisation_id.h"
 #include "node/gateway/http/problem.h"
 #include "node/gateway/views/journal_page.h"
+#include "node/gateway/views/listing.h"
 #include "node/gateway/views/split_at.h"
 #include "node/index/state_range.h"
 #include "node/reports/books/books.h"
@@ -92,6 +93,7 @@ Result<BooksRequest> read_books_request(const LedgerService& ledger, Call call, 
                         "vat takes basis points from 0 to 5000, such as 600 for 6 %");
         }
     }
+    SANQUAN_TRY_ASSIGN(request.query.is_as_issued, read_switch(call, "as_issued"));
     SANQUAN_TRY(read_books_page(call, request));
     if (book != Book::kStatement || call.parameter("month")) {
         SANQUAN_TRY(read_books_months(call, request.query));

@@ -24,7 +24,7 @@ constexpr std::string_view kPublic[] = {
     "organisation", "key",          "supply",         "franchise",  "franchise-end", "pilot",
     "tender",       "unconfirmed",  "former-periods", "acceptance", "stakes",        "rule",
     "rule-index",   "delivery-key", "delivery-keys",  "service",    "sealing",       "host-service",
-    "custodians",   "vat"};
+    "custodians",   "vat",          "vat-exemption"};
 
 constexpr std::string_view kBesideOrder[] = {"order-sale", "deposit", "first-fee",
                                              "holding",    "refund",  "order-account"};

@@ -115,12 +115,12 @@ Status AccountBook::fill(Invoicing* invoicing) {
         }
         SANQUAN_TRY_ASSIGN(const Payment payment, payment_of(source_.state, whole));
         const Details details = details_of(payment, shown, account.party);
-        if (!account.lists(shown) && details.figures == Figures()) {
-            return {};
-        }
         SANQUAN_TRY_ASSIGN(const Item* item, invoicing == nullptr
                                                  ? Result<const Item*>(nullptr)
                                                  : invoicing->add(payment, shown, details));
+        if (!account.lists(shown) && details.figures == Figures()) {
+            return {};
+        }
         return add(own_side_of(shown, payment, account.party), details, item);
     }));
     if (sum_of(total_.credit) - sum_of(total_.debit) !=

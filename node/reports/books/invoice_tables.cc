@@ -23,12 +23,16 @@ Cell spaced_cell(const Words& words) {
     return cell;
 }
 
-Cell rates_cell(const std::set<std::uint32_t>& rates) {
+Cell rates_cell(const std::set<std::uint32_t>& rates, bool has_exempt) {
     std::vector<std::string> words;
     words.reserve(rates.size());
     for (const std::uint32_t rate : rates) {
         words.push_back(
             (rate % 100 == 0 ? std::to_string(rate / 100) : reports::hundredths(rate).text) + '%');
+    }
+    if (has_exempt) {
+        const std::string others = words.empty() ? "" : spaced_cell(words).text + ' ';
+        return {others + "exempt", others + "免税"};
     }
     return spaced_cell(words);
 }
@@ -41,6 +45,8 @@ Cell basis_cell(VatBasis basis) {
             return {"not-included", "不含税"};
         case VatBasis::kAssumed:
             return {"assumed", "按指定税率含税"};
+        case VatBasis::kExempt:
+            return {"exempt", "免税"};
         case VatBasis::kNotStated:
             break;
     }
@@ -80,11 +86,9 @@ Tally tally_of(const Bill& bill) {
         tally.add(item);
     }
     tally.invoiced = 0;  // the invoices may exceed what the items took of them
-    for (const wire::InvoiceRecord& invoice : bill.recorded) {
-        if (invoice.voided_ms() == 0) {
-            tally.invoiced += sum_of(contracts::amount_of(invoice.terms().total()));
-            tally.invoices.insert(invoice.terms().number());
-        }
+    for (const auto& [number, total] : bill.standing) {
+        tally.invoiced += total;
+        tally.invoices.insert(number);
     }
     return tally;
 }
@@ -104,8 +108,9 @@ Table bills_table(const Source& source, const Invoicing& invoicing, bool issues,
     return table;
 }
 
-Result<Table> items_table(const Source& source, const Invoicing& invoicing, Page& page) {
-    Table table = headed_table("items", "开票明细",
+Result<Table> items_table(const char* name, const char* zh, const Source& source,
+                          const std::map<Heading, Bill>& bills, Page& page) {
+    Table table = headed_table(name, zh,
                                {{"sale", "销售编号"},
                                 {"entry", "摘要"},
                                 {"time", "时间", Type::kTime},
@@ -116,7 +121,7 @@ Result<Table> items_table(const Source& source, const Invoicing& invoicing, Page
                                 {"vat_basis", "是否含税"}});
     append(table.columns, Tally::columns());
     std::size_t count = 0;
-    for (const auto& [heading, bill] : invoicing.bills()) {
+    for (const auto& [heading, bill] : bills) {
         for (const Item& item : bill.items) {
             if (item.is_withheld || !page.takes(count++)) {
                 continue;
@@ -136,6 +141,15 @@ Result<Table> items_table(const Source& source, const Invoicing& invoicing, Page
     return table;
 }
 
+Cell standing_cell(const Bill& bill, const wire::InvoiceRecord& invoice) {
+    if (invoice.voided_ms() != 0) {
+        return {"void", "已作废"};
+    }
+    return invoice.terms().credit_note() || bill.standing.contains(invoice.terms().number())
+               ? Cell("valid", "有效")
+               : Cell("reversed", "已红冲");
+}
+
 Table recorded_table(const Invoicing& invoicing, Page& page) {
     Table table = headed_table("recorded", "已登记发票",
                                {{"number", "发票号码"},
@@ -149,12 +163,12 @@ Table recorded_table(const Invoicing& invoicing, Page& page) {
         for (const wire::InvoiceRecord& invoice : bill.recorded) {
             const wire::RecordInvoice& terms = invoice.terms();
             if (page.takes(count++)) {
-                table.rows.push_back(headed_cells(
-                    heading,
-                    {terms.number(), contracts::amount_of(terms.total()),
-                     spaced_cell(terms.sales()), TimeMs{invoice.recorded_ms()},
-                     invoice.voided_ms() == 0 ? Cell("valid", "有效") : Cell("void", "已作废"),
-                     invoice.reason()}));
+                Heading own = heading;
+                own.is_credit_note = terms.credit_note();
+                table.rows.push_back(
+                    headed_cells(own, {terms.number(), contracts::amount_of(terms.total()),
+                                       spaced_cell(terms.sales()), TimeMs{invoice.recorded_ms()},
+                                       standing_cell(bill, invoice), invoice.reason()}));
             }
         }
     }
@@ -174,6 +188,8 @@ void Tally::add(const Item& item) {
     invoiced += item.invoiced;
     if (item.basis == VatBasis::kNotStated) {
         lacks_rate = true;
+    } else if (item.basis == VatBasis::kExempt) {
+        has_exempt = true;
     } else {
         rates.insert(item.rate);
     }
@@ -210,7 +226,7 @@ std::vector<Column> Tally::columns() {
 std::vector<Cell> Tally::cells(const Heading& heading) const {
     const Sum sign = heading.is_credit_note ? -1 : 1;
     return {sum_cell(sign * paid),
-            lacks_rate ? Cell() : rates_cell(rates),
+            lacks_rate ? Cell() : rates_cell(rates, has_exempt),
             sum_cell(sign * (total - vat), !lacks_rate),
             sum_cell(sign * vat, !lacks_rate),
             sum_cell(sign * total),
@@ -227,9 +243,15 @@ Result<journal::Tables> invoice_tables(const Source& source, const Invoicing& in
     journal::Tables tables;
     tables.push_back(bills_table(source, invoicing, /*issues=*/true, page));
     tables.push_back(bills_table(source, invoicing, /*issues=*/false, page));
-    SANQUAN_TRY_ASSIGN(Table items, items_table(source, invoicing, page));
+    SANQUAN_TRY_ASSIGN(Table items,
+                       items_table("items", "开票明细", source, invoicing.bills(), page));
     tables.push_back(std::move(items));
     tables.push_back(recorded_table(invoicing, page));
+    if (const auto* prepaid = invoicing.prepaid()) {
+        SANQUAN_TRY_ASSIGN(Table orders,
+                           items_table("prepaid", "可提前开票的预付款", source, *prepaid, page));
+        tables.push_back(std::move(orders));
+    }
     return tables;
 }
 

@@ -18,6 +18,7 @@ struct Tally {
     Sum invoiced = 0;
     std::uint64_t items = 0;
     bool lacks_rate = false;
+    bool has_exempt = false;
     std::set<std::uint32_t> rates;
     std::set<std::string> invoices;
     std::set<std::string> corrects;
@@ -31,7 +32,7 @@ struct Tally {
     [[nodiscard]] std::vector<journal::Cell> cells(const Heading& heading) const;
 };
 
-// The tables to_issue, to_receive, items and recorded.
+// The tables to_issue, to_receive, items and recorded, and prepaid on request.
 Result<journal::Tables> invoice_tables(const Source& source, const Invoicing& invoicing,
                                        Page& page);
 

@@ -5,65 +5,17 @@
 
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
+#include "contracts/invoices/exemption.h"
 #include "contracts/invoices/months.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/money/vat.h"
 #include "ledger/model/invoice_keys.h"
+#include "ledger/model/invoice_links.h"
 
 namespace sanquan::accounting {
 namespace {
 
 constexpr std::size_t kInvoiceItemsMax = 500'000;  // BOUND: about 300 MB
-
-const Item* add_to_bill(Bill& bill, Item item) {
-    for (auto [at, end] = bill.by_sale.equal_range(item.sale); at != end; ++at) {
-        Item& known = *at->second;
-        if (known.entry == item.entry && known.basis == item.basis && known.rate == item.rate) {
-            known.paid += item.paid;
-            known.calls += item.calls;
-            return &known;
-        }
-    }
-    Item& added = bill.items.emplace_back(std::move(item));
-    bill.by_sale.emplace(added.sale, &added);
-    return &added;
-}
-
-// Returns whether the item is now invoiced in full.
-bool cover(Item& item, const std::string& number, Sum& rest) {
-    const Sum missing = item.total() - item.invoiced;
-    const Sum part = std::min(rest, missing);
-    if (part > 0) {
-        item.invoiced += part;
-        item.invoices.insert(number);
-        rest -= part;
-    }
-    return part == missing;
-}
-
-// Each invoice first covers the sales that it names. What is left of it covers the oldest ones.
-void cover_items(Bill& bill) {
-    std::ranges::sort(bill.recorded, {}, [](const wire::InvoiceRecord& one) {
-        return std::pair(one.recorded_ms(), one.terms().number());
-    });
-    std::vector<std::pair<std::string, Sum>> rests;
-    for (const wire::InvoiceRecord& invoice : bill.recorded) {
-        const wire::RecordInvoice& terms = invoice.terms();
-        Sum rest = invoice.voided_ms() == 0 ? sum_of(contracts::amount_of(terms.total())) : 0;
-        for (const std::string& sale : terms.sales()) {
-            for (auto [at, end] = bill.by_sale.equal_range(sale); at != end; ++at) {
-                cover(*at->second, terms.number(), rest);
-            }
-        }
-        rests.emplace_back(terms.number(), rest);
-    }
-    auto oldest = bill.items.begin();
-    for (auto& [number, rest] : rests) {
-        while (oldest != bill.items.end() && cover(*oldest, number, rest)) {
-            ++oldest;
-        }
-    }
-}
 
 std::string sale_of(const Payment& payment, const journal::Row& row) {
     if (payment.order) {
@@ -74,68 +26,138 @@ std::string sale_of(const Payment& payment, const journal::Row& row) {
 
 }  // namespace
 
-Sum Item::vat() const {
-    wire::VatRate stated;
-    stated.set_rate_basis_points(rate);
-    stated.set_not_included(basis == VatBasis::kNotIncluded);
-    return sum_of(contracts::vat_of(magnitude_of(paid), stated));
-}
-
-// A listing's rate is the one that the buyer saw. The usual rate is that of the payment, and a refund has its sale's.
-void Invoicing::find_rate(const Payment& payment, const std::string& issuer, Item& item) const {
+// A listing's rate is the one that the buyer saw.
+void Invoicing::find_rate(const Payment& payment, const std::string& issuer, TimeMs usual_at,
+                          Item& item) const {
+    const auto takes = [&](const std::string& subject, TimeMs time) {
+        const auto stated = contracts::vat_before(source_.state, subject, time);
+        if (stated) {
+            item.basis = stated->not_included() ? VatBasis::kNotIncluded : VatBasis::kIncluded;
+            item.rate = stated->rate_basis_points();
+            if (item.rate == 0 && contracts::is_exempt_before(source_.state, subject, time)) {
+                item.basis = VatBasis::kExempt;
+            }
+        }
+        return stated.has_value();
+    };
     const auto& order = payment.order;
-    auto stated = order && issuer == order->seller()
-                      ? contracts::vat_before(source_.state, order->listing(),
-                                              contracts::priced_at(source_.state, *order))
-                      : std::nullopt;
-    if (!stated) {
-        const bool returns_price = payment.gross < 0 && order && !order->paid().empty();
-        stated = contracts::vat_before(source_.state, issuer,
-                                       returns_price ? TimeMs{order->settled_ms()} : item.time);
-    }
-    if (stated) {
-        item.basis = stated->not_included() ? VatBasis::kNotIncluded : VatBasis::kIncluded;
-        item.rate = stated->rate_basis_points();
-    } else if (query_.assumed_vat && issuer == source_.party) {
+    const bool is_stated = (order && issuer == order->seller() &&
+                            takes(order->listing(), contracts::priced_at(source_.state, *order))) ||
+                           takes(issuer, usual_at);
+    if (!is_stated && query_.assumed_vat && issuer == source_.party) {
         item.basis = VatBasis::kAssumed;
         item.rate = *query_.assumed_vat;
     }
 }
 
+const Item* Invoicing::keep(Bill& bill, Item item) {
+    const std::size_t before = bill.items.size();
+    item.serial = items_;
+    const Item* added = bill.add(std::move(item));
+    items_ += bill.items.size() - before;
+    return added;
+}
+
+// Null unless the payment moves the price of the party's order, and that was invoiced in advance. This needs no old blocks.
+Result<const Item*> Invoicing::find_advance(const Payment& payment) {
+    const bool sells = payment.seller == source_.party;
+    if (!payment.moves_price || sells == (payment.buyer == source_.party)) {
+        return nullptr;
+    }
+    const std::string month = contracts::month_at({payment.order->placed_ms()});
+    const auto [known, is_new] =
+        advances_.try_emplace(sells ? keys::join({"invoice", payment.seller, month, ""})
+                                    : keys::invoice(payment.seller, month, payment.buyer, ""));
+    auto& advances = known->second;
+    if (is_new) {
+        SANQUAN_TRY_ASSIGN(const auto invoices, load_blue_invoices(known->first));
+        for (const wire::InvoiceRecord& invoice : invoices) {
+            const wire::RecordInvoice& terms = invoice.terms();
+            for (const std::string& sale : terms.sales()) {
+                if (const std::string order = link_target(kPrepaidLink, sale); !order.empty()) {
+                    Item& item =
+                        advances[keys::join({terms.customer(), terms.total().currency(), order})];
+                    item.serial = items_++;
+                    item.invoiced += sum_of(contracts::amount_of(terms.total()));
+                    item.invoices.insert(terms.number());
+                }
+            }
+        }
+    }
+    const wire::Money& price = payment.order->price();
+    const auto found =
+        advances.find(keys::join({payment.buyer, price.currency(), payment.order->id()}));
+    if (found == advances.end()) {
+        return nullptr;
+    }
+    Item& item = found->second;
+    item.paid = sum_of(contracts::amount_of(price));
+    item.invoiced = std::min(item.invoiced, item.paid);
+    return &item;
+}
+
+// An order that is invoiced in advance follows the buyer's money: the price when it is paid, and a credit note for all that returns.
+const Item* Invoicing::add_prepaid(const Payment& payment, const Item* advance, Item item) {
+    const wire::OrderRecord& order = *payment.order;
+    const bool returns = payment.from_buyer < 0;
+    const bool is_offered = query_.is_as_issued && !returns && order.paid().empty() &&
+                            order.status() != wire::REFUNDED &&
+                            (payment.seller == source_.party) != (payment.buyer == source_.party);
+    if (payment.from_buyer == 0 || (advance == nullptr && !is_offered)) {
+        return advance;
+    }
+    item.paid = returns ? -payment.from_buyer : payment.from_buyer;
+    if (returns && advance != nullptr) {
+        item.entry = payment.entry == Entry::kRefund ? Entry::kRefund : Entry::kPrepaymentReturned;
+        item.corrects = advance->invoices;
+    } else {
+        item.entry = Entry::kPrepayment;
+        item.sale.insert(0, kPrepaidLink);
+    }
+    find_rate(payment, payment.seller, {order.placed_ms()}, item);
+    const Heading heading{contracts::month_at(item.time), payment.seller, payment.buyer,
+                          order.price().currency(), returns};
+    const Item* kept = keep((advance == nullptr ? prepaid_ : bills_)[heading], std::move(item));
+    return advance == nullptr ? nullptr : kept;
+}
+
 Result<const Item*> Invoicing::add(const Payment& payment, const journal::Row& row,
                                    const Details& details) {
     // Only a stake in a company has no asset, and its sale bears no VAT.
-    if (payment.gross == 0 || payment.asset.empty()) {
+    if ((payment.gross == 0 && payment.from_buyer == 0) || payment.asset.empty()) {
         return nullptr;
     }
-    const Item* own = nullptr;
+    Item sale;
+    sale.sale = sale_of(payment, row);
+    sale.time = row.time;
+    sale.asset = details.asset;
+    sale.order = details.order;
+    sale.reference = details.reference;
+    SANQUAN_TRY_ASSIGN(const Item* const advance, find_advance(payment));
+    const Item* own = payment.moves_price ? add_prepaid(payment, advance, sale) : nullptr;
+    // The usual rate is that of the payment, and a refund has its sale's.
+    const bool returns_price = payment.gross < 0 && payment.order && !payment.order->paid().empty();
+    const TimeMs usual_at = returns_price ? TimeMs{payment.order->settled_ms()} : row.time;
     const auto charge = [&](const Part& part, const std::string& customer) {
         if ((part.payee == source_.party) == (customer == source_.party) ||
-            part.entry == Entry::kTax) {
+            part.entry == Entry::kTax || payment.gross == 0) {
             return;
         }
-        Item item;
-        item.serial = items_;
-        item.sale = sale_of(payment, row);
+        Item item = sale;
         item.entry = part.entry;
-        item.time = row.time;
-        item.asset = details.asset;
-        item.order = details.order;
-        item.reference = details.reference;
         item.is_withheld = row.hides_split && !payment.order && part.entry == Entry::kShare &&
                            customer == source_.party;
         item.calls = part.entry == Entry::kCalls ? details.calls : 0;
         item.paid = part.amount < 0 ? -part.amount : part.amount;
-        find_rate(payment, part.payee, item);
+        find_rate(payment, part.payee, usual_at, item);
         const Heading heading{contracts::month_at(row.time), part.payee, customer, row.currency,
                               part.amount < 0};
-        Bill& bill = bills_[heading];
-        const std::size_t before = bill.items.size();
-        const Item* added = add_to_bill(bill, std::move(item));
-        items_ += bill.items.size() - before;
+        const Item* added = keep(bills_[heading], std::move(item));
         own = own == nullptr ? added : own;
     };
-    charge({payment.seller, payment.entry, payment.gross}, payment.buyer);
+    if (advance == nullptr) {
+        charge({payment.seller, payment.entry, payment.gross}, payment.buyer);
+    }
     for (const Part& part : payment.parts) {
         charge(part, payment.seller);
     }
@@ -163,33 +185,45 @@ Status Invoicing::each_invoice(ByteView prefix,
     });
 }
 
+// Without those that are void or wholly reversed.
+Result<std::vector<wire::InvoiceRecord>> Invoicing::load_blue_invoices(ByteView prefix) const {
+    std::vector<wire::InvoiceRecord> invoices;
+    SANQUAN_TRY(
+        each_invoice(prefix, [&](const wire::InvoiceRecord& one) { invoices.push_back(one); }));
+    const auto standing = standing_totals(invoices);
+    std::erase_if(invoices, [&](const wire::InvoiceRecord& one) {
+        return one.voided_ms() != 0 || one.terms().credit_note() ||
+               !standing.contains(one.terms().number());
+    });
+    return invoices;
+}
+
 // The invoices that name the refunded sale, or else those that cover its months as a whole. This needs no old blocks.
 Status Invoicing::find_corrected(const Heading& heading, Item& item) const {
     const auto order = contracts::peek<wire::OrderRecord>(source_.state, keys::order(item.sale));
     const auto first =
         order ? contracts::month_number(contracts::month_at({order->settled_ms()})) : std::nullopt;
-    if (!first) {
+    if (!first || !item.corrects.empty()) {
         return {};
     }
     const std::uint32_t last =
         order->paid().empty() ? contracts::month_number(heading.month).value_or(0) : *first;
     std::set<std::string> general;
-    const auto note = [&](const wire::InvoiceRecord& invoice) {
-        const wire::RecordInvoice& terms = invoice.terms();
-        if (invoice.voided_ms() != 0 || terms.credit_note() ||
-            terms.total().currency() != heading.currency) {
-            return;
-        }
-        if (std::ranges::count(terms.sales(), item.sale) > 0) {
-            item.corrects.insert(terms.number());
-        } else if (terms.sales().empty() && invoice.recorded_ms() >= order->settled_ms()) {
-            general.insert(terms.number());
-        }
-    };
     for (std::uint32_t month = *first; month <= last; ++month) {
-        SANQUAN_TRY(each_invoice(
-            keys::invoice(heading.issuer, contracts::month_text(month), heading.customer, ""),
-            note));
+        SANQUAN_TRY_ASSIGN(const auto invoices, load_blue_invoices(keys::invoice(
+                                                    heading.issuer, contracts::month_text(month),
+                                                    heading.customer, "")));
+        for (const wire::InvoiceRecord& invoice : invoices) {
+            const wire::RecordInvoice& terms = invoice.terms();
+            if (terms.total().currency() != heading.currency) {
+                continue;
+            }
+            if (std::ranges::count(terms.sales(), item.sale) > 0) {
+                item.corrects.insert(terms.number());
+            } else if (terms.sales().empty() && invoice.recorded_ms() >= order->settled_ms()) {
+                general.insert(terms.number());
+            }
+        }
     }
     if (item.corrects.empty()) {
         item.corrects = std::move(general);
@@ -212,12 +246,13 @@ Status Invoicing::match() {
         SANQUAN_TRY(each_invoice(prefix, [&](const wire::InvoiceRecord& invoice) {
             const wire::RecordInvoice& terms = invoice.terms();
             const Heading heading{terms.month(), invoice.issuer(), terms.customer(),
-                                  terms.total().currency(), terms.credit_note()};
+                                  terms.total().currency(),
+                                  terms.credit_note() && reversed_by(terms).empty()};
             bills_[heading].recorded.push_back(invoice);
         }));
     }
     for (auto& [heading, bill] : bills_) {
-        cover_items(bill);
+        bill.cover_items(query_.is_as_issued);
         for (Item& item : bill.items) {
             item.is_withheld = item.is_withheld && bill.recorded.empty();
             SANQUAN_TRY(heading.is_credit_note ? find_corrected(heading, item) : Status());

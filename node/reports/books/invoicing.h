@@ -1,61 +1,15 @@
 // What one party must invoice and be invoiced for, matched with the invoices on the ledger. Pure.
 #pragma once
 
-#include <compare>
-#include <cstdint>
-#include <deque>
 #include <map>
 #include <set>
 #include <string>
 #include <vector>
 
 #include "ledger/codec/invoice.pb.h"
-#include "node/reports/books/line.h"
+#include "node/reports/books/bill.h"
 
 namespace sanquan::accounting {
-
-enum class VatBasis : std::uint8_t { kIncluded, kNotIncluded, kAssumed, kNotStated };
-
-// What one invoice can cover.
-struct Heading {
-    std::string month;
-    std::string issuer;
-    std::string customer;
-    std::string currency;
-    bool is_credit_note = false;
-    auto operator<=>(const Heading&) const = default;
-};
-
-// The payments of one sale under one heading, at one rate. Its sums are positive for refunds too.
-struct Item {
-    std::size_t serial = 0;
-    std::string sale;  // the order, else the licence, else the row
-    Entry entry = Entry::kOther;
-    VatBasis basis = VatBasis::kNotStated;
-    std::uint32_t rate = 0;
-    TimeMs time;  // of the first payment
-    std::string asset;
-    std::string order;  // this and the reference as far as the party may see them
-    std::string reference;
-    // SECURITY: a share that follows from other parties' grants stays its payee's secret until that records an invoice.
-    bool is_withheld = false;
-    Sum calls = 0;
-    Sum paid = 0;
-    Sum invoiced = 0;
-    std::set<std::string> invoices;
-    std::set<std::string> corrects;
-
-    [[nodiscard]] Sum vat() const;
-    [[nodiscard]] Sum total() const {
-        return basis == VatBasis::kNotIncluded ? paid + vat() : paid;
-    }
-};
-
-struct Bill {
-    std::deque<Item> items;  // the oldest first
-    std::multimap<std::string, Item*> by_sale;
-    std::vector<wire::InvoiceRecord> recorded;  // void ones too
-};
 
 class Invoicing {
   public:
@@ -70,9 +24,18 @@ class Invoicing {
     Status match();
 
     [[nodiscard]] const std::map<Heading, Bill>& bills() const { return bills_; }
+    // Orders whose price may be invoiced while it is in escrow. Null unless the query asks for them.
+    [[nodiscard]] const std::map<Heading, Bill>* prepaid() const {
+        return query_.is_as_issued ? &prepaid_ : nullptr;
+    }
 
   private:
-    void find_rate(const Payment& payment, const std::string& issuer, Item& item) const;
+    void find_rate(const Payment& payment, const std::string& issuer, TimeMs usual_at,
+                   Item& item) const;
+    const Item* keep(Bill& bill, Item item);
+    Result<const Item*> find_advance(const Payment& payment);
+    const Item* add_prepaid(const Payment& payment, const Item* advance, Item item);
+    Result<std::vector<wire::InvoiceRecord>> load_blue_invoices(ByteView prefix) const;
     Status each_invoice(ByteView prefix,
                         const std::function<void(const wire::InvoiceRecord&)>& visit) const;
     Status find_corrected(const Heading& heading, Item& item) const;
@@ -80,6 +43,9 @@ class Invoicing {
     const Source& source_;
     const InvoiceQuery& query_;
     std::map<Heading, Bill> bills_;
+    std::map<Heading, Bill> prepaid_;
+    // By the prefix of their keys and by order: the invoices for prepaid prices, as the statement's later lines show them.
+    std::map<Bytes, std::map<std::string, Item>> advances_;
     std::size_t items_ = 0;
 };
 

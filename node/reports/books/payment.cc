@@ -202,6 +202,25 @@ void find_parts(const ReadView& state, const journal::Row& row, Payment& payment
     });
 }
 
+void follow_price(const ReadView& state, const journal::Row& row, Payment& payment) {
+    const auto& order = payment.order;
+    payment.moves_price =
+        order && order->has_price() &&
+        contracts::is_bookable(contracts::amount_of(order->price())) &&
+        (row.subject == order->id() ||
+         (payment.entry == Entry::kCalls && contracts::exists(state, keys::deposit(order->id()))));
+    const journal::Movement* moved = row.movement_of(payment.buyer);
+    if (payment.moves_price && row.kind == Kind::kOrder) {
+        payment.from_buyer = sum_of(contracts::amount_of(order->price()));
+    } else if (payment.moves_price && moved != nullptr && !moved->is_debit) {
+        payment.from_buyer = -sum_of(moved->amount);
+        // What the buyer earns as one of the payees is not given back.
+        for (const Part& part : payment.parts) {
+            payment.from_buyer += part.payee == payment.buyer ? part.amount : 0;
+        }
+    }
+}
+
 }  // namespace
 
 std::string order_behind(const ReadView& state, const journal::Row& row) {
@@ -227,6 +246,7 @@ Entry entry_of_part(wire::SplitPart part) {
 journal::Cell entry_cell(Entry entry) {
     static constexpr auto kWords = std::to_array<std::pair<const char*, const char*>>({
 #define SANQUAN_ENTRY(Name, word, zh) {word, zh},
+#include "contracts/core/checks.h"
 #include "node/reports/books/entries.def"
 #undef SANQUAN_ENTRY
     });
@@ -258,6 +278,7 @@ Result<Payment> payment_of(const ReadView& state, const journal::Row& row) {
         read_transfer(state, row, payment);
     }
     if (payment.entry >= Entry::kOther) {
+        follow_price(state, row, payment);
         return payment;
     }
     if (!contracts::is_bookable(row.amount.value_or(Amount()))) {
@@ -266,6 +287,7 @@ Result<Payment> payment_of(const ReadView& state, const journal::Row& row) {
                         " has more than 30 digits; `sanquan journal` shows it");
     }
     find_parts(state, row, payment);
+    follow_price(state, row, payment);
     return payment;
 }
 

@@ -38,7 +38,9 @@ struct Payment {
     std::uint64_t calls = 0;
     // What reached the payees, or minus what they gave back. Money that only enters or leaves escrow is 0.
     Sum gross = 0;
-    std::vector<Part> parts;  // of all but the seller, who keeps the rest
+    std::vector<Part> parts;   // of all but the seller, who keeps the rest
+    bool moves_price = false;  // of the order, as opposed to its fees and meters
+    Sum from_buyer = 0;        // what the buyer paid of that price, or minus what it got back
 };
 
 // The order to which the row belongs, if any.

@@ -44,6 +44,7 @@ struct InvoiceQuery {
     std::string currency = {};                      // empty: all
     TimeMs recorded_until{UINT64_MAX};              // keeps the pages of one answer in step
     std::optional<std::uint32_t> assumed_vat = {};  // for the party's income without a stated rate
+    bool is_as_issued = false;  // lists prepaid orders, and rounds VAT once for each invoice
 };
 
 template <typename Value>

@@ -2,7 +2,9 @@
 // Method: CSV texts and written workbooks are read and planned against a small answer of a node.
 #include "client/books/invoice_file.h"
 
+#include <algorithm>
 #include <boost/json/parse.hpp>
+#include <fstream>
 
 #include "client/books/invoice_values.h"
 #include "client/books/report_tables.h"
@@ -10,6 +12,7 @@
 #include "ledger/base/amount.h"
 #include "tests/support/catch.h"
 #include "tests/support/fake_answer.h"
+#include "tests/support/path_in_tree.h"
 
 namespace sanquan::books {
 namespace {
@@ -22,7 +25,11 @@ api::Tables invoices_answer() {
          "rows": [{"missing": "150000"}, {"missing": "5300", "document": "credit-note"},
                   {"missing": "100", "customer": "X-B"}, {"missing": "200", "customer": "X-B", "month": "2026-11"}]},
         {"name": "items", "rows": [{"sale": "O-1", "missing": "50000"}, {"sale": "O-2", "missing": "100000"}]},
-        {"name": "recorded", "rows": [{"number": "77", "total": "900", "status": "valid"}, {"number": "88", "total": "1", "status": "void"}]}]})");
+        {"name": "prepaid", "rows": [{"sale": "prepaid:O-3", "missing": "240000", "customer": "X-P", "vat_rate": "6%"},
+                                     {"sale": "prepaid:O-5", "missing": "40000"}, {"sale": "prepaid:O-4", "missing": "700", "customer": "X-B"}]},
+        {"name": "recorded", "rows": [{"number": "77", "total": "900", "status": "valid"}, {"number": "88", "total": "1", "status": "void"},
+            {"number": "00000066", "total": "8000", "status": "valid"}, {"number": "00000055", "total": "7000", "status": "reversed"},
+            {"number": "00000056", "total": "7000", "status": "valid", "document": "credit-note", "sales": ["reverses:00000055"]}]}]})");
     for (auto& table : answer.at("tables").as_array()) {
         for (auto& row : table.at("rows").as_array()) {
             row.as_object().insert({{"issuer", "X-ME"},
@@ -54,6 +61,18 @@ std::string planned_invoices(const std::string& bytes, bool allows_excess = fals
         text += fmt::format("{} {} {} {}{};", one.number(), one.customer(), one.month(),
                             one.credit_note() ? "-" : "",
                             Amount::decode(one.total().amount())->to_string());
+        for (const std::string& sale : one.sales()) {
+            text += sale.starts_with("O-") ? "" : sale + ';';
+        }
+    }
+    for (const std::string& number : plan->to_void) {
+        text += "void " + number + ';';
+    }
+    for (const std::string& name : plan->outsiders) {
+        text += "outside " + name + ';';
+    }
+    for (const std::string& warning : plan->warnings) {
+        text += warning;
     }
     return text;
 }
@@ -76,6 +95,25 @@ TEST_CASE("rows become invoices", "[invoices]") {
                            "--,26532000000012345678,X-A,100,106,正常\n00123456,,X-A,50,53,正常\n"
                            "00123457,,X-A,50,53,已作废\n") ==
           "00123456 X-A 2026-12 5300;26532000000012345678 X-A 2026-12 10600;");
+}
+
+TEST_CASE("a list is taken as the tax system issued it", "[invoices]") {
+    std::ifstream cases(path_in_tree("tests/unit/bank/invoice_lists.tsv"));
+    REQUIRE(cases.is_open());
+    std::string header;
+    for (std::string line; std::getline(cases, line);) {
+        const std::size_t tab = line.find('\t');
+        if (tab == std::string::npos) {
+            header = line.starts_with('#') ? header : line + '\n';
+            continue;
+        }
+        std::ranges::replace(line, '|', '\n');
+        const std::string said = planned_invoices(header + line.substr(0, tab));
+        const std::string wanted = line.substr(tab + 1);
+        INFO(line << ": " << said);
+        CHECK((wanted.starts_with('!') ? said.find(wanted.substr(1)) != std::string::npos
+                                       : '=' + said == wanted));
+    }
 }
 
 TEST_CASE("a doubtful row stops the whole file", "[invoices]") {
@@ -163,8 +201,8 @@ TEST_CASE("a list's void rows and unused columns are named", "[invoices]") {
     REQUIRE(sheets);
     const auto file = read_invoice_file(*sheets, "", {}, {});
     REQUIRE(file);
-    CHECK(file->cancelled == 1);
-    CHECK(file->invoices.at(0).number == "2");
+    CHECK(file->invoices.at(0).state == InvoiceState::kVoid);
+    CHECK(file->invoices.at(1).state == InvoiceState::kValid);
     CHECK(file->columns.unused == std::vector<std::string>{"金额"});
 }
 

@@ -53,7 +53,7 @@ journal::Table table_of_month(const World& world, const std::vector<std::string>
     journal::Table whole;
     for (accounting::Page page{0, page_size};; page = {page.first + page_size, page_size}) {
         const auto tables = accounting::month(source_of_month(world, given[0], given[1]), span,
-                                              {.months = {given[1]}}, page);
+                                              {.months = {given[1]}, .is_as_issued = true}, page);
         REQUIRE(tables);
         const auto table = std::ranges::find(*tables, given[2], &journal::Table::name);
         REQUIRE(table != tables->end());
