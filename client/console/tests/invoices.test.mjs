@@ -1,6 +1,7 @@
 // Goal: a list of invoices gives the right operations or names its wrong rows, and a workbook keeps users' text.
 // Method: the modules run without a browser, on a made-up answer of the node.
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { after, test } from 'node:test';
 import { openModules } from './modules.mjs';
 
@@ -32,7 +33,7 @@ const BOOK = {
 
 async function outcomeOf(lines) {
   const read = readInvoices((await readSheets(new File([lines.replaceAll('|', '\n')], 'list.csv'))).sheets);
-  const { fresh, known, faults } = planInvoices(read.invoices, BOOK);
+  const { fresh, known, faults } = planInvoices(read.invoices, BOOK, 'X-MILL');
   const said = ({ number, month, total, credit_note, sales }) =>
     [number, month, (credit_note ? '-' : '') + total.amount, ...sales].join(' ');
   return [...read.faults, ...faults].join() || fresh.map(said).join() || `${known} known`;
@@ -104,10 +105,67 @@ for (const [headings, cells, expected] of [
     assert.match(await outcomeOf(`Invoice,Customer,Month,${headings}|A1,X-INN,2026-10,${cells}`), expected));
 }
 
+const december = (name, ...rows) => table(name, ...rows.map((row) => ({ month: '2026-12', customer: 'X-A', ...row })));
+const LISTS_BOOK = {
+  names: {},
+  tables: [
+    december(
+      'to_issue',
+      { missing: '150000' },
+      { missing: '5300', document: 'credit-note' },
+      { missing: '100', customer: 'X-B' },
+      { missing: '200', customer: 'X-B', month: '2026-11' },
+    ),
+    december(
+      'prepaid',
+      { sale: 'prepaid:O-3', missing: '240000', customer: 'X-P', vat_rate: '6%' },
+      { sale: 'prepaid:O-5', missing: '40000' },
+      { sale: 'prepaid:O-4', missing: '700', customer: 'X-B' },
+    ),
+    december(
+      'recorded',
+      { number: '00000066', total: '8000' },
+      { number: '00000055', total: '7000', status: 'reversed' },
+      { number: '00000056', total: '7000', document: 'credit-note', sales: ['reverses:00000055'] },
+    ),
+  ],
+};
+
+test('a list is taken as the command line takes it', async () => {
+  let header;
+  const short = ({ number, customer, month, credit_note, total, sales }) =>
+    [`${number} ${customer} ${month} ${credit_note ? '-' : ''}${total.amount}`, ...sales].join(';');
+  for (const line of readFileSync(new URL('../../../tests/unit/bank/invoice_lists.tsv', import.meta.url), 'utf8').split(
+    '\n',
+  )) {
+    const [rows, wanted] = line.split('\t');
+    if (!wanted) {
+      header = line;
+      continue;
+    }
+    const read = readInvoices(
+      (await readSheets(new File([`${header}|${rows}`.replaceAll('|', '\n')], 'list.csv'))).sheets,
+    );
+    const { fresh, toVoid, outsiders, warnings, faults } = planInvoices(read.invoices, LISTS_BOOK, 'X-MILL');
+    const said = [
+      fresh.map(short).sort(),
+      toVoid.map((one) => `void ${one}`),
+      outsiders.map((one) => `outside ${one}`),
+      warnings,
+      read.faults,
+      faults,
+      '',
+    ]
+      .flat()
+      .join(';');
+    assert.ok(wanted.startsWith('!') ? said.includes(wanted.slice(1)) : `=${said}` === wanted, `${line}: ${said}`);
+  }
+});
+
 test('void rows and unused columns are named', async () => {
   const list = new File(['发票号码,客户,金额,价税合计,作废标志\nA1,X-INN,50,53,是\nA2,X-INN,50,53,否'], 'list.csv');
-  const { invoices, cancelled, unused } = readInvoices((await readSheets(list)).sheets);
-  assert.deepEqual([invoices.map(({ number }) => number), cancelled, unused], [['A2'], 1, ['金额']]);
+  const { invoices, unused } = readInvoices((await readSheets(list)).sheets);
+  assert.deepEqual([invoices.map(({ state }) => state), unused], [['void', 'valid'], ['金额']]);
 });
 
 test('texts and long sums come back from a workbook as they went in', async () => {

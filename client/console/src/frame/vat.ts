@@ -4,8 +4,9 @@ import { money, percent } from './format';
 import { t } from './language';
 
 /** It has no full stop. */
-export function vatText({ rate_basis_points, included, amount, total }: RawVat, currency?: string): string {
+export function vatText({ rate_basis_points, included, amount, total, exempt }: RawVat, currency?: string): string {
   const [rate, vat, all] = [percent(rate_basis_points), money(amount, currency), money(total, currency)];
+  if (exempt) return t('免征增值税', 'It is exempt from VAT');
   if (!rate_basis_points) return t('增值税税率为 0%', 'The VAT rate is 0%');
   if (included)
     return Number(amount)

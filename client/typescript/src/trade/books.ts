@@ -19,8 +19,13 @@ export interface Invoice {
   /** With VAT. It is positive for a credit note too. */
   total: Price;
   creditNote?: boolean;
-  /** The sales that it covers; the month's oldest by default. */
+  /** The sales that it covers; the month's oldest by default. Also "prepaid:ORDER" or "reverses:NUMBER". */
   sales?: string[];
+}
+
+interface BookOptions {
+  /** Adds the table `prepaid`, and rounds included VAT once for each invoice. */
+  asIssued?: boolean;
 }
 
 /** Every page has all tables, each with its next rows. */
@@ -42,13 +47,15 @@ export class Books {
   constructor(private readonly session: Session) {}
 
   /** Balances, statement and invoices of a month such as "2026-12", in Beijing time; the running one by default. */
-  month(month?: string): Promise<Book> {
-    return joinPages((cursor) => this.session.get("/v1/books/month", { month, cursor }));
+  month(month?: string, { asIssued }: BookOptions = {}): Promise<Book> {
+    return joinPages((cursor) => this.session.get("/v1/books/month", { month, as_issued: asIssued, cursor }));
   }
 
   /** What you must invoice and what you should receive, in the `months` that end with this one. */
-  invoices(month?: string, { months }: { months?: number } = {}): Promise<Book> {
-    return joinPages((cursor) => this.session.get("/v1/books/invoices", { month, months, cursor }));
+  invoices(month?: string, { months, asIssued }: BookOptions & { months?: number } = {}): Promise<Book> {
+    return joinPages((cursor) =>
+      this.session.get("/v1/books/invoices", { month, months, as_issued: asIssued, cursor }),
+    );
   }
 
   /** Notes an invoice that the tax system has issued. A repeat is refused with INVOICE_RECORDED. */
@@ -64,8 +71,8 @@ export class Books {
   }
 
   /** In basis points. It is included in all your income that has no rate of its own. */
-  async setUsualVat(rate: number): Promise<Outcome> {
+  async setUsualVat(rate: number | "exempt"): Promise<Outcome> {
     await this.session.requireEditions("VAT rates");
-    return this.session.send(vatOperation({ rate }));
+    return this.session.send(vatOperation(rate === "exempt" ? { rate: 0, exempt: true } : { rate }));
   }
 }

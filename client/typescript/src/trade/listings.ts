@@ -28,7 +28,7 @@ export interface Listing {
   status: string;
   price?: Money;
   /** Absent unless the seller has stated it. */
-  vat?: Required<Vat>;
+  vat?: Vat & { included: boolean };
   termMs: number;
   until: Date;
   actions: Action[];

@@ -8,15 +8,21 @@ export interface Vat {
   rate: number;
   /** True by default. Otherwise the buyer owes the VAT to the seller outside the ledger. */
   included?: boolean;
+  /** The income is exempt, and the rate is 0 (rules version 5). */
+  exempt?: boolean;
 }
 
 /** A listing's `about.vat`. The amounts are minor units, for the listed price. */
 export type RawVat = Having<Partial<NonNullable<api.ListingAbout["vat"]>>, "rate_basis_points" | "included">;
 
-export const readVat = (raw?: RawVat): Required<Vat> | undefined =>
-  raw && { rate: raw.rate_basis_points, included: raw.included };
+export const readVat = (raw?: RawVat): (Vat & { included: boolean }) | undefined =>
+  raw && { rate: raw.rate_basis_points, included: raw.included, ...(raw.exempt && { exempt: true }) };
 
-const termsOf = ({ rate, included = true }: Vat) => ({ rate_basis_points: rate, not_included: !included });
+const termsOf = ({ rate, included = true, exempt }: Vat) => ({
+  rate_basis_points: rate,
+  not_included: !included,
+  ...(exempt && { exempt }),
+});
 
 /** Without a listing, it states the sender's usual rate. */
 export const vatOperation = (vat: Vat, listing?: string): Operation => ({ set_vat: { ...termsOf(vat), listing } });

@@ -27,6 +27,15 @@ export const invoiceWordings = {
     const { rate_basis_points, not_included } = terms;
     const rate = percent(rate_basis_points);
     const earlier = t('此前的订单仍按原税率', 'Earlier orders keep their rate');
+    if (terms.exempt) {
+      const listed = terms.listing || terms.listing_reference ? await taxedListing(terms, read) : undefined;
+      const what = listed?.it ?? t('未另行注明税率的收入', 'all income without a rate of its own');
+      return {
+        does: t(`注明${what}免征增值税`, `state that ${what} is exempt from VAT`),
+        notes: [!listed?.isNew && earlier],
+        isAside: listed?.isNew,
+      };
+    }
     if (!terms.listing && !terms.listing_reference)
       return {
         does: t(`将默认增值税税率设为 ${rate}`, `state a usual VAT rate of ${rate}`),
@@ -44,13 +53,20 @@ export const invoiceWordings = {
   },
   async record_invoice({ number, customer, month, total, credit_note, sales }, read) {
     const [who, period, sum] = [await read.party(customer), monthName(month) || quoted(month), money(total)];
+    const blue = credit_note && /^reverses:(.+)/.exec(sales[0] ?? '')?.[1];
     const paper = (credit_note ? t('红字发票', 'the credit note ') : t('发票', 'the invoice ')) + quoted(number);
     return {
       does: t(
         `登记就 ${period}的业务开给${who}的${paper}，价税合计 ${sum}`,
         `record ${paper} to ${who} for ${period}, of ${sum} with VAT`,
       ),
-      notes: [sales.length > 0 && t('对应业务笔数：', 'Sales that it names: ') + count(sales.length)],
+      notes: [
+        sales.some((sale) => sale.startsWith('prepaid:')) &&
+          t('该发票为预付款提前开具', 'It invoices a prepaid order in advance'),
+        blue
+          ? t(`冲销发票${quoted(blue)}`, `It reverses the invoice ${quoted(blue)}`)
+          : sales.length > 0 && t('对应业务笔数：', 'Sales that it names: ') + count(sales.length),
+      ],
       money: total,
     };
   },

@@ -5,12 +5,13 @@ import { AssetName, count, isoDay, keyOfId, money, monthName, PartyName, recordL
 import { entryName } from '../../../shared/books/entries';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import { mayInvoice, recordInvoice, voidInvoice } from './actions';
-import { isCreditNote, isOpen, type Bill } from './bills';
+import { isCreditNote, isOpen, PREPAID, reversedBy, type Bill } from './bills';
 
 const SALES_PER_STEP = 50;
 const { bill, issues } = defineProps<{ bill: Bill; issues: boolean }>();
 const signs = computed(() => issues && mayInvoice());
 const code = computed(() => (issues ? bill.customer_code : bill.issuer_code));
+const keyOfSale = (sale: string) => keyOfId(sale.replace(PREPAID, ''));
 const shown = ref(0);
 const sum = (amount?: string) => money(amount, bill.currency);
 </script>
@@ -21,7 +22,8 @@ const sum = (amount?: string) => money(amount, bill.currency);
       <h2>
         <PartyName :id="issues ? bill.customer : bill.issuer" />
         <span v-if="isCreditNote(bill)" class="badge bad">{{ t('红字发票', 'Credit note') }}</span>
-        <span class="badge" :class="bill.status === 'invoiced' ? 'good' : 'warn'">{{
+        <span v-if="bill.sale" class="badge">{{ t('预付款，可提前开票', 'Prepaid: may be invoiced now') }}</span>
+        <span v-else class="badge" :class="bill.status === 'invoiced' ? 'good' : 'warn'">{{
           t(bill.status_zh ?? '', word(bill.status))
         }}</span>
       </h2>
@@ -32,7 +34,9 @@ const sum = (amount?: string) => money(amount, bill.currency);
         >
         <template v-if="bill.vat_rate">
           <span>{{ t('不含税金额', 'Before VAT') }} {{ sum(bill.before_vat) }}</span>
-          <span>{{ t(`增值税（${bill.vat_rate}）`, `VAT (${bill.vat_rate}) `) + sum(bill.vat) }}</span>
+          <span>{{
+            t(`增值税（${bill.vat_rate_zh ?? bill.vat_rate}）`, `VAT (${bill.vat_rate}) `) + sum(bill.vat)
+          }}</span>
         </template>
         <span v-else>{{ t('未注明税率', 'No VAT rate stated') }}</span>
         <span v-if="bill.vat_outside"
@@ -45,17 +49,21 @@ const sum = (amount?: string) => money(amount, bill.currency);
       </p>
     </div>
     <strong class="desk-price">{{ sum(bill.total) }}</strong>
-    <div v-for="{ number, total } in bill.recorded" :key="number" class="row wide">
+    <div v-for="one in bill.recorded" :key="one.number" class="row wide">
       <span
-        >{{ t('发票号码', 'Number') }} <span class="code">{{ number }}</span> · {{ sum(total) }}</span
+        >{{ t('发票号码', 'Number') }} <span class="code">{{ one.number }}</span> · {{ sum(one.total) }}</span
       >
-      <ActionButtons v-if="signs" :actions="[voidInvoice(number)]" />
+      <span v-if="one.status === 'reversed'" class="badge bad">{{ t('已红冲', 'Reversed') }}</span>
+      <span v-if="reversedBy(one)"
+        >{{ t('红冲', 'Reverses') }} <span class="code">{{ reversedBy(one) }}</span></span
+      >
+      <ActionButtons v-if="signs" :actions="[voidInvoice(one.number)]" />
     </div>
     <details v-if="bill.sales.length" class="wide" @toggle="shown = SALES_PER_STEP">
       <summary>{{ t(`明细（${count(bill.sales.length)} 笔）`, `Items (${count(bill.sales.length)})`) }}</summary>
       <div v-for="(item, index) in bill.sales.slice(0, shown)" :key="index" class="desk-facts sale">
         <span>{{ isoDay(item.time) }}</span>
-        <a :href="keyOfId(item.sale) && recordLink(keyOfId(item.sale)!)">{{ entryName(item) }}</a>
+        <a :href="keyOfSale(item.sale) && recordLink(keyOfSale(item.sale)!)">{{ entryName(item) }}</a>
         <AssetName :code="item.asset" />
         <bdi v-if="item.order_reference" class="code" translate="no">{{ item.order_reference }}</bdi>
         <strong>{{ sum(item.total) }}</strong>
@@ -69,7 +77,7 @@ const sum = (amount?: string) => money(amount, bill.currency);
         {{ t('显示更多', 'Show more') }}
       </button>
     </details>
-    <ActionButtons v-if="signs && isOpen(bill)" :actions="[{ ...recordInvoice(bill), primary: true }]" />
+    <ActionButtons v-if="signs && isOpen(bill)" :actions="[{ ...recordInvoice(bill), primary: !bill.sale }]" />
   </li>
 </template>
 

@@ -4,16 +4,21 @@ import { ref } from 'vue';
 import { count, FileDrop, NoticeBar, t, transact, useAttempt, visible } from '../../../frame';
 import { loadBook } from '../../../shared/books/book';
 import { monthOf } from '../../../shared/figures/period';
+import { myId } from '../../../shared/records/records';
 import { readSheets } from '../../../shared/sheets/file';
-import { readInvoices, type TypedInvoice } from './file';
+import { readInvoices } from './file';
+import type { TypedInvoice } from './lines';
 import { planInvoices } from './plan';
 
-const [INVOICES_PER_SIGNATURE, FAULTS_SHOWN, MONTHS_MAX] = [200, 20, 24];
+const [INVOICES_PER_SIGNATURE, VOIDS_PER_SIGNATURE, FAULTS_SHOWN, MONTHS_MAX] = [200, 12, 20, 24];
 const { month, months } = defineProps<{ month: string; months: number }>();
 const { busy, failure, attempt } = useAttempt();
 const faults = ref<string[]>([]);
-const unusedColumns = ref<string[]>([]);
-const counts = ref<Record<'done' | 'fresh' | 'known' | 'cancelled', number>>();
+const columns = ref<Record<'used' | 'unused', string[]>>();
+const counts = ref<
+  Record<'done' | 'fresh' | 'known' | 'cancelled', number> & Record<'outsiders' | 'warnings', string[]>
+>();
+const listed = (names: string[]) => visible(names.join(', '));
 
 /** A row without a month belongs to the period that the page shows. */
 function periodOf(invoices: TypedInvoice[]) {
@@ -25,17 +30,24 @@ function periodOf(invoices: TypedInvoice[]) {
 }
 
 async function record(file: File) {
-  [faults.value, counts.value] = [[], undefined];
-  const { invoices, cancelled, unused, faults: unread } = readInvoices((await readSheets(file)).sheets);
-  unusedColumns.value = unused;
-  const { fresh, known, faults: unmatched } = planInvoices(invoices, await loadBook('invoices', periodOf(invoices)));
-  faults.value = [...unread, ...unmatched];
+  [faults.value, counts.value, columns.value] = [[], undefined, undefined];
+  const { invoices, faults: unread, ...named } = readInvoices((await readSheets(file)).sheets);
+  columns.value = named;
+  const plan = planInvoices(invoices, await loadBook('invoices', periodOf(invoices)), myId());
+  faults.value = [...unread, ...plan.faults];
   if (faults.value.length) return;
-  if (invoices.length + cancelled === 0)
+  if (!invoices.length)
     throw new Error(
       t('尚未填写发票号码，请填写后保存文件。', 'No row has an invoice number. Fill them in, and save the file.'),
     );
-  counts.value = { done: 0, fresh: fresh.length, known, cancelled };
+  const { fresh, toVoid } = plan;
+  const reason = t('已在税务系统作废或红冲', 'void or reversed in the tax system');
+  counts.value = { ...plan, done: 0, fresh: fresh.length + toVoid.length };
+  while (toVoid.length) {
+    const batch = toVoid.splice(0, VOIDS_PER_SIGNATURE);
+    if (!(await transact(batch.map((number) => ({ void_invoice: { number, reason } }))))) return;
+    counts.value.done += batch.length;
+  }
   while (fresh.length) {
     const batch = fresh.splice(0, INVOICES_PER_SIGNATURE);
     if (!(await transact(batch.map((record_invoice) => ({ record_invoice }))))) return;
@@ -66,9 +78,20 @@ async function record(file: File) {
       }}
     </p>
     <p v-if="counts.known">{{ t('此前已登记：', 'Recorded before: ') + count(counts.known) }}</p>
-    <p v-if="counts.cancelled">{{ t('已作废而跳过：', 'Skipped as cancelled: ') + count(counts.cancelled) }}</p>
-    <p v-if="unusedColumns.length">
-      {{ t('未使用的列：', 'Columns not used: ') }}<span translate="no">{{ visible(unusedColumns.join(', ')) }}</span>
+    <p v-if="counts.cancelled">{{ t('已作废或红冲而跳过：', 'Skipped as cancelled: ') + count(counts.cancelled) }}</p>
+    <p v-if="counts.outsiders.length">
+      {{
+        t('购买方在此期间没有场内业务而跳过：', 'Skipped, as the period shows no business with the customer: ') +
+        count(counts.outsiders.length)
+      }}
+      <span translate="no">({{ listed([...new Set(counts.outsiders)].slice(0, FAULTS_SHOWN)) }})</span>
     </p>
+    <p v-for="warning in counts.warnings.slice(0, FAULTS_SHOWN)" :key="warning">{{ warning }}</p>
   </NoticeBar>
+  <p v-if="columns?.used.length" class="desk-hint">
+    {{ t('使用的列：', 'Columns used: ') }}<span translate="no">{{ listed(columns.used) }}</span>
+  </p>
+  <p v-if="columns?.unused.length" class="desk-hint">
+    {{ t('未使用的列：', 'Columns not used: ') }}<span translate="no">{{ listed(columns.unused) }}</span>
+  </p>
 </template>

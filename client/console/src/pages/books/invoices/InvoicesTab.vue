@@ -5,9 +5,10 @@ import { LoadState, NoticeBar, percent, t, useLoad } from '../../../frame';
 import { loadBook } from '../../../shared/books/book';
 import ActionButtons from '../../../shared/forms/ActionButtons.vue';
 import { action } from '../../../shared/forms/form';
+import { myId } from '../../../shared/records/records';
 import { mayInvoice, setUsualVat } from './actions';
 import BillItem from './BillItem.vue';
-import { billsOf, isOpen } from './bills';
+import { billsOf, isOpen, prepaidBills } from './bills';
 import InvoiceImport from './InvoiceImport.vue';
 
 const BILLS_PER_STEP = 50;
@@ -19,7 +20,9 @@ const shown = ref(BILLS_PER_STEP);
 const query = computed(() => ({ month, months: months.value, vat: vat.value }));
 const book = useLoad(() => loadBook('invoices', query.value));
 const bills = computed(() =>
-  billsOf(book.data, issues ? 'to_issue' : 'to_receive').sort((a, b) => Number(isOpen(b)) - Number(isOpen(a))),
+  billsOf(book.data, issues ? 'to_issue' : 'to_receive')
+    .sort((a, b) => Number(isOpen(b)) - Number(isOpen(a)))
+    .concat(prepaidBills(book.data).filter(({ issuer }) => (issuer === myId()) === issues)),
 );
 const actions = computed(() => [
   action(issues ? t('下载开票清单', 'Save as a workbook') : t('下载收票清单', 'Save as a workbook'), async () =>

@@ -1,6 +1,6 @@
 // What an issuer signs: the number of an invoice, its withdrawal, and the usual rate of VAT.
 import { type api, vatOperation } from '@sanquan/client';
-import { hasRules4, may, money, monthName, parseMoney, partyName, Problem, t } from '../../../frame';
+import { hasRules4, hasRules5, may, money, monthName, parseMoney, partyName, Problem, t } from '../../../frame';
 import { action, reasonField, sumAnswer, sumField, type Action } from '../../../shared/forms/form';
 import { rateField, vatOf } from '../../../shared/listings/vat';
 import { loadRecord, myId } from '../../../shared/records/records';
@@ -45,17 +45,23 @@ export const voidInvoice = (number: string) =>
     operations: ({ reason }) => [{ void_invoice: { number, reason } }],
   }));
 
+const unlessAbsent = (error: Error) =>
+  error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error);
+
 export const setUsualVat = () =>
   action(t('默认税率', 'Usual VAT rate'), async () => {
-    const stated = await loadRecord<api.VatRecord>(`vat/${myId()}`).catch((error) =>
-      error instanceof Problem && error.status === 404 ? undefined : Promise.reject(error),
-    );
+    const stated = await loadRecord<api.VatRecord>(`vat/${myId()}`).catch(unlessAbsent);
+    const rate = stated?.rates.at(-1)?.rate_basis_points;
+    const exemption =
+      rate === 0 && hasRules5()
+        ? await loadRecord<api.VatExemptionRecord>(`vat-exemption/${myId()}`).catch(unlessAbsent)
+        : undefined;
     return {
       note: t(
         '此后的手续费、分成及未注明税率的挂牌，均按此税率含税计算。',
         'From now on it is included in your fees, your shares and the listings that state no rate.',
       ),
-      fields: [rateField(stated?.rates.at(-1)?.rate_basis_points)],
+      fields: [rateField(rate, exemption && exemption.changed_ms.length % 2 === 1)],
       operations: (answers) => [vatOperation(vatOf(answers))],
     };
   });

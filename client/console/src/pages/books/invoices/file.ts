@@ -3,21 +3,25 @@ import { invoiceHeadings } from 'virtual:vocabulary';
 import { t, text } from '../../../frame';
 import { faultOf, isPlaceholder, isRoundedCode, plainCell, widthOf, type Row } from '../../../shared/sheets/cells';
 import type { Sheet } from '../../../shared/sheets/file';
+import { joinLines, linkRedInvoices, type TypedInvoice } from './lines';
 import { columnName, currenciesOf, readTotal, unreadColumns, withMoneyChosen, type Layout } from './total';
+import { cellSays, headingHas } from './unread-money';
 import { invoiceMonth, invoiceNumber, numberAdvice, upperCell } from './values';
-
-/** An empty text was not given. */
-export type TypedInvoice = Record<
-  'number' | 'customer' | 'issuer' | 'month' | 'sale' | 'total' | 'currency',
-  string
-> & {
-  place: string;
-  isCredit: boolean;
-};
 
 type Table = Sheet & Layout;
 
 const HEADER_ROWS_MAX = 30;
+const BLANK = {
+  number: '',
+  customer: '',
+  issuer: '',
+  month: '',
+  sale: '',
+  total: '',
+  currency: '',
+  isCredit: false,
+  isNegative: false,
+};
 export const TO_FILL = [
   { name: 'new_invoice_number', zh: '本次发票号码' },
   { name: 'new_invoice_total', zh: '本次价税合计' },
@@ -49,6 +53,9 @@ function tablesIn(sheets: Sheet[]): Table[] {
   });
   if (tables.some(isOurs)) return tables.filter(isOurs);
   if (tables.length === 1) return tables;
+  // The tax system's workbook lists the same invoices twice: by line, and as a whole.
+  const whole = tables.find(({ name }) => name === '发票基础信息');
+  if (whole) return [whole];
   throw new Error(
     t(
       '文件中须有且只有一张含“发票号码”和“购买方”两列的表。也可下载开票清单后填写。',
@@ -63,7 +70,7 @@ function cellAt({ columns }: Table, row: Row, field: string): string {
 }
 
 /** The invoice, or what is wrong with its row. */
-function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'place'> | string {
+function readRow(table: Table, row: Row, written: string): typeof BLANK | string {
   const cell = (field: string) => cellAt(table, row, field);
   const fault = Object.values(table.columns)
     .map((column) => faultOf(row, column))
@@ -92,7 +99,7 @@ function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'p
       `The row and its headings name two currencies, ${currency} and ${second}. Keep one.`,
     );
   const [isNegative, isNamedCredit] = [/^-./.test(total), /credit|红/i.test(cell('document'))];
-  if (isNegative && cell('document') && !isNamedCredit)
+  if (isNegative && /^(invoice|蓝字发票)$/.test(cell('document')))
     return t('只有红字发票的金额可以为负。', 'Only a credit note can be negative.');
   return {
     number,
@@ -102,30 +109,68 @@ function readRow(table: Table, row: Row, written: string): Omit<TypedInvoice, 'p
     sale: cell('sale'),
     currency,
     total: isNegative ? total.slice(1) : total,
-    isCredit: isNegative || isNamedCredit,
+    isNegative,
+    isCredit: [isNegative, isNamedCredit, cellSays(cell('positive'), 'no-words')].includes(true),
   };
 }
 
-const isCancelled = (table: Table, row: Row) =>
-  /^(void|cancelled|已?作废)$/i.test(cellAt(table, row, 'status')) ||
-  /^(y|yes|true|1|是|void|cancelled|已?作废)$/i.test(cellAt(table, row, 'void'));
+function stateOf(status: string, flag: string): TypedInvoice['state'] | undefined {
+  if (cellSays(flag, 'yes-words') || cellSays(flag, 'void-words')) return 'void';
+  if (flag && !cellSays(flag, 'no-words') && !cellSays(flag, 'valid-words')) return undefined;
+  return (['valid', 'partly', 'reversed', 'void'] as const).find(
+    (state) => !status || cellSays(status, `${state}-words`),
+  );
+}
 
-/** `unused` names the columns of another program's list that hold something and were not read. */
+function readLine(table: Table, row: Row, written: string): TypedInvoice | string {
+  const place = t(`${table.name} 第 ${row.number} 行：`, `${table.name}, row ${row.number}: `);
+  const [status, flag, reverses] = ['status', 'void', 'reverses'].map((field) => cellAt(table, row, field));
+  const [state, said] = [stateOf(status, flag), `${status} ${flag}`.trim()];
+  if (!state)
+    return (
+      place +
+      t(
+        `无法识别状态“${said}”。请改为 正常、已作废、已红冲-全额 或 已红冲-部分。`,
+        `The status “${said}” is unknown. Write valid, void, reversed or partly reversed.`,
+      )
+    );
+  const read = readRow(table, row, written);
+  // A void form may be blank, and only its number matters.
+  if (typeof read === 'string')
+    return state === 'void' ? { ...BLANK, number: written, place, state, reverses: '', rates: [] } : place + read;
+  const cells = row.cells.map((cell) => plainCell(cell));
+  const remarked = /(?:蓝字|对应正数发票).*?号码[^\d\n]*(\d+)/.exec(cells.join('\n'))?.[1] ?? '';
+  const rates = cells
+    .filter((_, at) => headingHas(table.header.cells[at], 'rate-words'))
+    .flatMap((cell) => (cellSays(cell, 'exempt-words') ? 'exempt' : (/^\d+%$/.exec(cell) ?? [])));
+  return { ...read, place, state, rates, reverses: read.isCredit ? upperCell(reverses) || remarked : '' };
+}
+
+/** `used` and `unused` name the columns of another program's list. */
 export function readInvoices(sheets: Sheet[]) {
-  const found = { invoices: [] as TypedInvoice[], faults: [] as string[], cancelled: 0, unused: [] as string[] };
+  const found = {
+    invoices: [] as TypedInvoice[],
+    faults: [] as string[],
+    used: [] as string[],
+    unused: [] as string[],
+  };
   for (const table of tablesIn(sheets)) {
-    const unread = new Set(isOurs(table) ? [] : table.rows.flatMap((row) => unreadColumns(table, row)));
-    found.unused.push(...[...unread].map((at) => columnName(table, at)));
+    const names = (columns: number[]) =>
+      isOurs(table) ? [] : [...new Set(columns)].map((at) => columnName(table, at));
+    found.used.push(...names(Object.values(table.columns).filter((at) => at >= 0)));
+    found.unused.push(...names(table.rows.flatMap((row) => unreadColumns(table, row))));
+    const lines: TypedInvoice[] = [];
     for (const row of table.rows) {
       const written = cellAt(table, row, 'number') || cellAt(table, row, 'paper');
       if (/^(|[合总小] ?计.*|total:?|备?注.*)$/i.test(written) || written === cellAt(table, table.header, 'number'))
         continue;
-      const place = t(`${table.name} 第 ${row.number} 行：`, `${table.name}, row ${row.number}: `);
-      const read = readRow(table, row, written);
-      if (isCancelled(table, row)) found.cancelled++;
-      else if (typeof read === 'string') found.faults.push(place + read);
-      else found.invoices.push({ ...read, place });
+      const read = readLine(table, row, written);
+      if (typeof read === 'string') found.faults.push(read);
+      else lines.push(read);
     }
+    // The tax system's sheet of lines gives each its own total.
+    found.invoices = found.invoices.concat(joinLines(lines, table.columns.line >= 0));
   }
+  linkRedInvoices(found.invoices);
   return found;
 }

@@ -2,7 +2,7 @@
 // A row without a total covers all that is open, so a sum that went unread would be recorded as quite another one.
 import { t } from '../../../frame';
 import { isPlaceholder, plainCell, type Row } from '../../../shared/sheets/cells';
-import { castsDoubt, currencyNamed, headingHas } from './unread-money';
+import { castsDoubt, cellSays, currencyNamed, headingHas } from './unread-money';
 
 /** A field that the table lacks has the column -1. */
 export interface Layout {
@@ -33,20 +33,31 @@ export const columnName = ({ header }: Layout, at: number) => plainCell(header.c
 export const unreadColumns = ({ columns }: Layout, { cells }: Row) =>
   [...cells.keys()].filter((at) => plainCell(cells[at]) && !Object.values(columns).includes(at));
 
-function addTax(net: string, tax: string): Reading {
-  const [first, second] = [net, tax].map((sum) => /^(-?)(\d+|\d{1,3}(?:,\d{3})+)(?:\.(\d+))?$/.exec(sum));
-  if (!first || !second || (first[1] !== second[1] && Number(tax) !== 0))
-    return {
-      fault: t(
-        '不含税金额和税额须同时填写，写作 1,250.00，且正负一致。',
-        'Give both the sum before VAT and the VAT, written as 1,250.00 and with the same sign.',
-      ),
-    };
-  const places = Math.max(...[first, second].map((parts) => parts[3]?.length ?? 0));
-  const scaled = ([, , whole, fraction = '']: string[]) =>
+/** Exact, and undefined unless each sum is written as -1,250.00 or 1250. */
+export function addSums(sums: string[]): string | undefined {
+  const read = sums.map((sum) => /^(-?(?:\d+|\d{1,3}(?:,\d{3})+))(?:\.(\d+))?$/.exec(sum) ?? []);
+  if (read.some((parts) => !parts.length)) return undefined;
+  const places = Math.max(...read.map((parts) => parts[2]?.length ?? 0));
+  const scaled = ([, whole, fraction = '']: string[]) =>
     BigInt(whole.replaceAll(',', '') + fraction.padEnd(places, '0'));
-  const digits = String(scaled(first) + scaled(second)).padStart(places + 1, '0');
-  return { total: first[1] + (places ? `${digits.slice(0, -places)}.${digits.slice(-places)}` : digits) };
+  const total = read.map(scaled).reduce((sum, one) => sum + one);
+  const digits = String(total)
+    .replace('-', '')
+    .padStart(places + 1, '0');
+  return (total < 0n ? '-' : '') + (places ? `${digits.slice(0, -places)}.${digits.slice(-places)}` : digits);
+}
+
+function addTax(net: string, written: string): Reading {
+  // An exempt invoice prints stars in place of its VAT.
+  const tax = written === '***' || cellSays(written, 'exempt-words') ? '0' : written;
+  const total = addSums([net, tax]);
+  if (total && (net.startsWith('-') === tax.startsWith('-') || Number(tax) === 0)) return { total };
+  return {
+    fault: t(
+      '不含税金额和税额须同时填写，写作 1,250.00，且正负一致。',
+      'Give both the sum before VAT and the VAT, written as 1,250.00 and with the same sign.',
+    ),
+  };
 }
 
 function doubtOfOtherMoney(layout: Layout, row: Row): string | undefined {

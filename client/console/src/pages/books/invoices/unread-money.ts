@@ -10,6 +10,14 @@ function mentions(text: string | undefined, word: string): boolean {
 export const headingHas = (heading: string | undefined, kind: string) =>
   (invoiceHeadings.get(kind) ?? []).some((word) => mentions(heading, word));
 
+/** Whether the whole cell is one of those words. */
+export const cellSays = (cell: string, kind: string) =>
+  (invoiceHeadings.get(kind) ?? []).includes(
+    plainCell(cell)
+      .toLowerCase()
+      .replace(/[ _()-]/g, ''),
+  );
+
 /** The code of the currency that a heading or a cell names; empty if it names none. */
 export function currencyNamed(text: string | undefined): string {
   const entry = invoiceHeadings.get('currency-words')?.find((one) => mentions(text, one.split('=')[0]));
