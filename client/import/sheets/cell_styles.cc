@@ -12,7 +12,12 @@ constexpr std::size_t kFormatCost = 1'024;
 }  // namespace
 
 Status CellStyles::add_format(unsigned id, std::string_view code, WorkbookBudget& budget) {
-    code = code.substr(0, kFormatCodeBytesMax);
+    std::size_t end = kFormatCodeBytesMax;
+    while (end > 0 && end < code.size() &&
+           (static_cast<unsigned char>(code[end]) & 0xC0U) == 0x80) {
+        --end;  // half a character would reach the cells
+    }
+    code = code.substr(0, end);
     SANQUAN_TRY(budget.spend_text(kFormatCost + (kFormatCostPerByte * code.size())));
     formats_.insert_or_assign(id, make_number_format(id, code));
     return {};

@@ -73,6 +73,8 @@ class SectionParser {
     void read_bracket(std::string_view inner) {
         if (inner.starts_with('$')) {  // [$€-407]
             literal_ += inner.substr(0, inner.find('-')).substr(1);
+        } else if (!inner.empty() && inner.find_first_not_of("hHmMsS") == std::string_view::npos) {
+            section_.is_elapsed = true;
         } else if (const auto end = inner.find_first_not_of("<>="); end > 0 && end < inner.size()) {
             section_.comparison = inner.substr(0, end);
             inner.remove_prefix(end);
@@ -82,11 +84,12 @@ class SectionParser {
 
     // General, an exponent and a fraction all stand for the stored value.
     bool take_word() {
-        const std::string start = upper_cell(code_.substr(0, 7));
-        const bool is_exponent = start.starts_with("E+") || start.starts_with("E-");
-        if (code_.front() == ' ') {
+        // upper_cell skips blanks and narrows wide letters. A word found behind those would be found for ever.
+        if (!is_one_of(code_.front(), "GgEe/")) {
             return false;
         }
+        const std::string start = upper_cell(code_.substr(0, 7));
+        const bool is_exponent = start.starts_with("E+") || start.starts_with("E-");
         if (start == "GENERAL" || code_.starts_with("G/通用格式")) {
             take(start == "GENERAL" ? start.size() : std::string_view("G/通用格式").size());
             begin_value();

@@ -26,6 +26,7 @@ struct FormatSection {
     bool is_scaled = false;
     bool is_date = false;
     bool is_time = false;
+    bool is_elapsed = false;  // [h], [m] or [s], which count on beyond a day
 };
 
 // At least one section, and at most four.

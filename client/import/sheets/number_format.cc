@@ -1,5 +1,6 @@
 #include "client/import/sheets/number_format.h"
 
+#include <fmt/core.h>
 #include <unicode/unistr.h>
 
 #include <algorithm>
@@ -18,6 +19,8 @@ namespace {
 
 constexpr double kLastSerialDay = 2'958'465;  // 9999-12-31
 constexpr std::size_t kEscapeBytes = 7;       // _x000D_
+// Under a format that shows no day, a smaller number is a sum of hours and not a moment in 1900.
+constexpr double kFirstTimestampDay = 367;
 
 // The currency of formats 5 to 8 depends on the reader's computer, so it says nothing.
 std::string_view built_in_code(unsigned id) {
@@ -28,7 +31,11 @@ std::string_view built_in_code(unsigned id) {
     if (id < kFirst.size()) {
         return kFirst.at(id);
     }
-    if ((id >= 18 && id <= 21) || (id >= 32 && id <= 35) || id == 55 || id == 56) {
+    if (id == 46) {
+        return "[h]:mm:ss";
+    }
+    if ((id >= 18 && id <= 21) || (id >= 32 && id <= 35) || id == 45 || id == 47 || id == 55 ||
+        id == 56) {
         return "h:mm";
     }
     if ((id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 50 && id <= 58)) {
@@ -118,6 +125,23 @@ SheetCell shown_number(double value, const FormatSection& section) {
     return cell;
 }
 
+bool is_duration(double days, const FormatSection& section) {
+    return section.is_elapsed
+               ? std::abs(days) <= kLastSerialDay
+               : section.is_time && !section.is_date && days >= 1 && days < kFirstTimestampDay;
+}
+
+// "36:00:00", or "00:01:02.500" if the format shows parts of a second.
+std::string duration_text(double days, const FormatSection& section) {
+    const std::int64_t per_second = section.shows_value ? 1'000 : 1;
+    const std::int64_t ticks =
+        std::llround(std::abs(days) * 86'400 * static_cast<double>(per_second));
+    const std::int64_t seconds = ticks / per_second;
+    return fmt::format("{}{:02}:{:02}:{:02}{}", days < 0 ? "-" : "", seconds / 3'600,
+                       seconds / 60 % 60, seconds % 60,
+                       section.shows_value ? fmt::format(".{:03}", ticks % per_second) : "");
+}
+
 // The UTF-16 unit of the escape that `text` begins with, or 0.
 char16_t escaped_unit(std::string_view text) {
     if (text.size() < kEscapeBytes || !text.starts_with("_x") || text[kEscapeBytes - 1] != '_') {
@@ -177,7 +201,9 @@ SheetCell make_number_cell(std::string_view stored, const NumberFormat& format,
     const bool is_day = value >= 0 && value <= kLastSerialDay;
     const FormatSection& section = section_for(value, format.for_numbers);
     SheetCell cell;
-    if (!section.is_date && !section.is_time) {
+    if (is_duration(value, section)) {
+        cell.text = duration_text(value, section);
+    } else if (!section.is_date && !section.is_time && !section.is_elapsed) {
         cell = shown_number(value, section);
     } else if (is_day) {
         cell.text = serial_date_text(value, counts_from_1904);

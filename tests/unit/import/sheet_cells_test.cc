@@ -46,6 +46,21 @@ TEST_CASE("an amount is the number that its author saw, or a mark", "[sheets]") 
     }
 }
 
+TEST_CASE("a duration does not become a date", "[sheets]") {
+    const auto shown = [](const char* stored, const char* code, unsigned id = 164) {
+        return make_number_cell(stored, make_number_format(id, code), false).text;
+    };
+    for (const char* code : {"[h]:mm:ss", "[HH]:MM", "[mm]:ss", "[s]", "[Red][h]", "h:mm"}) {
+        CHECK(shown("1.5", code) == "36:00:00");
+    }
+    CHECK(shown("500", "", 46) == "12000:00:00");
+    CHECK(shown("0.03125", "", 45) == "00:45:00");
+    CHECK(shown("-0.25", "[h]:mm") == "-06:00:00");
+    CHECK(shown("0.00390625", "[mm]:ss.0") == "00:05:37.500");
+    CHECK(shown("46357.5", "h:mm") == "2026-12-01 12:00:00");
+    CHECK(shown("1.5", "[Magenta]0.0") == "1.5");
+}
+
 TEST_CASE("only a mark refuses a cell, also in a result file", "[sheets]") {
     const SheetRow row = rows_of_csv("#1!,### notes,#MERGED(100)!").front();
     CHECK(check_cell(row, 0, {}));

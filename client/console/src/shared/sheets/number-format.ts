@@ -16,6 +16,7 @@ class Section {
   isForText = false;
   isDate = false;
   isTime = false;
+  isElapsed = false;
   followsPoint = false;
   /** Without a place after it, a comma divides by 1,000. */
   followsComma = false;
@@ -30,6 +31,7 @@ class Section {
   take(token: string): void {
     const condition = /^\[([<>=]+)([^\]]+)/.exec(token);
     if (condition) [this.comparison, this.bound] = [condition[1], Number(condition[2])];
+    else if (/^\[[hms]+\]/i.test(token)) this.isElapsed = true;
     else if (token.startsWith('[')) this.suffix += /^\[\$([^\]-]*)/.exec(token)?.[1] ?? '';
     else if (/^["\\!]/.test(token)) this.suffix += token[0] === '"' ? token.replaceAll('"', '') : token.slice(1);
     else if (/^(general|G\/通用格式|@)$/i.test(token)) {
@@ -80,10 +82,13 @@ export interface NumberFormat {
 const TOKENS = /"[^"]*"?|\[[^\]]*\]?|[\\!_*].?|general|G\/通用格式|(?:e[+-]|\/)[\d#?]*|./gisu;
 const CODE_CHARACTERS_MAX = 1024;
 const LAST_SERIAL_DAY = 2_958_465; // 9999-12-31
+/** Under a format that shows no day, a smaller number is a sum of hours and not a moment in 1900. */
+const FIRST_TIMESTAMP_DAY = 367;
 
 function builtInCode(id: number): string {
   const within = (first: number, last: number) => id >= first && id <= last;
-  if (within(18, 21) || within(32, 35) || within(55, 56)) return 'h:mm';
+  if (id === 46) return '[h]:mm:ss';
+  if (within(18, 21) || within(32, 35) || within(45, 47) || within(55, 56)) return 'h:mm';
   if (within(14, 22) || within(27, 36) || within(50, 58)) return 'y-m-d';
   return within(9, 10) ? '0%' : 'General';
 }
@@ -122,11 +127,26 @@ function sectionFor(value: number, sections: Section[]): Section {
   return sections.find(holds) ?? sections[sections.length - 1];
 }
 
+function isDuration(days: number, section: Section): boolean {
+  if (section.isElapsed) return Math.abs(days) <= LAST_SERIAL_DAY;
+  return section.isTime && !section.isDate && days >= 1 && days < FIRST_TIMESTAMP_DAY;
+}
+
+/** "36:00:00", or "00:01:02.500" if the format shows parts of a second. */
+function duration(days: number, { showsValue }: Section): string {
+  const seconds = Math.abs(days) * 86_400;
+  const milliseconds = showsValue ? Math.round(seconds * 1000) : Math.round(seconds) * 1000;
+  const hours = String(Math.floor(milliseconds / 3_600_000)).padStart(2, '0');
+  const rest = new Date(milliseconds % 3_600_000).toISOString().slice(13, showsValue ? 23 : 19);
+  return (days < 0 ? '-' : '') + hours + rest;
+}
+
 export function shownNumber(stored: string, format: NumberFormat, countsFrom1904: boolean): string {
   const value = Number(stored);
   if (!Number.isFinite(value)) return stored;
   const section = sectionFor(value, format.forNumbers);
-  if (section.isDate || section.isTime) {
+  if (isDuration(value, section)) return duration(value, section);
+  if (section.isDate || section.isTime || section.isElapsed) {
     if (value < 0 || value > LAST_SERIAL_DAY) return typed(value);
     const date = serialDate(value, countsFrom1904);
     return section.isDate || value >= 1 ? date : date.slice(11) || '00:00:00';
