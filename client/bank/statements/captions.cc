@@ -42,17 +42,21 @@ std::vector<std::pair<Measure, Pattern>> make_figure_patterns() {
         R"((?:\d+ ?笔[ ,|]*|\d+\|(?=\d+[.,]))?(?:¥|￥|\$|£|€|人民币|cny|rmb|usd)? ?([-+]?\d+(?:[,.']\d+| \d{3})*(?: ?dr\b)?)(?![\d/-]|[,.]\d| ?笔|年))";
     const std::string count = R"((\d+(?:,\d{3})*)(?!\d|[,.]\d|\|\d+\|))";
     const std::string when = " (?:ledger )?balance(?: (?:as of|as at|on) [^|:]*[|:])?";
-    const auto total = [&](const char* side, const char* english) {
-        return labelled(fmt::format("(?:总|合计){0}{1}|{0}{1}(?:合计|总计|累计|汇总|总){1}", side,
-                                    "(?:交易|发生)?(?:金额|额)?"),
+    // A side's short word must begin the label or follow "total", because 借贷合计 is not the total of 贷.
+    using SideWords = std::pair<const char*, const char*>;
+    const char* const all = "(?:合计|总计|累计|汇总|总)";
+    const auto total = [&](SideWords side, const char* english) {
+        return labelled(fmt::format("{2}(?:{0}|{1}){3}|(?:{0}|(?:^|[ |]|{2}){1}){3}{2}{3}",
+                                    side.first, side.second, all, "(?:交易|发生)?(?:金额|额)?"),
                         fmt::format("total {0}(?: amount)?|{0} total", english), money);
     };
-    const auto number = [&](const char* side, const char* english) {
-        return labelled(fmt::format("{}(?:交易|发生)?(?:合计|累计|总)?笔数", side),
+    const auto number = [&](SideWords side, const char* english) {
+        return labelled(fmt::format("(?:{0}|(?:^|[ |]|{2}){1})(?:交易|发生)?{2}?笔数", side.first,
+                                    side.second, all),
                         fmt::format("number of {0}|{0} count", english), count);
     };
-    const char* const in = "(?:贷方|收入|转入|存入)";
-    const char* const out = "(?:借方|支出|转出|支取)";
+    const SideWords in("贷方|收入|转入|存入", "(?:贷|贷记|收|收款|汇入)");
+    const SideWords out("借方|支出|转出|支取", "(?:借|借记|付|付款|汇出)");
     return {
         {Measure::kOpening, labelled("(?:期初|上期|起始)(?:账户)?(?:余额|结余)",
                                      "(?:opening|beginning|starting)" + when, money)},
@@ -63,9 +67,9 @@ std::vector<std::pair<Measure, Pattern>> make_figure_patterns() {
         {Measure::kCreditCount, number(in, "credits?")},
         {Measure::kDebitCount, number(out, "debits?")},
         {Measure::kCount,
-         labelled(
-             "(?:^|[ |])(?:(?:总|合计|汇总|交易){1,2}笔数|(?:总)?记录数|共(?= ?\\d+ ?(?:笔|条)))",
-             "number of transactions", count)},
+         labelled("(?:^|[ |])(?:(?:总|合计|累计|汇总|交易){1,2}笔数|(?:总)?记录数|共(?= ?\\d+ "
+                  "?(?:笔|条)))",
+                  "number of transactions", count)},
     };
 }
 
@@ -120,7 +124,8 @@ Caption read_caption(const imports::SheetRow& row, const imports::SheetRow* valu
     caption.days = period_in(text);
     for (const auto& [measure, pattern] : kFigures) {
         if (const auto found = pattern.find(text);
-            found && !mentions(text, {"本年", "月累计", "year to date"})) {
+            found &&
+            !mentions(text, {"本年", "年累计", "季累计", "度累计", "月累计", "year to date"})) {
             caption.figures.emplace_back(measure, found->at(1).text);
         }
     }
@@ -138,6 +143,7 @@ RowLabel label_of(const imports::SheetRow& row) {
         {RowLabel::kOther, Pattern("本(年|月|季)累计.*|本年合计|yeartodate|.{0,12}笔数(合计)?|"
                                    "count|第页(共页)?|page(of)?")},
         {RowLabel::kTotal, Pattern(".{0,12}(合计|总计|小计|共计|汇总)(金额|发生额|共)?(笔|条)?|("
+                                   "本期)?累计(金额|发生额)?|("
                                    "grand|sub|page|daily)?totals?|sum")}};
     for (std::size_t i = 0; i < std::min(row.cells.size(), kLabelColumnsMax); ++i) {
         const std::string key = word_key(row.cells[i].text);

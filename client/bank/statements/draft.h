@@ -60,7 +60,14 @@ struct Draft {
     std::vector<Figure> figures;
     Statement statement;  // without lines
     bool has_day_balances = false;
+};
+
+// What a reading took for granted, as far as it came.
+struct Guesses {
+    imports::ColumnReport columns;
+    std::size_t layouts = 1;  // how many choices of money columns there are
     bool has_negative_debits = false;
+    bool has_bare_codes = false;  // numbers stand for debit and credit, and nothing explains them
 };
 
 struct Reading {
@@ -68,12 +75,21 @@ struct Reading {
     Language language;
     // A minus in the debit column is either the bank's habit or a reversal. This takes the less likely meaning.
     bool doubts_signs = false;
+    std::size_t layout = 0;    // an index into rival_layouts
+    int side_of_code_one = 0;  // 0 takes the usual meaning
 };
+
+// Runs the steps below, for as many readings as it takes.
+Result<Statement> choose_reading(const std::vector<imports::Sheet>& sheets, const Reading& reading);
+
+// The refusal, followed by the columns that were used and left.
+Error with_columns(Error error, const imports::ColumnReport& columns, const Language& language);
 
 void widen_period(Statement& statement, const std::string& day);
 
 // Reads every sheet that has a statement's header.
-Result<Draft> read_draft(const std::vector<imports::Sheet>& sheets, const Reading& reading);
+Result<Draft> read_draft(const std::vector<imports::Sheet>& sheets, const Reading& reading,
+                         Guesses& guesses);
 
 // Leaves only one account in one currency.
 Status narrow_to_account(Draft& draft, const Reading& reading);

@@ -43,12 +43,16 @@ tl::unexpected<Error> refuse_header(const HeadedSheet& best, const Language& lan
     for (std::size_t i = 0; i < best.header.layout.header().cells.size(); ++i) {
         headings.append(i == 0 ? "" : ", ").append(excerpt(value_at(row, i)));
     }
-    return fail(Code::kBadRequest,
-                language.say("no column for {0}; row {1} has: {2}\nName the column with --columns "
-                             "{0}=HEADING, or by its number, as in --columns {0}=#3",
-                             "找不到对应的列：{0}；第 {1} 行为：{2}\n请用 --columns {0}=列名 "
-                             "指定，或按序号指定，如 --columns {0}=#3",
-                             best.header.layout.lacking(), row.number, headings));
+    const Error error{
+        Code::kBadRequest,
+        language.say("no column for {0}; row {1} has: {2}\nName the column with --columns "
+                     "{0}=HEADING, or by its number, as in --columns {0}=#3",
+                     "找不到对应的列：{0}；第 {1} 行为：{2}\n请用 --columns {0}=列名 "
+                     "指定，或按序号指定，如 --columns {0}=#3",
+                     best.header.layout.lacking(), row.number, headings)};
+    imports::ColumnReport columns = best.header.layout.report();
+    columns.unused.clear();  // the sentence has them all
+    return tl::unexpected(with_columns(error, columns, language));
 }
 
 }  // namespace

@@ -6,6 +6,7 @@
 
 #include "client/bank/statements/cells.h"
 #include "client/bank/statements/headings.h"
+#include "client/bank/statements/marks.h"
 
 namespace sanquan::bank::statements {
 namespace {
@@ -48,6 +49,8 @@ Result<ColumnChoices> read_column_choices(const std::vector<std::string>& typed,
     for (const std::string_view name : kFieldNames) {
         choices.emplace_back().name = name;
     }
+    choices.emplace_back().name = "credit_code";
+    choices.emplace_back().name = "debit_code";
     // A field may be named several times, as remarks are.
     const ColumnChoices none = choices;
     for (const std::string& one : typed) {
@@ -90,6 +93,9 @@ Layout::Layout(imports::SheetRow header, const ColumnChoices& choices)
             of(Field::kAmount).swap(of(Field::kDirection));
         }
     }
+    keep_candidates({Field::kAmount, Field::kCredit, Field::kDebit}, choices);
+    keep_candidates({Field::kBalance, Field::kDayBalance}, choices);
+    take_side_codes(choices);
     const bool has_sides = has(Field::kCredit) && has(Field::kDebit) && !is_amount_chosen;
     if (has_sides) {
         of(Field::kAmount).clear();
@@ -127,6 +133,41 @@ void Layout::take_choices(const ColumnChoices& choices) {
                 unmet_choice_ = choices[field].name;
             }
         }
+    }
+}
+
+void Layout::keep_candidates(std::initializer_list<Field> fields, const ColumnChoices& choices) {
+    if (std::ranges::all_of(fields, [&](Field field) {
+            return choices[static_cast<std::size_t>(field)].headings.empty();
+        })) {
+        for (const Field field : fields) {
+            candidates_.at(static_cast<std::size_t>(field)) = columns(field);
+        }
+    }
+}
+
+void Layout::take_side_codes(const ColumnChoices& choices) {
+    side_codes_ = read_legend(text(header_, Field::kDirection));
+    for (const auto& [choice, side] : {std::pair(kFieldCount, 1), std::pair(kFieldCount + 1, -1)}) {
+        for (const std::string& code : choices[choice].headings) {
+            side_codes_[code_key(code)] = side;
+            if (!has(Field::kDirection)) {
+                unmet_choice_ = "direction";
+            }
+        }
+    }
+}
+
+void Layout::replace(std::initializer_list<Field> fields,
+                     const std::map<Field, std::size_t>& choice) {
+    if (choice.empty()) {
+        return;
+    }
+    for (const Field field : fields) {
+        columns_.at(static_cast<std::size_t>(field)).clear();
+    }
+    for (const auto& [field, column] : choice) {
+        columns_.at(static_cast<std::size_t>(field)) = {column};
     }
 }
 

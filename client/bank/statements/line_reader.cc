@@ -7,6 +7,7 @@
 #include "client/bank/statements/marks.h"
 #include "client/import/sheets/cell_faults.h"
 #include "client/import/sheets/heading_parts.h"
+#include "client/support/pattern.h"
 
 namespace sanquan::bank::statements {
 namespace {
@@ -15,6 +16,31 @@ constexpr std::array kAmountFields = {Field::kAmount, Field::kCredit, Field::kDe
 constexpr std::size_t kDateDigits = 8;
 constexpr std::size_t kCardNumberDigits = 16;
 constexpr std::size_t kAccountDigitsMin = 6;
+// BOUND: a pattern recurses for each byte that it matches.
+constexpr std::size_t kPartyBytesMax = 400;
+
+// Takes "名称6222…", "6222…-名称" and "名称(6222…)" apart. A name may hold a date, and a letter may belong to the number.
+void split_joined_party(StatementLine& line) {
+    static const Pattern kLast(R"((.*?[^ (\[:,;|_-])([ (\[:,;|_-]*)([\d*]{9,})[)\]]?)");
+    static const Pattern kFirst(R"([(\[]?([\d*]{9,})([ )\]:,;|_-]*)([^\d*].*))");
+    if (line.name.size() > kPartyBytesMax || !has_digit(line.name)) {
+        return;
+    }
+    const auto first = kFirst.match(line.name);
+    const auto found = first ? first : kLast.match(line.name);
+    if (!found) {
+        return;
+    }
+    const std::string& name = found->at(first ? 3 : 1).text;
+    const std::string& number = found->at(first ? 1 : 3).text;
+    const char edge = first ? name.front() : name.back();
+    const bool is_apart = !is_ascii(edge) || edge == ')' || edge == '.' ||
+                          (!found->at(2).text.empty() && edge >= 'A');
+    if (is_apart && (line.account.empty() || line.account == number)) {
+        line.name = name;
+        line.account = number;
+    }
+}
 
 // Takes "6222…/名称" apart, in either order.
 void split_party(std::string text, StatementLine& line) {
@@ -27,6 +53,7 @@ void split_party(std::string text, StatementLine& line) {
             line.name.append(line.name.empty() ? "" : " ").append(word);
         }
     }
+    split_joined_party(line);
 }
 
 }  // namespace
@@ -34,7 +61,10 @@ void split_party(std::string text, StatementLine& line) {
 using imports::SheetRow;
 
 LineReader::LineReader(Layout layout, std::span<const SheetRow> rows, const Reading& reading)
-    : layout_(std::move(layout)), reading_(reading), decimal_sign_(reading.options.decimal_sign) {
+    : layout_(std::move(layout)),
+      reading_(reading),
+      decimal_sign_(reading.options.decimal_sign),
+      side_of_code_one_(reading.side_of_code_one) {
     for (const Field field : {Field::kDate, Field::kTime, Field::kValueDate}) {
         for (const std::size_t column : layout_.columns(field)) {
             const auto has_date = [&](const SheetRow& row) {
@@ -63,10 +93,12 @@ void LineReader::learn_habits(const SheetRow& row) {
             decimal_sign_ = imports::decimal_sign_of(WrittenMoney(layout_.text(row, field)).number);
         }
     }
-    // Banks number debit and credit as 0 and 1, or as 1 and 2.
-    if (const std::string code = layout_.text(row, Field::kDirection);
-        (code == "0" || code == "2") && has_party(row)) {
-        side_of_code_one_ = code == "0" ? 1 : -1;
+    if (const std::string code = layout_.text(row, Field::kDirection); is_bare_code(code)) {
+        has_bare_codes_ = true;
+        // Most banks number debit and credit as 0 and 1, or as 1 and 2.
+        if (code != "1" && has_party(row) && reading_.side_of_code_one == 0) {
+            side_of_code_one_ = code == "0" ? 1 : -1;
+        }
     }
     const bool is_single = layout_.has(Field::kAmount);
     const WrittenMoney written(layout_.text(row, is_single ? Field::kAmount : Field::kDebit));
@@ -156,6 +188,12 @@ bool LineReader::has_party(const SheetRow& row) const {
                                [&](Field field) { return !layout_.text(row, field).empty(); });
 }
 
+// Only balances can prove that such numbers were understood.
+bool LineReader::is_bare_code(const std::string& word) const {
+    return layout_.has(Field::kBalance) && layout_.side_codes().empty() &&
+           (word == "0" || word == "1" || word == "2");
+}
+
 int LineReader::stated_side(const SheetRow& row) const {
     if (!layout_.has(Field::kDirection) ||
         layout_.columns(Field::kDirection).front() >= row.cells.size()) {
@@ -163,8 +201,11 @@ int LineReader::stated_side(const SheetRow& row) const {
     }
     const std::string word =
         imports::plain_cell(row.cells[layout_.columns(Field::kDirection).front()].text);
-    // Only balances can prove that the numbers were understood.
-    if (layout_.has(Field::kBalance) && (word == "0" || word == "1" || word == "2")) {
+    if (const auto code = layout_.side_codes().find(code_key(word));
+        code != layout_.side_codes().end()) {
+        return code->second;
+    }
+    if (is_bare_code(word)) {
         return word == "1" ? side_of_code_one_ : -side_of_code_one_;
     }
     return side_of(word);
@@ -201,12 +242,15 @@ Status LineReader::read_amount(const SheetRow& row, Entry& entry) const {
     }
     if (side == 0 && written != 0 && !has_signed_amounts_) {
         if (layout_.has(Field::kDirection)) {
-            return refuse(row, layout_.columns(Field::kDirection).front(),
-                          {Code::kBadRequest,
-                           language.say("neither debit nor credit; write 借 or 贷, or name another "
-                                        "column with --columns direction=HEADING",
-                                        "无法判断借贷方向；请填写“借”或“贷”，或用 --columns "
-                                        "direction=列名 指定其他列")});
+            return refuse(
+                row, layout_.columns(Field::kDirection).front(),
+                {Code::kBadRequest,
+                 language.say(
+                     "neither debit nor credit; say what the bank's codes mean, as in --columns "
+                     "credit_code=1,debit_code=2, or name another column with --columns "
+                     "direction=HEADING",
+                     "无法判断借贷方向；请说明银行的收入和支出代码，如 --columns "
+                     "credit_code=1,debit_code=2，或用 --columns direction=列名 指定其他列")});
         }
         if (!layout_.text(row, Field::kAmount).starts_with('+') &&
             !says_reversal(entry.line.remark)) {

@@ -23,6 +23,7 @@ class LineReader {
     [[nodiscard]] const Layout& layout() const { return layout_; }
     [[nodiscard]] char decimal_sign() const { return decimal_sign_; }
     [[nodiscard]] bool has_negative_debits() const { return has_negative_debits_; }
+    [[nodiscard]] bool has_bare_codes() const { return has_bare_codes_; }
 
     // Empty for a row without a date.
     [[nodiscard]] Result<std::string> day(const imports::SheetRow& row) const;
@@ -39,6 +40,7 @@ class LineReader {
 
   private:
     void learn_habits(const imports::SheetRow& row);
+    [[nodiscard]] bool is_bare_code(const std::string& word) const;
     [[nodiscard]] bool is_own(const imports::SheetRow& row, Field field, const Scope& scope) const;
     [[nodiscard]] Result<std::string> remark(const imports::SheetRow& row) const;
     Status read_amount(const imports::SheetRow& row, Entry& entry) const;
@@ -53,8 +55,9 @@ class LineReader {
     std::vector<std::pair<std::size_t, imports::DateColumn>> dates_;
     char decimal_sign_;
     std::ptrdiff_t signed_debit_votes_ = 0;
-    int side_of_code_one_ = 0;
+    int side_of_code_one_;
     bool has_negative_debits_ = false;
+    bool has_bare_codes_ = false;
     bool has_signed_amounts_ = false;
     bool keeps_long_numbers_ = false;
 };

@@ -7,6 +7,7 @@
 #include "client/bank/statements/cells.h"
 #include "client/bank/statements/layout.h"
 #include "client/import/sheets/heading_parts.h"
+#include "client/support/pattern.h"
 
 namespace sanquan::bank::statements {
 namespace {
@@ -65,6 +66,40 @@ int side_of(std::string_view word) {
         return 1;
     }
     return word == "-" || std::ranges::count(kOut, key) > 0 ? -1 : 0;
+}
+
+std::string code_key(std::string_view code) {
+    std::string key = imports::upper_cell(code);
+    return key.erase(0, std::min(key.find_first_not_of('0'), key.size() - 1));
+}
+
+std::map<std::string, int> read_legend(std::string_view heading) {
+    static const Pattern kWord("[0-9]+|[a-z]+|[^ -~]+");
+    const std::size_t start = heading.find_first_of("([:0123456789");
+    std::string note = plain_words(excerpt(heading.substr(std::min(start, heading.size()))));
+    for (const std::string_view filler : {"、", "表示", "代表", "为", "—", "】"}) {
+        while (erase_word(note, filler)) {
+        }
+    }
+    const auto words = kWord.find_all(note);
+    std::map<std::string, int> codes;
+    for (std::size_t i = 0; i + 1 < words.size(); i += 2) {
+        std::string code = words[i][0].text;
+        std::string meaning = words[i + 1][0].text;
+        if (code.size() > meaning.size() || has_digit(meaning)) {
+            code.swap(meaning);
+        }
+        // "(借/贷)" and "(Dr/Cr)" name the sides, and explain no code.
+        const bool is_code = has_digit(code) || (code.size() <= 2 && meaning.size() > code.size());
+        if (is_code && side_of(meaning) != 0) {
+            codes[code_key(code)] = side_of(meaning);
+        }
+    }
+    const auto has_side = [&](int side) {
+        return std::ranges::any_of(codes, [&](const auto& code) { return code.second == side; });
+    };
+    // "(C/D 贷/借)" pairs its words in another way.
+    return has_side(1) && has_side(-1) ? codes : std::map<std::string, int>();
 }
 
 Posting posting_of(std::string_view status) {

@@ -1,6 +1,8 @@
 // The words with which banks say what kind of line this is.
 #pragma once
 
+#include <map>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -10,6 +12,12 @@ namespace sanquan::bank::statements {
 
 // 1 for money that comes in, -1 for money that goes out, and 0 for any other word.
 int side_of(std::string_view word);
+
+// A code in capitals, without the leading zeros that a spreadsheet drops.
+std::string code_key(std::string_view code);
+
+// The side of each code that a heading explains, as 借贷标志(1收2付) and "D/C (debit=0, credit=1)" do.
+std::map<std::string, int> read_legend(std::string_view heading);
 
 Posting posting_of(std::string_view status);
 

@@ -10,6 +10,7 @@
 #include "client/bank/statements/draft.h"
 #include "client/bank/statements/header_search.h"
 #include "client/bank/statements/line_reader.h"
+#include "client/bank/statements/money_columns.h"
 
 namespace sanquan::bank::statements {
 namespace {
@@ -23,8 +24,8 @@ constexpr std::int64_t kTurnoverMax = 1'000'000'000'000'000'000;
 
 class SheetScan {
   public:
-    SheetScan(const ColumnChoices& choices, const Reading& reading)
-        : choices_(choices), reading_(reading) {}
+    SheetScan(const ColumnChoices& choices, const Reading& reading, Guesses& guesses)
+        : choices_(choices), reading_(reading), guesses_(guesses) {}
 
     Status scan(const HeadedSheet& headed, bool is_named) {
         const std::span<const SheetRow> rows = headed.sheet->rows;
@@ -32,8 +33,7 @@ class SheetScan {
         scope_ = {};
         layouts_ = 0;
         last_day_.clear();
-        reader_.emplace(headed.header.layout, rows.subspan(headed.row + headed.header.height),
-                        reading_);
+        begin_layout(headed.header.layout, rows.subspan(headed.row + headed.header.height));
         SANQUAN_TRY(walk(rows.first(headed.row), &SheetScan::take_caption));
         place_.row = rows[headed.row].number;
         SANQUAN_TRY(placed(begin_page()));
@@ -43,6 +43,20 @@ class SheetScan {
     Draft take_draft() { return std::move(draft_); }
 
   private:
+    void begin_layout(const Layout& layout, std::span<const SheetRow> rows) {
+        headed_layout_ = layout;
+        const std::vector<Layout> rivals = rival_layouts(layout, rows);
+        const LineReader& reader =
+            reader_.emplace(rivals[std::min(reading_.layout, rivals.size() - 1)], rows, reading_);
+        guesses_.columns = reader.layout().report();
+        guesses_.layouts = std::max(guesses_.layouts, rivals.size());
+        guesses_.has_negative_debits = guesses_.has_negative_debits || reader.has_negative_debits();
+        guesses_.has_bare_codes = guesses_.has_bare_codes || reader.has_bare_codes();
+        if (draft_.statement.columns.used.empty()) {
+            draft_.statement.columns = guesses_.columns;
+        }
+    }
+
     // A step that reads several rows takes all but the last off `rest_`.
     Status walk(std::span<const SheetRow> rows, Status (SheetScan::*step)(const SheetRow&)) {
         for (rest_ = rows; !rest_.empty(); rest_ = rest_.subspan(1)) {
@@ -83,24 +97,23 @@ class SheetScan {
             }
         }
         draft_.has_day_balances = draft_.has_day_balances || layout.has(Field::kDayBalance);
-        draft_.has_negative_debits = draft_.has_negative_debits || reader_->has_negative_debits();
         begins_page_ = true;
         return {};
     }
 
-    Status take_header(Header header) {
+    Status take_header(const Header& header) {
         rest_ = rest_.subspan(header.height - 1);
         // A header right below another is its translation.
         const bool is_translation =
-            begins_page_ && header.layout.field_count() <= reader_->layout().field_count();
-        if (!is_translation && !header.layout.has_same_columns(reader_->layout())) {
+            begins_page_ && header.layout.field_count() <= headed_layout_.field_count();
+        if (!is_translation && !header.layout.has_same_columns(headed_layout_)) {
             if (++layouts_ > kLayoutsPerSheetMax) {
                 return fail(
                     Code::kBadRequest,
                     reading_.language.say("the sheet has too many different headers; split it",
                                           "工作表中不同的表头过多，请拆分"));
             }
-            reader_.emplace(std::move(header.layout), rest_.subspan(1), reading_);
+            begin_layout(header.layout, rest_.subspan(1));
         }
         return begin_page();
     }
@@ -113,8 +126,8 @@ class SheetScan {
             return take_line(row, day);
         }
         if (!is_dated && !has_figure(row)) {
-            if (Header header = read_header(rest_, choices_); header.is_complete()) {
-                return take_header(std::move(header));
+            if (const Header header = read_header(rest_, choices_); header.is_complete()) {
+                return take_header(header);
             }
         }
         const RowLabel label = label_of(row);
@@ -276,7 +289,9 @@ class SheetScan {
 
     const ColumnChoices& choices_;
     const Reading& reading_;
+    Guesses& guesses_;
     Draft draft_;
+    Layout headed_layout_;  // as the headings alone give it
     std::optional<LineReader> reader_;
     std::span<const SheetRow> rest_;
     StatementLine place_;
@@ -291,17 +306,17 @@ class SheetScan {
 
 }  // namespace
 
-Result<Draft> read_draft(const std::vector<imports::Sheet>& sheets, const Reading& reading) {
+Result<Draft> read_draft(const std::vector<imports::Sheet>& sheets, const Reading& reading,
+                         Guesses& guesses) {
     SANQUAN_TRY_ASSIGN(const auto choices,
                        read_column_choices(reading.options.columns, reading.language));
     std::vector<std::string> notes;
     SANQUAN_TRY_ASSIGN(const auto headed, find_headed_sheets(sheets, choices, reading, notes));
-    SheetScan scan(choices, reading);
+    SheetScan scan(choices, reading, guesses);
     for (const HeadedSheet& one : headed) {
         SANQUAN_TRY(scan.scan(one, headed.size() > 1));
     }
     Draft draft = scan.take_draft();
-    draft.statement.columns = headed.front().header.layout.report();
     draft.statement.notes.insert(draft.statement.notes.begin(), notes.begin(), notes.end());
     return draft;
 }
