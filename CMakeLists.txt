@@ -18,6 +18,7 @@ option(SANQUAN_FUZZ "Build the libFuzzer targets (clang only)" OFF)
 list(APPEND CMAKE_MODULE_PATH ${PROJECT_SOURCE_DIR}/cmake)
 include(SanquanBuild)
 include(SanquanDependencies)
+include(SanquanMendBeast)
 include(SanquanQuickBuild)
 
 add_subdirectory(ledger)

@@ -10,13 +10,15 @@ import time
 from network import Failure, Network, expect
 
 
-def send(node, line, *fields):
+def send(node, line, *fields, trickle=b""):
     """The answer to a request head, as a file. Reading raises when the connection ends without close_notify."""
     context = ssl.SSLContext(ssl.PROTOCOL_TLS_CLIENT)
     context.check_hostname, context.verify_mode = False, ssl.CERT_NONE
     context.options &= ~ssl.OP_IGNORE_UNEXPECTED_EOF
     with context.wrap_socket(socket.create_connection(node.address("client"), 30), suppress_ragged_eofs=False) as tls:
         tls.sendall("\r\n".join([f"{line} HTTP/1.1", "Host: node.test", *fields, "", ""]).encode())
+        for byte in trickle:  # each in a record of its own, which the node reads alone
+            tls.sendall(bytes([byte]))
         return tls.makefile("rb")
 
 
@@ -37,6 +39,8 @@ def http_standards(bin_dir):
             expect(f"{line!r} is dated now: {date}",
                    date and before <= email.utils.parsedate_to_datetime(date).timestamp() <= time.time())
         read_head(send(node, "POST /v1/transactions", "Expect: 100-Continue", "Content-Length: 1"), 100)
+        read_head(send(node, "POST /v1/transactions", "Content-Type: application/json", "Transfer-Encoding: chunked",
+                       trickle=b"0\r\n\r\n"), 400)
         for wish, is_chinese in (("en;q=0.3, zh-CN;q=0.9", True), ("ZH-CN", True), ("fr, zh ;q=0.1", True), ("zh;q=0", False),
                                  ("zh;q=0.5,en", False), ("en, zh", False), (",;=,", False)):
             text = send(node, "GET /v1/nothing", f"Accept-Language: {wish}", "Connection: close").read().decode()

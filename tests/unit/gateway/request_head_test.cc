@@ -32,6 +32,19 @@ TEST_CASE("a body takes no room before it arrives", "[gateway][head]") {
     CHECK(parser.is_done());
 }
 
+TEST_CASE("an empty chunked body may arrive byte by byte", "[gateway][head]") {
+    boost::beast::http::request_parser<GrowingBody> parser;
+    boost::system::error_code error;
+    std::string unread;
+    for (const char byte :
+         std::string_view("POST / HTTP/1.1\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n")) {
+        unread += byte;
+        unread.erase(0, parser.put(boost::asio::buffer(unread), error));
+    }
+    CHECK_FALSE(error);
+    CHECK(parser.is_done());
+}
+
 TEST_CASE("ordinary request heads are read", "[gateway][head]") {
     const auto head = parse_request_head(
         "POST /v1/transactions?wait=final HTTP/1.1\r\nHost: localhost:1\r\n"
