@@ -161,6 +161,9 @@ function(sanquan_protobuf target)
   add_dependencies(${target} ${target}_sources)
   sanquan_headers(${target} pure)
   sanquan_unite(${target})
+  if(SANQUAN_FUZZ) # with the fuzzer's counters, clang takes many minutes to optimise this one unit
+    sanquan_unoptimised(${target})
+  endif()
   # protoc gives two tables the same name in every file.
   set_target_properties(${target} PROPERTIES UNITY_BUILD_BATCH_SIZE 0 UNITY_BUILD_UNIQUE_ID SANQUAN_FILE UNITY_BUILD_CODE_BEFORE_INCLUDE [[
 #include <google/protobuf/generated_message_reflection.h>

@@ -11,3 +11,6 @@ sanquan_library(
   DEPENDS sanquan_support
   PRIVATE_DEPENDS CURL::libcurl OpenSSL::SSL Threads::Threads
   HEADERS hot)
+if(SANQUAN_FUZZ) # otherwise a fuzzer spends its time on the branches of <regex>
+  set_source_files_properties(pattern.cc PROPERTIES COMPILE_OPTIONS "-O1;-fno-sanitize=fuzzer-no-link,undefined")
+endif()

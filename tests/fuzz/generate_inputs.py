@@ -57,8 +57,20 @@ def messages(rng):
     return with_damage(rng, committed("transaction", "block", "genesis", "peer", "voucher"))
 
 
+def workbooks(rng):
+    return with_damage(rng, committed("xls"))
+
+
+def statements(rng):
+    return with_damage(rng, committed("statement"))
+
+
+def requests(rng):
+    return with_damage(rng, committed("request", "connection"))
+
+
 def main():
-    for generate in (keys, certificates, json, messages):
+    for generate in (keys, certificates, json, messages, workbooks, statements, requests):
         folder = Path(sys.argv[1], generate.__name__)
         folder.mkdir(parents=True, exist_ok=True)
         for stale in folder.glob("*.input"):
