@@ -51,6 +51,10 @@ const char* chat_advice(const Language& language, std::int64_t code) {
         case 410'100:
             return language.say("the robot is busy or gets too many messages",
                                 "机器人繁忙或已被限流");
+        case 90'030:
+            return language.say(
+                "your allowance of DingTalk messages is used up; raise it there, or use e-mail",
+                "钉钉消息额度已用完，请在钉钉中扩容，或改用邮件通知");
         case 310'000:
             return language.say(
                 "check --secret-file, this machine's clock and the robot's security settings",
@@ -61,30 +65,52 @@ const char* chat_advice(const Language& language, std::int64_t code) {
     }
 }
 
-// Both services refuse with status 200, so only `errcode` tells.
-Status check_chat_answer(const Language& language, unsigned status, const std::string& body) {
-    boost::json::error_code error;
-    const auto answer = boost::json::parse(body, error);
-    const auto* code = answer.find_pointer("/errcode", error);
-    if (status != 200 || code == nullptr || !code->is_int64()) {
-        return fail(
-            Code::kIo,
-            language.say("the answer (HTTP {0}) is not a robot's; check --webhook",
-                         "收到的应答（HTTP {0}）并非来自群机器人；请检查 --webhook 地址", status));
+Status check_chat_answer(const Language& language, const WebhookAnswer& answer) {
+    if (answer.status != 200 || !answer.robot_code) {
+        return fail(Code::kIo,
+                    language.say("the answer (HTTP {0}) is not a robot's; check --webhook",
+                                 "收到的应答（HTTP {0}）并非来自群机器人；请检查 --webhook 地址",
+                                 answer.status));
     }
-    const std::int64_t number = code->get_int64();
+    const std::int64_t number = *answer.robot_code;
     if (number == 0) {
         return {};
     }
     const bool is_content_refused = number >= 430'101 && number <= 430'104;
     return fail(is_content_refused ? Code::kBadText : Code::kIo,
                 language.say("the robot refused the message with error {0} ({1}); {2}",
-                             "机器人拒收消息，错误码 {0}（{1}）；{2}", number,
-                             visible(member_text(answer.get_object(), "errmsg")),
+                             "机器人拒收消息，错误码 {0}（{1}）；{2}", number, answer.robot_message,
                              chat_advice(language, number)));
 }
 
 }  // namespace
+
+std::string WebhookAnswer::text() const {
+    constexpr std::size_t kShownBytesMax = 300;
+    return fmt::format("HTTP {}{}{}", status, body.empty() ? "" : " ",
+                       leading_characters(body, kShownBytesMax));
+}
+
+Result<WebhookAnswer> post_to_webhook(Curl& curl, const CurlRequest& request) {
+    WebhookAnswer answer;
+    const auto keep = [&answer](ByteView piece) {
+        answer.body.append(piece.substr(0, kChatAnswerBytesMax - answer.body.size()));
+        return Status();
+    };
+    const auto status = curl.perform(request, {.on_data = keep});
+    if (!status) {
+        return fail(Code::kIo, "webhook: " + status.error().context);
+    }
+    answer.status = *status;
+    boost::json::error_code error;
+    const auto document = boost::json::parse(answer.body, error);
+    if (const auto* code = document.find_pointer("/errcode", error);
+        code != nullptr && code->is_int64()) {
+        answer.robot_code = code->get_int64();
+        answer.robot_message = visible(member_text(document.get_object(), "errmsg"));
+    }
+    return answer;
+}
 
 ChatMessage pack_chat_message(ChatService service, const NoticeStyle& style, WatchEvents events) {
     const std::size_t bytes_max =
@@ -106,17 +132,17 @@ ChatMessage pack_chat_message(ChatService service, const NoticeStyle& style, Wat
 ChatRobot::ChatRobot(ChatService service, CurlRequest request, Bytes secret)
     : service_(service), request_(std::move(request)), secret_(std::move(secret)) {}
 
-Result<std::size_t> ChatRobot::tell(const NoticeStyle& style, WatchEvents events) {
+Result<Handover> ChatRobot::tell(const NoticeStyle& style, WatchEvents events) {
     const ChatMessage message = pack_chat_message(service_, style, events);
-    Status posted = post(style, message.text);
+    auto posted = post(style, message.text);
     if (!posted && posted.error().code == Code::kBadText) {
         posted = post(style, chat_text(make_bare_notice(style, events.first(message.events))));
     }
     SANQUAN_TRY(posted);
-    return message.events;
+    return Handover{message.events, *posted};
 }
 
-Status ChatRobot::post(const Language& language, const std::string& text) {
+Result<std::string> ChatRobot::post(const Language& language, const std::string& text) {
     std::this_thread::sleep_until(next_post_);
     const std::string body = boost::json::serialize(
         boost::json::object{{"msgtype", "text"}, {"text", boost::json::object{{"content", text}}}});
@@ -124,17 +150,11 @@ Status ChatRobot::post(const Language& language, const std::string& text) {
     request.url = secret_.empty() ? request_.url : signed_chat_url(request_.url, secret_);
     request.headers = {"Content-Type: application/json; charset=utf-8"};
     request.body = body;
-    std::string answer;
-    const auto keep = [&answer](ByteView piece) {
-        answer.append(piece.substr(0, kChatAnswerBytesMax - answer.size()));
-        return Status();
-    };
-    const auto status = curl_.perform(request, {.on_data = keep});
+    const auto answer = post_to_webhook(curl_, request);
     next_post_ = std::chrono::steady_clock::now() + kChatMessageGap;
-    if (!status) {
-        return fail(Code::kIo, "webhook: " + status.error().context);
-    }
-    return check_chat_answer(language, *status, answer);
+    SANQUAN_TRY(answer);
+    SANQUAN_TRY(check_chat_answer(language, *answer));
+    return answer->text();
 }
 
 }  // namespace sanquan::notices

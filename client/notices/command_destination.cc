@@ -56,9 +56,9 @@ Status run_with_event(const std::string& command, std::chrono::seconds timeout,
 }  // namespace
 
 Destination make_command_destination(const std::string& command, std::chrono::seconds timeout) {
-    return [command, timeout](WatchEvents events) -> Result<std::size_t> {
+    return [command, timeout](WatchEvents events) -> Result<Handover> {
         SANQUAN_TRY(run_with_event(command, timeout, events.front().get_object()));
-        return 1U;
+        return Handover{1, "exit 0"};
     };
 }
 

@@ -25,11 +25,14 @@ struct DestinationFlags {
     [[nodiscard]] bool is_for_people() const { return format != "json" || !mail_to.empty(); }
 };
 
-// Makes one attempt, and returns how many of the first events it has delivered. The caller retries after any failure.
-using Destination = std::function<Result<std::size_t>(WatchEvents events)>;
+// Makes one attempt. The caller retries after any failure.
+using Destination = std::function<Result<Handover>(WatchEvents events)>;
 
 // Without any flag, the destination takes each event and does nothing. kBadRequest, kIo.
 Result<Destination> open_destination(const DestinationFlags& flags, const NoticeStyle& style);
+
+// Sends one event of the type "test", and returns the receiver's answer. kIo, also if only one mailbox refuses; kBadRequest.
+Result<std::string> send_test_notice(const DestinationFlags& flags, const Language& language);
 
 // Posts each event with an HMAC and expects a 2xx status, or tells a chat robot. kBadRequest (URL, secret), kIo.
 Result<Destination> open_webhook(const DestinationFlags& flags, const NoticeStyle& style);

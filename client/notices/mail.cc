@@ -122,20 +122,20 @@ std::string Mailer::compose(const MailRecipients& to, const Notice& notice) cons
         head, encoded_subject(notice.subject), encoded_mail_body(notice.body));
 }
 
-Status Mailer::send(const MailRecipients& to, const Notice& notice,
-                    const std::stop_token& stop) const {
-    return send_by_smtp(server, from, to.addresses, compose(to, notice), stop);
+Status Mailer::send(const MailRecipients& to, const Notice& notice, const std::stop_token& stop,
+                    SmtpReplies* replies) const {
+    return send_by_smtp(server, from, to.addresses, compose(to, notice), stop, replies);
 }
 
 Status Mailer::send_events(const MailRecipients& to, const NoticeStyle& style, WatchEvents events,
-                           const std::stop_token& stop) const {
+                           const std::stop_token& stop, SmtpReplies* replies) const {
     const auto send_with_link = [&](Notice notice) {
         if (!to.stop_link.empty()) {
             notice.body +=
                 style.say("\n\nTo get no more of these mails, open this link:\n{0}",
                           "\n\n如不再需要此类邮件，请打开以下链接退订：\n{0}", to.stop_link);
         }
-        return send(to, notice, stop);
+        return send(to, notice, stop, replies);
     };
     const Status sent = send_with_link(make_notice(style, events));
     return sent || sent.error().code != Code::kBadText

@@ -32,10 +32,10 @@ struct Mailer {
     // The message as RFC 5322 has it.
     [[nodiscard]] std::string compose(const MailRecipients& to, const Notice& notice) const;
     // Both fail as send_by_smtp does.
-    Status send(const MailRecipients& to, const Notice& notice,
-                const std::stop_token& stop = {}) const;
+    Status send(const MailRecipients& to, const Notice& notice, const std::stop_token& stop = {},
+                SmtpReplies* replies = nullptr) const;
     Status send_events(const MailRecipients& to, const NoticeStyle& style, WatchEvents events,
-                       const std::stop_token& stop = {}) const;
+                       const std::stop_token& stop = {}, SmtpReplies* replies = nullptr) const;
 };
 
 // kBadRequest, kIo.

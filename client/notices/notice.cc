@@ -23,6 +23,9 @@ Urgency urgency_of(const boost::json::value& event) {
 }
 
 std::string notice_subject(const Language& language, WatchEvents events) {
+    if (member_text(events.front().get_object(), "type") == "test") {
+        return language.say("[Sanquan] Test notice", "【三权 Sanquan】测试通知");
+    }
     switch (urgency_of(*std::ranges::max_element(events, {}, urgency_of))) {
         case Urgency::kReminder:
             return language.say("[Sanquan] Reminder: your silence will soon count as acceptance",

@@ -3,6 +3,7 @@
 
 #include <boost/json/value.hpp>
 #include <cstddef>
+#include <map>
 #include <span>
 #include <string>
 #include <string_view>
@@ -24,6 +25,14 @@ struct NoticeStyle : Language {
 struct Notice {
     std::string subject;  // it holds no text from the ledger
     std::string body;
+};
+
+// What a receiver has taken.
+struct Handover {
+    std::size_t events = 1;   // from the front
+    std::string answer = {};  // in the receiver's words
+    std::map<std::string, std::string> refused =
+        {};  // the mailboxes that did not get them, each with the reason
 };
 
 // The link to a page such as "desk".

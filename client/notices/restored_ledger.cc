@@ -20,6 +20,12 @@ bool is_after_block(const boost::json::object& event, std::uint64_t kept) {
            height_in_id(member_text(event, "data.id")) > kept;
 }
 
+void drop_void_events(boost::json::array& events, std::uint64_t kept) {
+    const auto lost = std::ranges::remove_if(
+        events, [&](const auto& event) { return is_after_block(event.get_object(), kept); });
+    events.erase(lost.begin(), lost.end());
+}
+
 void move_back(JournalPosition& position, std::uint64_t kept) {
     // Pages that were half read are read again.
     position = {std::min(position.height, kept), ""};
@@ -69,9 +75,10 @@ void resume_after(const Session& session, std::uint64_t kept, WatchState& state)
     state.waiting.clear();
     state.reminders.clear();
     state.waiting_height = 0;
-    const auto void_events = std::ranges::remove_if(
-        state.outbox, [&](const auto& event) { return is_after_block(event.get_object(), kept); });
-    state.outbox.erase(void_events.begin(), void_events.end());
+    drop_void_events(state.outbox, kept);
+    for (auto& held : state.held_mail) {
+        drop_void_events(held.second, kept);
+    }
     state.outbox.push_back(boost::json::object{
         {"id", "restore/" + std::to_string(state.restores.size())},
         {"type", "restore"},

@@ -64,23 +64,33 @@ Result<WatchState> load_watch_state(const std::filesystem::path& file, const std
     state.reminders = member_object(saved, "reminders");
     state.nodes = std::move(saved["nodes"].get_object());
     state.outbox = std::move(saved["outbox"].get_array());
+    for (const auto& held : member_object(saved, "held_mail")) {
+        if (const auto* events = held.value().if_array();
+            events != nullptr && std::ranges::all_of(*events, &boost::json::value::is_object)) {
+            state.held_mail[std::string(held.key())] = *events;
+        }
+    }
     return state;
 }
 
 Status save_watch_state(const std::filesystem::path& file, const WatchState& state) {
-    const boost::json::object saved{{"reader", state.reader},
-                                    {"position", client::position_text(state.position)},
-                                    {"restores", boost::json::value_from(state.restores)},
-                                    {"alerts_cursor", state.alerts_cursor},
-                                    {"payments_height", std::to_string(state.payments.height)},
-                                    {"payments_cursor", state.payments.cursor},
-                                    {"orders_height", std::to_string(state.orders.height)},
-                                    {"orders_cursor", state.orders.cursor},
-                                    {"waiting_height", std::to_string(state.waiting_height)},
-                                    {"waiting", state.waiting},
-                                    {"reminders", state.reminders},
-                                    {"nodes", state.nodes},
-                                    {"outbox", state.outbox}};
+    boost::json::object saved{{"reader", state.reader},
+                              {"position", client::position_text(state.position)},
+                              {"restores", boost::json::value_from(state.restores)},
+                              {"alerts_cursor", state.alerts_cursor},
+                              {"payments_height", std::to_string(state.payments.height)},
+                              {"payments_cursor", state.payments.cursor},
+                              {"orders_height", std::to_string(state.orders.height)},
+                              {"orders_cursor", state.orders.cursor},
+                              {"waiting_height", std::to_string(state.waiting_height)},
+                              {"waiting", state.waiting},
+                              {"reminders", state.reminders},
+                              {"nodes", state.nodes},
+                              {"outbox", state.outbox}};
+    auto& held = saved["held_mail"].emplace_object();
+    for (const auto& [address, events] : state.held_mail) {
+        held[address] = events;
+    }
     return save_private_json(file, saved);
 }
 

@@ -5,6 +5,7 @@
 #include <boost/json/object.hpp>
 #include <cstdint>
 #include <filesystem>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -35,6 +36,8 @@ struct WatchState {
     boost::json::object reminders;  // by id: when to remind of it
     boost::json::object nodes;      // by name: {condition, height, since_ms}
     boost::json::array outbox;      // events that are not delivered yet
+    std::map<std::string, boost::json::array>
+        held_mail;  // by mailbox: events that only the others got
 
     bool operator==(const WatchState&) const = default;
 };

@@ -8,9 +8,11 @@
 #include "client/lib/lost_history.h"
 #include "client/notices/destination.h"
 #include "client/notices/early_warnings.h"
+#include "client/notices/held_mail.h"
 #include "client/notices/restored_ledger.h"
 #include "client/support/directory.h"
 #include "client/support/reader.h"
+#include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 #include "ledger/crypto/digest.h"
@@ -40,11 +42,12 @@ class Watcher {
           state_(std::move(state)),
           saved_(state_) {}
 
-    Status run() {
+    Status run(const NoticeStyle& style) {
         SANQUAN_TRY_ASSIGN(const auto nodes, session_.all_nodes());
         SANQUAN_TRY_ASSIGN(ledger_, open_ledger(session_, flags_.as));
         SANQUAN_TRY(check_saved_position());
         for (unsigned failures = 0;;) {
+            retry_held_mail(style);
             SANQUAN_TRY(deliver_outbox());
             if (flags_.node_health) {
                 hooks_.note_health(nodes, state_);
@@ -59,7 +62,7 @@ class Watcher {
             if (!has_more) {
                 pause_after(has_more.error(), std::chrono::seconds(flags_.interval_seconds));
             } else if (!*has_more && flags_.once) {
-                return {};
+                return check_held_mail();
             } else if (!*has_more) {
                 std::this_thread::sleep_for(std::chrono::seconds(flags_.interval_seconds));
             }
@@ -69,6 +72,26 @@ class Watcher {
   private:
     [[nodiscard]] bool is_last_attempt(unsigned attempt) const {
         return flags_.once && attempt >= kAttemptsOnce;
+    }
+
+    void retry_held_mail(const NoticeStyle& style) {
+        if (std::chrono::steady_clock::now() >= held_mail_due_) {
+            send_held_mail(session_, flags_, style, state_);
+            held_mail_due_ = std::chrono::steady_clock::now() + kLongestBackOff;
+        }
+    }
+
+    // Another list of recipients has another file of progress, unless the command names this one.
+    [[nodiscard]] Status check_held_mail() const {
+        if (state_.held_mail.empty()) {
+            return {};
+        }
+        return fail(Code::kIo,
+                    session_.say("mail for {0} is kept for the next run; if that mailbox is "
+                                 "closed, take it out of --mail-to and give --state {1}",
+                                 "发给 {0} 的邮件已保留，下次运行时重试；如该邮箱已停用，请将其从 "
+                                 "--mail-to 中删除，并加上 --state {1}",
+                                 state_.held_mail.begin()->first, shell_word(flags_.state)));
     }
 
     void pause_after(const Error& error, std::chrono::seconds pause) const {
@@ -99,7 +122,7 @@ class Watcher {
         return {};
     }
 
-    Result<std::size_t> hand_over() const {
+    Result<Handover> hand_over() const {
         const Wait wait("waiting for the receiver to take an event", "正在等待接收方接收事件");
         return destination_(WatchEvents(state_.outbox.data(), state_.outbox.size()));
     }
@@ -110,7 +133,8 @@ class Watcher {
         for (unsigned attempt = 1;; ++attempt) {
             auto delivered = hand_over();
             if (delivered) {
-                return delivered;
+                hold_refused_mail(session_, *delivered, state_);
+                return delivered->events;
             }
             SANQUAN_TRY(save());
             if (is_last_attempt(attempt)) {
@@ -147,6 +171,7 @@ class Watcher {
     WatchState state_;
     WatchState saved_;
     std::chrono::steady_clock::time_point saved_at_;
+    std::chrono::steady_clock::time_point held_mail_due_;
 };
 
 // Each destination has its own file, so a trial on the terminal takes no events away from a webhook.
@@ -192,7 +217,7 @@ Status run_watcher(Session& session, const WatchFlags& flags, const WatchHooks& 
                                  "正在监测，按 Ctrl-C 停止。进度保存在 {0}", chosen.state));
     }
     return Watcher(session, hooks, std::move(chosen), std::move(destination), std::move(state))
-        .run();
+        .run(style);
 }
 
 }  // namespace sanquan::notices

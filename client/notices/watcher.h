@@ -16,6 +16,7 @@ namespace sanquan::notices {
 struct WatchFlags : WatchFeeds, DestinationFlags {
     bool node_health = false;
     std::string state;
+    bool test = false;
     bool once = false;
     std::optional<std::uint64_t> resume_after;
     unsigned interval_seconds = 5;

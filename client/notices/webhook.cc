@@ -18,9 +18,8 @@ namespace {
 constexpr std::size_t kSecretBytesMin = 16;
 constexpr std::size_t kSecretBytesMax = 4'096;
 
-// SECURITY: messages leave out the URL, which often holds a token.
-Status post_event(Curl& curl, CurlRequest request, const Bytes& secret,
-                  const boost::json::object& event) {
+Result<Handover> post_event(const Language& language, Curl& curl, CurlRequest request,
+                            const Bytes& secret, const boost::json::object& event) {
     const std::string body = boost::json::serialize(event);
     const std::string timestamp = std::to_string(std::time(nullptr));
     request.body = body;
@@ -28,13 +27,19 @@ Status post_event(Curl& curl, CurlRequest request, const Bytes& secret,
         "Content-Type: application/json", "Sanquan-Event-Id: " + visible(member_text(event, "id")),
         "Sanquan-Timestamp: " + timestamp,
         "Sanquan-Signature: sha256=" + to_hex(keyed_sha256(secret, timestamp + '.' + body))};
-    const auto status = curl.perform(request);
-    if (!status) {
-        return fail(Code::kIo, "webhook: " + status.error().context);
+    SANQUAN_TRY_ASSIGN(const auto answer, post_to_webhook(curl, request));
+    if (answer.status / 100 != 2) {
+        return fail(Code::kIo, "the webhook answered HTTP " + std::to_string(answer.status));
     }
-    return *status / 100 == 2
-               ? Status()
-               : fail(Code::kIo, "the webhook answered HTTP " + std::to_string(*status));
+    if (answer.robot_code.value_or(0) != 0) {
+        return fail(Code::kIo,
+                    language.say("the webhook refused the event with error {0} ({1}); for a chat "
+                                 "robot, give --format wecom or --format dingtalk",
+                                 "回调地址拒收事件，错误码 {0}（{1}）；群机器人请加 --format wecom "
+                                 "或 --format dingtalk",
+                                 *answer.robot_code, answer.robot_message));
+    }
+    return Handover{1, answer.text()};
 }
 
 Result<Destination> open_chat_robot(const DestinationFlags& flags, const NoticeStyle& style,
@@ -78,11 +83,10 @@ Result<Destination> open_webhook(const DestinationFlags& flags, const NoticeStyl
         return fail(Code::kBadRequest,
                     "the secret needs at least 16 bytes; make one with `openssl rand -hex 32`");
     }
-    return Destination([curl = std::make_shared<Curl>(), request,
-                        secret](WatchEvents events) -> Result<std::size_t> {
-        SANQUAN_TRY(post_event(*curl, request, secret, events.front().get_object()));
-        return 1U;
-    });
+    return Destination(
+        [curl = std::make_shared<Curl>(), request, secret, style](WatchEvents events) {
+            return post_event(style, *curl, request, secret, events.front().get_object());
+        });
 }
 
 }  // namespace sanquan::notices

@@ -113,6 +113,41 @@ def check_mail(company: Company, server: MailServer) -> None:
     expect("it may ask", json.loads(company.watch("--state", state, "--remind", "--json").stdout)["type"] == "reminder")
 
 
+def check_mailboxes(company: Company, server: MailServer) -> None:
+    sound, full, gone = "sound@x.invalid", "full@x.invalid", "gone@x.invalid"
+
+    def watch(*words: str | Path) -> subprocess.CompletedProcess[str]:
+        return company.watch("--mail-from", "ledger@x.invalid", "--state", company.folder / "boxes.json", "--smtp",
+                             f"smtp://{server.address}", "--smtp-ca-file", server.certificate, "--mail-to", *words)
+
+    def counts() -> list[int]:
+        return [len(server.texts_for(address)) for address in (sound, full, gone)]
+
+    server.refusals = {full: "452 over quota", gone: "550 no such mailbox"}
+    done = watch(gone, sound, full)
+    expect(f"refused mailboxes are named: {done}", done.returncode == 1 and f"{gone} (550 no such" in done.stderr)
+    expect("and stop nobody else", counts() == [1, 0, 0])
+    del server.refusals[full]
+    expect("one that recovers gets its mail, and nobody gets it twice", watch(gone, sound, full).returncode == 1 and counts() == [1, 1, 0])
+    expect("one that is taken out is forgotten", watch(sound, full).returncode == 0 and counts() == [1, 1, 0])
+    expect("a test shows the answer", json.loads(watch(sound, "--test", "--json").stdout)["answer"] == "250 queued")
+    expect(f"the greeting has a full name: {server.greeting}", "." in server.greeting)
+    done = watch(sound, gone, "--test")
+    expect(f"a test fails for one mailbox: {done}", done.returncode == 1 and f"{gone}: 550" in done.stderr)
+    for server.mechanisms, said in (("GSSAPI", "no login by password"), ("GSSAPI CRAM-MD5", "250 queued")):
+        done = watch(sound, "--test", "--smtp-login-file", company.folder / "login")
+        expect(f"{server.mechanisms}: {done}", said in done.stdout + done.stderr)
+
+
+def check_robot_refusals(company: Company) -> None:
+    robot, secret = Robot(310_000, 90_030), company.folder / "long.secret"
+    secret.write_text("SEC" * 8)
+    with robot.running():
+        for form, code, said in (("json", 1, "--format dingtalk"), ("dingtalk", 1, "allowance"), ("dingtalk", 0, "as asked")):
+            done = company.watch("--test", "--webhook", f"http://{robot.address}/", "--secret-file", secret, "--format", form)
+            expect(f"it says {said}: {done}", done.returncode == code and said in done.stdout + done.stderr)
+
+
 def check_complaint(company: Company, server: MailServer) -> None:
     play = company.play
     play.command("trade", "complain", "--order", company.order, "--reason", "empty", "--evidence", digest("x"), "--as", company.id)
@@ -229,8 +264,9 @@ def notices(bin_dir: Path) -> None:
         network.start(network.validators)
         company, server = Company(network), MailServer(network.directory)
         with server.running(), ThreadPoolExecutor() as pool:
-            chats = [pool.submit(check, company) for check in (check_wecom, check_dingtalk)]
+            chats = [pool.submit(check, company) for check in (check_wecom, check_dingtalk, check_robot_refusals)]
             check_mail(company, server)
+            check_mailboxes(company, server)
             for chat in chats:
                 chat.result()
             check_portal(company, server)

@@ -46,6 +46,8 @@ class MailServer(Receiver):
         self.context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
         self.context.load_cert_chain(self.certificate, key)
         self.tls, self.spam, self.is_busy, self.deferred = "starttls", "", False, 0
+        self.greeting, self.mechanisms = "", "GSSAPI NTLM PLAIN"
+        self.refusals: dict[str, str] = {}  # by recipient
         self.logins: list[bytes] = []
         self.mails: list[tuple[list[str], EmailMessage]] = []
 
@@ -84,7 +86,8 @@ class MailSession(socketserver.StreamRequestHandler):
         recipients = []
         while line := self.rfile.readline().decode().strip():
             if line.startswith("EHLO"):
-                self.say("250-mail\r\n" + "250-STARTTLS\r\n" * (self.server.tls == "starttls") + "250 AUTH PLAIN")
+                self.server.greeting = line
+                self.say("250-mail\r\n" + "250-STARTTLS\r\n" * (self.server.tls == "starttls") + f"250 AUTH {self.server.mechanisms}")
             elif line == "STARTTLS":
                 self.say("220 go on")
                 self.secure()
@@ -98,6 +101,8 @@ class MailSession(socketserver.StreamRequestHandler):
                 while (part := self.rfile.readline()) not in (b".\r\n", b""):
                     content += part
                 self.say(self.server.take(recipients, content))
+            elif refusal := self.server.refusals.get(line.removeprefix("RCPT TO:").strip("<>")):
+                self.say(refusal)
             else:
                 if line.startswith("RCPT TO:"):
                     recipients.append(line.removeprefix("RCPT TO:").strip("<>"))
@@ -125,7 +130,7 @@ class RobotRequest(http.server.BaseHTTPRequestHandler):
     def do_POST(self) -> None:
         message = json.loads(self.rfile.read(int(self.headers["Content-Length"])))
         query = dict(urllib.parse.parse_qsl(self.path.partition("?")[2]))
-        self.server.posts.append(Post(time.monotonic(), query, message[message["msgtype"]]["content"]))
+        self.server.posts.append(Post(time.monotonic(), query, message["text"]["content"] if "msgtype" in message else ""))
         self.send_response_only(200)
         self.end_headers()
         self.wfile.write(json.dumps({"errcode": next(self.server.errors, 0), "errmsg": "as asked"}).encode())

@@ -12,6 +12,13 @@ namespace sanquan::cli {
 namespace {
 
 Status run_watch(Context& context, const notices::WatchFlags& flags) {
+    if (flags.test) {
+        SANQUAN_TRY_ASSIGN(const auto answer, notices::send_test_notice(flags, context));
+        show(context, boost::json::object{{"sent", true}, {"answer", answer}},
+             context.say("The receiver took the test notice, and answered: {0}",
+                         "接收方已接收测试通知，应答为：{0}", answer));
+        return {};
+    }
     const auto print = [&](const boost::json::object& event) {
         show(context, event,
              paint(context, 'b', visible(member_text(event, "id"))) + "  " +
@@ -85,6 +92,8 @@ void add_watch_command(Subcommand& app, Context& context) {
     });
     add_destination_options(*watch, *flags);
     watch->add_options({
+        {"--test", &flags->test, "Send one test notice, show the receiver's answer, and exit",
+         "发送一条测试通知，显示接收方的应答后退出"},
         {"--state", &flags->state, "File that saves progress (default: in the profile)",
          "保存进度的文件（默认位于配置目录）"},
         {"--once", &flags->once, "Deliver what is new, then exit", "推送完新事件后退出"},

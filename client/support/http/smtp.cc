@@ -1,7 +1,11 @@
 #include "client/support/http/smtp.h"
 
 #include <curl/curl.h>
+#include <unistd.h>
 
+#include <algorithm>
+#include <array>
+#include <cctype>
 #include <memory>
 
 #include "client/support/http/system_authorities.h"
@@ -9,10 +13,18 @@
 namespace sanquan::inline support {
 namespace {
 
+constexpr std::size_t kSmtpLineBytesMax = 512;
+// libcurl tries only one of the mechanisms that it may use, and would prefer GSSAPI, which takes no password.
+constexpr const char* kUsualLogins = "AUTH=PLAIN;AUTH=LOGIN";
+constexpr const char* kOtherLogins = "AUTH=CRAM-MD5;AUTH=DIGEST-MD5;AUTH=NTLM";
+
 struct SmtpExchange {
     std::string_view unsent;
     std::stop_token stop;
-    std::string refusal = {};  // only the reply's number, because its text may name the recipient
+    SmtpReplies replies = {};
+    std::string recipient = {};  // whom the last command named
+    bool has_tried_login = false;
+    bool has_quit = false;
 };
 
 std::size_t give_mail_bytes(char* buffer, std::size_t size, std::size_t count, void* exchange) {
@@ -22,12 +34,25 @@ std::size_t give_mail_bytes(char* buffer, std::size_t size, std::size_t count, v
     return given;
 }
 
-std::size_t note_smtp_reply(char* buffer, std::size_t size, std::size_t count, void* exchange) {
-    const std::string_view line(buffer, size * count);
-    if (line.find_first_not_of("0123456789") == 3 && line.front() >= '4') {
-        static_cast<SmtpExchange*>(exchange)->refusal = line.substr(0, 3);
+// libcurl tells only through its trace which recipient was refused.
+int note_smtp_line(CURL*, curl_infotype type, char* text, std::size_t size, void* noted) {
+    constexpr std::string_view kRecipient = "RCPT TO:<";
+    SmtpExchange& exchange = *static_cast<SmtpExchange*>(noted);
+    std::string_view line(text, std::min(size, kSmtpLineBytesMax));
+    line = line.substr(0, line.find_first_of("\r\n"));
+    if (type == CURLINFO_HEADER_OUT) {
+        exchange.has_quit = line == "QUIT";
+        exchange.has_tried_login = exchange.has_tried_login || line.starts_with("AUTH ");
+        exchange.recipient = line.starts_with(kRecipient)
+                                 ? line.substr(0, line.rfind('>')).substr(kRecipient.size())
+                                 : "";
+    } else if (type == CURLINFO_HEADER_IN && !exchange.has_quit) {
+        exchange.replies.last = line;
+        if (!exchange.recipient.empty() && !line.starts_with('2')) {
+            exchange.replies.refused.emplace(exchange.recipient, line);
+        }
     }
-    return line.size();
+    return 0;
 }
 
 int must_smtp_stop(void* exchange, curl_off_t, curl_off_t, curl_off_t, curl_off_t) {
@@ -51,17 +76,26 @@ bool is_local_relay(const SmtpServer& server) {
            (host == "127.0.0.1" || host == "[::1]" || host == "localhost");
 }
 
-}  // namespace
-
-bool is_smtp_url(const std::string& url) {
-    return (url.starts_with("smtp://") || url.starts_with("smtps://")) && !smtp_host(url).empty();
+// libcurl greets with the URL's path, or else with the machine's short name, which strict servers refuse.
+std::string url_with_greeting(std::string url, const std::string& sender) {
+    url.erase(url.find_last_not_of('/') + 1);
+    if (std::ranges::count(url, '/') > 2) {
+        return url;
+    }
+    std::array<char, 256> own{};
+    ::gethostname(own.data(), own.size() - 1);
+    std::string name = own.data();
+    std::erase_if(
+        name, [](unsigned char one) { return std::isalnum(one) == 0 && one != '.' && one != '-'; });
+    if (name.find('.') == std::string::npos) {
+        name.append(name.empty() ? "" : ".").append(sender, sender.find('@') + 1);
+    }
+    return url.append("/").append(name);
 }
 
-Status send_by_smtp(const SmtpServer& server, const std::string& sender,
-                    const std::vector<std::string>& recipients, std::string_view message,
-                    const std::stop_token& stop) {
-    // The handle says QUIT when it goes, so what its callbacks use must outlive it.
-    SmtpExchange exchange{message, stop};
+CURLcode talk_smtp(const SmtpServer& server, const std::string& sender,
+                   const std::vector<std::string>& recipients, const char* logins,
+                   SmtpExchange& exchange) {
     std::unique_ptr<curl_slist, void (*)(curl_slist*)> list(nullptr, &curl_slist_free_all);
     for (const std::string& recipient : recipients) {
         list.reset(curl_slist_append(list.release(), recipient.c_str()));
@@ -71,7 +105,7 @@ Status send_by_smtp(const SmtpServer& server, const std::string& sender,
     const auto set = [&](CURLoption option, auto value) {
         outcome = outcome == CURLE_OK ? curl_easy_setopt(easy.get(), option, value) : outcome;
     };
-    set(CURLOPT_URL, server.url.c_str());
+    set(CURLOPT_URL, url_with_greeting(server.url, sender).c_str());
     set(CURLOPT_PROTOCOLS_STR, "smtp,smtps");
     set(CURLOPT_PROXY, "");
     set(CURLOPT_USE_SSL,
@@ -86,29 +120,57 @@ Status send_by_smtp(const SmtpServer& server, const std::string& sender,
     if (!server.user.empty()) {
         set(CURLOPT_USERNAME, server.user.c_str());
         set(CURLOPT_PASSWORD, server.password.c_str());
+        set(CURLOPT_LOGIN_OPTIONS, logins);
     }
     set(CURLOPT_NOSIGNAL, 1L);
     set(CURLOPT_TIMEOUT, static_cast<long>(server.timeout.count()));
     set(CURLOPT_SERVER_RESPONSE_TIMEOUT, static_cast<long>(server.timeout.count()));
     set(CURLOPT_MAIL_FROM, sender.c_str());
     set(CURLOPT_MAIL_RCPT, list.get());
+    set(CURLOPT_MAIL_RCPT_ALLLOWFAILS, 1L);  // as libcurl spells it before 8.2
     set(CURLOPT_UPLOAD, 1L);
     set(CURLOPT_READFUNCTION, &give_mail_bytes);
     set(CURLOPT_READDATA, &exchange);
-    set(CURLOPT_HEADERFUNCTION, &note_smtp_reply);
-    set(CURLOPT_HEADERDATA, &exchange);
+    set(CURLOPT_DEBUGFUNCTION, &note_smtp_line);
+    set(CURLOPT_DEBUGDATA, &exchange);
+    set(CURLOPT_VERBOSE, 1L);
     set(CURLOPT_XFERINFOFUNCTION, &must_smtp_stop);
     set(CURLOPT_XFERINFODATA, &exchange);
     set(CURLOPT_NOPROGRESS, 0L);
-    outcome = outcome == CURLE_OK ? curl_easy_perform(easy.get()) : outcome;
+    return outcome == CURLE_OK ? curl_easy_perform(easy.get()) : outcome;
+}
+
+}  // namespace
+
+bool is_smtp_url(const std::string& url) {
+    return (url.starts_with("smtp://") || url.starts_with("smtps://")) && !smtp_host(url).empty();
+}
+
+Status send_by_smtp(const SmtpServer& server, const std::string& sender,
+                    const std::vector<std::string>& recipients, std::string_view message,
+                    const std::stop_token& stop, SmtpReplies* replies) {
+    SmtpExchange exchange{message, stop};
+    CURLcode outcome = talk_smtp(server, sender, recipients, kUsualLogins, exchange);
+    const auto lacks_login = [&] {
+        return outcome == CURLE_LOGIN_DENIED && !exchange.has_tried_login;
+    };
+    if (lacks_login()) {
+        exchange = {message, stop};
+        outcome = talk_smtp(server, sender, recipients, kOtherLogins, exchange);
+    }
+    if (replies != nullptr) {
+        *replies = exchange.replies;
+    }
     if (outcome == CURLE_OK) {
         return {};
     }
-    std::string why = std::string("SMTP: ").append(curl_easy_strerror(outcome));
-    if (!exchange.refusal.empty()) {
-        why.append("; the server answered ").append(exchange.refusal);
+    std::string why = std::string("SMTP: ").append(
+        lacks_login() ? "the server offers no login by password" : curl_easy_strerror(outcome));
+    const std::string number = exchange.replies.last.substr(0, 3);
+    if (number >= "400" && number.find_first_not_of("0123456789") == std::string::npos) {
+        why.append("; the server answered ").append(number);
     }
-    const bool is_content_refused = exchange.unsent.empty() && exchange.refusal.starts_with('5');
+    const bool is_content_refused = exchange.unsent.empty() && number.starts_with('5');
     return fail(is_content_refused ? Code::kBadText : Code::kUnreachable, why);
 }
 
