@@ -37,11 +37,36 @@ json::value yaml_scalar(const YAML::Node& node) {
     if (const bool is_plain = node.Tag() == "?"; is_plain) {
         json::error_code error;
         json::value parsed = json::parse(imports::forms::lower_case(node.Scalar()), error);
-        if (!error && (parsed.is_number() || parsed.is_bool())) {
+        const bool loses_digits =
+            parsed.is_double() && node.Scalar().find_first_of(".eE") == std::string::npos;
+        if (!error && !loses_digits && (parsed.is_number() || parsed.is_bool())) {
             return parsed;
         }
     }
     return json::string(node.Scalar());
+}
+
+// A string's value stays as it is written, also if it looks like a number, as 1.10 and 12e3 do.
+void keep_written_strings(const YAML::Node& node, json::object& members) {
+    if (member_text(members, "type") != "string" &&
+        member_text(member_object(members, "schema"), "type") != "string") {
+        return;
+    }
+    const auto keep = [&](const YAML::Node& written, json::value& value) {
+        if (written.IsScalar() && value.is_number()) {
+            value = json::string(written.Scalar());
+        }
+    };
+    for (const char* key : {"example", "x-example", "examples", "default", "const", "enum"}) {
+        if (const YAML::Node written = node[key]; written.IsDefined()) {
+            keep(written, members[key]);
+            auto* list = written.IsSequence() ? members[key].if_array() : nullptr;
+            for (std::size_t at = 0; list != nullptr && at < std::min(list->size(), written.size());
+                 ++at) {
+                keep(written[at], (*list)[at]);
+            }
+        }
+    }
 }
 
 // YAML's "<<" names one mapping or several, whose members count unless the object has its own.
@@ -86,6 +111,7 @@ Result<json::value> yaml_value(const YAML::Node& node, std::size_t depth, std::s
             members[key] = std::move(value);
         }
     }
+    keep_written_strings(node, members);
     return json::value(std::move(members));
 }
 

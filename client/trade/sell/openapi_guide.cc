@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <array>
 #include <boost/json/serialize.hpp>
+#include <cmath>
 #include <cstddef>
 #include <map>
 #include <ranges>
@@ -91,6 +92,23 @@ std::set<std::string> required_fields(const OpenApiNode& schema) {
     return names;
 }
 
+// What joins the values of a list. It is empty if each value is sent under the name again.
+std::string_view list_separator(const OpenApiNode& parameter) {
+    const bool is_swagger = !parameter.child("schema").exists();
+    const std::string style = parameter.text(is_swagger ? "collectionFormat" : "style");
+    const bool is_form =
+        !is_swagger && parameter.text("in") == "query" && (style.empty() || style == "form");
+    const bool repeats = is_form ? parameter.text("explode") != "false"
+                                 : parameter.is("explode") && parameter.text("in") == "query";
+    if (repeats || style == "multi" || parameter.text("in").empty()) {
+        return "";
+    }
+    if (style == "spaceDelimited" || style == "ssv" || style == "tsv") {
+        return style == "tsv" ? "\t" : " ";
+    }
+    return style.starts_with("pipe") ? "|" : ",";
+}
+
 class GuideWriter {
   public:
     explicit GuideWriter(const InnerWords& inner) : inner_(inner) {}
@@ -100,8 +118,12 @@ class GuideWriter {
             node.is("readOnly")) {
             return;
         }
+        const auto contents = node.members("content");
+        const OpenApiNode media = contents.empty() ? node : node.at(contents.front()->value());
+        const bool is_json = !contents.empty() && contents.front()->key().ends_with("json");
+        const std::string_view separator = list_separator(node);
         // Swagger 2 and the fields of a body have no schema apart from themselves.
-        const OpenApiNode schema = node.child("schema").exists() ? node.child("schema") : node;
+        const OpenApiNode schema = media.child("schema").exists() ? media.child("schema") : media;
         const OpenApiNode item = schema.child("items").exists() ? schema.child("items") : schema;
         shown.type = inner_.public_text(type_words(schema), kGuideValueBytesMax);
         shown.description = inner_.public_text(
@@ -110,11 +132,10 @@ class GuideWriter {
         if (!names_a_secret(shown.name) && schema.text("format") != "password") {
             shown.usual = value_text(schema.value("default"));
             for (const json::value* example :
-                 {&stated_example(node), &stated_example(schema),
+                 {&stated_example(node), &stated_example(media), &stated_example(schema),
                   shown.is_required ? &allowed_value(item) : &stated_example(item)}) {
-                if (const auto* list = example->if_array(); shown.example.empty()) {
-                    shown.example =
-                        value_text(list != nullptr && !list->empty() ? list->front() : *example);
+                if (shown.example.empty()) {
+                    shown.example = is_json ? json_text(*example) : list_text(*example, separator);
                 }
             }
             for (const auto* choice : item.items("enum")) {
@@ -162,6 +183,28 @@ class GuideWriter {
 
     [[nodiscard]] std::string value_text(const json::value& value) const {
         const std::string written = scalar_text(value);
+        // Beyond 64 bits, the JSON parser has rounded the written digits away.
+        const bool is_rounded = value.is_double() && std::abs(value.get_double()) >= 0x1p63;
+        return is_showable(written) && !is_rounded ? written : "";
+    }
+
+    [[nodiscard]] std::string list_text(const json::value& value,
+                                        std::string_view separator) const {
+        if (!value.is_array()) {
+            return value_text(value);
+        }
+        std::vector<std::string> parts;
+        for (const json::value& item :
+             value.get_array() | std::views::take(separator.empty() ? 1 : kGuideValueBytesMax)) {
+            parts.push_back(value_text(item));
+        }
+        const std::string joined = fmt::format("{}", fmt::join(parts, separator));
+        return std::ranges::count(parts, "") == 0 && is_showable(joined) ? joined : "";
+    }
+
+    [[nodiscard]] std::string json_text(const json::value& value) const {
+        const std::string written =
+            value.is_structured() ? GuideWriter(inner_).json_of(value) : value_text(value);
         return is_showable(written) ? written : "";
     }
 

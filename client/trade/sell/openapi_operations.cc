@@ -162,6 +162,15 @@ std::vector<std::string> server_urls(const OpenApiNode& node) {
             url += client::take_until(rest, "{");
             url += server.child("variables").child(client::take_until(rest, "}")).text("default");
         }
+        // "v2" and "./v2" are relative paths. "rain.corp/v2" is a host whose author left out the scheme.
+        url.erase(0, url.starts_with("./") ? 1 : 0);
+        const std::string first = url.substr(0, url.find('/'));
+        const bool is_version = first.starts_with('v') &&
+                                first.find_first_not_of("0123456789.", 1) == std::string::npos;
+        if (!first.empty() && first != "localhost" &&
+            (is_version || first.find_first_of(".:") == std::string::npos)) {
+            url.insert(url.begin(), '/');
+        }
     }
     return urls;
 }

@@ -81,6 +81,36 @@ TEST_CASE_METHOD(DocumentWorld, "a changed document renames nothing and sells no
     CHECK(offered.empty());
 }
 
+TEST_CASE_METHOD(DocumentWorld, "an example is published as a caller must send it", "[openapi]") {
+    const auto example = [this](const std::string& rest) {
+        const Sale sale =
+            sell("openapi: 3.0.3\npaths: {/a: {get: {parameters: [{name: p, in: query, " + rest +
+                 "}]}}}")
+                .value();
+        return sale.guides.begin()->second.parameters.at(0).example;
+    };
+    CHECK(example("schema: {type: array}, example: [102.1, 24], explode: false") == "102.1,24");
+    CHECK(example("schema: {type: array}, example: [1, 2], style: pipeDelimited") == "1|2");
+    CHECK(example("schema: {type: array}, example: [1, 2]") == "1");
+    CHECK(example("type: array, x-example: [1, 2]") == "1,2");
+    CHECK(example("examples: {one: {value: 26532000000012345678}}") == "26532000000012345678");
+    CHECK(example("schema: {type: string}, example: 1.10") == "1.10");
+    CHECK(example("schema: {type: string, enum: [12e3]}, required: true") == "12e3");
+    CHECK(example("content: {application/json: {example: {x: 1}}}") == R"({"x":1})");
+}
+
+TEST_CASE("a relative server keeps its path", "[openapi]") {
+    const auto base = [](const std::string& url) {
+        const auto document =
+            parse_openapi({}, "openapi: 3.0.3\nservers: [{url: '" + url + "'}]").value();
+        return path_of_url(server_urls(OpenApiNode(document)).at(0));
+    };
+    for (const char* url : {"v2", "./v2", "/v2", "rain.corp/v2", "rain:80/v2", "http://rain/v2"}) {
+        CHECK(base(url) == "/v2");
+    }
+    CHECK(base("v2.1/rain") == "/v2.1/rain");
+}
+
 TEST_CASE_METHOD(DocumentWorld, "what cannot be sold has a reason", "[openapi]") {
     const std::string document = R"(openapi: 3.1.0
 components: {securitySchemes: {query: {type: apiKey, in: query, name: k}, login: {type: http}}}
