@@ -115,8 +115,10 @@ Result<boost::json::object> ApplicationRoutes::receive(const ServerRequest& requ
     SANQUAN_TRY_ASSIGN(auto entry, make_application_entry(sent, licence));
     SANQUAN_TRY(verify_applicant(request, entry));
     if (!senders_.take(request.peer)) {
-        return fail(Code::kRateLimited,
-                    "this address has sent too many applications; try again tomorrow");
+        return fail(
+            Code::kRateLimited,
+            fmt::format("this address has sent too many applications; try again in {} minutes",
+                        senders_.pause().count()));
     }
     const std::uint64_t now = client::now_ms().value;
     entry["id"] = claimed_key_id(request);
@@ -187,6 +189,7 @@ Status ApplicationRoutes::answer_office(const ServerRequest& request, const Purp
 Status ApplicationRoutes::answer(const ServerRequest& request, PortalCaller& caller,
                                  NodeForwarder& nodes, LocalConnection& browser) {
     if (request.method == "POST" && request.path() == kApplicationsPath) {
+        browser.set_retry_after(senders_.pause());
         return answer_json(receive(request), browser);
     }
     const std::string signer = claimed_key_id(request);

@@ -33,7 +33,8 @@ Status check_signed_time(const ServerRequest& request) {
     }
     const auto time = parse_whole<std::uint64_t>(authorization_part(request, "ts="));
     const std::uint64_t now = client::now_ms().value;
-    if (!time || *time > now + kSignedWindowMs || *time + kSignedWindowMs < now) {
+    if (!time || *time > now + kSignedWindowMs ||
+        *time + kSignedWindowMs + request.age_ms() < now) {
         return fail(
             Code::kAuthenticationFailed,
             fmt::format("ts is more than a minute away from the portal's clock, which says {}",

@@ -164,6 +164,12 @@ void SellerForwarder::forward(const ServerRequest& request, NodeForwarder& nodes
                              "/readyz, and a host has /v1/uploads/"});
         return;
     }
+    if (browser.body_left() > seller::kUploadPieceBytesMax) {
+        browser.refuse(
+            413, {Code::kTooLong, "this path takes at most " +
+                                      std::to_string(seller::kUploadPieceBytesMax) + " bytes"});
+        return;
+    }
     client::HttpRequest forwarded{request.method, aim.target, {}, {}, {}};
     for (const char* name : {"accept-language", "authorization", "range", "x-sanquan-salt"}) {
         if (request.has_header(name)) {

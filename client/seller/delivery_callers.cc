@@ -68,7 +68,7 @@ Status DeliveryService::identify(Attempt& attempt, const Result<client::Download
     SANQUAN_TRY(signer);
     attempt.parts.question.key = signer->key;
     const TimeMs now = client::now_ms();
-    Status admitted = replays_.admit(*signer, now);
+    Status admitted = replays_.admit(*signer, now, request.age_ms());
     if (!admitted && admitted.error().code == Code::kRequestStale) {
         attempt.problem_members["time_ms"] = std::to_string(now.value);
     }

@@ -17,13 +17,15 @@ namespace sanquan::seller {
 class ReplayGuard {
   public:
     static constexpr std::uint64_t kWindowMs = 60'000;
+    // A request is admitted after its body has come, so the memory must reach back as far as a slow body takes.
+    static constexpr std::uint64_t kMemoryMs = 3'600'000;
     static constexpr std::size_t kRememberedMax = 100'000;
 
     explicit ReplayGuard(TimeMs start, std::size_t remembered_max = kRememberedMax)
         : remembered_max_(remembered_max), oldest_ms_(start.value) {}
 
-    // kRequestStale, kRequestReplayed.
-    Status admit(const client::DownloadSigner& signer, TimeMs now);
+    // The window is that of the moment when the request's head arrived, `age_ms` ago. kRequestStale, kRequestReplayed.
+    Status admit(const client::DownloadSigner& signer, TimeMs now, std::uint64_t age_ms = 0);
 
   private:
     std::mutex mutex_;

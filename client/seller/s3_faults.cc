@@ -75,12 +75,17 @@ const KnownStoreFault* find_store_fault(std::string_view name) {
 
 }  // namespace
 
-StoreFault explain_store_refusal(unsigned status, std::string_view document) {
+StoreFault explain_store_refusal(unsigned status, std::string_view document, bool is_writing) {
     const std::string_view code = store_code_in(document);
     const KnownStoreFault* known = find_store_fault(code);
     known = known != nullptr ? known : find_store_fault(std::to_string(status));
-    const KnownStoreFault fault =
+    KnownStoreFault fault =
         known != nullptr ? *known : KnownStoreFault{"", "the store refuses the request"};
+    if (is_writing && known == find_store_fault("AccessDenied")) {
+        fault.sentence =
+            "the store denies access; the credentials need the rights to write and delete objects, "
+            "and to abort multipart uploads";
+    }
     return {{fault.code, fmt::format("{} (HTTP {}{}{})", fault.sentence, status,
                                      code.empty() ? "" : " ", code)},
             fault.may_pass};

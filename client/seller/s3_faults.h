@@ -13,6 +13,7 @@ struct StoreFault {
 };
 
 // SECURITY: of the store's error document it repeats only the code. The rest names buckets, objects and keys.
-StoreFault explain_store_refusal(unsigned status, std::string_view document);
+StoreFault explain_store_refusal(unsigned status, std::string_view document,
+                                 bool is_writing = false);
 
 }  // namespace sanquan::seller

@@ -51,7 +51,7 @@ struct ObjectWriter {
         const bool is_gone = method == Method::kDelete && *status == 404;
         // A store that fails to join the parts has sent its status 200 already.
         if (!is_gone && (*status >= 300 || document.find("<Error>") != std::string::npos)) {
-            const StoreFault fault = explain_store_refusal(*status, document);
+            const StoreFault fault = explain_store_refusal(*status, document, /*is_writing=*/true);
             return store_fault("cannot write: " + fault.error.context, fault.may_pass);
         }
         return document;

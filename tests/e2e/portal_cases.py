@@ -68,6 +68,8 @@ def check_files(trade: Trade, portal: Portal) -> None:
         piece = data[int(state["received"]) :][:PIECE_BYTES]
         state = json.loads(portal.ask(f"/sellers/{host}{target}", seller.for_service(host, target), piece).body)
     portal.ask(f"/sellers/{host}{target}", buyer.for_service(host, target), data[:PIECE_BYTES], status=403)
+    refusal = portal.ask(f"/sellers/{host}{target}", seller.for_service(host, target), bytes(5 << 20), status=413)
+    expect("too large a piece learns the limit", b"4194304 bytes" in refusal.body)
     wait_for("the exchange sees the file", lambda: portal.ask(ready, status=None).status == 200)
     order = trade.subject(BUYER, "trade", "order", "--reference", trade.reference(), "--listing", sale["listing"],
                           "--deliver-by", "+1h", "--accept-by", "+2h", "--purpose", "research", "--price", "500.00:CNY")
@@ -107,7 +109,9 @@ def check_applications(trade: Trade, portal: Portal) -> None:
         expect(f"{fault} is refused", portal.signed(tea, APPLICATIONS, {**joining, **fault}, 400)["code"] == "BAD_APPLICATION")
     expect("the name fits the content", portal.signed(tea, APPLICATIONS, joining)["licence"]["name"] == "执照.pdf")
     portal.signed(rice, APPLICATIONS, lost)
-    portal.signed(late, APPLICATIONS, third, 429)
+    body = json.dumps(third).encode()
+    pause = portal.ask(APPLICATIONS, late.for_node(APPLICATIONS, body), body, 429).headers["Retry-After"]
+    expect(f"one too many learns the real pause: {pause}", int(pause) > 3_600)
     for office, seen in ((authority, [tea.key_id, rice.key_id]), (exchange, [tea.key_id])):
         expect(f"{office.id} sees its own", [one["id"] for one in portal.signed(office, APPLICATIONS)["applications"]] == seen)
     entry = f"{APPLICATIONS}/{rice.key_id}"

@@ -31,6 +31,7 @@ std::optional<ServerRequest> BlockingConnection::read() {
         return std::nullopt;
     }
     tally_ = {};
+    retry_after_.reset();
     read_request([] {});
     if (!complete()) {
         return std::nullopt;
@@ -88,8 +89,11 @@ bool BlockingConnection::deliver(unsigned status, HeaderMap headers, std::string
 
 void BlockingConnection::refuse(unsigned status, const Error& error) {
     tally_.refusal = error.code;
-    answer(status, {{"Content-Type", "application/problem+json"}},
-           problem_document(error, status, chinese_));
+    HeaderMap headers{{"Content-Type", "application/problem+json"}};
+    if (status == 429 && retry_after_) {
+        headers.emplace("Retry-After", std::to_string(retry_after_->count()));
+    }
+    answer(status, std::move(headers), problem_document(error, status, chinese_));
 }
 
 bool BlockingConnection::write(std::string_view bytes) {

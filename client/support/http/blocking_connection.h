@@ -19,6 +19,7 @@ class BlockingConnection : public LocalConnection, public HttpConnection {
     void answer(unsigned status, HeaderMap headers, std::optional<std::string_view> body) override;
     bool deliver(unsigned status, HeaderMap headers, std::string_view body) override;
     void refuse(unsigned status, const Error& error) override;
+    void set_retry_after(std::chrono::seconds pause) override { retry_after_ = pause; }
     bool write(std::string_view bytes) override;
     [[nodiscard]] const RequestTally& tally() const override { return tally_; }
 
@@ -31,6 +32,7 @@ class BlockingConnection : public LocalConnection, public HttpConnection {
     void skip_body();
 
     RequestTally tally_;
+    std::optional<std::chrono::seconds> retry_after_;
     bool chinese_ = false;
     bool is_head_ = false;
 };

@@ -85,9 +85,17 @@ void HttpConnection::start_tls(boost::asio::ssl::context& tls, Next next) {
         .async_handshake(boost::asio::ssl::stream_base::server, then(std::move(next)));
 }
 
-void HttpConnection::end_tls(Next next) {
+void HttpConnection::end_tls() {
     set_timeout(limits_.timeout);
-    tls_.value().async_shutdown(then(std::move(next)));
+    tls_.value().async_shutdown([self = shared_from_this()](const SocketError& error) {
+        // The shutdown fails if a refused body is still arriving.
+        error && self->refusal_ ? self->discard_input() : self->close({});
+    });
+}
+
+// BOUND: the deadline of the shutdown ends it.
+void HttpConnection::discard_input() {
+    socket_.async_read_some(boost::asio::buffer(input_), then([this] { discard_input(); }));
 }
 
 void HttpConnection::send(std::string_view bytes, std::chrono::seconds timeout, Next next) {
@@ -171,6 +179,7 @@ void HttpConnection::parse_request() {
         input_bytes_ -= used;
         std::memmove(input_.data(), &input_[used], input_bytes_);
         if (!error && !had_head && parser_->is_header_done()) {
+            head_arrived_ = std::chrono::steady_clock::now();
             error = judge_length();
         }
         if (error || parser_->is_done() || !takes_body() || streams_body()) {
@@ -220,8 +229,9 @@ void HttpConnection::judge_request(const SocketError& error) {
 
 ServerRequest HttpConnection::take_request() {
     auto& message = parser_->get();
-    ServerRequest request{
-        peer_, message.method_string(), message.target(), {}, std::move(message.body())};
+    ServerRequest request{peer_,        message.method_string(),   message.target(),
+                          {},           std::move(message.body()), 0,
+                          head_arrived_};
     for (const auto& field : message) {
         append_field(request.headers, field.name_string(), field.value());
     }

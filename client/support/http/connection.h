@@ -76,7 +76,8 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     };
 
     void start_tls(boost::asio::ssl::context& tls, Next next);
-    void end_tls(Next next);
+    // Closes the connection once the peer has, so that no reset destroys the answer before it is read.
+    void end_tls();
     void read_request(Next next);
     // Fills all of `buffer`, which is at most unread_body_bytes() long, within one timeout.
     void receive_body(std::span<char> buffer, Next next);
@@ -99,6 +100,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
 
   private:
     auto then(Next next);
+    void discard_input();
     void parse_request();
     void judge_request(const boost::system::error_code& error);
     [[nodiscard]] bool takes_body() const;
@@ -117,6 +119,7 @@ class HttpConnection : public std::enable_shared_from_this<HttpConnection> {
     std::size_t input_bytes_ = 0;
     std::size_t unread_body_bytes_ = 0;
     std::chrono::steady_clock::time_point deadline_;
+    std::chrono::steady_clock::time_point head_arrived_;
     bool has_begun_body_ = false;
     bool keep_alive_ = true;
 };

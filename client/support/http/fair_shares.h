@@ -18,6 +18,10 @@ class RateShares {
 
     // Counts one request, unless the client has none left.
     bool take(const std::string& client, Clock::time_point now = Clock::now());
+    // After this time, a client that was refused may ask again.
+    [[nodiscard]] std::chrono::minutes pause() const {
+        return std::chrono::ceil<std::chrono::minutes>(interval_);
+    }
 
   private:
     Clock::duration interval_;

@@ -3,6 +3,7 @@
 // Their handlers block on every request, so each connection has a thread of a fixed pool and no request is handed over.
 #pragma once
 
+#include <chrono>
 #include <cstddef>
 #include <cstdint>
 #include <functional>
@@ -48,6 +49,8 @@ class LocalConnection {
     virtual bool deliver(unsigned status, HeaderMap headers, std::string_view body) = 0;
     // Answers with problem details (RFC 9457), as a node would.
     virtual void refuse(unsigned status, const Error& error) = 0;
+    // What Retry-After says if this request is refused with 429.
+    virtual void set_retry_after(std::chrono::seconds pause) = 0;
     // Sends bytes; false when the client is gone.
     virtual bool write(std::string_view bytes) = 0;
     // Whether the client belongs to the user who runs this program.

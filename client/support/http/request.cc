@@ -19,6 +19,11 @@ const std::string& ServerRequest::header(std::string_view name) const {
     return found == headers.end() ? kAbsent : found->second;
 }
 
+std::uint64_t ServerRequest::age_ms() const {
+    return static_cast<std::uint64_t>((std::chrono::steady_clock::now() - head_arrived) /
+                                      std::chrono::milliseconds(1));
+}
+
 bool ServerRequest::has_header(std::string_view name) const {
     return find_header(headers, name) != headers.end();
 }

@@ -6,6 +6,8 @@
 #include <boost/asio/post.hpp>
 #include <utility>
 
+#include "client/support/problem_document.h"
+
 namespace sanquan::inline support {
 namespace {
 
@@ -26,6 +28,14 @@ constexpr seconds kRenewalGrace{3};
 RequestLimits request_limits_of(const ServerSettings& settings) {
     return {kRequestBytesMax, std::max(settings.async.body_bytes_max, settings.body_bytes_max),
             settings.body_bytes_max == 0 ? settings.async.prefix : "", kRequestTimeout};
+}
+
+ServerResponse oversize_refusal(const ServerRequest& request, std::size_t bytes_max) {
+    const Error error{Code::kTooLong,
+                      "this path takes at most " + std::to_string(bytes_max) + " bytes"};
+    return {413,
+            {{"Content-Type", "application/problem+json"}},
+            problem_document(error, 413, request.header("Accept-Language").starts_with("zh"))};
 }
 
 }  // namespace
@@ -72,19 +82,23 @@ void TlsConnection::await_request() {
 }
 
 void TlsConnection::handle_request() {
-    if (refusal()) {
-        respond({.status = refusal()->status == 413 ? 413U : 400U});
+    if (refusal() && refusal()->status != 413) {
+        respond({.status = 400});
         return;
     }
     ServerRequest request = take_request();
+    const ServerSettings& settings = parts_.settings;
+    const bool is_async = request.target.starts_with(settings.async.prefix);
+    const std::size_t bytes_max =
+        is_async ? settings.async.body_bytes_max : settings.body_bytes_max;
+    if (refusal() || (is_async && request.body.size() > bytes_max)) {
+        respond(oversize_refusal(request, bytes_max));
+        return;
+    }
     request.connection = number_;
     handling_ = true;
     set_timeout(kStalledTimeout);
-    if (request.target.starts_with(parts_.settings.async.prefix)) {
-        if (request.body.size() > parts_.settings.async.body_bytes_max) {
-            respond({.status = 413});
-            return;
-        }
+    if (is_async) {
         parts_.async_handler->answer(std::move(request),
                                      [this, self = shared_from_this()](ServerResponse response) {
                                          if (!is_closed()) {
@@ -214,8 +228,7 @@ void TlsConnection::finish_response() {
         await_request();
         return;
     }
-    // Waiting for the peer to close keeps a reset from destroying the answer before it is read.
-    end_tls([this] { close({}); });
+    end_tls();
 }
 
 void TlsConnection::close(const Error& reason) {

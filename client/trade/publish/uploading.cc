@@ -21,9 +21,9 @@ namespace {
 constexpr int kHostAttempts = 8;
 constexpr std::chrono::milliseconds kHostPause{500};
 
-Result<Bytes> read_upload_piece(seller::Source& source, std::uint64_t offset) {
-    Bytes piece(std::min<std::uint64_t>(source.facts().size - offset, seller::kUploadPieceBytesMax),
-                '\0');
+Result<Bytes> read_upload_piece(seller::Source& source, std::uint64_t offset,
+                                std::size_t bytes_max) {
+    Bytes piece(std::min<std::uint64_t>(source.facts().size - offset, bytes_max), '\0');
     SANQUAN_TRY(source.start(offset, piece.size()));
     for (std::size_t done = 0; done < piece.size();) {
         SANQUAN_TRY_ASSIGN(const std::size_t count, source.read(std::span(piece).subspan(done)));
@@ -52,7 +52,7 @@ Result<std::optional<HostLink>> HostLink::find(const Session& session, const Sel
     return std::optional(HostLink(session, seller, std::move(host)));
 }
 
-Result<boost::json::object> HostLink::ask(client::HttpRequest request) {
+Result<boost::json::object> HostLink::ask(client::HttpRequest request, bool is_piece) {
     const Member& member = seller_->ledger->member();
     request.target = std::string(seller::kUploadsPath) + member.id + request.target;
     request.headers.emplace_back("Authorization", "");
@@ -61,11 +61,15 @@ Result<boost::json::object> HostLink::ask(client::HttpRequest request) {
             request.headers.back().second,
             client::sign_download(member.chain.id, {host_.seller, request.target, {}}, *member.key,
                                   TimeMs{client::now_ms().value + clock_shift_ms_}));
+        const auto began = std::chrono::steady_clock::now();
         const auto reply = link_->call(host_, request).reply;
         if (reply && reply->response.status == 200) {
             const auto answer = parse_strict_json(reply->response.body, client::kAnswerBytesMax);
             if (!answer || !answer->is_object()) {
                 return fail(Code::kSellerAnswerInvalid, host_.address);
+            }
+            if (is_piece) {
+                piece_.note_arrival(request.body.size(), std::chrono::steady_clock::now() - began);
             }
             return answer->get_object();
         }
@@ -76,6 +80,10 @@ Result<boost::json::object> HostLink::ask(client::HttpRequest request) {
                               error.code == Code::kRequestReplayed;
         if (!may_pass || attempt == kHostAttempts) {
             return tl::unexpected(error);
+        }
+        if (is_piece && (!reply || time)) {
+            piece_.note_loss(request.body.size());
+            request.body.resize(std::min(request.body.size(), piece_.bytes()));
         }
         if (time) {
             clock_shift_ms_ = time->value - client::now_ms().value;
@@ -96,13 +104,16 @@ Status HostLink::send_file(const seller::ServedFile& file) {
     request.headers.emplace_back(client::kSaltHeader, to_hex(file.salt));
     for (std::uint64_t offset = 0;;) {
         request.target = fmt::format("/files/{}/{}/{}/{}", file.asset, content, size, offset);
-        SANQUAN_TRY_ASSIGN(const auto answer, api::UploadAnswer::read(ask(request)));
+        SANQUAN_TRY_ASSIGN(const auto answer,
+                           api::UploadAnswer::read(ask(request, !request.body.empty())));
         if (answer.stored()) {
             return {};
         }
         offset = std::min(answer.received(), size);
-        progress.update(fmt::format("{} / {} MiB", offset >> 20U, size >> 20U));
-        SANQUAN_TRY_ASSIGN(request.body, read_upload_piece(*source, offset));
+        progress.update(fmt::format("{:.1f} / {:.1f} MiB",
+                                    static_cast<double>(offset) / (1U << 20U),
+                                    static_cast<double>(size) / (1U << 20U)));
+        SANQUAN_TRY_ASSIGN(request.body, read_upload_piece(*source, offset, piece_.bytes()));
         if (offset == size) {
             std::this_thread::sleep_for(kHostPause);
         }

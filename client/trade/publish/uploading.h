@@ -6,6 +6,7 @@
 #include <string>
 
 #include "client/seller/served_files.h"
+#include "client/trade/publish/piece_size.h"
 #include "client/trade/publish/seller_ledger.h"
 #include "client/trade/seller_link.h"
 
@@ -28,12 +29,13 @@ class HostLink {
   private:
     HostLink(const Session& session, const SellerLedger& seller, Service host);
 
-    // The request's target is what follows /v1/uploads/SELLER.
-    Result<boost::json::object> ask(client::HttpRequest request);
+    // The request's target is what follows /v1/uploads/SELLER. A piece that is lost is sent again shorter.
+    Result<boost::json::object> ask(client::HttpRequest request, bool is_piece = false);
 
     const Session* session_;
     const SellerLedger* seller_;
     Service host_;
+    PieceSize piece_;
     std::unique_ptr<SellerLink> link_ = make_seller_link();
     std::uint64_t clock_shift_ms_ = 0;  // to the host's clock; it wraps around if that is behind
 };

@@ -11,7 +11,8 @@ import { status } from './state';
 
 const TIMEOUT_MS = 30_000;
 const RETRY_MS = 500;
-const SLOW_BYTES_PER_MS = 30;
+/** The slowest line on which a portal still takes a body. */
+const SLOW_BYTES_PER_MS = 2;
 
 /** A refusal by the node, or with status 0 its silence. */
 export class Problem extends Error {

@@ -30,7 +30,9 @@ export interface Upload {
   failure?: string;
 }
 
-const PIECE_BYTES_MIN = 128 << 10;
+const PIECE_BYTES_FIRST = 128 << 10;
+const PIECE_BYTES_MIN = 4 << 10;
+const PIECE_MS_MAX = 8000;
 /** Pieces are cut to take about this long, so that a slow line shows progress and a cut loses little. */
 const PIECE_MS = 2000;
 const RETRY_MS = 1000;
@@ -57,15 +59,19 @@ async function patiently<T>(keeper: Keeper, send: () => Promise<T>, onWait?: () 
 export const storeSample = (keeper: Keeper, asset: string, sample: Sample) =>
   patiently(keeper, () => keeper.takeSample(asset, sample));
 
+/** A piece that is lost is sent again shorter. */
 function sendPiece(upload: Upload, piece: Blob) {
   const show = (state: Upload['state']) => isUnderWay(upload) && (upload.state = state);
   async function send() {
     if (!isUnderWay(upload)) throw new Error(t('上传已暂停。', 'The upload is paused.'));
     const answer = await upload.keeper.takePiece(upload.parcel, upload.received, piece);
     show('running');
-    return answer;
+    return { ...answer, sent: piece.size };
   }
-  return patiently(upload.keeper, send, () => show('waiting'));
+  return patiently(upload.keeper, send, () => {
+    show('waiting');
+    piece = piece.slice(0, Math.max(piece.size >> 2, PIECE_BYTES_MIN));
+  });
 }
 
 async function sendPieces(upload: Upload, onProgress?: (part: number) => void): Promise<void> {
@@ -73,11 +79,14 @@ async function sendPieces(upload: Upload, onProgress?: (part: number) => void): 
   if (file.size === 0) throw new Error(wrongFileText());
   for (let length = 0; ; ) {
     const startMs = Date.now();
-    const { received, isStored } = await sendPiece(upload, file.slice(upload.received, upload.received + length));
+    const { received, isStored, sent } = await sendPiece(upload, file.slice(upload.received, upload.received + length));
     if (isStored) return;
     upload.received = received;
     onProgress?.(received / file.size);
-    const next = Date.now() - startMs < PIECE_MS ? 2 * length : length / 2;
+    const tookMs = Date.now() - startMs;
+    // Tiny pieces help a slow line, but would only burden a host that is slow to answer.
+    const shorter = sent > PIECE_BYTES_FIRST || tookMs > PIECE_MS_MAX ? sent >> 1 : sent;
+    const next = (tookMs < PIECE_MS ? 2 * sent : shorter) || PIECE_BYTES_FIRST;
     length = Math.min(Math.max(next, PIECE_BYTES_MIN), upload.keeper.pieceBytesMax);
   }
 }
