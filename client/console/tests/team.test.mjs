@@ -123,6 +123,10 @@ async function invites() {
   await buyer.page.reload();
   assert.equal(await checkCode(buyer), code);
   await stage.shot(buyer.page, 'team-reply');
+  await buyer.sees('This browser may delete your key');
+  await buyer.click('Use a key file instead');
+  await buyer.sees('Repeat the passphrase');
+  await buyer.page.reload();
   await founder.page.goto(await sharedLink(buyer));
   await founder.click('Use another key');
   await openKeyFile(founder, keyFile);

@@ -9,17 +9,23 @@ import { keyState, registration, signInWith } from '../../frame/signing/keys';
 import LabelledInput from '../../shared/accounts/LabelledInput.vue';
 import LinkShare from '../../shared/accounts/LinkShare.vue';
 import { checkCode, passphraseHint, passphraseMistakes } from '../../shared/accounts/new-keys';
+import KeyLossNotice from './KeyLossNotice.vue';
 import { keepingNote, replyLink } from './team';
 
 const { id } = defineProps<{ id: string }>();
-const made = shallowRef<{ keyId: string; reply: string; enter(): Promise<void> }>();
-const file = reactive({ passphrase: '', again: '', wasTried: false });
+const made = shallowRef<{ keyId: string; reply: string; isKept?: boolean; enter(): Promise<void> }>();
+const file = reactive({ passphrase: '', again: '', wasTried: false, isWanted: false });
 const mistakes = computed(() => (file.wasTried ? passphraseMistakes(file) : undefined));
 const { busy, failure, attempt } = useAttempt();
 
 async function offerKept(kept: KeptKey) {
   const reply = await replyLink(id, openBrowserKey(kept.key), 'browser');
-  made.value = { keyId: kept.id, reply, enter: () => signInKept(kept) };
+  made.value = { keyId: kept.id, reply, isKept: true, enter: () => signInKept(kept) };
+}
+
+function preferFile() {
+  file.isWanted = true;
+  made.value = undefined;
 }
 
 async function makeFile() {
@@ -32,7 +38,7 @@ async function makeFile() {
 
 const invitation = useLoad(async () => {
   const [entry, waiting] = await Promise.all([registration(id), waitingKey(id)]);
-  if (waiting && !made.value) await offerKept(waiting);
+  if (waiting && !made.value && !file.isWanted) await offerKept(waiting);
   return entry;
 });
 const admission = useLoad(
@@ -58,6 +64,9 @@ const admission = useLoad(
           )
         }}
       </p>
+      <KeyLossNotice v-if="made.isKept">
+        <button class="button" @click="preferFile">{{ t('改用密钥文件', 'Use a key file instead') }}</button>
+      </KeyLossNotice>
       <LinkShare :to="made.reply" :subject="t('请将我加入团队', 'Please add me to the team')" />
       <p>
         {{
@@ -86,7 +95,7 @@ const admission = useLoad(
       <button class="button primary large" :disabled="busy" @click="attempt(() => makeKeptKey(id).then(offerKept))">
         {{ t('在本浏览器中生成密钥', 'Make my key in this browser') }}
       </button>
-      <details>
+      <details :open="file.isWanted">
         <summary>
           {{ t('这是共用电脑，或我将担任管理员', 'I share this computer, or will be an administrator') }}
         </summary>

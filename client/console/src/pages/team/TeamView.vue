@@ -23,6 +23,7 @@ import NoticeKeyCard from '../../shared/notices/NoticeKeyCard.vue';
 import { myId } from '../../shared/records/records';
 import EndedCard from './EndedCard.vue';
 import KeyJournal from './KeyJournal.vue';
+import KeyLossNotice from './KeyLossNotice.vue';
 import PersonItem from './PersonItem.vue';
 import { admitting, changing, everydayKey, type Editing } from './team';
 import TermsDialog from './TermsDialog.vue';
@@ -73,6 +74,14 @@ watch(
     </div>
   </NoticeBar>
   <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+  <KeyLossNotice v-if="everyday">
+    {{
+      t(
+        '如需改用密钥文件，请退出登录后打开本页的邀请链接。',
+        'To get a key file instead, sign out and open the invitation link from this page.',
+      )
+    }}
+  </KeyLossNotice>
   <div class="split">
     <div class="stack">
       <section class="card">
