@@ -1098,6 +1098,7 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: "Rows of each table per page; more than 20,000 counts as 20,000", schema: {type: integer, minimum: 1, default: 20000}}
+        - {name: as_issued, in: query, description: "Adds the table prepaid, and rounds included VAT once for each invoice", schema: {type: boolean, default: false}}
         - {name: vat, in: query, description: "The rate in basis points to assume for your income that has none stated", schema: {type: integer, minimum: 0, maximum: 5000}}
         - {name: table, in: query, description: "Only the table with this name", schema: {type: string}}
         - {name: months, in: query, description: "So many months, up to and including that one", schema: {type: integer, minimum: 1, maximum: 24, default: 1}}
@@ -1126,6 +1127,7 @@ paths:
         - {$ref: "#/components/parameters/Lang"}
         - {$ref: "#/components/parameters/Cursor"}
         - {name: limit, in: query, description: "Rows of each table per page; more than 20,000 counts as 20,000", schema: {type: integer, minimum: 1, default: 20000}}
+        - {name: as_issued, in: query, description: "Adds the table prepaid, and rounds included VAT once for each invoice", schema: {type: boolean, default: false}}
         - {name: vat, in: query, description: "The rate in basis points to assume for your income that has none stated", schema: {type: integer, minimum: 0, maximum: 5000}}
         - {name: table, in: query, description: "Only the table with this name", schema: {type: string}}
       responses:
@@ -3777,6 +3779,7 @@ components:
         sold: {type: boolean}
         content: {$ref: "#/components/schemas/Hex"}
         edition: {type: integer}
+        owed: {type: boolean, description: "The seller has the file on sale, or has sold it and a licence still runs"}
         editions: {type: integer, description: "How many are on record"}
         sample: {$ref: "#/components/schemas/Hex", description: "The digest that the owners have consented to; may be empty"}
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
@@ -3788,6 +3791,7 @@ components:
         listing: {type: string}
         listed: {type: boolean, description: "The listing sells a file, and can be ordered now"}
         sold: {type: boolean, description: "The asset has had a licensee, or has an open delivery"}
+        owed: {type: boolean, description: "The seller has the file on sale, or has sold it and a licence still runs"}
         content: {$ref: "#/components/schemas/Hex", description: "What a new order would be delivered; empty if there is nothing"}
         edition: {type: integer, description: "Its number; 0 without editions on record"}
         host: {type: string, description: "Who delivers it for the seller"}
@@ -3841,6 +3845,7 @@ components:
           properties:
             rate_basis_points: {type: integer}
             included: {type: boolean, description: "If false, the buyer owes the VAT to the seller outside the ledger"}
+            exempt: {type: boolean, description: "Present if the income is exempt; the rate is then 0"}
             amount: {type: string, description: "The VAT of the listed price, in minor units"}
             total: {type: string, description: "The listed price with VAT"}
         successor: {type: string, description: "The listing that has taken this one's place, through all changes"}
@@ -4267,6 +4272,10 @@ components:
         responsible_officer: {type: string, description: "empty: as it is"}
         content: {$ref: "#/components/schemas/Hex", description: "as in RegisterAsset, once, before PROCESSED; empty: as it is"}
         source: {$ref: "#/components/schemas/AggregationInput", description: "one that the asset was made from, with the grant that it is used under from now on"}
+    AmendmentKind:
+      type: string
+      description: "AMEND_MISSED: the account had this line on `day` · AMEND_STRUCK: it offsets the line `strikes`, which the account never had · AMEND_OPENING: the opening balance was wrong by this sum · AMEND_REGROUPED: it offsets a line, or is a part of the lines that were offset"
+      enum: [AMENDMENT_KIND_UNSPECIFIED, AMEND_MISSED, AMEND_STRUCK, AMEND_OPENING, AMEND_REGROUPED]
     AnswerEffect:
       type: string
       description: "What a statement does to the one that it answers. · ANSWER_CLOSES: it is the answer that was due, so only those who must answer can give it · ANSWER_ADDS: the other statement stays as it is, as with a claim under a cover · ANSWER_ENDS: the other statement ends, as with a withdrawal of consent · ANSWER_DECIDES: it settles a question once, after all its answers or after its deadline"
@@ -4453,6 +4462,7 @@ components:
         balance: {type: string, pattern: "^(0|-?[1-9][0-9]{0,18})$", description: "after this line"}
         payer: {$ref: "#/components/schemas/Hex", description: "salted SHA-256 of the other side's name and account"}
         meaning: {$ref: "#/components/schemas/LineMeaning"}
+        amendment: {$ref: "#/components/schemas/LineAmendment"}
     BreachClaim:
       type: object
       required: [accused, reason, evidence, claimed_ms]
@@ -5588,6 +5598,15 @@ components:
       properties:
         subject: {type: string}
         reason: {type: string}
+    LineAmendment:
+      type: object
+      description: "Why a line is booked that is not the statement's next one. As a reversal, such a line may also undo the confirmation of the payouts that it names, which are then open again. It is stored beside its line, as \"bank-amendment/<currency>/<bank>/<line>\"."
+      properties:
+        kind: {$ref: "#/components/schemas/AmendmentKind"}
+        reason: {type: string}
+        day: {type: integer, format: int64, minimum: 0}
+        place: {type: integer, format: int64, minimum: 0, description: "how many lines of `day` precede it"}
+        strikes: {$ref: "#/components/schemas/Number64"}
     LineKind:
       type: string
       description: "LINE_WAITING: a person must say what it is · LINE_DEPOSIT: credits `member` · LINE_PAYOUT: confirms `payouts`, whose sum it is · LINE_PAYOUT_RETURNED: the one confirmed payout in `payouts` came back · LINE_REVERSAL: it and the line `reverses` cancel each other · LINE_OWN: the bank's charge, interest or top-up · LINE_BY_HAND: IssueMoney or RedeemMoney books it · LINE_SENT_BACK: goes back to its payer, by a payout that the ledger makes and enters in `payouts`"
@@ -6218,7 +6237,7 @@ components:
         period: {$ref: "#/components/schemas/Number64"}
         edition: {type: integer, format: int64, minimum: 0, description: "the one that fills it; 0 while none is out, or all are stopped"}
         since_ms: {$ref: "#/components/schemas/Number64", description: "when that edition appeared"}
-        others: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "further files and corrections that are out, which take its place if it is stopped"}
+        others: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "the period's latest other files and corrections, in any state"}
         no_data: {type: boolean, description: "as its publisher said"}
     PeriodsRecord:
       type: object
@@ -6440,7 +6459,7 @@ components:
         month: {type: string, description: "of the payments or refunds, as in \"2026-12\""}
         total: {$ref: "#/components/schemas/Money", description: "with VAT; positive for a credit note too"}
         credit_note: {type: boolean}
-        sales: {type: array, items: {type: string}, description: "the orders, grants or journal rows that it covers; none: the month's oldest"}
+        sales: {type: array, items: {type: string}, description: "the orders, grants or journal rows that it covers, prepaid:ORDER, or reverses:NUMBER; none: the month's oldest"}
     RecordReview:
       type: object
       properties:
@@ -6951,6 +6970,7 @@ components:
         listing_reference: {type: string, description: "instead of the id, so that one transaction can create a listing and state its VAT"}
         rate_basis_points: {type: integer, format: int64, minimum: 0, description: "600 is 6 %"}
         not_included: {type: boolean, description: "the buyer owes the VAT on top of the price, outside the ledger; only for a listing"}
+        exempt: {type: boolean, description: "exempt income, which differs from a rate of 0 %; it takes neither a rate nor not_included"}
     SettleDebt:
       type: object
       description: "Pays a member's debt from its free balance, as far as that reaches. The member or a settlement bank sends it."
@@ -7306,6 +7326,12 @@ components:
         name: {type: string}
         vote_key: {$ref: "#/components/schemas/PublicKey"}
         tls_key: {$ref: "#/components/schemas/Hex", description: "SHA-256 of the SubjectPublicKeyInfo"}
+    VatExemptionRecord:
+      type: object
+      description: "vat-exemption/<listing> and vat-exemption/<organisation>. The VatRecord says 0 % for the same times."
+      required: [changed_ms]
+      properties:
+        changed_ms: {type: array, items: {$ref: "#/components/schemas/Number64"}, description: "when the exemption began, ended, began again, and so on"}
     VatRate:
       type: object
       required: [rate_basis_points, not_included, stated_ms]

@@ -89,6 +89,9 @@ components:
             missing: {type: string}
             status: {type: string, enum: [missing, partial, invoiced, excess]}
             vat: {type: string, description: Absent if some income had no rate}
+            vat_rate: {type: string}
+            total: {type: string}
+            corrects: {type: array, items: {type: string}}
     InvoiceItemRow:
       x-row: true
       x-tables: {invoices: [items]}
@@ -98,6 +101,7 @@ components:
           properties:
             sale: {type: string}
             order_reference: {type: string}
+            vat_rate: {type: string}
             missing: {type: string}
     RecordedInvoiceRow:
       x-row: true
@@ -108,5 +112,5 @@ components:
           properties:
             number: {type: string}
             total: {type: string}
-            status: {type: string, enum: [valid, void]}
+            status: {type: string, enum: [valid, void, reversed]}
             sales: {type: array, items: {type: string}}

@@ -34,6 +34,7 @@ constexpr std::string_view kShownOnlyWhenSet[] = {
     "sanquan.wire.RevokeRight.evidence",    "sanquan.wire.ReportDelivery.seller",
     "sanquan.wire.ChangeSeries.date",       "sanquan.wire.ResolveLine.bank",
     "sanquan.wire.CorrectCredit.bank",      "sanquan.wire.GrantRight.lowers_terms",
+    "sanquan.wire.SetVat.exempt",
 };
 
 bool is_always_shown(const FieldDescriptor& field) {

@@ -35,6 +35,9 @@ inline Bytes custody(ByteView currency, ByteView bank) { return join({"custody",
 inline Bytes bank_line(ByteView currency, ByteView bank, std::uint64_t line) {
     return join({"bank-line", currency, bank, sortable(line)});
 }
+inline Bytes bank_amendment(ByteView currency, ByteView bank, std::uint64_t line) {
+    return join({"bank-amendment", currency, bank, sortable(line)});
+}
 inline Bytes bank_waiting(ByteView currency, ByteView bank, std::uint64_t line) {
     return join({"bank-waiting", currency, bank, sortable(line)});
 }

@@ -6,6 +6,9 @@
 namespace sanquan::keys {
 
 inline Bytes vat(ByteView listing_or_party) { return join({"vat", listing_or_party}); }
+inline Bytes vat_exemption(ByteView listing_or_party) {
+    return join({"vat-exemption", listing_or_party});
+}
 inline Bytes invoice(ByteView issuer, ByteView month, ByteView customer, ByteView number) {
     return join({"invoice", issuer, month, customer, number});
 }

@@ -80,7 +80,8 @@ bool is_inherited_record(const StateSnapshot& state, const KeyShape& shape, cons
             contracts::or_blank(contracts::peek<wire::PayoutRecord>(view, keys::payout(shape.id)))
                 ->bank();
     } else if ((shape.type == "bank-line" || shape.type == "bank-waiting" ||
-                shape.type == "credit" || shape.type == "payout-open") &&
+                shape.type == "bank-amendment" || shape.type == "credit" ||
+                shape.type == "payout-open") &&
                !shape.parties.empty()) {
         bank = shape.parties.front();
     }

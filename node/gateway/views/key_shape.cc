@@ -25,6 +25,7 @@ constexpr KeyPattern kKeyPatterns[] = {
     {"asset-serial/*/*", SecretPart::kNeither},
     {"balance/PARTY/*", SecretPart::kDigest},
     {"bank-account/PARTY/*", SecretPart::kDigest},
+    {"bank-amendment/*/PARTY/*", SecretPart::kDigest},
     {"bank-day/*/PARTY/*", SecretPart::kDigest},
     {"bank-debt/PARTY/*", SecretPart::kKey},
     {"bank-line/*/PARTY/*", SecretPart::kDigest},

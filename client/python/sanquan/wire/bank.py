@@ -36,6 +36,23 @@ class LineMeaning(typing.TypedDict, total=False):
     reverses: int | str
 
 
+AmendmentKind = typing.Literal[
+    "AMENDMENT_KIND_UNSPECIFIED",
+    "AMEND_MISSED",
+    "AMEND_STRUCK",
+    "AMEND_OPENING",
+    "AMEND_REGROUPED",
+]
+
+
+class LineAmendment(typing.TypedDict, total=False):
+    kind: AmendmentKind
+    reason: str
+    day: int
+    place: int
+    strikes: int | str
+
+
 class BookLine(typing.TypedDict, total=False):
     currency: str
     line: int | str
@@ -44,6 +61,7 @@ class BookLine(typing.TypedDict, total=False):
     balance: int | str
     payer: bytes | str
     meaning: LineMeaning
+    amendment: LineAmendment
 
 
 class ResolveLine(typing.TypedDict, total=False):

@@ -12,6 +12,7 @@ class SetVat(typing.TypedDict, total=False):
     listing_reference: str
     rate_basis_points: int
     not_included: bool
+    exempt: bool
 
 
 class VatRate(typing.TypedDict, total=False):
@@ -22,6 +23,10 @@ class VatRate(typing.TypedDict, total=False):
 
 class VatRecord(typing.TypedDict, total=False):
     rates: list[VatRate]
+
+
+class VatExemptionRecord(typing.TypedDict, total=False):
+    changed_ms: list[int | str]
 
 
 class RecordInvoice(typing.TypedDict, total=False):
