@@ -89,6 +89,12 @@ Status check_same_history(const LedgerPosition& own, const LedgerPosition& seen)
     return {};
 }
 
+Result<LedgerPosition> load_newest_position(LedgerClient& ledger) {
+    SANQUAN_TRY_ASSIGN(const auto status, ledger.get("/v1/status"));
+    SANQUAN_TRY_ASSIGN(const auto head, read_position(&status));
+    return head.height == 0 ? LedgerPosition() : load_position(ledger, head.height);
+}
+
 Result<std::uint64_t> check_position(LedgerClient& ledger, const LedgerPosition& own) {
     if (own.height == 0) {
         return own.height;

@@ -28,6 +28,9 @@ std::string position_text(const LedgerPosition& position);
 // kHistoryChanged if a ledger that has the block `seen` cannot have the block `own`.
 Status check_same_history(const LedgerPosition& own, const LedgerPosition& seen);
 
+// The newest block of the node that answers.
+Result<LedgerPosition> load_newest_position(LedgerClient& ledger);
+
 // Asks the nodes for the block. Returns its height, or a node's lower height while all of them lag; kHistoryChanged.
 Result<std::uint64_t> check_position(LedgerClient& ledger, const LedgerPosition& own);
 
