@@ -48,7 +48,11 @@ Result<RepairReport> repair_with_progress(const RepairFlags& flags) {
     RepairOptions options = flags.options;
     options.survey.wait = std::chrono::seconds(flags.wait);
     options.survey.progress = lines.listener();
-    return repair_archive(config, options);
+    SANQUAN_TRY_ASSIGN(RepairReport report, repair_archive(config, options));
+    if (config.role == NodeRole::kValidator) {
+        report.votes = config.data_dir / "votes";
+    }
+    return report;
 }
 
 int run_repair(const RepairFlags& flags) {

@@ -53,10 +53,17 @@ std::string step_after_repair(const RepairReport& report, const std::string& com
         return step;
     }
     if (report.end != RepairEnd::kLost) {
-        return report.is_loss_recorded && !report.is_record_outdated
-                   ? "start the node, and take a new backup"
-                   : "start the node, take a new backup, and have the leading group record where "
-                     "the history now begins: sanquan govern record-loss";
+        // Such a disk may have lost votes too, and a repair cannot tell that from the blocks.
+        const std::string first =
+            report.votes.empty()
+                ? ""
+                : "if the node reported that the disk lost confirmed writes, first run `touch " +
+                      shell_word(report.votes / "ABSTAIN") + "`. Then ";
+        return first +
+               (report.is_loss_recorded && !report.is_record_outdated
+                    ? "start the node, and take a new backup"
+                    : "start the node, take a new backup, and have the leading group record where "
+                      "the history now begins: sanquan govern record-loss");
     }
     const std::string search =
         "ask every member for backups and old data directories, and add each with --from. ";

@@ -41,7 +41,8 @@ struct RepairReport {
     bool is_loss_recorded = false;    // or there is none
     bool is_record_outdated = false;  // blocks that are recorded as lost have turned up
     HeightSet far_from_certificate;
-    std::filesystem::path kept;  // holds the old stores, if there were any
+    std::filesystem::path kept;   // holds the old stores, if there were any
+    std::filesystem::path votes;  // a validator's folder for its vote log
 };
 
 // kDirectoryLocked while the node runs, and the errors of survey_sources(), rebuild_stores() and verify_data().

@@ -128,6 +128,7 @@ def uses_a_damaged_peer(network: Network, archive: Node) -> None:
     votes = contents(validator.data / "votes")
     report = repair(validator, "--from", network.root / "backups", "--wait", "60")
     expect(f"it begins with genesis: {report}", (report["outcome"], report["first_block"]) == ("repaired", 0))
+    expect(f"it is told when to abstain: {report}", "votes/ABSTAIN" in report["next"])
     expect("its vote log is as it was", contents(validator.data / "votes") == votes)
     network.start([validator])
     network.submit(1)
