@@ -21,7 +21,7 @@ if(SANQUAN_PROGRAMS)
   # These folders share a library, because each further unit costs seconds to compile.
   sanquan_library(
     services
-    FOLDERS notices+portal+portal/local+mirror
+    FOLDERS notices+portal+portal/local+mirror+backup
     SOURCES ${CMAKE_CURRENT_BINARY_DIR}/embedded_migrations.cc
     DEPENDS sanquan_support sanquan_trade
     PRIVATE_DEPENDS sanquan_bank sanquan_console_files sanquan_http OpenSSL::Crypto PkgConfig::LIBPQ Threads::Threads

@@ -1,5 +1,6 @@
 // The list of commands. It stands above the folders, because it is the only file that knows them all.
 #include "client/cli/approve/commands.h"
+#include "client/cli/backup/commands.h"
 #include "client/cli/bank/commands.h"
 #include "client/cli/bench/commands.h"
 #include "client/cli/books/commands.h"
@@ -66,6 +67,7 @@ void add_all_commands(Subcommand& app, Context& context) {
     add_verify_command(app, context);
     add_import_commands(app, context);
     add_mirror_command(app, context);
+    add_backup_commands(app, context);
     add_serve_command(app, context);
     add_bench_command(app, context);
     add_raw_commands(app, context);

@@ -20,9 +20,10 @@ bool awaits_office(const boost::json::object& entry) {
 
 }  // namespace
 
-Status ApplicationStore::load() {
+Status ApplicationStore::load(const LostTime& lost) {
     SANQUAN_TRY(make_private_folder(folder_));
     const std::scoped_lock lock(mutex_);
+    lost_ = lost;
     std::vector<std::filesystem::path> others;
     std::error_code error;
     for (std::filesystem::directory_iterator file(folder_, error), end; !error && file != end;
@@ -39,6 +40,11 @@ Status ApplicationStore::load() {
     }
     if (error) {
         return fail(Code::kIo, folder_.string() + ": " + error.message());
+    }
+    for (auto& [id, entry] : entries_) {
+        if (member_number(entry, "received_ms") < lost.until.value) {
+            entry["restored"] = true;
+        }
     }
     for (const auto& file : others) {
         if (file.extension() == ".tmp" || (file.extension() == ".licence" &&
@@ -108,6 +114,12 @@ void ApplicationStore::erase_expired(TimeMs now) {
 Result<boost::json::object> ApplicationStore::find(const std::string& id) const {
     const std::scoped_lock lock(mutex_);
     const auto found = entries_.find(id);
+    if (found == entries_.end() && lost_.until.value != 0) {
+        return fail(Code::kNotFound,
+                    fmt::format("there is no such application. The portal has lost those from {} "
+                                "to {}; if yours was among them, send it again",
+                                time_text(lost_.from, {}), time_text(lost_.until, {})));
+    }
     if (found == entries_.end()) {
         return fail(Code::kNotFound, "there is no such application, or it has expired");
     }

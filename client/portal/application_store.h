@@ -12,6 +12,7 @@
 #include <utility>
 #include <vector>
 
+#include "client/portal/restored_portal.h"
 #include "ledger/base/ids.h"
 #include "ledger/base/result.h"
 
@@ -24,8 +25,8 @@ class ApplicationStore {
     ApplicationStore(std::filesystem::path folder, std::size_t count_max)
         : folder_(std::move(folder)), count_max_(count_max) {}
 
-    // Reads the folder, and deletes what a crash left behind. kIo.
-    Status load();
+    // Reads the folder, and deletes what a crash left behind. An entry from a backup is marked `restored`. kIo.
+    Status load(const LostTime& lost = {});
     // Replaces an entry of the same id. Only a closed one makes room for it: kRateLimited. kIo.
     Status save(const boost::json::object& entry, const Bytes& licence);
     // Erases the personal data, and keeps the reason for the applicant. kNotFound, kIo.
@@ -48,6 +49,7 @@ class ApplicationStore {
     std::size_t count_max_;
     mutable std::recursive_mutex mutex_;
     Entries entries_;
+    LostTime lost_ = {};
 };
 
 }  // namespace sanquan::portal

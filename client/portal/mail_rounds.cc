@@ -1,5 +1,6 @@
 #include "client/portal/mail_rounds.h"
 
+#include <algorithm>
 #include <condition_variable>
 #include <map>
 #include <mutex>
@@ -7,6 +8,7 @@
 #include <utility>
 
 #include "client/notices/ledger_poll.h"
+#include "client/portal/restored_portal.h"
 #include "client/support/directory.h"
 #include "client/support/time_source.h"
 
@@ -100,7 +102,22 @@ class MailRounds {
         ledger_.authenticate_with(&reading.key);
         Status told = tell(session, subscriber);
         ledger_.authenticate_with(nullptr);
-        return told;
+        SANQUAN_TRY(told);
+        return tell_of_restore(session, subscriber);
+    }
+
+    // Subscriptions go on after a restore, because a buyer who misses a mail may pay by silence.
+    Status tell_of_restore(const Session& session, const MailSubscriber& subscriber) {
+        if (std::max(subscriber.asked_ms, subscriber.told_restore_ms) >= lost_.until.value ||
+            subscribers_.find(subscriber.key_id) != subscriber) {
+            return {};
+        }
+        SANQUAN_TRY(office_.mailer.send(
+            {{subscriber.address}, office_.link("stop", subscriber.token)},
+            restore_notice(session, lost_, office_.link("stop", subscriber.token)), stop_));
+        SANQUAN_TRY(subscribers_.note_told(subscriber.token, lost_.until, machine_time().wall()));
+        office_.log("restore_told", subscriber.organisation, {});
+        return {};
     }
 
     Status tell(Session& session, const MailSubscriber& subscriber) {
@@ -155,6 +172,7 @@ class MailRounds {
     MailSubscribers& subscribers_;
     std::stop_token stop_;
     client::LedgerClient ledger_;
+    LostTime lost_ = load_lost_time(office_.place.folder);
     std::map<std::string, notices::EarlyWarnings> early_warnings_;  // by progress_name
 };
 

@@ -62,7 +62,8 @@ Status MailSubscribers::load() {
         book_.subscribers.push_back({member_text(row, "key_id"), member_text(row, "organisation"),
                                      member_text(row, "address"), member_is_true(row, "chinese"),
                                      member_text(row, "token"), member_number(row, "asked_ms"),
-                                     member_is_true(row, "confirmed")});
+                                     member_is_true(row, "confirmed"),
+                                     member_number(row, "told_restore_ms")});
     }
     for (const auto& row : member_objects(saved.get_object(), "requests")) {
         book_.requests.push_back({member_text(row, "organisation"), member_text(row, "mailbox"),
@@ -74,13 +75,15 @@ Status MailSubscribers::load() {
 boost::json::object MailSubscribers::book_json(const Book& book) {
     boost::json::array subscribers;
     for (const MailSubscriber& one : book.subscribers) {
-        subscribers.push_back(boost::json::object{{"key_id", one.key_id},
-                                                  {"organisation", one.organisation},
-                                                  {"address", one.address},
-                                                  {"chinese", one.chinese},
-                                                  {"token", one.token},
-                                                  {"asked_ms", std::to_string(one.asked_ms)},
-                                                  {"confirmed", one.is_confirmed}});
+        subscribers.push_back(
+            boost::json::object{{"key_id", one.key_id},
+                                {"organisation", one.organisation},
+                                {"address", one.address},
+                                {"chinese", one.chinese},
+                                {"token", one.token},
+                                {"asked_ms", std::to_string(one.asked_ms)},
+                                {"told_restore_ms", std::to_string(one.told_restore_ms)},
+                                {"confirmed", one.is_confirmed}});
     }
     boost::json::array requests;
     for (const Request& one : book.requests) {
@@ -168,6 +171,16 @@ Status MailSubscribers::end(const std::string& token, TimeMs now) {
         return Status();
     };
     return knows(token) ? change(now, erase) : Status();
+}
+
+Status MailSubscribers::note_told(const std::string& token, TimeMs restore, TimeMs now) {
+    return change(now, [&](Book& book) {
+        const auto found = std::ranges::find_if(book.subscribers, has_mail_token(token));
+        if (found != book.subscribers.end()) {
+            found->told_restore_ms = restore.value;
+        }
+        return Status();
+    });
 }
 
 Status MailSubscribers::tidy(TimeMs now) {

@@ -25,6 +25,7 @@ struct MailSubscriber {
     std::string token = {};
     std::uint64_t asked_ms = 0;
     bool is_confirmed = false;
+    std::uint64_t told_restore_ms = 0;  // the last restore of the portal that it has heard of
 
     bool operator==(const MailSubscriber&) const = default;
 };
@@ -43,6 +44,7 @@ class MailSubscribers {
     Status confirm(const std::string& token, TimeMs now);
     // Forgets the address. An unknown token changes nothing.
     Status end(const std::string& token, TimeMs now);
+    Status note_told(const std::string& token, TimeMs restore, TimeMs now);
     // Forgets the addresses that were not confirmed within a day.
     Status tidy(TimeMs now);
 

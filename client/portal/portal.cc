@@ -1,5 +1,7 @@
 #include "client/portal/portal.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <boost/json/value_from.hpp>
 #include <condition_variable>
@@ -8,12 +10,14 @@
 #include "client/lib/transaction_builder.h"
 #include "client/portal/mail_notices.h"
 #include "client/portal/site.h"
+#include "client/support/last_block.h"
 #include "ledger/base/limits.h"
 
 namespace sanquan::portal {
 namespace {
 
 constexpr std::size_t kPortalPieceBytes = 64U << 10U;
+constexpr std::uint64_t kPortalRoomBytesMin = 2 * kBusinessLicenceBytesMax;
 
 unsigned portal_status(Code code) {
     static const std::map<Code, unsigned> kStatuses{{Code::kAuthenticationRequired, 401},
@@ -36,14 +40,10 @@ bool may_mean_events(std::string_view path) {
     return list == "/v1/events" || list == "/v1/" || list.find('%') != std::string_view::npos;
 }
 
-void sweep_applications(const std::stop_token& stop, ApplicationStore& store) {
-    std::mutex mutex;
-    std::unique_lock lock(mutex);
-    std::condition_variable_any never;
-    while (!never.wait_for(lock, stop, std::chrono::minutes(1),
-                           [&] { return stop.stop_requested(); })) {
-        store.erase_expired(client::now_ms());
-    }
+std::uint64_t writable_bytes(const std::filesystem::path& folder) {
+    std::error_code error;
+    const auto space = std::filesystem::space(folder, error);
+    return error || ::access(folder.c_str(), W_OK) != 0 ? 0 : space.available;
 }
 
 }  // namespace
@@ -51,6 +51,7 @@ void sweep_applications(const std::stop_token& stop, ApplicationStore& store) {
 Portal::Portal(Session& session, const PortalHooks& hooks, const Chain& chain,
                const PortalSettings& settings, std::vector<client::NodeAddress> nodes)
     : session_(session),
+      chain_(chain),
       settings_(settings),
       links_(std::move(nodes), settings.private_services),
       limits_(settings.limits),
@@ -59,18 +60,42 @@ Portal::Portal(Session& session, const PortalHooks& hooks, const Chain& chain,
       applications_(hooks, chain, settings, members_) {}
 
 Status Portal::open(ConsoleFiles files, const std::filesystem::path& settings_folder) {
-    SANQUAN_TRY(applications_.store().load());
+    SANQUAN_TRY(applications_.store().load(load_lost_time(settings_.state)));
     applications_.store().erase_expired(client::now_ms());
     const PortalPlace place{settings_.url, settings_.state, settings_folder, settings_.mail,
                             [this](boost::json::object line) { log_.write(std::move(line)); }};
     SANQUAN_TRY_ASSIGN(notices_, make_portal_notices(session_, place));
     files_ = std::move(files);
     describe_site(files_, links_.nodes(), {{"portal", description()}});
-    background_.emplace_back(sweep_applications, std::ref(applications_.store()));
+    background_.emplace_back([this](const std::stop_token& stop) { keep_house(stop); });
     if (notices_) {
         background_.emplace_back([this](const std::stop_token& stop) { notices_->run(stop); });
     }
     return {};
+}
+
+void Portal::keep_house(const std::stop_token& stop) {
+    std::mutex mutex;
+    std::unique_lock lock(mutex);
+    std::condition_variable_any never;
+    do {
+        applications_.store().erase_expired(client::now_ms());
+        follows_ledger_ = !links_.nodes().empty() && follow_ledger();
+    } while (!never.wait_for(lock, stop, std::chrono::minutes(1),
+                             [&] { return stop.stop_requested(); }));
+}
+
+// The portal moves no money, so it goes on after the ledger went back.
+Status Portal::follow_ledger() {
+    client::LedgerClient ledger(chain_, links_.nodes());
+    Status followed = advance_last_block(ledger, settings_.state);
+    if (followed || followed.error().code != Code::kHistoryChanged) {
+        return followed;
+    }
+    log_.write(
+        {{"event", "ledger_went_back"},
+         {"detail", "members who joined or allowed notices in the lost blocks must do so again"}});
+    return reset_last_block(ledger, settings_.state);
 }
 
 boost::json::object Portal::description() const {
@@ -85,8 +110,9 @@ boost::json::object Portal::description() const {
 }
 
 std::string Portal::metrics() {
-    return log_.metrics(
-        {connections_, limits_.transfers(), applications_.store().waiting().size()});
+    const std::uint64_t room = writable_bytes(settings_.state);
+    return log_.metrics({connections_, limits_.transfers(), applications_.store().waiting().size(),
+                         room, follows_ledger_ && room >= kPortalRoomBytesMin});
 }
 
 void Portal::serve(LocalConnection& browser) {
@@ -127,6 +153,9 @@ Status Portal::answer(Visit& visit) {
         SANQUAN_TRY(limits_.take_page(visit.caller));
         relay_answer(*status, visit.browser);
         return {};
+    }
+    if (path == "/readyz" && writable_bytes(settings_.state) < kPortalRoomBytesMin) {
+        return fail(Code::kIo, "the disk of " + settings_.state.string() + " is full or read-only");
     }
     if (is_probe || path.starts_with("/v1/")) {
         return ask_nodes(visit);
@@ -218,6 +247,10 @@ Status Portal::answer_own(Visit& visit) {
     if (request.has_header("authorization")) {
         SANQUAN_TRY_ASSIGN(member, members_.identify(request, visit.link->nodes));
         visit.caller.member = member->organisation;
+    }
+    // Confirmations by mail are counted by the day.
+    if (request.method == "POST") {
+        visit.browser.set_retry_after(std::chrono::days(1));
     }
     return answer_json(notices_->answer(request, member), visit.browser);
 }

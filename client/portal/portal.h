@@ -43,9 +43,12 @@ class Portal {
     Status ask_service(Visit& visit);
     Status answer_own(Visit& visit);
 
+    void keep_house(const std::stop_token& stop);
+    Status follow_ledger();
     [[nodiscard]] boost::json::object description() const;
 
     Session& session_;
+    Chain chain_;
     const PortalSettings& settings_;
     ConsoleFiles files_;
     PortalLinks links_;
@@ -55,6 +58,7 @@ class Portal {
     ApplicationRoutes applications_;
     std::unique_ptr<PortalExtension> notices_;
     std::atomic<std::size_t> connections_ = 0;
+    std::atomic<bool> follows_ledger_ = false;
     std::vector<std::jthread> background_;
 };
 

@@ -93,6 +93,10 @@ std::string PortalLog::metrics(const PortalGauges& gauges) const {
     add("connections", "gauge", "Open connections of visitors.", gauges.connections);
     add("transfers", "gauge", "Running downloads and uploads.", gauges.transfers);
     add("applications", "gauge", "Applications that wait for an office.", gauges.applications);
+    add("disk_free_bytes", "gauge", "Room for the portal's state; 0 if it is read-only.",
+        gauges.disk_free_bytes);
+    add("ready", "gauge", "1 if the disk has room, and a node answered at the last check.",
+        gauges.is_ready ? 1 : 0);
     return text;
 }
 

@@ -20,6 +20,8 @@ struct PortalGauges {
     std::size_t connections = 0;
     std::size_t transfers = 0;
     std::size_t applications = 0;
+    std::uint64_t disk_free_bytes = 0;
+    bool is_ready = false;
 };
 
 class PortalLog {

@@ -38,7 +38,7 @@ Status resolve_portal_party(Session& session, std::string& name) {
 
 Result<OpenFile> lock_portal_state(const Session& session, const std::filesystem::path& folder) {
     SANQUAN_TRY(make_private_folder(folder));
-    auto lock = lock_file(folder / "portal.lock", /*wait=*/false);
+    auto lock = lock_file(folder / kPortalLock, /*wait=*/false);
     if (!lock && lock.error().code == Code::kAddressInUse) {
         lock.error().context =
             session.say("another portal uses {0}; stop it, or set another `state`",

@@ -24,7 +24,7 @@ endfunction()
 sanquan_cases(everyday 1
   alerts api_contract bank_guide books buy_through_web_proxy calls_and_sealed_guide catalogue_search console deals desk edition_desk
   guides import_catalogue import_inventory import_trades journal mirror monitoring month_end office_inspects one_escrow policy_guide
-  portal_serves_members publish_and_serve queries quick_start reports restored_ledger sell_looks_inside
+  portal_serves_members publish_and_serve queries quick_start reports restored_exchange restored_ledger sell_looks_inside
   sell_openapi sell_series serve_delivers
   inspect_files not_as_described sheets_as_seen sm_trade statement_views trade_doubts usage walk)
 sanquan_cases(everyday 2
@@ -33,7 +33,7 @@ sanquan_cases(everyday 2
 # Details and faults wait for ./check --all.
 sanquan_cases(thorough 1
   accountant_guide altered_state approve approve_every_proposal approve_faults approve_many bad_config bad_directory bad_keys
-  bank_days bank_kills batch_quotas bench bench_many_parties books_routes bought_once buy_choices call_limits calls_stopped
+  bank_days bank_kills bank_mends batch_quotas bench bench_many_parties books_routes bought_once buy_choices call_limits calls_stopped
   case_file cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
   host_for_sellers http_standards key_used_twice killed_calls late_address late_audit licence_kinds lying_seller market_year
   member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key
@@ -48,7 +48,7 @@ sanquan_cases(thorough 2
   disk_faults disk_full fifth_validator founded_in_devices four_organisations hostile_clients hostile_peers idle init_asks_peers
   kill_loop killed_trade lost_history lost_logs machine_lost plan_on_several_machines power_cut pruned_rejoin pruning quorum_lost
   sealed_kills serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
-  split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
+  plan_with_services split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
 
 set_tests_properties(e2e_guarantees e2e_policy e2e_market_year PROPERTIES TIMEOUT 900 COST 2000)
 # Where this user may mount nothing, not even in a namespace of its own.

@@ -45,8 +45,12 @@ TEST_CASE("a portal serves its page, and logs each refusal without the query", "
     CHECK(status_of("/sellers/X-A/metrics") == 400);
     CHECK(status_of("/delivery/X-A/start") == 404);
     CHECK(status_of("/bank/waiting") == 404);
+    CHECK_THAT(portal.metrics(), !Catch::Contains("disk_free_bytes 0"));
+    std::filesystem::remove_all(folder.path);
+    CHECK(status_of("/readyz") == 503);
 
     server = {};
+    CHECK_THAT(log, Catch::Contains("is full or read-only"));
     CHECK_THAT(log, Catch::Contains("AUTHENTICATION_REQUIRED") && !Catch::Contains("secret"));
     CHECK_THAT(portal.metrics(), Catch::Contains("status=\"403\"} 2"));
 }

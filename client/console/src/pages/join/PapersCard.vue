@@ -19,6 +19,12 @@ const close = () => attempt(() => closeApplication(filed.data!, isGranted ? '' :
   <LoadState :of="filed">
     <section v-if="filed.data?.status === 'waiting'" class="card stack">
       <h2>{{ t('申请材料', 'Papers') }}</h2>
+      <NoticeBar v-if="filed.data.restored" kind="warn">{{
+        t(
+          '本申请从备份恢复。如此前已办结或驳回，请再次处理，以删除材料。',
+          'This application came back from a backup. If it was closed or declined, do that again to erase its papers.',
+        )
+      }}</NoticeBar>
       <TextFacts
         :facts="[
           [t('联系人', 'Contact person'), filed.data.contact?.name],

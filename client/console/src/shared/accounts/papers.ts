@@ -28,6 +28,7 @@ export interface Filed {
   licence?: { type: string; bytes: number };
   status: 'waiting' | 'closed';
   reason: string;
+  restored?: boolean;
   received_ms: string;
   expires_ms: string;
 }

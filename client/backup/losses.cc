@@ -1,0 +1,140 @@
+#include "client/backup/losses.h"
+
+#include <set>
+#include <utility>
+
+#include "client/portal/restored_portal.h"
+#include "client/support/last_block.h"
+#include "client/support/shell_word.h"
+
+namespace sanquan::backup {
+namespace {
+
+// The kind of folder that holds this file, or "".
+std::string kind_marked_by(const fs::path& file) {
+    const std::string name = file.filename();
+    const std::string folder = file.parent_path().filename();
+    if (name == "serve.lock" || name == "files.toml") {
+        return folder == "host" ? "host" : "seller";
+    }
+    if (name.starts_with("watch") && name.ends_with(".json.lock")) {
+        return "watch";
+    }
+    return name == "node.toml"           ? "node"
+           : name == portal::kPortalLock ? "portal"
+           : name == "memos"             ? "bank"
+           : folder == "evidence"        ? "evidence"
+                                         : "";
+}
+
+fs::path profile_above(fs::path folder, const fs::path& otherwise) {
+    for (std::error_code ignored; folder.has_relative_path(); folder = folder.parent_path()) {
+        if (fs::exists(folder / "client.toml", ignored)) {
+            return folder;
+        }
+    }
+    return otherwise;
+}
+
+void advise(const Session& session, const std::string& day, Loss& loss) {
+    const std::string profile = flag_with("profile", session.profile_dir.string());
+    if (loss.kind == "node") {
+        loss.advice = session.say(
+            "The node has its keys and settings, but no data. Make sure that its old machine stays "
+            "off. Restore its own backup as the node's user, and start it. Without a backup, or "
+            "without a quorum of other validators, see "
+            "docs/operating/recover.md.",
+            "节点的密钥和配置已恢复，但没有数据。请确认原机器不再启动，以节点的系统用户恢复其备份后"
+            "再启动节"
+            "点；如无备份，或其他验证节点不足法定数，请参阅 docs/operating/recover.md。");
+        loss.next = {"sanquan-node restore" +
+                     flag_with("config", (loss.folder / "node.toml").string()) +
+                     " --from NODE-BACKUP"};
+    } else if (loss.kind == "host") {
+        loss.advice = session.say(
+            "The host lacks later uploads, unless they are in S3. Start it: it then puts each "
+            "missing edition on its seller's desk, and `doctor` lists them. Tell those sellers to "
+            "run `sanquan serve upload`.",
+            "托管服务缺少此后上传的文件（存于 S3 "
+            "的除外）。请启动服务：缺少的版次会列入各卖方的待办，也可用 `doctor` "
+            "查看。请通知这些卖方运行 `sanquan serve upload`。");
+        loss.next = {"sanquan doctor" + profile};
+    } else if (loss.kind == "seller") {
+        loss.advice = session.say(
+            "Later sales, editions and keys of sealed orders are missing. List them, and then add "
+            "the folders that hold your data to the command.",
+            "缺少此后的出售记录、版次和密封订单的密钥。请先用以下命令列出，再在命令中加上存放数据的"
+            "目录。");
+        loss.next = {"sanquan serve rebuild" + profile +
+                     flag_with("as", loss.folder.filename().string())};
+    } else if (loss.kind == "portal") {
+        loss.advice = session.say(
+            "Later applications are lost: announce that they must be sent again. Closed ones are "
+            "open again, with their papers: tell the offices to close them once more. If the "
+            "portal sends mail, it asks each subscriber to repeat any change.",
+            "此后提交的申请已丢失，请公告申请方重新提交。此后办结或驳回的申请连同材料重新出现，请通"
+            "知受理部门再次处理。已启用邮件的门户会请各订阅人重新办理此后的变更。");
+    } else if (loss.kind == "bank") {
+        loss.advice = session.say(
+            "Later payers' names and members' account files are missing. Tell the clerks to run "
+            "`sanquan bank import` on every statement since {0} before they pay; nothing is "
+            "credited twice. `sanquan bank payouts` names the members who must send their account "
+            "file again.",
+            "缺少此后的付款人名称和成员机构的收款账户文件。请通知经办人在出金前用 `sanquan bank "
+            "import` 重新导入 {0} 以来的全部对账单，不会重复入账。`sanquan bank payouts` "
+            "会列出须重新提供账户文件的机构。",
+            day);
+    } else if (loss.kind == "evidence") {
+        loss.advice = session.say(
+            "The papers behind later decisions are missing, and the ledger has only their digests. "
+            "Ask the clerks who have decided since {0} for their copies.",
+            "缺少此后各项决定的依据材料，账本只存有其摘要。请向 {0} 以来的经办人索取副本。", day);
+    } else {
+        loss.advice = session.say("`watch` sends the later notices again. Tell their receivers.",
+                                  "`watch` 会重发此后的通知，请告知接收方。");
+    }
+}
+
+Status compare_with_ledger(Session& session, Loss& loss) {
+    if (const auto own = load_last_block(loss.folder)) {
+        loss.last_block = own->height;
+    } else if (loss.kind != "portal") {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const Chain chain, session.chain());
+    SANQUAN_TRY_ASSIGN(const auto nodes, session.all_nodes());
+    client::LedgerClient ledger(chain, nodes);
+    SANQUAN_TRY_ASSIGN(const auto newest, client::load_newest_position(ledger));
+    loss.ledger_block = newest.height;
+    if (loss.kind == "portal") {
+        SANQUAN_TRY_ASSIGN(loss.tell, portal::load_unserved_members(session, ledger, loss.folder));
+    }
+    return check_last_block(ledger, loss.folder);
+}
+
+}  // namespace
+
+std::vector<Loss> load_losses(const Session& session, const Restore& restore) {
+    std::set<std::pair<fs::path, std::string>> folders;
+    for (const Entry& entry : restore.contents.entries) {
+        if (const std::string kind = kind_marked_by(entry.path); !kind.empty()) {
+            folders.emplace(restore.place_of(entry.path).parent_path(), kind);
+        }
+    }
+    std::vector<Loss> losses;
+    for (const auto& [folder, kind] : folders) {
+        Session own;
+        own.chinese = session.chinese;
+        own.profile_dir = profile_above(folder, session.profile_dir);
+        Loss loss{kind, folder};
+        advise(own, date_text(restore.contents.began, session.zone), loss);
+        if (const Status compared = compare_with_ledger(own, loss); !compared) {
+            loss.failure = compared.error();
+        }
+        // The other services need their node.
+        losses.insert(kind == "node" ? losses.begin() : losses.end(), std::move(loss));
+    }
+    return losses;
+}
+
+}  // namespace sanquan::backup
