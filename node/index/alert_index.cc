@@ -196,8 +196,17 @@ Status AlertIndex::inspect(const journal::Row& row) {
         thresholds_ = loaded;
     }
     SANQUAN_TRY_ASSIGN(const auto facts, load_deal_facts(ledger_, row));
+    if (row.operation == "close_bank_day") {
+        SANQUAN_TRY_ASSIGN(const auto past, ledger_.state_at(height));
+        alerts::CustodyWatch passed = custody_;
+        const auto raised = passed.inspect(row, {*past.state.view, height});
+        SANQUAN_TRY(past.complete());
+        custody_ = std::move(passed);
+        keep(raised);
+    } else {
+        keep(custody_.inspect(row));
+    }
     keep(detector_.inspect(row, *thresholds_, facts));
-    keep(custody_.inspect(row));
     inspected_ = row.place;
     return {};
 }
@@ -217,7 +226,7 @@ Status AlertIndex::pass_deadlines(Height from, Height to, TimeMs time) {
         }
         SANQUAN_TRY_ASSIGN(const auto first, ledger_.state_at(from));
         alerts::CustodyWatch passed = custody_;
-        auto raised = passed.pass_deadline(from, first.state.time);
+        auto raised = passed.pass_deadline(from, first.state.time, {*first.state.view, from});
         std::erase_if(raised, [&](const alerts::Alert& alert) {
             return !contracts::is_bank_in_office(*first.state.view, first.state.time, alert.party);
         });

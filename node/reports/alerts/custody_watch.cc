@@ -23,11 +23,11 @@ Alert custody_alert(Rule rule, const journal::Row& cited, std::uint64_t day) {
     return alert;
 }
 
-Alert missing_days(const journal::Row& cited, std::uint64_t first, std::uint64_t last) {
-    Alert alert = custody_alert(Rule::kMissingDay, cited, first);
-    alert.count = std::to_string(last - first + 1);
-    if (last > first) {
-        alert.day += "/" + journal::bank_date(last);
+Alert missing_days(const journal::Row& cited, const std::vector<std::uint64_t>& days) {
+    Alert alert = custody_alert(Rule::kMissingDay, cited, days.front());
+    alert.count = std::to_string(days.size());
+    if (days.size() > 1) {
+        alert.day += "/" + journal::bank_date(days.back());
     }
     return alert;
 }
@@ -38,6 +38,10 @@ std::uint64_t CustodyWatch::Account::awaited() const {
     return std::max(first_owed, accounted_for + 1);
 }
 
+TimeMs CustodyWatch::Account::deadline() const {
+    return contracts::calendar_day_end(std::max(awaited() + 1, checked));
+}
+
 CustodyWatch::Account& CustodyWatch::account_of(const journal::Row& row) {
     const auto found = std::ranges::find_if(accounts_, [&](const Account& one) {
         return one.last.sender == row.sender && one.last.currency == row.currency;
@@ -45,7 +49,8 @@ CustodyWatch::Account& CustodyWatch::account_of(const journal::Row& row) {
     return found == accounts_.end() ? accounts_.emplace_back(Account{row}) : *found;
 }
 
-std::vector<Alert> CustodyWatch::inspect(const journal::Row& row) {
+std::vector<Alert> CustodyWatch::inspect(const journal::Row& row,
+                                         const journal::BankCalendar& calendar) {
     if (row.kind != journal::Kind::kBank ||
         (row.operation != "open_custody" && row.operation != "close_bank_day")) {
         return {};
@@ -66,7 +71,9 @@ std::vector<Alert> CustodyWatch::inspect(const journal::Row& row) {
         alert.compared = row.amount ? row.amount->to_string() : "";
     }
     if (account.accounted_for != 0 && day > account.accounted_for + 1) {
-        alerts.push_back(missing_days(row, account.accounted_for + 1, day - 1));
+        if (const auto days = calendar.between(account.accounted_for + 1, day - 1); !days.empty()) {
+            alerts.push_back(missing_days(row, days));
+        }
     }
     account.accounted_for = std::max(account.accounted_for, day);
     account.last = row;
@@ -74,19 +81,19 @@ std::vector<Alert> CustodyWatch::inspect(const journal::Row& row) {
 }
 
 std::optional<TimeMs> CustodyWatch::next_deadline() const {
-    const auto first = std::ranges::min_element(accounts_, {}, &Account::awaited);
-    return first == accounts_.end() ? std::nullopt
-                                    : std::optional(journal::signature_due(first->awaited()));
+    const auto first = std::ranges::min_element(accounts_, {}, &Account::deadline);
+    return first == accounts_.end() ? std::nullopt : std::optional(first->deadline());
 }
 
-std::vector<Alert> CustodyWatch::pass_deadline(Height height, TimeMs time) {
+std::vector<Alert> CustodyWatch::pass_deadline(Height height, TimeMs time,
+                                               const journal::BankCalendar& calendar) {
     std::vector<Alert> alerts;
     std::uint16_t number = kFirstDeadlineNumber;
     for (Account& account : accounts_) {
-        if (const std::uint64_t first = account.awaited(); journal::signature_due(first) <= time) {
-            account.accounted_for = journal::last_day_due(time);
-            Alert& alert =
-                alerts.emplace_back(missing_days(account.last, first, account.accounted_for));
+        account.checked = contracts::calendar_day(time);
+        if (const auto days = calendar.overdue(account.awaited(), time); !days.empty()) {
+            account.accounted_for = days.back();
+            Alert& alert = alerts.emplace_back(missing_days(account.last, days));
             alert.id = {{height}, number};
             alert.time = time;
         }

@@ -1,5 +1,6 @@
 // The lists below a reconciliation: open items, signed days and payout files.
 #include <algorithm>
+#include <deque>
 
 #include "contracts/bank/custody.h"
 #include "contracts/core/checks.h"
@@ -7,6 +8,7 @@
 #include "ledger/codec/state_party.pb.h"
 #include "ledger/model/bank_keys.h"
 #include "node/reports/bank/accounts.h"
+#include "node/reports/journal/bank_calendar.h"
 #include "node/reports/journal/bank_rows.h"
 
 namespace sanquan::reports {
@@ -62,18 +64,19 @@ Status add_open_items(const Source& source, const wire::CustodyRecord& account, 
 void add_signed_days(const Source& source, const wire::CustodyRecord& account, std::uint64_t top,
                      Table& table) {
     const std::string& currency = account.terms().currency();
-    const auto add_missing = [&](std::uint64_t first, std::uint64_t last) {
-        if (first <= last) {
-            table.rows.push_back({currency, account.bank(), bank_day_cell(first),
-                                  Cell("missing", "未对账"), last - first + 1});
+    const journal::BankCalendar calendar(source.state, source.context.height);
+    const auto add_missing = [&](const std::vector<std::uint64_t>& days) {
+        if (!days.empty()) {
+            table.rows.push_back({currency, account.bank(), bank_day_cell(days.front()),
+                                  Cell("missing", "未对账"), days.size()});
             table.rows.back().resize(table.columns.size());
         }
     };
     const std::uint64_t first_owed = journal::first_day_owed(account);
     std::uint32_t day = account.closed_day();
     if (contracts::is_bank_in_office(source.state, source.context.time, account.bank())) {
-        add_missing(std::max<std::uint64_t>(first_owed, day + 1),
-                    journal::last_day_due(source.context.time));
+        add_missing(
+            calendar.overdue(std::max<std::uint64_t>(first_owed, day + 1), source.context.time));
     }
     for (std::uint64_t shown = 0; day != 0 && shown < top; ++shown) {
         const auto record = contracts::load<wire::BankDayRecord>(
@@ -88,9 +91,9 @@ void add_signed_days(const Source& source, const wire::CustodyRecord& account, s
                               owed_by(cover).to_string(), contracts::amount_of(cover.surplus()),
                               contracts::amount_of(record.worst_shortfall()), time});
         if (record.previous_day() != 0) {
-            add_missing(record.previous_day() + 1, day - 1);
-        } else if (first_owed <= journal::last_day_due(time)) {
-            add_missing(first_owed, day - 1);
+            add_missing(calendar.between(record.previous_day() + 1, day - 1));
+        } else if (calendar.signature_due(first_owed) <= time) {
+            add_missing(calendar.between(first_owed, day - 1));
         }
         day = record.previous_day();
     }
@@ -130,6 +133,43 @@ Table signed_day_table(const Source& source, const CustodyAccounts& accounts, st
                  {"signed", "签署时间", kTime}}};
     for (const wire::CustodyRecord& account : accounts) {
         add_signed_days(source, account, top, table);
+    }
+    return table;
+}
+
+Result<Table> bank_amendment_table(const Source& source, const CustodyAccounts& accounts,
+                                   std::uint64_t top) {
+    Table table{"amendments",
+                "调账记录",
+                {{"currency", "币种"},
+                 {"bank", "存管银行", kParty},
+                 {"line", "流水序号", kNumber},
+                 {"time", "时间", kTime},
+                 {"kind", "类别"},
+                 {"day", "实际日期"},
+                 {"strikes", "冲销的流水", kNumber},
+                 {"amount", "金额", kMoney},
+                 {"reason", "理由"}}};
+    const std::vector<Cell> kinds{Cell(), Cell("missed", "补记"), Cell("struck", "冲销"),
+                                  Cell("opening", "期初调整"), Cell("regrouped", "拆分或合并")};
+    for (const wire::CustodyRecord& account : accounts) {
+        const std::string& currency = account.terms().currency();
+        std::deque<std::vector<Cell>> newest;
+        const auto add = [&](const std::string& number, const wire::LineAmendment& amendment) {
+            const auto line = contracts::or_blank(contracts::peek<wire::BankLineRecord>(
+                source.state, keys::join({"bank-line", currency, account.bank(), number})));
+            newest.push_front({currency, account.bank(), line->entry().line(),
+                               TimeMs{line->booked_ms()},
+                               kinds[static_cast<std::size_t>(amendment.kind())],
+                               bank_day_cell(amendment.day()), serial_cell(amendment.strikes()),
+                               std::to_string(line->entry().change()), amendment.reason()});
+            newest.resize(std::min<std::size_t>(newest.size(), top));
+        };
+        if (sees_inside(source, account)) {
+            SANQUAN_TRY(source.each<wire::LineAmendment>(
+                keys::join({"bank-amendment", currency, account.bank(), ""}), add));
+        }
+        table.rows.insert(table.rows.end(), newest.begin(), newest.end());
     }
     return table;
 }

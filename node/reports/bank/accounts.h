@@ -39,6 +39,8 @@ Total owed_by(const wire::Cover& cover);
 Result<Table> open_item_table(const Source& source, const CustodyAccounts& accounts,
                               std::uint64_t top);
 Table signed_day_table(const Source& source, const CustodyAccounts& accounts, std::uint64_t top);
+Result<Table> bank_amendment_table(const Source& source, const CustodyAccounts& accounts,
+                                   std::uint64_t top);
 Table payout_file_table(const Source& source, const CustodyAccounts& accounts, std::uint64_t top);
 
 }  // namespace sanquan::reports

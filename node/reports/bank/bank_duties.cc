@@ -10,6 +10,7 @@
 #include "ledger/model/bank_keys.h"
 #include "node/reports/agenda.h"
 #include "node/reports/bank/accounts.h"
+#include "node/reports/journal/bank_calendar.h"
 #include "node/reports/journal/bank_rows.h"
 
 namespace sanquan::reports {
@@ -46,12 +47,13 @@ void add_clerk_duties(Agenda& agenda, const wire::CustodyRecord& account, const 
     add(Duty::kBankLines, waiting.minus(open.sent_back.sum).value_or(Amount()), 0);
     add(Duty::kFilePayouts, open.requested.sum, open.requested.due_ms);
     add(Duty::kConfirmPayouts, open.filed.sum, open.filed.due_ms);
-    const std::uint64_t day =
-        std::max<std::uint64_t>(journal::first_day_owed(account), account.closed_day() + 1);
+    const journal::BankCalendar calendar(agenda.state, agenda.source.context.height);
+    const std::uint64_t day = calendar.first_from(
+        std::max<std::uint64_t>(journal::first_day_owed(account), account.closed_day() + 1));
     if (day < contracts::calendar_day(TimeMs{agenda.now_ms}) ||
         (account.lines() > 0 && account.day() > account.closed_day())) {
         agenda.add(Duty::kSignDay, account.bank(),
-                   {key, currency, {}, journal::signature_due(day).value});
+                   {key, currency, {}, calendar.signature_due(day).value});
     }
 }
 

@@ -153,12 +153,17 @@ Result<Tables> reconciliation(const Source& source, const Options& options) {
     }
     const std::uint64_t top = options.top.value_or(kBankRowsShown);
     SANQUAN_TRY_ASSIGN(const Table open_items, open_item_table(source, accounts, top));
-    return Tables{result,
+    Tables tables{result,
                   difference,
                   custody_head_table(source, accounts),
                   open_items,
                   signed_day_table(source, accounts, top),
                   payout_file_table(source, accounts, top)};
+    SANQUAN_TRY_ASSIGN(const Table amendments, bank_amendment_table(source, accounts, top));
+    if (!amendments.rows.empty()) {
+        tables.push_back(amendments);
+    }
+    return tables;
 }
 
 }  // namespace sanquan::reports

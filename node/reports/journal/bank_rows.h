@@ -29,13 +29,6 @@ inline std::uint64_t first_day_owed(const wire::CustodyRecord& account) {
                                    account.terms().day());
 }
 
-// A day's statement comes on the next morning, so the bank has all of that day to sign it.
-inline TimeMs signature_due(std::uint64_t day) { return contracts::calendar_day_end(day + 1); }
-// The last day whose signature is late at `now`.
-inline std::uint64_t last_day_due(TimeMs now) {
-    return std::max<std::uint64_t>(contracts::calendar_day(now), 2) - 2;
-}
-
 // Completes the row of a done operation, which has its subject and movements. `state` is the state after it.
 void describe_banking(const wire::Operation& operation, const ReadView& state, Row& row);
 
