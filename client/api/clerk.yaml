@@ -21,6 +21,7 @@ components:
         why: {type: string}
         suggested: {type: string}
         reverses: {type: integer}
+        amendment: {type: string}
     ClerkLines:
       required: [currency, lines]
       properties:
@@ -33,6 +34,7 @@ components:
         booked: {type: integer}
         balance: {type: string}
         counts: {type: object, additionalProperties: {type: integer}}
+        amendments: {type: array, items: {$ref: "#/components/schemas/ClerkLine"}}
         notes: {type: array, items: {type: string}}
         lines: {type: array, items: {$ref: "#/components/schemas/ClerkLine"}}
     ClerkSigning:
@@ -90,6 +92,21 @@ components:
         remark: {type: string}
         cause: {type: string}
         suggested: {type: string}
+    ClerkSentPayout:
+      required: [payout, member, account, amount]
+      properties:
+        payout: {type: string}
+        member: {type: string}
+        account: {type: string}
+        amount: {$ref: "../../docs/openapi.yaml#/components/schemas/Number64"}
+    ClerkResumption:
+      required: [currency, day, file, filed, unmatched]
+      properties:
+        currency: {type: string}
+        day: {type: string}
+        file: {type: integer}
+        filed: {type: array, items: {$ref: "#/components/schemas/ClerkSentPayout"}}
+        unmatched: {type: array, items: {$ref: "#/components/schemas/ClerkSentPayout"}}
     ClerkMemo:
       description: How far an import, a filing or the writing of a file has come
       properties:
@@ -97,4 +114,5 @@ components:
         lines: {type: integer}
         file: {type: integer}
         mark: {type: string}
+        payouts: {type: array, items: {$ref: "#/components/schemas/ClerkSentPayout"}}
         currency: {type: string}

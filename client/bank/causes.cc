@@ -33,6 +33,13 @@ constexpr auto kWaitingCauses = std::to_array<WaitingCause>({
     {"paid_twice", "It pays a payout that was already paid or ended.",
      "附言所指的出金此前已支付或已终止。"},
     {"unknown_debit", "No filed payout fits this debit.", "没有与该笔支出对应的出金。"},
+    {"part", "It is a part of lines that were divided or joined.", "该笔由流水拆分或合并而来。"},
+    {"struck", "It offsets a line that the account never had, whose money has moved on.",
+     "该笔冲销账户中并不存在的流水，而原款项已作处理。"},
+    {"opening", "The opening balance was wrong by this sum.", "期初余额与实际相差该金额。"},
+    {"amended",
+     "It may have been counted already, in a line that was struck or in the opening balance.",
+     "该笔可能已计入被冲销的流水或期初余额。"},
     {"corrected", "Its credit was corrected.", "原入账已被更正。"},
     {"open_to_appeal",
      "Its credit was corrected, but an appeal can still restore it. If the money has moved on by "

@@ -49,7 +49,8 @@ StatementOptions options_for_account(const Clerk& clerk, const wire::CustodyReco
                                      StatementOptions options = {});
 
 struct ImportChoice {
-    bool dry_run = false;  // writes nothing to the folder
+    bool dry_run = false;    // writes nothing to the folder
+    std::string amend = {};  // a reason: the ledger is made to agree with the statement's days
 };
 
 // Books the lines that the ledger lacks. kBalanceJumps names a gap, and kLineMismatch a contradiction.

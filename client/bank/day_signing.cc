@@ -71,8 +71,9 @@ Result<Plan> plan_reconciliation(const Clerk& clerk, const std::string& day) {
             return fail(Code::kLineOutOfTurn,
                         clerk.session.say(
                             "the import of the statement up to {0} was not finished; run `sanquan "
-                            "bank import` on it again",
-                            "截至 {0} 的对账单尚未导入完毕，请对其重新执行 `sanquan bank import`",
+                            "bank import` on it again, or sign what is booked with --day",
+                            "截至 {0} 的对账单尚未导入完毕，请对其重新执行 `sanquan bank "
+                            "import`，或用 --day 签署已入账的部分",
                             memo.day()));
         }
         const std::uint32_t today = day_at(machine_time().wall());

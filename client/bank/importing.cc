@@ -6,6 +6,7 @@
 #include <span>
 
 #include "client/bank/alignment.h"
+#include "client/bank/amending.h"
 #include "client/bank/causes.h"
 #include "client/bank/clerk.h"
 #include "client/bank/day_signing.h"
@@ -14,7 +15,6 @@
 #include "client/bank/matcher.h"
 #include "client/bank/values.h"
 #include "client/support/progress.h"
-#include "ledger/crypto/random.h"
 #include "ledger/model/payment_reference.h"
 
 namespace sanquan::bank {
@@ -59,26 +59,22 @@ boost::json::object count_kinds(const std::vector<std::string>& kinds) {
 class StatementImport {
   public:
     StatementImport(const Clerk& clerk, const Statement& statement, const wire::CustodyRecord& head,
-                    PrivateFolder& folder)
+                    PrivateFolder& folder, const std::string& reason)
         : clerk_(clerk),
           statement_(statement),
           head_(head),
           folder_(folder),
-          numbers_(statement.lines.size()) {}
+          is_amending_(!reason.empty() && head.lines() > 0),
+          numbers_(statement.lines.size()),
+          writer_(head, folder, plan_, reason),
+          rows_(statement.lines.size()),
+          kinds_(statement.lines.size()) {}
 
     Result<Plan> make_plan() {
-        if (!statement_.lines.empty()) {
-            const std::uint32_t first = day_from_text(statement_.lines.front().day);
-            const bool looks_back = std::ranges::any_of(statement_.lines, [](const auto& line) {
-                return seems_to_undo(line) && !line.reverses && payout_ids_in(line.remark).empty();
-            });
-            SANQUAN_TRY_ASSIGN(
-                booked_, load_lines_from(clerk_, head_,
-                                         first - std::min(first, looks_back ? kUndoingDays : 0)));
-        }
-        SANQUAN_TRY_ASSIGN(place_, align(statement_, head_, booked_, clerk_.session));
+        SANQUAN_TRY(is_amending_ ? find_differences() : find_place());
         SANQUAN_TRY(pass_earlier_lines());
-        if (first_new() < statement_.lines.size()) {
+        SANQUAN_TRY(strike_lines());
+        if (!new_.empty()) {
             SANQUAN_TRY(learn_members());
             SANQUAN_TRY(learn_payouts_and_lines());
             book_new_lines();
@@ -95,11 +91,11 @@ class StatementImport {
         const std::size_t booked = plan_.operations.size();
         sign_passed_days(plan_, notes, head_, clerk_.session);
         plan_.report = {{"currency", currency()},
-                        {"already_booked", place_.known},
+                        {"already_booked", place_.known.size()},
                         {"booked", booked},
                         {"skipped", statement_.skipped.size()},
-                        {"balance", std::to_string(booked == 0 ? head_.balance()
-                                                               : statement_.lines.back().balance)},
+                        {"balance", std::to_string(writer_.balance())},
+                        {"amendments", std::move(amendments_)},
                         {"counts", count_kinds(kinds_)},
                         {"notes", std::move(notes)},
                         {"lines", std::move(rows_)}};
@@ -108,7 +104,81 @@ class StatementImport {
 
   private:
     [[nodiscard]] const std::string& currency() const { return head_.terms().currency(); }
-    [[nodiscard]] std::size_t first_new() const { return place_.before + place_.known; }
+
+    [[nodiscard]] tl::unexpected<Error> with_way_on(Error error) const {
+        if (head_.lines() > 0) {
+            error.context += clerk_.session.say(
+                ". If the booked lines are wrong, import the true statement of their whole days "
+                "with --amend REASON",
+                "。如已入账的流水有误，请按整日导出正确的对账单，并加上 --amend 理由 导入");
+        }
+        return tl::unexpected(std::move(error));
+    }
+
+    Status find_place() {
+        wire::CustodyRecord head = head_;
+        if (!statement_.lines.empty()) {
+            const std::uint32_t first = day_from_text(statement_.lines.front().day);
+            const bool looks_back = std::ranges::any_of(statement_.lines, [](const auto& line) {
+                return seems_to_undo(line) && !line.reverses && payout_ids_in(line.remark).empty();
+            });
+            SANQUAN_TRY_ASSIGN(
+                history_,
+                load_account_history(clerk_, head_,
+                                     first - std::min(first, looks_back ? kUndoingDays : 0)));
+        }
+        if (history_.is_whole && !history_.lines.empty()) {
+            head.set_lines(history_.lines.size());
+            head.mutable_terms()->set_opening(history_.opening);
+        }
+        const auto found = align(statement_, head, history_.lines, clerk_.session);
+        if (!found) {
+            return with_way_on(found.error());
+        }
+        place_.before = found->before;
+        is_reordered_ = found->is_reordered;
+        for (std::size_t i = 0; i < found->known; ++i) {
+            place_.known[found->before + i] = found->first_booked + i;
+        }
+        return {};
+    }
+
+    Status find_differences() {
+        SANQUAN_TRY_ASSIGN(
+            history_, load_account_history(clerk_, head_, day_from_text(statement_.first_day)));
+        SANQUAN_TRY_ASSIGN(
+            place_, compare_whole_days(statement_, head_, history_, folder_, clerk_.session));
+        return {};
+    }
+
+    Status strike_lines() {
+        if (place_.opening != 0) {
+            LineNote note;
+            note.cause = "opening";
+            wire::BookLine& entry = writer_.add(place_.opening, note);
+            writer_.mark(entry, wire::AMEND_OPENING);
+            amendments_.push_back(line_report(entry, note, clerk_.session));
+        }
+        for (const std::size_t index : place_.struck) {
+            const wire::BankLineRecord& struck = history_.lines[index];
+            SANQUAN_TRY_ASSIGN(auto meaning, load_offsetting_meaning(clerk_, struck));
+            LineNote note = folder_.note_or_blank(history_.as_booked(index));
+            note.cause = note.suggested = "";
+            if (meaning.reverses() == 0 || struck.open() != struck.entry().change()) {
+                note.cause = "struck";
+                meaning = waits_because("struck").meaning;
+            } else if (struck.entry().meaning().kind() == wire::LINE_DEPOSIT) {
+                note.cause = "reversed_deposit";
+            }
+            reopened_.insert(meaning.payouts().begin(), meaning.payouts().end());
+            history_.struck_sums.insert(struck.entry().change());
+            wire::BookLine& entry = writer_.add(-struck.entry().change(), note);
+            *entry.mutable_meaning() = meaning;
+            writer_.mark(entry, wire::AMEND_STRUCK).set_strikes(struck.entry().line());
+            amendments_.push_back(line_report(entry, note, clerk_.session));
+        }
+        return {};
+    }
 
     [[nodiscard]] wire::BookLine entry_at(std::size_t index) const {
         wire::BookLine entry;
@@ -123,19 +193,21 @@ class StatementImport {
     void add_row(std::size_t index, const wire::BookLine& entry, const LineNote& note) {
         boost::json::object row = line_report(entry, note, clerk_.session);
         row["row"] = statement_.lines[index].row;
-        std::string& kind = kinds_.emplace_back(word_of_line_kind(entry.meaning().kind()));
-        if (index < first_new()) {
+        std::string& kind = kinds_[index];
+        kind = word_of_line_kind(entry.meaning().kind());
+        if (entry.line() <= head_.lines()) {
             kind = "earlier";
         } else if (!note.cause.empty()) {
             kind = "waiting";  // the ledger makes the reversal of a deposit wait
         } else if (entry.meaning().reverses() > head_.lines()) {
-            const std::size_t earlier = index - (entry.line() - entry.meaning().reverses());
+            const std::size_t earlier =
+                new_.at(entry.meaning().reverses() - numbers_[new_.front()]);
             kinds_[earlier] = "reversal";
             auto& undone = rows_[earlier].as_object();
             undone["cause"] = "reversed";
             undone["why"] = waiting_reason("reversed", clerk_.session);
         }
-        rows_.push_back(std::move(row));
+        rows_[index] = std::move(row);
     }
 
     // Restores a lost note. A note with another payer shows that equal figures have misled the alignment.
@@ -168,12 +240,17 @@ class StatementImport {
 
     Status pass_earlier_lines() {
         Progress progress(clerk_.session, clerk_.session.say("lines compared", "已比对流水"));
-        for (std::size_t i = 0; i < first_new(); ++i) {
-            if (i >= place_.before && !place_.is_reordered) {
-                const wire::BookLine& entry =
-                    booked_[place_.first_booked + i - place_.before].entry();
+        for (std::size_t i = 0; i < statement_.lines.size(); ++i) {
+            if (i >= place_.before && !place_.known.contains(i)) {
+                new_.push_back(i);
+                continue;
+            }
+            if (i >= place_.before && !is_reordered_) {
+                const wire::BookLine entry = history_.as_booked(place_.known.at(i));
                 numbers_[i] = entry.line();
-                SANQUAN_TRY(compare_with_note(statement_.lines[i], entry));
+                if (const Status same = compare_with_note(statement_.lines[i], entry); !same) {
+                    return with_way_on(same.error());
+                }
             }
             add_row(i, entry_at(i), note_about(statement_.lines[i]));
             progress.update(std::to_string(i));
@@ -202,18 +279,20 @@ class StatementImport {
     }
 
     Status learn_payouts_and_lines() {
-        std::set<std::string> wanted;
-        for (const StatementLine& line : std::span(statement_.lines).subspan(first_new())) {
+        std::set<std::string> wanted = reopened_;
+        for (const std::size_t index : new_) {
+            const StatementLine& line = statement_.lines[index];
             const auto named = payout_ids_in(line.remark);
             wanted.insert(named.begin(), named.end());
             if (seems_to_undo(line)) {
                 undone_sums_.insert(-line.amount);
             }
         }
-        for (const wire::BankLineRecord& record : booked_) {
-            const wire::BookLine& entry = record.entry();
-            const bool fits =
-                undone_sums_.contains(entry.change()) && record.open() == entry.change();
+        for (std::size_t i = 0; i < history_.lines.size(); ++i) {
+            const wire::BookLine entry = history_.as_booked(i);
+            const bool fits = undone_sums_.contains(entry.change()) &&
+                              history_.lines[i].open() == entry.change() &&
+                              !std::ranges::binary_search(place_.struck, i);
             if (const LineNote* note = fits ? folder_.load_note(entry) : nullptr) {
                 matcher_.add_line(entry, note->name);
                 wanted.insert(entry.meaning().payouts().begin(), entry.meaning().payouts().end());
@@ -230,7 +309,8 @@ class StatementImport {
         for (const auto& [id, payout] : payouts) {
             SANQUAN_TRY_ASSIGN(const PayoutRow payee, load_payee(clerk_, folder_, id, payout));
             // A regulator can find that a payout was made before any line shows it.
-            const bool lacks_line = payout.status() == wire::PAYOUT_CONFIRMED && payout.line() == 0;
+            const bool lacks_line = payout.status() == wire::PAYOUT_CONFIRMED &&
+                                    (payout.line() == 0 || reopened_.contains(id));
             matcher_.add_payout(id, {lacks_line ? wire::PAYOUT_FILED : payout.status(),
                                      payee.amount, payout.file(), payee.name, payee.account});
         }
@@ -240,25 +320,39 @@ class StatementImport {
     void book_new_lines() {
         Progress progress(clerk_.session, clerk_.session.say("lines matched", "已匹配流水"));
         const std::set<std::size_t> voided = void_lines(statement_.lines);
-        for (std::size_t i = first_new(); i < statement_.lines.size(); ++i) {
+        for (const std::size_t i : new_) {
             const StatementLine& line = statement_.lines[i];
-            const Verdict verdict =
+            const std::uint32_t day = day_from_text(line.day);
+            const bool is_missed =
+                day < head_.day() || place_.known.upper_bound(i) != place_.known.end();
+            Verdict verdict =
                 voided.contains(i)
                     ? waits_because("reversed")
                     : matcher_.judge(line, line.reverses ? numbers_.at(*line.reverses) : 0);
+            // SECURITY: a transfer that was booked under a wrong day or payer must not be credited again.
+            if (verdict.meaning.kind() == wire::LINE_DEPOSIT &&
+                (history_.struck_sums.contains(line.amount) ||
+                 (is_missed && (place_.opening != 0 || history_.has_amended_opening)))) {
+                verdict = waits_because("amended", verdict.meaning.member());
+            }
             LineNote note = note_about(line);
-            note.salt = to_hex(random_bytes(kSaltBytes));
             note.cause = verdict.cause;
             note.suggested = verdict.suggested;
-            numbers_[i] = head_.lines() + plan_.operations.size() + 1;
-            wire::BookLine& entry = *plan_.operations.emplace_back().mutable_book_line();
-            entry = entry_at(i);
-            entry.set_payer(folder_.digest_of(note));
+            wire::BookLine& entry = writer_.add(line.amount, note, day);
+            numbers_[i] = entry.line();
             *entry.mutable_meaning() = verdict.meaning;
+            if (is_missed) {
+                const auto lines = std::span(statement_.lines).first(i).subspan(place_.before);
+                wire::LineAmendment& amendment = writer_.mark(entry, wire::AMEND_MISSED);
+                amendment.set_day(day);
+                amendment.set_place(static_cast<std::uint32_t>(
+                    lines.end() -
+                    std::ranges::lower_bound(lines, line.day, {}, &StatementLine::day)));
+                amendments_.push_back(line_report(entry, note, clerk_.session));
+            }
             if (undone_sums_.contains(line.amount)) {
                 matcher_.add_line(entry, line.name);
             }
-            folder_.add_note(entry, note);
             add_row(i, entry, note);
             progress.update(std::to_string(i));
         }
@@ -268,12 +362,18 @@ class StatementImport {
     const Statement& statement_;
     const wire::CustodyRecord& head_;
     PrivateFolder& folder_;
+    bool is_amending_;
     std::vector<std::uint64_t> numbers_;  // of the statement's lines in the chain; 0: not known
-    BookedLines booked_;
-    Alignment place_;
+    AccountHistory history_;
+    StatementDifference place_;
+    bool is_reordered_ = false;
+    std::vector<std::size_t> new_;    // the statement's lines that the ledger lacks
+    std::set<std::string> reopened_;  // payouts whose confirmation is struck
     Matcher matcher_;
     std::set<std::int64_t> undone_sums_;
     Plan plan_;
+    LineWriter writer_;
+    boost::json::array amendments_;
     boost::json::array rows_;
     std::vector<std::string> kinds_;  // of the rows; a later line may change one
 };
@@ -292,7 +392,8 @@ Result<Plan> plan_import(const Clerk& clerk, const Statement& statement,
     SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
     SANQUAN_TRY_ASSIGN(auto folder,
                        PrivateFolder::open(clerk.folder, clerk.suite, !choice.dry_run));
-    SANQUAN_TRY_ASSIGN(Plan plan, StatementImport(clerk, statement, head, folder).make_plan());
+    SANQUAN_TRY_ASSIGN(Plan plan,
+                       StatementImport(clerk, statement, head, folder, choice.amend).make_plan());
     const std::uint64_t lines =
         head.lines() + static_cast<std::uint64_t>(
                            std::ranges::count_if(plan.operations, &wire::Operation::has_book_line));

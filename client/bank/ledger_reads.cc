@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "client/bank/amending.h"
 #include "client/bank/values.h"
 #include "client/books/report_tables.h"
 #include "client/lib/ledger_client.h"
@@ -20,11 +21,11 @@ std::string records_target(const std::string& key) {
 // The records by their keys, without `dropped` at the start of each.
 template <typename Record>
 Result<std::map<std::string, Record>> load_records(const Clerk& clerk, const std::string& target,
-                                                   std::string_view dropped = {}) {
+                                                   std::string_view dropped = {},
+                                                   std::string cursor = {}) {
     Progress progress(clerk.session,
                       clerk.session.say("records read from the ledger", "已读取账本记录"));
     std::map<std::string, Record> records;
-    std::string cursor;
     do {
         SANQUAN_TRY_ASSIGN(
             const auto page,
@@ -97,9 +98,9 @@ StatementOptions options_for_account(const Clerk& clerk, const wire::CustodyReco
     options.account = head.terms().account_number();
     options.exponent = clerk.session.directory().exponent(options.currency).value_or(2);
     options.load_opening = [&clerk, head](const std::string& day) -> Result<std::int64_t> {
-        SANQUAN_TRY_ASSIGN(const auto lines, load_lines_from(clerk, head, day_from_text(day)));
-        return lines.empty() ? head.balance()
-                             : lines.front().entry().balance() - lines.front().entry().change();
+        SANQUAN_TRY_ASSIGN(const auto history,
+                           load_account_history(clerk, head, day_from_text(day)));
+        return history.opening;
     };
     return options;
 }
@@ -148,6 +149,30 @@ Result<BookedLines> load_lines_from(const Clerk& clerk, const wire::CustodyRecor
                                       "节点缺少部分已入账流水，请重新执行"));
     }
     return lines;
+}
+
+Status attach_amendments(const Clerk& clerk, BookedLines& lines) {
+    if (lines.empty()) {
+        return {};
+    }
+    const std::string currency = lines.front().entry().currency();
+    const auto found =
+        load_records<wire::LineAmendment>(clerk, table_target("bank-amendment", clerk, currency),
+                                          {}, keys::sortable(lines.front().entry().line() - 1));
+    if (!found) {
+        // A node of an earlier release does not know the table.
+        const Code code = found.error().code;
+        return code == Code::kBadRequest || code == Code::kNotFound ? Status()
+                                                                    : tl::unexpected(found.error());
+    }
+    for (wire::BankLineRecord& line : lines) {
+        const auto one =
+            found->find(keys::bank_amendment(currency, clerk.bank, line.entry().line()));
+        if (one != found->end()) {
+            *line.mutable_entry()->mutable_amendment() = one->second;
+        }
+    }
+    return {};
 }
 
 Result<BookedLines> load_waiting_lines(const Clerk& clerk, const std::string& currency) {

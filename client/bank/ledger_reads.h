@@ -31,6 +31,8 @@ Result<Customers> load_customers(const Clerk& clerk, const std::string& currency
 // From `day` up to `head`, even if the ledger has moved on since.
 Result<BookedLines> load_lines_from(const Clerk& clerk, const wire::CustodyRecord& head,
                                     std::uint32_t day);
+// Puts back into the entries of these ascending lines what the ledger stores beside them.
+Status attach_amendments(const Clerk& clerk, BookedLines& lines);
 Result<BookedLines> load_waiting_lines(const Clerk& clerk, const std::string& currency);
 // kLineUnknown.
 Result<wire::BankLineRecord> load_line(const Clerk& clerk, const std::string& currency,

@@ -11,8 +11,22 @@
 namespace sanquan::bank {
 namespace {
 
+std::string amendment_text(const wire::LineAmendment& amendment, const Language& language) {
+    if (amendment.kind() == wire::AMEND_MISSED) {
+        return language.say("missed on {0}", "补记 {0} 的流水", text_of_day(amendment.day()));
+    }
+    if (amendment.kind() == wire::AMEND_STRUCK) {
+        return language.say("strikes line {0}", "冲销第 {0} 笔", amendment.strikes());
+    }
+    if (amendment.kind() == wire::AMEND_OPENING) {
+        return language.say("amends the opening balance", "调整期初余额");
+    }
+    return language.say("divided or joined", "拆分或合并");
+}
+
 Result<boost::json::object> lines_report(const Clerk& clerk, const std::string& currency,
-                                         const BookedLines& booked) {
+                                         BookedLines booked) {
+    SANQUAN_TRY(attach_amendments(clerk, booked));
     SANQUAN_TRY_ASSIGN(auto folder,
                        PrivateFolder::open(clerk.folder, clerk.suite, /*is_written=*/false));
     SANQUAN_TRY_ASSIGN(const auto cautions, load_cautions(clerk, currency));
@@ -71,6 +85,9 @@ boost::json::object line_report(const wire::BookLine& line, const LineNote& note
                                {"suggested", note.suggested}};
     if (meaning.reverses() != 0) {
         report["reverses"] = meaning.reverses();
+    }
+    if (line.has_amendment()) {
+        report["amendment"] = amendment_text(line.amendment(), language);
     }
     return report;
 }

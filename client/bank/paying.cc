@@ -2,11 +2,13 @@
 //
 // The ledger files a payout before any file shows it, so it can be in only one. The folder notes a random mark first, and the
 // ledger keeps that mark with the file. After a crash, the mark tells this clerk's unwritten file from a colleague's.
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <map>
 
 #include "client/bank/clerk.h"
 #include "client/bank/ledger_reads.h"
+#include "client/bank/sent_files.h"
 #include "client/bank/values.h"
 #include "client/support/directory.h"
 #include "ledger/crypto/random.h"
@@ -15,20 +17,13 @@
 namespace sanquan::bank {
 namespace {
 
-std::string filing_memo(const wire::CustodyRecord& head) {
-    return "filing-" + head.terms().currency();
-}
-
-// The file that this folder has filed and not yet handed out, or 0.
+// The file that this folder has filed and not yet handed out, or 0. kHistoryChanged.
 Result<std::uint64_t> load_unfinished_file(const Clerk& clerk, const wire::CustodyRecord& head,
                                            const PrivateFolder& folder) {
     const auto memo = folder.load_memo(filing_memo(head));
-    const std::uint64_t file = memo.file();
-    if (file == 0 || file > head.files()) {
-        return 0U;
-    }
-    SANQUAN_TRY_ASSIGN(const auto record, load_payout_file(clerk, head.terms().currency(), file));
-    return to_hex(record.mark()) == memo.mark() ? file : 0;
+    SANQUAN_TRY(check_sent_files(clerk, folder, head));
+    SANQUAN_TRY_ASSIGN(const bool is_filed, has_marked_file(clerk, head, memo));
+    return is_filed ? memo.file() : 0;
 }
 
 // An earlier attempt at the same file may still be on its way to a block, so its mark is kept.
@@ -68,6 +63,31 @@ std::string missing_payee_text(const Clerk& clerk, const wire::PayoutRecord& pay
                      payout.member(), clerk.bank);
 }
 
+// Empty if the payout may enter a file.
+std::string why_left_out(const Clerk& clerk, const wire::PayoutRecord& payout, const PayoutRow& row,
+                         const Customer& customer, const std::vector<SentPayout>& forgotten) {
+    if (std::ranges::any_of(forgotten,
+                            [&](const auto& sent) { return sent.has_payee(payout, row); })) {
+        return clerk.session.say(
+            "The payee got a transfer that the ledger has forgotten: sanquan bank resume --as {0}",
+            "已向该收款方转出一笔款项，但账本上没有记录：sanquan bank resume --as {0}", clerk.bank);
+    }
+    if (row.account.empty()) {
+        return missing_payee_text(clerk, payout);
+    }
+    if (customer.has_uncovered_debt) {
+        return clerk.session.say(
+            "The member owes a corrected credit. End the payout with `sanquan bank fail`, and "
+            "collect with `sanquan org settle-debt`.",
+            "该成员机构尚欠已更正的入账。请用 `sanquan bank fail` 终止出金，再用 `sanquan org "
+            "settle-debt` 扣收。");
+    }
+    return customer.is_frozen
+               ? clerk.session.say("The member is frozen, or must confirm its account.",
+                                   "该成员机构已被冻结，或须重新确认收款账户。")
+               : "";
+}
+
 boost::json::array open_files_report(const Payouts& open, std::uint64_t except) {
     std::map<std::uint64_t, std::uint64_t> counts;
     for (const auto& [id, payout] : open) {
@@ -93,6 +113,7 @@ Result<Plan> plan_payouts(const Clerk& clerk, const PayoutFileOptions& options) 
     // Read again, so that an interrupted filing which has just landed is not taken for a day without payouts.
     SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
     SANQUAN_TRY_ASSIGN(const std::uint64_t unfinished, load_unfinished_file(clerk, head, folder));
+    SANQUAN_TRY_ASSIGN(const auto forgotten, load_forgotten_payouts(clerk, folder, currency, open));
     std::vector<PayoutRow> rows;
     boost::json::array taken;
     boost::json::array left_out;
@@ -106,20 +127,10 @@ Result<Plan> plan_payouts(const Clerk& clerk, const PayoutFileOptions& options) 
             continue;
         }
         SANQUAN_TRY_ASSIGN(PayoutRow row, load_payee(clerk, folder, id, payout));
-        const Customer& customer = customers[payout.member()];
-        if (row.account.empty() || (customer.is_frozen && !customer.has_uncovered_debt)) {
-            report["why"] =
-                row.account.empty()
-                    ? missing_payee_text(clerk, payout)
-                    : clerk.session.say("The member is frozen, or must confirm its account.",
-                                        "该成员机构已被冻结，或须重新确认收款账户。");
-            left_out.push_back(std::move(report));
-        } else if (customer.has_uncovered_debt) {
-            report["why"] = clerk.session.say(
-                "The member owes a corrected credit. End the payout with `sanquan bank fail`, and "
-                "collect with `sanquan org settle-debt`.",
-                "该成员机构尚欠已更正的入账。请用 `sanquan bank fail` 终止出金，再用 `sanquan org "
-                "settle-debt` 扣收。");
+        if (const auto why =
+                why_left_out(clerk, payout, row, customers[payout.member()], forgotten);
+            !why.empty()) {
+            report["why"] = why;
             left_out.push_back(std::move(report));
         } else if (unfinished != 0 || std::ssize(rows) == kPayoutsPerFileMax) {
             ++more;
@@ -152,8 +163,7 @@ Result<Plan> plan_payouts(const Clerk& clerk, const PayoutFileOptions& options) 
 
 Result<PayoutFile> finish_payouts(const Clerk& clerk, std::uint64_t file, bool again,
                                   const PayoutFileOptions& options) {
-    SANQUAN_TRY_ASSIGN(auto folder,
-                       PrivateFolder::open(clerk.folder, clerk.suite, /*is_written=*/false));
+    SANQUAN_TRY_ASSIGN(auto folder, PrivateFolder::open(clerk.folder, clerk.suite));
     SANQUAN_TRY_ASSIGN(const auto head, load_custody(clerk));
     if (file > head.files()) {
         return fail(Code::kFileOutOfTurn,
@@ -177,6 +187,7 @@ Result<PayoutFile> finish_payouts(const Clerk& clerk, std::uint64_t file, bool a
     SANQUAN_TRY_ASSIGN(const auto open, load_open_payouts(clerk, head.terms().currency()));
     std::vector<PayoutRow> rows;
     boost::json::array payouts;
+    std::vector<SentPayout> sent;
     std::int64_t total = 0;
     for (const auto& [id, payout] : open) {
         if (payout.status() == wire::PAYOUT_FILED && payout.file() == file) {
@@ -185,11 +196,15 @@ Result<PayoutFile> finish_payouts(const Clerk& clerk, std::uint64_t file, bool a
                 return fail(Code::kAccountUnregistered, missing_payee_text(clerk, payout));
             }
             total += row.amount;
+            sent.push_back({id, payout.member(), row.account, row.amount});
             rows.push_back(std::move(row));
             payouts.push_back(payout_report(id, payout));
         }
     }
     SANQUAN_TRY_ASSIGN(std::string content, payout_content(clerk, head, rows, options));
+    if (file != 0 && !is_copy) {
+        SANQUAN_TRY(note_sent_file(clerk, folder, head.terms().currency(), file, sent));
+    }
     return PayoutFile{std::move(content),
                       {{"file", file},
                        {"count", rows.size()},

@@ -14,9 +14,11 @@
 namespace sanquan::bank {
 namespace {
 
+constexpr std::size_t kMemoBytesMax = std::size_t{64} << 20U;
+
 // A torn or missing entry reads as empty.
 api::Part stored_object(std::string_view text) {
-    auto value = parse_strict_json(text);
+    auto value = parse_strict_json(text, kMemoBytesMax);
     return value && value->is_object() ? api::Part::unchecked(std::move(value->get_object()))
                                        : api::Part();
 }
@@ -143,7 +145,7 @@ Status PrivateFolder::save_notes() {
 
 api::ClerkMemo PrivateFolder::load_memo(const std::string& name) const {
     return api::ClerkMemo(
-        stored_object(read_whole_file(path_ / "memos" / name, kAccountFileBytesMax).value_or("")));
+        stored_object(read_whole_file(path_ / "memos" / name, kMemoBytesMax).value_or("")));
 }
 
 Status PrivateFolder::save_memo(const std::string& name, const boost::json::object& memo) const {

@@ -44,6 +44,10 @@ class PrivateFolder {
 
     // nullptr if the note is missing, or was changed.
     const LineNote* load_note(const wire::BookLine& line);
+    LineNote note_or_blank(const wire::BookLine& line) {
+        const LineNote* note = load_note(line);
+        return note == nullptr ? LineNote() : *note;
+    }
     [[nodiscard]] Bytes digest_of(const LineNote& note) const;
     void add_note(const wire::BookLine& line, const LineNote& note);
     Status save_notes();

@@ -11,6 +11,7 @@ void add_bank_commands(Subcommand& app, Context& context);
 void add_bank_import_command(Subcommand& group, Context& context);
 void add_bank_payout_commands(Subcommand& group, Context& context);
 void add_bank_line_commands(Subcommand& group, Context& context);
+void add_bank_mending_commands(Subcommand& group, Context& context);
 void add_bank_member_commands(Subcommand& group, Context& context);
 void add_bank_account_command(Subcommand& group, Context& context);
 

@@ -5,10 +5,12 @@
 #include <memory>
 #include <span>
 
+#include "client/bank/sent_files.h"
 #include "client/bank/values.h"
 #include "client/cli/shell/receipt_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
+#include "client/support/last_block.h"
 #include "client/support/money_text.h"
 #include "client/support/pages.h"
 #include "client/support/patience.h"
@@ -93,6 +95,18 @@ Status send_in_batches(Context& context, const std::string& sender,
     return {};
 }
 
+// Nodes that are only behind the folder stop nothing here, because the notes of sent files guard the payouts.
+Status remember_bank_block(Context& context, const bank::Clerk& clerk) {
+    if (std::error_code error; !std::filesystem::is_directory(clerk.folder, error)) {
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    SANQUAN_TRY_ASSIGN(const auto lock, bank::PrivateFolder::open(clerk.folder, clerk.suite));
+    const Status seen = advance_last_block(ledger, clerk.folder);
+    return !seen && seen.error().code == Code::kHistoryChanged ? bank::went_back_refusal(clerk)
+                                                               : Status();
+}
+
 }  // namespace
 
 void add_bank_flags(Subcommand* command, BankFlags& flags) {
@@ -131,10 +145,12 @@ Result<bank::Clerk> open_clerk(Context& context, const BankFlags& flags) {
 
 Result<boost::json::object> carry_out_plan(Context& context, const bank::Clerk& clerk,
                                            const std::function<Result<bank::Plan>()>& make_plan) {
+    SANQUAN_TRY(remember_bank_block(context, clerk));
     for (int attempt = 1;; ++attempt) {
         SANQUAN_TRY_ASSIGN(bank::Plan plan, make_plan());
         const Status sent = send_in_batches(context, clerk.bank, plan.operations);
         if (sent) {
+            SANQUAN_TRY(remember_bank_block(context, clerk));
             return std::move(plan.report);
         }
         const Code code = sent.error().code;
@@ -181,22 +197,26 @@ const char* bank_kind_text(const Context& context, std::string_view kind) {
     return found == kBankKindWords.end() ? "" : context.say(found->english, found->chinese);
 }
 
-std::string bank_lines_text(const Context& context, const api::ClerkLines& report) {
+std::string bank_lines_text(const Context& context, const api::ListOfClerkLine& lines,
+                            const std::string& currency) {
     std::vector<std::vector<std::string>> rows = {
         {context.say("line", "序号"), context.say("day", "日期"), context.say("amount", "金额"),
          context.say("name", "对方户名"), context.say("account", "对方账号"),
          context.say("remark", "附言"), context.say("result", "处理结果"),
          context.say("concerns", "涉及")}};
-    for (const auto& line : report.lines()) {
+    for (const auto& line : lines) {
         const std::string concerns =
             line.has_reverses() ? context.say("line {0}", "第 {0} 笔", line.reverses())
             : !line.suggested().empty()
                 ? context.say("perhaps {0}", "可能是 {0}", visible(line.suggested()))
                 : visible(line.member()) + visible(line.payout());
-        const std::string kind = bank_kind_text(context, line.kind());
+        std::string kind = bank_kind_text(context, line.kind());
+        if (line.has_amendment()) {
+            kind = context.say("{0} ({1})", "{0}（{1}）", kind, line.amendment());
+        }
         rows.push_back({std::to_string(line.number()), line.day(),
-                        context.directory().money(line.amount(), report.currency()),
-                        visible(line.name()), visible(line.account()), visible(line.text()),
+                        context.directory().money(line.amount(), currency), visible(line.name()),
+                        visible(line.account()), visible(line.text()),
                         line.why().empty()
                             ? kind
                             : context.say("{0}: {1}", "{0}：{1}", kind, visible(line.why())),

@@ -27,6 +27,7 @@ OptionRow bank_as_option(BankFlags& flags);
 Result<bank::Clerk> open_clerk(Context& context, const BankFlags& flags);
 
 // Sends the plan, and returns its report. If somebody else has moved the account meanwhile, it plans again.
+// kHistoryChanged if the ledger went back behind the last block that the folder saw.
 Result<boost::json::object> carry_out_plan(Context& context, const bank::Clerk& clerk,
                                            const std::function<Result<bank::Plan>()>& make_plan);
 
@@ -37,8 +38,9 @@ Result<wire::Money> typed_bank_money(const Context& context, const std::string& 
 // A date, "today" or "yesterday" as the ledger counts days; 0 for an empty text. kBadRequest.
 Result<std::uint32_t> typed_bank_day(Context& context, const std::string& text);
 
-// The report's `lines`, one row each.
-std::string bank_lines_text(const Context& context, const api::ClerkLines& report);
+// One row for each line.
+std::string bank_lines_text(const Context& context, const api::ListOfClerkLine& lines,
+                            const std::string& currency);
 const char* bank_kind_text(const Context& context, std::string_view kind);
 
 }  // namespace sanquan::cli

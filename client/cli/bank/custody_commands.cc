@@ -21,6 +21,7 @@ struct CustodyFlags : BankFlags {
     std::string day;
     std::uint32_t top = 100;
     bool dry_run = false;
+    bool require_cover = false;
 };
 
 struct BankList {
@@ -37,6 +38,8 @@ constexpr auto kBankLists = std::to_array<BankList>({
      "sanquan bank withdrawals --as platform-company"},
     {"corrections", "custody", "corrections", "List corrected credits", "列出入账更正",
      "sanquan bank corrections --as platform-company"},
+    {"amendments", "reconciliation", "amendments", "Regulator: list what the bank has amended",
+     "监管方：查看银行的调账记录", "sanquan bank amendments --as regulator"},
     {"days", "reconciliation", "days", "Regulator: list the signed and the missing days",
      "监管方：查看每日对账结果及缺漏", "sanquan bank days --as regulator"},
 });
@@ -58,7 +61,15 @@ Status run_bank_list(Context& context, const CustodyFlags& flags, const BankList
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const auto answer,
                        load_bank_report(clerk, list.report, flags.currency, flags.top));
-    SANQUAN_TRY_ASSIGN(const auto rows, books::table_rows(answer, list.table));
+    // The table of amendments exists only once there is one.
+    const auto found = books::table_rows(answer, list.table);
+    if (!found && std::string_view(list.table) == "amendments") {
+        show(context, {{list.table, boost::json::array()}},
+             context.say("There are none.\n", "暂无记录。\n"));
+        return {};
+    }
+    SANQUAN_TRY(found);
+    const auto& rows = *found;
     show(context, {{list.table, rows.json()}},
          rows.empty() ? context.say("There are none.\n", "暂无记录。\n")
                       : bank_table_text(context, answer, list.table));
@@ -105,8 +116,11 @@ Status run_bank_open(Context& context, const CustodyFlags& flags) {
         (terms.opening() != head->terms().opening() || terms.day() != head->terms().day())) {
         return fail(
             Code::kLineMismatch,
-            context.say("lines are booked, so the opening is fixed; leave out --balance and --day",
-                        "已有流水入账，期初数据不能再改；请去掉 --balance 和 --day"));
+            context.say(
+                "lines are booked, so the opening is fixed; leave out --balance and --day. If it "
+                "was wrong, give the first statement to `sanquan bank import --amend`",
+                "已有流水入账，期初数据不能再改；请去掉 --balance 和 --day。如期初余额有误，请用 "
+                "`sanquan bank import --amend` 导入首份对账单"));
     }
     SendOptions sending = flags.sending;
     sending.remark = [&](const std::string& /*subject*/) {
@@ -149,6 +163,7 @@ Status run_bank_reconcile(Context& context, const CustodyFlags& flags) {
         const std::string sum = context.directory().money(row.amount(), row.currency());
         if (row.item() == api::ReconciliationRowItem::kShortfall) {
             shown["covered"] = false;
+            context.exit = flags.require_cover ? ExitCode::kRefused : context.exit;
             text +=
                 paint(context, 'r',
                       context.say("The account is short of {0}.\n", "存管资金缺口 {0}。\n", sum));
@@ -185,6 +200,9 @@ void add_custody_commands(Subcommand& group, Context& context,
          "要签署的日期（默认为最近导入的一天）"},
         {"--dry-run", &flags->dry_run, "Only show the result", "仅显示结果，不签署",
          not_with("--day")},
+        {"--require-cover", &flags->require_cover,
+         "Exit with 3 on a shortfall, which is signed all the same",
+         "有资金缺口时以退出码 3 结束，对账结果照常签署"},
     });
     add_bank_flags(reconcile, *flags);
     on_call(reconcile, context, [&context, flags] { return run_bank_reconcile(context, *flags); });
@@ -222,6 +240,7 @@ void add_bank_commands(Subcommand& app, Context& context) {
     add_bank_payout_commands(group, context);
     add_custody_commands(group, context, flags);
     add_bank_line_commands(group, context);
+    add_bank_mending_commands(group, context);
     add_bank_member_commands(group, context);
     add_bank_account_command(group, context);
     for (const BankList& list : kBankLists) {

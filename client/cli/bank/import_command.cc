@@ -19,6 +19,7 @@ struct BankImportFlags : BankFlags {
     bank::StatementOptions reading;
     std::string date_order;
     std::string decimal;
+    std::string amend;
     bool dry_run = false;
 };
 
@@ -46,6 +47,15 @@ std::string bank_sentences(const std::vector<std::string>& sentences) {
         text += visible(sentence) + '\n';
     }
     return text;
+}
+
+std::string amendments_text(const Context& context, const api::ClerkImport& report) {
+    const std::string lines = bank_lines_text(context, report.amendments(), report.currency());
+    return lines.empty()
+               ? ""
+               : context.say("These lines amend the account, and the regulator sees them:\n",
+                             "以下为调账流水，监管方可以查看：\n") +
+                     lines;
 }
 
 // `report` is empty if no ledger was asked.
@@ -80,6 +90,7 @@ void show_bank_dry_run(const Context& context, const bank::Statement& statement,
     }
     show(context, {},
          table(context, preview.rows) + bank_sentences(preview.summary) +
+             amendments_text(context, report) +
              context.say("This was a dry run, so nothing was booked.\n",
                          "仅为试运行，未记入账本。\n"));
 }
@@ -98,7 +109,7 @@ Status preview_without_ledger(const Context& context, const BankImportFlags& fla
 
 std::string bank_import_text(const Context& context, const BankImportFlags& flags,
                              const api::ClerkImport& report) {
-    std::string text = bank_sentences(report.notes());
+    std::string text = bank_sentences(report.notes()) + amendments_text(context, report);
     text += context.say("New lines booked: {0}. The account's balance is {1}.\n",
                         "新入账 {0} 笔，存管账户余额 {1}。\n", report.booked(),
                         context.directory().money(report.balance(), report.currency()));
@@ -107,7 +118,7 @@ std::string bank_import_text(const Context& context, const BankImportFlags& flag
         text += context.say("  {0}: {1}\n", "  {0}：{1} 笔\n", bank_kind_text(context, kind),
                             counts.of(kind));
     }
-    if (counts.contains("waiting")) {
+    if (counts.contains("waiting") || !report.amendments().empty()) {
         text +=
             context.say("To see the lines that wait: sanquan bank waiting{0}\n",
                         "查看挂账流水：sanquan bank waiting{0}\n",
@@ -134,7 +145,7 @@ Status run_bank_import(Context& context, const BankImportFlags& flags) {
         load_bank_statement(context, flags,
                             bank::options_for_account(*clerk, *head, flags.reading)));
     if (flags.dry_run) {
-        auto plan = bank::plan_import(*clerk, statement, {.dry_run = true});
+        auto plan = bank::plan_import(*clerk, statement, {.dry_run = true, .amend = flags.amend});
         const auto report =
             plan ? api::ClerkImport::read(std::move(plan->report)) : tl::unexpected(plan.error());
         if (report || !context.json) {
@@ -143,8 +154,9 @@ Status run_bank_import(Context& context, const BankImportFlags& flags) {
         return report ? Status() : tl::unexpected(report.error());
     }
     SANQUAN_TRY_ASSIGN(const auto report,
-                       api::ClerkImport::read(carry_out_plan(
-                           context, *clerk, [&] { return bank::plan_import(*clerk, statement); })));
+                       api::ClerkImport::read(carry_out_plan(context, *clerk, [&] {
+                           return bank::plan_import(*clerk, statement, {.amend = flags.amend});
+                       })));
     show(context, report.json(), bank_import_text(context, flags, report));
     return {};
 }
@@ -166,6 +178,9 @@ void add_bank_import_command(Subcommand& group, Context& context) {
         {"--as", &flags->sending.as, "The bank (alias or id)", "结算银行（别名或编号）"},
         {"--dry-run", &flags->dry_run, "Only show how each line is read; this needs no ledger",
          "仅显示每笔流水的识别结果，无需账本"},
+        {"--amend", &flags->amend,
+         "Make the booked lines agree with this statement's whole days, for this recorded reason",
+         "以该对账单（须为整日）为准调整已入账的流水；所填理由将记入账本"},
         {"--columns", &flags->reading.columns,
          "FIELD=HEADING,… for columns that are not recognised", "字段=表头,…，用于未能识别的列",
          one_value_each(), [](Option& option) { option.delimiter(','); }},

@@ -53,6 +53,13 @@ std::string waiting_advice(const Context& context, const BankLineFlags& flags,
         flag_with("currency", flags.currency) + flag_with("folder", flags.folder.string());
     std::set<std::string> advice;
     for (const auto& line : report.lines()) {
+        if (line.cause() == "amended") {
+            advice.insert(context.say(
+                "If line {0} was credited before: sanquan bank assign {0} --reverses "
+                "AMENDING_LINE{1}\n",
+                "如第 {0} 笔此前已入账：sanquan bank assign {0} --reverses 调账流水序号{1}\n",
+                line.number(), options));
+        }
         if (line.cause() == "reversed_deposit") {
             advice.insert(context.say(
                 "To settle line {0}: sanquan bank correct {1} --reason reversed --also OFFICE{2}\n",
@@ -80,6 +87,11 @@ std::string waiting_advice(const Context& context, const BankLineFlags& flags,
                             options));
         }
     }
+    if (!advice.empty() && flags.dismissed.empty()) {
+        advice.insert(context.say(
+            "Where a line is more or less than one payment: sanquan bank split --help\n",
+            "流水与款项并非一一对应时：sanquan bank split --help\n"));
+    }
     return advice.empty() ? context.say("No line waits.\n", "没有挂账流水。\n")
                           : std::accumulate(advice.begin(), advice.end(), std::string());
 }
@@ -88,7 +100,8 @@ Status run_bank_waiting(Context& context, const BankLineFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_line_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const auto report, api::ClerkLines::read(bank::load_waiting(clerk)));
     show(context, report.json(),
-         bank_lines_text(context, report) + waiting_advice(context, flags, report));
+         bank_lines_text(context, report.lines(), report.currency()) +
+             waiting_advice(context, flags, report));
     return {};
 }
 
@@ -96,7 +109,7 @@ Status run_bank_lines(Context& context, const BankLineFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_line_clerk(context, flags));
     SANQUAN_TRY_ASSIGN(const std::uint32_t day, typed_bank_day(context, flags.from));
     SANQUAN_TRY_ASSIGN(const auto report, api::ClerkLines::read(bank::load_booked(clerk, day)));
-    std::string lines = bank_lines_text(context, report);
+    std::string lines = bank_lines_text(context, report.lines(), report.currency());
     if (!lines.empty() && flags.from.empty()) {
         lines += context.say("This is the last day with lines. For earlier days, add --from DAY.\n",
                              "以上为最近一天的流水；查看更早的流水请加上 --from 日期。\n");
@@ -185,7 +198,15 @@ Status run_bank_assign(Context& context, const BankLineFlags& flags) {
                 flags.reverses));
         }
     }
-    return send_resolution(context, clerk, operation, flags.sending);
+    SANQUAN_TRY(send_resolution(context, clerk, operation, flags.sending));
+    if (context.exit == ExitCode::kRefused && flags.dismissed.empty()) {
+        context.warn(context.say(
+            "`sanquan bank split` divides or joins lines whose sums do not fit, and frees one that "
+            "confirmed the wrong payout. `sanquan bank correct` takes back a credit.",
+            "金额不符或确认了错误的出金时，可用 `sanquan bank split` "
+            "拆分、合并或重新挂账；撤回入账请用 `sanquan bank correct`。"));
+    }
+    return {};
 }
 
 Status run_bank_return(Context& context, const BankLineFlags& flags) {

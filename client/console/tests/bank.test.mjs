@@ -151,8 +151,28 @@ async function reconciles() {
   await office.sees('Short by ¥30.00');
 }
 
+async function amends() {
+  await bank.follow('Statement');
+  await dropStatement(rows.slice(0, -1));
+  await bank.sees('no new line');
+  await bank.main.getByText('Options for reading').click();
+  await bank.main.getByLabel('--amend').fill('never charged');
+  await bank.click('Read again');
+  await bank.sees('strikes line 5');
+  await bank.act('Book the new lines');
+  await bank.follow('See the lines that wait');
+  await bank.act('Divide or join', { 'Sum of a part': '7', Reason: 'two owners' });
+  await bank.sees('¥13.00');
+  await bank.follow('Payouts');
+  await bank.main.getByText('If the ledger was restored').click();
+  await bank.click('Record what was sent');
+  await bank.sees('Recorded again: 0');
+  await office.click('Refresh');
+  await office.sees('never charged');
+}
+
 test('the bank’s day, from a statement to the regulator’s alert', async () => {
-  for (const step of [opens, books, paysOut, corrects, reconciles]) await step();
+  for (const step of [opens, books, paysOut, corrects, reconciles, amends]) await step();
   await Promise.all([bank, member, office].map(({ page }) => page.close()));
 });
 

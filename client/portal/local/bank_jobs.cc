@@ -3,11 +3,14 @@
 #include <boost/json/value_from.hpp>
 #include <utility>
 
+#include "client/bank/amending.h"
 #include "client/bank/clerk.h"
+#include "client/bank/sent_files.h"
 #include "client/bank/statements/preview.h"
 #include "client/support/answer.h"
 #include "client/support/base64.h"
 #include "client/support/directory.h"
+#include "ledger/base/number.h"
 #include "ledger/codec/json_format.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/model/organisation_id.h"
@@ -48,6 +51,7 @@ Result<boost::json::object> import_for_page(const bank::Clerk& clerk, const Bank
     SANQUAN_TRY_ASSIGN(const auto statement, bank::read_statement(bytes, options, clerk.session));
     bank::ImportChoice choice;
     choice.dry_run = member_is_true(job.arguments, "dry_run");
+    choice.amend = member_text(job.arguments, "amend");
     SANQUAN_TRY_ASSIGN(auto report, with_operations(bank::plan_import(clerk, statement, choice)));
     auto preview = bank::preview_statement(statement, options.exponent, clerk.session);
     preview.rows.erase(preview.rows.begin(), preview.rows.begin() + std::ssize(statement.lines));
@@ -72,6 +76,20 @@ Result<boost::json::object> payouts_for_page(const bank::Clerk& clerk, const Ban
     return std::move(made.report);
 }
 
+// The plan refuses a zero, which stands for whatever is not a number.
+Result<boost::json::object> split_for_page(const bank::Clerk& clerk,
+                                           const boost::json::object& given) {
+    std::set<std::uint64_t> lines;
+    for (const std::string& line : member_texts(given, "lines")) {
+        lines.insert(parse_whole<std::uint64_t>(line).value_or(0));
+    }
+    std::vector<std::int64_t> parts;
+    for (const std::string& part : member_texts(given, "parts")) {
+        parts.push_back(static_cast<std::int64_t>(parse_whole<std::uint64_t>(part).value_or(0)));
+    }
+    return with_operations(bank::plan_split(clerk, lines, parts, member_text(given, "reason")));
+}
+
 Result<boost::json::object> run_as_clerk(const bank::Clerk& clerk, const BankJob& job) {
     if (job.name == "import") {
         return import_for_page(clerk, job);
@@ -81,6 +99,13 @@ Result<boost::json::object> run_as_clerk(const bank::Clerk& clerk, const BankJob
     }
     if (job.name == "return") {
         return with_operations(bank::plan_return(clerk, member_number(job.arguments, "line")));
+    }
+    if (job.name == "split") {
+        return split_for_page(clerk, job.arguments);
+    }
+    if (job.name == "resume") {
+        return with_operations(
+            bank::plan_resumption(clerk, member_texts(job.arguments, "settled")));
     }
     if (job.name == "account") {
         SANQUAN_TRY_ASSIGN(const auto content, job.fetch("file"));

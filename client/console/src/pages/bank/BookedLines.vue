@@ -8,7 +8,8 @@ import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import { myId } from '../../shared/records/records';
-import { assignLine, correctByHand, correctLine } from './lines';
+import { isOwnComputer } from './jobs';
+import { assignLine, correctByHand, correctLine, splitLine } from './lines';
 
 type Booked = api.BankLineRecord & { entry: Required<decoded.BookLine> };
 
@@ -23,6 +24,7 @@ const lines = usePages(
 
 function actionsOf({ entry: { line, meaning }, open, credit }: Booked) {
   if (credit?.money && !credit.correction) return [correctLine(line, credit.money)];
+  if (meaning.kind === 'LINE_PAYOUT' && isOwnComputer.value) return [splitLine(currency, line)];
   const mayChange = ['LINE_WAITING', 'LINE_OWN', 'LINE_BY_HAND'].includes(meaning.kind);
   return mayChange ? [assignLine(currency, { number: line, amount: open })] : [];
 }

@@ -6,6 +6,7 @@ import { handlesAlerts } from '../../frame/roles';
 import { ElButton } from '../../frame/widgets';
 import ExportButton from '../../shared/lists/ExportButton.vue';
 import { rowsOf, type Sheet } from '../../shared/records/tables';
+import AmendingLines from './AmendingLines.vue';
 import ItemSums, { type Item } from './ItemSums.vue';
 import { runJob, signPlan, type Plan } from './jobs';
 import JobState from './JobState.vue';
@@ -69,5 +70,6 @@ async function sign() {
       </OwnComputer>
       <SignedDays :days="rowsOf(report.data, 'days')" />
     </section>
+    <AmendingLines :lines="rowsOf(report.data, 'amendments')" />
   </LoadState>
 </template>

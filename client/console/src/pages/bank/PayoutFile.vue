@@ -8,6 +8,7 @@ import type { Row } from '../../shared/accounts/custody';
 import SomeOf from '../../shared/lists/SomeOf.vue';
 import { runJob, signPlan, withoutCommand, type Plan } from './jobs';
 import JobState from './JobState.vue';
+import ResumePayouts from './ResumePayouts.vue';
 
 type PayoutPlan = Plan & Row<'file', 'more'> & { left_out: Row<'payout' | 'amount' | 'why', 'member'>[] };
 type Saved = Row<'file' | 'count' | 'total' | 'content'>;
@@ -101,5 +102,6 @@ async function make() {
         }}</ElButton>
       </div>
     </details>
+    <ResumePayouts :currency="currency" />
   </section>
 </template>

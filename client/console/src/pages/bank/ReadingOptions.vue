@@ -14,6 +14,7 @@ const questions = computed<
   { name: 'opening', label: t('首行之前的余额', 'Balance before the first line') },
   { name: 'date-order', label: t('日期写法', 'Dates'), choices: { dmy: '31/12/2026', mdy: '12/31/2026' } },
   { name: 'decimal', label: t('金额写法', 'Amounts'), choices: { point: '1,234.56', comma: '1.234,56' } },
+  { name: 'amend', label: t('以此文件为准调账的理由', 'Why the booked lines should be amended to fit this file') },
 ]);
 </script>
 

@@ -11,7 +11,13 @@ import JobState from './JobState.vue';
 import ReadingOptions from './ReadingOptions.vue';
 import ReadLines, { type ReadLine } from './ReadLines.vue';
 
-type Report = Plan & { lines: ReadLine[]; summary: string[]; notes: string[]; skipped_rows: string[][] };
+type Report = Plan & {
+  lines: ReadLine[];
+  summary: string[];
+  notes: string[];
+  skipped_rows: string[][];
+  amendments: (ReadLine & { amendment: string })[];
+};
 
 const { head } = defineProps<{ head: Required<api.CustodyRecord> }>();
 const { currency } = head.terms;
@@ -32,6 +38,8 @@ const plan = (dry_run: boolean) => runJob<Report>('import', currency, { ...appli
 
 const read = (chosen = file.value) =>
   attempt(async () => {
+    // An amendment takes one file for the truth, and must not carry over to the next.
+    if (chosen !== file.value) delete options.value.amend;
     [file.value, report.value, isBooked.value] = [chosen, undefined, false];
     const columns = options.value.columns?.split(/[,，]/).map((pair) => pair.trim());
     applied = { ...options.value, columns: columns?.filter(Boolean) };
@@ -88,6 +96,11 @@ watch(language, () => read());
     <div class="muted" translate="no">
       <p v-for="sentence in sentences" :key="sentence">{{ visible(sentence) }}</p>
     </div>
+    <NoticeBar v-if="report.amendments.length" kind="warn" :title="t('调账流水', 'Amending lines')">
+      <SomeOf v-slot="{ shown }" :items="report.amendments">
+        <p v-for="one in shown" :key="one.number">{{ money(one.amount, currency) }} · {{ one.amendment }}</p>
+      </SomeOf>
+    </NoticeBar>
     <ReadLines v-if="report.lines.length" :lines="report.lines" :currency="currency" />
     <details v-if="report.skipped_rows.length">
       <summary>{{ t('不予记账的行：', 'Rows that are not booked: ') }}{{ count(report.skipped_rows.length) }}</summary>

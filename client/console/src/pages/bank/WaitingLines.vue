@@ -4,13 +4,14 @@ import { LoadState, money, PartyName, t, useLoad, visible } from '../../frame';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ItemList from '../../shared/lists/ItemList.vue';
 import { runJob } from './jobs';
-import { assignLine, returnLine, type Line } from './lines';
+import { assignLine, returnLine, splitLine, type Line } from './lines';
 
 const { currency } = defineProps<{ currency: string }>();
 const waiting = useLoad(() => runJob<{ lines: Line[] }>('waiting', currency));
 const actionsOf = (line: Line) => [
   assignLine(currency, line),
   ...(line.amount.startsWith('-') ? [] : [returnLine(currency, line)]),
+  splitLine(currency, line.number),
 ];
 </script>
 

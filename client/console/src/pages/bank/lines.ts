@@ -4,13 +4,25 @@ import { parseMoney, t } from '../../frame';
 import { lineKindName } from '../../frame/custody';
 import { officesWith } from '../../frame/offices';
 import type { Payout, Row } from '../../shared/accounts/custody';
-import { action, reasonField, sumAnswer, sumField, type Answers, type Field, type Form } from '../../shared/forms/form';
+import {
+  action,
+  answersTo,
+  reasonField,
+  sumAnswer,
+  sumField,
+  type Answers,
+  type Field,
+  type Form,
+} from '../../shared/forms/form';
 import { runJob, signPlan, type Plan } from './jobs';
 
 /** A line with what only the bank's own files say about it. */
 export type Line = Row<'number' | 'day' | 'amount', 'name' | 'account' | 'text' | 'why' | 'suggested'>;
 
 const payoutsIn = (typed: string) => [...new Set(typed.toUpperCase().match(/TX\d+/g))].sort();
+
+const checkLine = (answer: string) =>
+  !/^[1-9]\d{0,14}$/.test(answer) && t('请填写流水的序号。', 'Enter the number of a line.');
 
 function meaningFields(isDebit: boolean, suggested?: string): Field[] {
   const usual = isDebit ? ['LINE_PAYOUT'] : ['LINE_DEPOSIT', 'LINE_PAYOUT_RETURNED'];
@@ -40,7 +52,7 @@ function meaningFields(isDebit: boolean, suggested?: string): Field[] {
       kind: 'number',
       label: t('被冲正流水的序号', 'Line that it reverses'),
       asked: ({ kind }) => kind === 'LINE_REVERSAL',
-      check: (answer) => !/^[1-9]\d{0,14}$/.test(answer) && t('请填写流水的序号。', 'Enter the number of a line.'),
+      check: checkLine,
     },
   ];
 }
@@ -66,6 +78,34 @@ export const assignLine = (currency: string, { number, amount, suggested }: Omit
 export const returnLine = (currency: string, { number }: Line) =>
   action(t('退回付款人', 'Return to the payer'), async () => {
     await signPlan(await runJob<Plan>('return', currency, { line: number }));
+  });
+
+export const splitLine = (currency: string, number: string) =>
+  action(t('拆分或合并', 'Divide or join'), () => {
+    let plan: Plan;
+    return {
+      note: t(
+        '各部分重新挂账，差额自成一笔。理由将记入账本，请勿填写付款人。',
+        'Each part waits as a line of its own, and so does any rest. The ledger keeps the reason, so name no payer.',
+      ),
+      fields: [
+        {
+          name: 'line',
+          label: t('与之合并的流水序号', 'Line to join with it'),
+          optional: true,
+          many: true,
+          check: checkLine,
+        },
+        { ...sumField(currency, t('其中一部分的金额', 'Sum of a part')), optional: true, many: true },
+        reasonField(),
+      ],
+      async prepare(answers: Answers) {
+        const lines = [number, ...answersTo(answers, 'line')].map(String);
+        const parts = answersTo(answers, 'price').map((sum) => parseMoney(sum, currency)?.amount ?? '');
+        plan = await runJob<Plan>('split', currency, { lines, parts, reason: answers.reason });
+      },
+      operations: () => plan.operations,
+    };
   });
 
 function correctionForm(currency: string, fields: Field[], credit: (answers: Answers) => wire.CorrectCredit): Form {

@@ -62,7 +62,17 @@ export const bankWordings = {
       ],
     };
   },
-  book_line: (entry, read) => lineDeed(entry, entry.change, read),
+  async book_line(entry, read) {
+    const deed = await lineDeed(entry, entry.change, read);
+    if (!entry.amendment) return deed;
+    const reason = named(entry.amendment.reason);
+    return {
+      ...deed,
+      notes: [
+        t(`此为调账，监管方可见，理由：${reason}`, `The regulator sees this amendment, and its reason: ${reason}`),
+      ],
+    };
+  },
   resolve_line: async (entry, read) => lineDeed(entry, (await readLine(entry, read)).open, read),
   async register_account({ bank, account }, read) {
     if (!account) return t('撤回尚未生效的收款账户变更', 'withdraw the change of the account for payouts');

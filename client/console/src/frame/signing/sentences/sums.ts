@@ -44,8 +44,9 @@ const PHRASES: { [Name in Exclude<keyof Operations, CountedByName>]: Phrase<Oper
   host_asset: (n) =>
     t(`委托托管 ${n} 项资产，托管方可读取其文件`, `let a host read and deliver the files of ${n} assets`),
   sign_draft: (n) => t(`同意 ${n} 份草案`, `agree to ${n} drafts`),
-  book_line(n, { meaning }) {
+  book_line(n, { meaning, amendment }) {
     const kind = lineKindName(meaning?.kind);
+    if (amendment) return t(`将 ${n} 笔调账流水记为“${kind}”`, `book ${n} amending lines as “${kind}”`);
     return t(`将 ${n} 笔流水记为“${kind}”`, `book ${n} lines as “${kind}”`);
   },
   change_edition: (n, { change }) =>
