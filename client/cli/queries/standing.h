@@ -24,8 +24,12 @@ struct ApplicantStanding {
 Result<ApplicantStanding> load_standing(client::LedgerClient& ledger, const std::string& id,
                                         TimeMs now);
 
+// An indented line of `command` for each holder of the office, who is named after --as as this profile knows it.
+// If neither genesis nor the profile leads to a holder, the office stands there in capitals.
+std::string office_commands(Context& context, wire::Role office, const std::string& command);
+
 // The commands that still stand between the applicant and its first purchase.
-std::string joining_steps_text(const Context& context, const ApplicantStanding& standing,
+std::string joining_steps_text(Context& context, const ApplicantStanding& standing,
                                const std::string& id, const std::string& file);
 
 }  // namespace sanquan::cli

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "client/cli/queries/standing.h"
 #include "client/cli/sell/inside_text.h"
 #include "client/cli/shell/confirm.h"
 #include "client/cli/shell/receipt_text.h"
@@ -119,7 +120,7 @@ std::string refusal_advice(const Context& context, const PublishFlags& flags,
     return "";
 }
 
-std::string edition_state_text(const Context& context, const PublishFlags& flags,
+std::string edition_state_text(Context& context, const PublishFlags& flags,
                                const Publication& done) {
     const std::string state = done.edition.state();
     const std::string& asset = flags.request.asset;
@@ -143,11 +144,9 @@ std::string edition_state_text(const Context& context, const PublishFlags& flags
     }
     return done.edition.awaits().empty()
                ? context.say(
-                     "Buyers get it once the secrecy authority has reviewed the change:\n  sanquan "
-                     "approve {0} --as secrecy-authority\n",
-                     "保密部门审查此项变更后，买方即可获得：\n  sanquan approve {0} --as "
-                     "secrecy-authority\n",
-                     asset)
+                     "Buyers get it once the secrecy authority has reviewed the change:\n{0}",
+                     "保密部门审查此项变更后，买方即可获得：\n{0}",
+                     office_commands(context, wire::SECRECY_AUTHORITY, "sanquan approve " + asset))
                : context.say(
                      "Buyers get it once the offices have seen it. Their `sanquan waiting` shows "
                      "it.\n",
@@ -229,8 +228,7 @@ std::string raw_data_remark(const Context& context, const Publication& done) {
     return "";
 }
 
-std::string publication_text(const Context& context, const PublishFlags& flags,
-                             const Publication& done) {
+std::string publication_text(Context& context, const PublishFlags& flags, const Publication& done) {
     switch (done.outcome) {
         case PublishOutcome::kRecorded:
             return recorded_text(context, flags, done) + raw_data_remark(context, done) +
