@@ -11,12 +11,14 @@
 #include <sstream>
 #include <utility>
 
+#include "client/cli/sell/hosted_sales.h"
 #include "client/cli/sell/route_dialogue.h"
 #include "client/cli/sell/sale_files.h"
 #include "client/cli/sell/sale_questions.h"
 #include "client/cli/sell/sale_text.h"
 #include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
+#include "client/support/directory.h"
 #include "client/support/signing_keys.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/api_sale.h"
@@ -36,6 +38,7 @@ struct SellFlags {
     std::string encoding;
     std::string sheet;
     std::string as;
+    std::string host;
     std::vector<std::string> also;
     // The parser keeps references to the values, so they must not move.
     std::list<std::pair<trade::SaleOption SaleOptions::*, std::vector<std::string>>> values;
@@ -76,8 +79,9 @@ constexpr auto kSellOptions = std::to_array<SellOption>({
      "该产品的来源资产编码；须指定两个或以上", true},
     {&SaleOptions::price, "Price of one licence, such as 500.00:CNY",
      "每份许可的价格，如 500.00:CNY"},
-    {&SaleOptions::vat, "VAT in the price, such as 6%; '6% extra' if the buyer owes it on top",
-     "价格所含增值税的税率，如 6%；由买方另付则写 6%不含税"},
+    {&SaleOptions::vat,
+     "VAT in the price, such as 6% or exempt; '6% extra' if the buyer owes it on top",
+     "价格所含增值税的税率，如 6% 或 免税；由买方另付则写 6%不含税"},
     {&SaleOptions::term, "How long a licence runs, such as 90d", "许可期限，如 90d"},
     {&SaleOptions::updates,
      "Sell a series as a subscription: daily, working-days, weekly, monthly, irregular, R/P3D …",
@@ -256,8 +260,14 @@ Result<std::vector<trade::Sale>> load_sales(Context& context, const trade::Selli
 
 class SaleScreen final : public trade::SaleListener {
   public:
-    SaleScreen(Context& context, const SellFlags& flags, const trade::SellingParty& party)
-        : context_(context), flags_(flags), party_(party) {}
+    SaleScreen(Context& context, const SellFlags& flags, const trade::SellingParty& party,
+               trade::Ledger& ledger)
+        : context_(context), flags_(flags), party_(party), ledger_(ledger) {}
+
+    Status find_host() {
+        SANQUAN_TRY_ASSIGN(hosted_, choose_host(context_, flags_.host));
+        return {};
+    }
 
     void on_file_moved(const trade::Sale& sale) override {
         context_.warn(context_.say("{0} was {1} before.", "{0} 即原来的 {1}。", visible(sale.name),
@@ -273,6 +283,11 @@ class SaleScreen final : public trade::SaleListener {
     void on_planned(const std::vector<trade::Sale>& sales) override {
         if (!context_.json) {
             std::cerr << sales_preview(context_, party_, sales) << '\n';
+        }
+        if (!context_.json && !hosted_.host.empty()) {
+            std::cerr << context_.say("{0} will deliver the files for you, and can read them.\n",
+                                      "{0} 将代为交付文件，并可读取其内容。\n",
+                                      context_.directory().organisation(hosted_.host));
         }
         suggests_promise_ = std::ranges::any_of(sales, [&](const trade::Sale& sale) {
             return trade::could_promise_columns(party_, sale);
@@ -301,14 +316,23 @@ class SaleScreen final : public trade::SaleListener {
     [[nodiscard]] bool promises_columns() const override { return promises_; }
 
     void on_waiting(const std::vector<trade::Sale>& sales, const Status& contact) override {
+        // A refusal is not sent again while the run waits, because the ledger records each.
+        if (contact && (hosting_ || info(hosting_.error().code).group == CodeGroup::kOperating)) {
+            const Status before =
+                std::exchange(hosting_, hand_to_host(context_, ledger_, sales, hosted_));
+            if (before && !hosting_) {
+                context_.warn(context_.say("The host does not have the files yet: {0}: {1}",
+                                           "托管方尚未收到文件：{0}：{1}",
+                                           text(hosting_.error().code),
+                                           visible(hosting_.error().context)));
+            }
+        }
         if (context_.json) {
             return;
         }
         tell_findings(sales.front());
-        const std::string news =
-            contact
-                ? sales_report(context_, party_, with_remedies(context_, party_, flags_.as, sales))
-                : visible(contact.error().context);
+        const std::string news = contact ? sales_report(context_, party_, as_told(sales))
+                                         : visible(contact.error().context);
         if (std::exchange(told_, news) != news) {
             std::cerr << news
                       << context_.say(
@@ -318,15 +342,25 @@ class SaleScreen final : public trade::SaleListener {
     }
 
     Status conclude(trade::SaleOutcome outcome) {
-        const auto sales = with_remedies(context_, party_, flags_.as, std::move(outcome.sales));
+        const auto sales = as_told(std::move(outcome.sales));
         const trade::Sale& first = sales.front();
         tell_findings(first);
         if (outcome.is_agreed && sales.size() == 1 && first.failure && first.refusal.empty()) {
             return fail(first.failure->code, first.name + ": " + first.failure->context);
         }
+        auto facts = sales_json(sales);
+        if (outcome.is_agreed && !flags_.dry_run && !hosted_.host.empty()) {
+            SANQUAN_TRY(hand_to_host(context_, ledger_, sales, hosted_));
+            facts["hosted"] = boost::json::array(hosted_.assets.begin(), hosted_.assets.end());
+            if (std::ranges::any_of(sales, [](const trade::Sale& sale) { return !sale.listed; })) {
+                context_.warn(context_.say(
+                    "Give --host again when you continue, because only a listed file is uploaded.",
+                    "文件挂牌后才会上传，继续办理时请再次指定 --host。"));
+            }
+        }
         std::vector<trade::Sale> stuck;
         std::ranges::copy_if(sales, std::back_inserter(stuck), &trade::Sale::is_stuck);
-        show(context_, sales_json(sales),
+        show(context_, facts,
              outcome.is_agreed ? sales_report(context_, party_, sales)
                                : sales_report(context_, party_, stuck) +
                                      context_.say("Nothing was signed.", "未签署任何内容。"));
@@ -337,6 +371,23 @@ class SaleScreen final : public trade::SaleListener {
     }
 
   private:
+    // With --host, the node's advice to start a service of one's own would mislead.
+    [[nodiscard]] std::vector<trade::Sale> as_told(std::vector<trade::Sale> sales) const {
+        for (trade::Sale& sale : sales) {
+            if (hosted_.host.empty() || sale.way.answer.empty() || sale.is_stuck()) {
+                continue;
+            }
+            boost::json::array steps;
+            for (const auto& step : sale.way.answer.steps()) {
+                if (!step.command().starts_with("sanquan serve")) {
+                    steps.push_back(step.json());
+                }
+            }
+            sale.way.answer = trade::with_steps(sale.way.answer, std::move(steps));
+        }
+        return with_remedies(context_, party_, flags_.as, std::move(sales));
+    }
+
     // They stand directly above the question, where the seller can still say no.
     void tell_findings(const trade::Sale& sale) {
         if (!context_.json && !sale.findings.empty() && !std::exchange(has_told_findings_, true)) {
@@ -347,6 +398,9 @@ class SaleScreen final : public trade::SaleListener {
     Context& context_;
     const SellFlags& flags_;
     const trade::SellingParty& party_;
+    trade::Ledger& ledger_;
+    HostedSales hosted_;
+    Status hosting_;
     std::string told_;
     bool has_told_findings_ = false;
     bool suggests_promise_ = false;
@@ -362,7 +416,12 @@ Status sell_files(Context& context, const SellFlags& flags) {
     }
     SANQUAN_TRY_ASSIGN(const auto ledger, trade::connect_ledger(context, flags.as, kSellPatience));
     SANQUAN_TRY_ASSIGN(auto sales, load_sales(context, party, flags));
-    SaleScreen screen(context, flags, party);
+    trade::SellingParty shown = party;
+    if (!flags.host.empty()) {
+        shown.server.clear();  // this run uploads, so nobody needs advice on that
+    }
+    SaleScreen screen(context, flags, shown, *ledger);
+    SANQUAN_TRY(screen.find_host());
     trade::SaleRequest request{.party = party,
                                .sales = std::move(sales),
                                .is_dry_run = flags.dry_run,
@@ -423,6 +482,9 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
          only_with("--api")},
         {"--no-probe", &flags.skips_probes, "Do not try the API's GET routes",
          "不试调接口的 GET 路由", only_with("--api")},
+        {"--host", &flags.host,
+         "Upload the files to this host, which delivers them and can read them",
+         "将文件上传至该托管方，由其代为交付（托管方可以读取文件）"},
         {"--wait", &flags.wait, "Go on until the listing is open", "持续办理，直至挂牌生效"},
         {"--again", &flags.again, "Start anew after a refusal or a withdrawal",
          "被拒绝或撤回后重新申请"},
@@ -432,6 +494,11 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
     command.get_option("--allow-unsealed")->excludes("--sealed-only");
     command.get_option("--withhold-cut-answers")->excludes("--allow-cut-answers");
     command.get_option("--no-promise")->excludes("--promise-columns");
+    command.get_option("--host")
+        ->excludes("--api")
+        ->excludes("--sealed")
+        ->excludes("--sealed-only")
+        ->excludes("--operator");
     command.get_option("--extend")->excludes("--until");
     command.get_option("--zip")->excludes("--table")->excludes("--api");
 }
