@@ -111,3 +111,51 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "Clients of {{ $labels.instance }} wait over 2.5 s for finality"}
+  # Portals, hosts and sellers' services. The name of their job begins with services-sanquan.
+  - name: sanquan-services
+    rules:
+      - alert: SanquanServiceDown
+        expr: up{job=~"services-sanquan.*"} == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} does not answer"}
+      - alert: SanquanPortalNotReady
+        expr: sanquan_portal_ready == 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has no ready node, or no room on its disk"}
+      - alert: SanquanPortalFailing
+        expr: sum by (job, instance) (rate(sanquan_portal_requests_total{status=~"5.."}[5m])) / sum by (job, instance) (rate(sanquan_portal_requests_total[5m])) > 0.1
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} fails over a tenth of its requests"}
+      - alert: SanquanDeliveryNotReady
+        expr: sanquan_serve_ready == 0 unless sanquan_serve_on_duty == 0
+        for: 2m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} is not ready to deliver"}
+      - alert: SanquanServiceDiskLow
+        expr: (sanquan_serve_disk_free_bytes or sanquan_portal_disk_free_bytes) < 2 * 2^30
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has less than 2 GiB of disk left"}
+      - alert: SanquanStockMissing
+        expr: sanquan_serve_stock_missing > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} lacks editions; run sanquan doctor"}
+      - alert: SanquanStockDamaged
+        expr: sanquan_serve_stock_damaged > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} has damaged editions; run sanquan doctor"}
+      - alert: SanquanOfferUndeliverable
+        expr: sanquan_serve_undeliverable > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot deliver an asset that is on sale"}
+      - alert: SanquanStockUnchecked
+        expr: time() - (sanquan_serve_stock_checked_timestamp_seconds != 0) > 30 * 86400
+        for: 1m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has not read its whole stock for 30 days"}

@@ -14,3 +14,6 @@ scrape_configs:
       # the target the label job: sanquan.
     file_sd_configs:
       - files: [targets.json]
+  - job_name: services-sanquan
+    file_sd_configs:
+      - files: [services*.json]  # only where a portal or a delivery service runs

@@ -244,3 +244,93 @@ tests:
             exp_annotations: {summary: "The archive node a has no backup within the kept period; run sanquan-node backup"}
           - exp_labels: {job: sanquan, severity: warning, instance: b}
             exp_annotations: {summary: "The archive node b has no backup within the kept period; run sanquan-node backup"}
+  - interval: 1m
+    input_series:
+      - {series: 'up{job="services-sanquan",instance="a"}', values: 1+0x20 0+0x20}
+    alert_rule_test:
+      - {alertname: SanquanServiceDown, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanServiceDown
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a does not answer"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_portal_ready{job="services-sanquan",instance="a"}', values: 1+0x20 0+0x20}
+    alert_rule_test:
+      - {alertname: SanquanPortalNotReady, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanPortalNotReady
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a has no ready node, or no room on its disk"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_portal_requests_total{job="services-sanquan",instance="a",status="503"}', values: 0+0x20 0+9x20}
+    alert_rule_test:
+      - {alertname: SanquanPortalFailing, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanPortalFailing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "a fails over a tenth of its requests"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_serve_ready{job="services-sanquan",instance="a"}', values: 1+0x20 0+0x20}
+    alert_rule_test:
+      - {alertname: SanquanDeliveryNotReady, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanDeliveryNotReady
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a is not ready to deliver"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_serve_disk_free_bytes{job="services-sanquan",instance="a"}', values: 10000000000+0x20 100000000+0x20}
+    alert_rule_test:
+      - {alertname: SanquanServiceDiskLow, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanServiceDiskLow
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "a has less than 2 GiB of disk left"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_serve_stock_missing{job="services-sanquan",instance="a"}', values: 0+0x20 11+0x20}
+    alert_rule_test:
+      - {alertname: SanquanStockMissing, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanStockMissing
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a lacks editions; run sanquan doctor"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_serve_stock_damaged{job="services-sanquan",instance="a"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanStockDamaged, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanStockDamaged
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: critical, instance: a}
+            exp_annotations: {summary: "a has damaged editions; run sanquan doctor"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_serve_undeliverable{job="services-sanquan",instance="a"}', values: 0+0x20 1+0x20}
+    alert_rule_test:
+      - {alertname: SanquanOfferUndeliverable, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanOfferUndeliverable
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "a cannot deliver an asset that is on sale"}
+  - interval: 1m
+    input_series:
+      - {series: 'sanquan_serve_stock_checked_timestamp_seconds{job="services-sanquan",instance="a"}', values: 0+0x20 -3000000+0x20}
+    alert_rule_test:
+      - {alertname: SanquanStockUnchecked, eval_time: 20m, exp_alerts: []}
+      - alertname: SanquanStockUnchecked
+        eval_time: 30m
+        exp_alerts:
+          - exp_labels: {job: services-sanquan, severity: warning, instance: a}
+            exp_annotations: {summary: "a has not read its whole stock for 30 days"}

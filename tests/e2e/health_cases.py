@@ -169,8 +169,10 @@ def check_scrape(network, port):
     wait_for("Prometheus finds every node ready", lambda: len(query("sanquan_ready == 1")) == len(network.nodes), 60)
     for panel in json.loads((MONITORING / "dashboard.json").read_text())["panels"]:
         expression = panel["targets"][0]["expr"].replace("$job", "sanquan")
-        wait_for(f"{expression} has data", lambda expression=expression: query(expression))
-    named = set(re.findall(r"sanquan_\w+", (MONITORING / "alerts.yml").read_text())) - {"sanquan_validator_evidence_total"}
+        if "services-" not in expression:  # tests/install/first_sale.py finds those at a real portal and host
+            wait_for(f"{expression} has data", lambda expression=expression: query(expression))
+    named = set(re.findall(r"sanquan_(?!serve_|portal_)\w+", (MONITORING / "alerts.yml").read_text()))
+    named -= {"sanquan_validator_evidence_total"}
     for expression in (*named, "sum(sanquan_submit_seconds_count) >= 4", 'sanquan_refusals_total{stage="rule"} == 1',
                        "sanquan_certificate_end_seconds - time() > 9 * 365 * 86400"):
         wait_for(f"{expression} has data", lambda expression=expression: query(expression))
