@@ -14,10 +14,12 @@ install(CODE "execute_process(COMMAND python3 \"${CMAKE_CURRENT_SOURCE_DIR}/mend
 install(FILES completion.bash DESTINATION share/bash-completion/completions RENAME sanquan COMPONENT programs)
 install(FILES ../node.example.toml DESTINATION share/doc/sanquan-node/examples COMPONENT node)
 # Only the packages and the tarball get the units, which need a known path, and for a node a user.
-install(FILES sanquan-serve@.service sanquan-portal.service DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
+install(FILES sanquan-serve@.service sanquan-portal.service sanquan-mirror.service sanquan-watch.service
+              sanquan-backup.service sanquan-backup.timer DESTINATION lib/systemd/system COMPONENT programs EXCLUDE_FROM_ALL)
 install(PROGRAMS serve/sanquan-serve-generator DESTINATION lib/systemd/system-generators COMPONENT programs EXCLUDE_FROM_ALL)
-install(PROGRAMS serve/own-folder DESTINATION lib/sanquan COMPONENT programs EXCLUDE_FROM_ALL)
-install(FILES sanquan-node@.service DESTINATION lib/systemd/system COMPONENT node EXCLUDE_FROM_ALL)
+install(PROGRAMS serve/own-folder hand-over back-up DESTINATION lib/sanquan COMPONENT programs EXCLUDE_FROM_ALL)
+install(FILES sanquan-node@.service sanquan-node-backup@.service sanquan-node-backup@.timer
+        DESTINATION lib/systemd/system COMPONENT node EXCLUDE_FROM_ALL)
 
 function(sanquan_manuals program component)
   install(DIRECTORY DESTINATION share/man/man1 COMPONENT ${component})

@@ -107,10 +107,10 @@ def found(root, run, text):
     plan = tomllib.loads(text)
     nodes = {one["alias"]: [node["name"] for node in plan["nodes"] if node["organisation"] == one["alias"]]
              for one in plan["organisations"]}
-    for alias, own in nodes.items():
+    for alias in nodes:
         (root / alias).mkdir()
         (root / alias / "plan.toml").write_text(text)
-        for option in [f" --node {name}" for name in own] if len(own) > 1 else [""]:
+        for option in [f" --node {nodes[alias][0]}", ""] if len(nodes[alias]) > 1 else [""]:
             run(keys.replace("ALIAS", alias).strip() + option, alias)
     digest = re.search("[0-9a-f]{64}", run("mkdir parts; cp ../*/mine/*.part.json parts\n" + assemble, "bank"))[0]
     expect("no start script without keys", not (root / "bank/shared/start.sh").exists())
@@ -198,4 +198,42 @@ def plan_on_several_machines(bin_dir):
         act("bank", f"govern code-list holiday {day(1)} --at-height 9999", refused="at once")
 
 
-CASES = [plan_on_one_machine, plan_on_several_machines]
+SERVICE_MISTAKES = [
+    ('operator = "exchange"\nurl', 'operator = "nobody"\nurl', "alias or id"),
+    ('operator = "exchange"\naddress', 'operator = "bank"\naddress', "role exchange"),
+    ("https://data.example.org", "http://data.example.org", "https://"),
+    ("https://data.example.org", "https://data.example.org/shop", "without a path"),
+    ('["192.0.2.10"]', '["data.example.org"]', "IP address"),
+    ('["192.0.2.10"]', "[]", "list 1 to 16"),
+    ("files.example.org:8443", "files.example.org", "HOST:PORT"),
+    ("files.example.org:8443", "exchange.example.org:20000", "a node uses it"),
+    ('"10GB"', '"plenty"', "a size"),
+    ("email =", "mail =", "use one of"),
+    ("[host]", "[[host]]", "one table"),
+    ('name = "example"', "rules = 3\nname = 'old'", "version 4"),
+]
+
+
+def plan_with_services(bin_dir):
+    """A wrong portal or host is refused with its line, nodes learn of the portal, and advice names the plan's offices."""
+    example = block("operating/first-sale.md", "1. Write the plan", "toml")
+    with terminal(bin_dir) as (root, run):
+        for right, wrong, remedy in SERVICE_MISTAKES:
+            (root / "plan.toml").write_text(example.replace(right, wrong, 1))
+            line = example[:example.index(right)].count("\n") + 1
+            said = run("sanquan network plan --check plan.toml", refused=remedy)
+            expect(f"line {line}: {said}", f"plan.toml:{line}:" in said)
+        run("sanquan network plan | sed '/^# .portal/,$s/^# //' > plan.toml; sanquan network plan --check plan.toml | grep 'the portal'")
+        (root / "plan.toml").write_text(example)
+        run("sanquan network create --plan plan.toml --dir net --host 127.0.0.1; sanquan network start --dir net")
+        portals = [tomllib.loads(file.read_text())["client"]["portals"] for file in root.glob("net/nodes/*/node.toml")]
+        expect(f"all nodes know the portal: {portals}", portals == [["192.0.2.10"]] * 5)
+        for language in ("en", "zh"):
+            advice = re.findall(r"^  (sanquan .*)", run(f"sanquan join ferry --profile net --lang {language}"), re.MULTILINE)
+            expect(f"the real offices: {advice}", [line.split()[-1] for line in advice] == ["data-office", "exchange", "bank"])
+        run("export SANQUAN_PROFILE=net\n" + "\n".join(line + " --yes" for line in advice[:2]))
+        run("echo a > a.csv; sanquan sell a.csv --sector J01 --price 1.00:CNY --term 9d --host bank --as ferry --profile net",
+            refused="NOT_A_HOST")
+
+
+CASES = [plan_with_services, plan_on_one_machine, plan_on_several_machines]

@@ -13,4 +13,6 @@ set_tests_properties(install_debian_11 install_debian_12 install_debian_13 insta
                      PROPERTIES LABELS long TIMEOUT 14400 RUN_SERIAL ON)
 add_test(NAME install_units COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/systemd_root.sh ${PROJECT_BINARY_DIR}/bin)
 set_tests_properties(install_units PROPERTIES LABELS long TIMEOUT 600 SKIP_RETURN_CODE 77)
+add_test(NAME install_first_sale COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/systemd_root.sh ${PROJECT_BINARY_DIR}/bin)
+set_tests_properties(install_first_sale PROPERTIES LABELS e2e TIMEOUT 600 SKIP_RETURN_CODE 77 ENVIRONMENT SCRIPT=first_sale.sh)
 sanquan_thorough_except()

@@ -58,7 +58,9 @@ def unpacked(build, work):
     check_manual(usr / "share/doc/sanquan")
     assert rb"\-\-validators" in gzip.decompress((usr / "share/man/man1/sanquan-network.1.gz").read_bytes())
     assert all((usr / f"lib/systemd/system/sanquan-{unit}@.service").exists() for unit in ("node", "serve"))
-    for script in ("sanquan/own-folder", "systemd/system-generators/sanquan-serve-generator"):
+    for unit in ("mirror.service", "watch.service", "backup.service", "backup.timer", "node-backup@.service", "node-backup@.timer"):
+        assert (usr / f"lib/systemd/system/sanquan-{unit}").exists(), unit
+    for script in ("sanquan/own-folder", "sanquan/hand-over", "sanquan/back-up", "systemd/system-generators/sanquan-serve-generator"):
         assert os.access(usr / "lib" / script, os.X_OK), script
     assert (usr / "share/sanquan/console").exists() == (build / "share/sanquan/console").exists()
     run("bash", "-exc", f"""PATH=$PWD/usr/bin:/usr/bin

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
 # Runs units.sh under a real systemd. Usage: systemd_root.sh BIN_DIR. It needs root, and is skipped without namespaces.
+# With SCRIPT=NAME, it runs that script of this folder instead, which finds the tests and the manual in /source.
 # With SYSTEM=ROOT, it runs tarball_units.sh under the systemd of that root, and BIN_DIR holds the tarball.
 #
 # That systemd has its own processes, network, control group and root folder. It sees the machine's /usr and kernel settings
@@ -37,11 +38,15 @@ boot() {
         cp "$here/tarball_units.sh" "$root/units.sh"
     else
         install -t "$root/usr/bin" "$bin/sanquan" "$bin/sanquan-node"
-        cp "$here/units.sh" "$root/"
+        cp "$here/${SCRIPT:-units.sh}" "$root/units.sh"
+        mkdir -p "$root/source/tests"
+        cp -r "$here"/../../{docs,network-config} "$root/source/"
+        cp -r "$here" "$here/../e2e" "$root/source/tests/"
+        [ -z "${SCRIPT:-}" ] || cp "$bin/libskewed_clock.so" "$root/usr/lib/"
     fi
     cp -r "$packaging" "$root/packaging"
     cp "$packaging/../portal.example.toml" "$root/"
-    for target in sysinit basic multi-user; do echo '[Unit]' >"$units/$target.target"; done
+    for target in sysinit basic multi-user timers; do echo '[Unit]' >"$units/$target.target"; done
     mkdir "$units/service.d"
     printf '[Service]\nStandardOutput=append:/out/log\n' >"$units/service.d/log.conf"
     printf '[Unit]\nSuccessAction=exit-force\nFailureAction=exit-force\n[Service]\nExecStart=/bin/bash /units.sh\n' >"$units/trial.service"

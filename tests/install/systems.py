@@ -19,6 +19,8 @@ def unbundle(tree, build):
 
     run("strip", "-o", tree / "usr/bin" / tree.name, build / "bin" / tree.name)
     shutil.rmtree(tree / "usr/lib/sanquan")
+    for later in tree.glob("usr/lib/systemd/system/*backup*"):
+        later.unlink()
     for file in [*tree.glob("usr/lib/systemd/system/*@.service"), *(tree.glob("DEBIAN/p*") if tree.name == "sanquan-node" else [])]:
         file.write_text(released(file.name))
     for sbom in tree.glob("usr/share/sanquan/sbom.cdx.json"):

@@ -131,7 +131,7 @@ Status place_nodes(const NetworkOptions& options, NetworkPlan& plan) {
 
 // node.toml of every node, and client.toml.
 Status write_network_files(const fs::path& directory, const std::vector<NodeIdentity>& nodes,
-                           const client::Profile& profile, int confirmations) {
+                           const client::Profile& profile, const NetworkPlan& plan) {
     for (const auto& identity : nodes) {
         const fs::path folder = directory / "nodes" / identity.node.name;
         std::error_code error;
@@ -146,7 +146,8 @@ Status write_network_files(const fs::path& directory, const std::vector<NodeIden
             }
         }
         SANQUAN_TRY(write_file(folder / "node.toml",
-                               node_toml_of(identity, std::move(peers), confirmations),
+                               node_toml_of(identity, std::move(peers), plan.archive_confirmations,
+                                            plan.portal.addresses),
                                /*owner_only=*/false));
     }
     return write_file(directory / "client.toml", client::profile_toml(profile),
@@ -256,11 +257,12 @@ client::Profile network_profile(const Genesis& genesis, std::vector<client::Node
 }
 
 std::string node_toml_of(const NodeIdentity& identity, std::vector<NodePeer> peers,
-                         int confirmations) {
+                         int confirmations, const std::vector<std::string>& portals) {
     peers.resize(
         std::min<std::size_t>(peers.size(), limits::kValidatorsMax));  // a node takes no more
     return node_toml({identity.node.name, identity.node.validator, identity.listen,
-                      identity.peer_port, identity.client_port, std::move(peers), confirmations});
+                      identity.peer_port, identity.client_port, std::move(peers), confirmations,
+                      portals});
 }
 
 Status write_scripts(const fs::path& directory) {
@@ -403,7 +405,7 @@ Result<client::Profile> finish_network(const fs::path& directory, wire::Genesis 
     }
     client::Profile profile = network_profile(checked, std::move(addresses));
     name_organisations(plan, profile);
-    SANQUAN_TRY(write_network_files(directory, nodes, profile, plan.archive_confirmations));
+    SANQUAN_TRY(write_network_files(directory, nodes, profile, plan));
     return profile;
 }
 

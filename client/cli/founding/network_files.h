@@ -101,7 +101,7 @@ client::NodeAddress client_address(const NodeIdentity& identity);
 
 // node.toml of the node, which knows `peers`.
 std::string node_toml_of(const NodeIdentity& identity, std::vector<NodePeer> peers,
-                         int confirmations = 1);
+                         int confirmations = 1, const std::vector<std::string>& portals = {});
 
 // start.sh and stop.sh of a folder with nodes; kIo.
 Status write_scripts(const fs::path& directory);

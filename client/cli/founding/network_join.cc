@@ -8,6 +8,7 @@
 
 #include "client/cli/founding/part_file.h"
 #include "client/cli/founding/planned_genesis.h"
+#include "client/cli/founding/planned_services.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/key_ring.h"
 #include "client/lib/transaction_builder.h"
@@ -126,6 +127,8 @@ struct SharedSettings {
     std::map<std::string, std::string> addresses;  // of the peer ports
     std::set<std::string> archives;
     int confirmations = 1;  // the highest, which can only keep more blocks
+    // SECURITY: only from the member's own plan, because a portal may name any visitor.
+    std::vector<std::string> portals;
 };
 
 Result<SharedSettings> shared_settings(const fs::path& from, const client::Profile& profile) {
@@ -200,7 +203,7 @@ Status configure_node(const JoinOptions& options, const NodeIdentity& node,
         }
     }
     return write_file(node_toml_path(options, node),
-                      node_toml_of(node, std::move(peers), shared.confirmations),
+                      node_toml_of(node, std::move(peers), shared.confirmations, shared.portals),
                       /*owner_only=*/false);
 }
 
@@ -315,6 +318,24 @@ Status agree(const JoinOptions& options, const Genesis& genesis,
     return {};
 }
 
+// --install leaves a note in the place of a node's folder.
+bool is_configured(const JoinOptions& options, const NodeIdentity& node) {
+    std::error_code ignored;
+    return fs::exists(node_toml_path(options, node), ignored) ||
+           fs::exists(options.directory / "nodes" / (node.node.name + ".installed"), ignored);
+}
+
+Status configure_portal(const JoinOptions& options) {
+    const fs::path file = options.directory / "portal.toml";
+    std::error_code ignored;
+    if (!options.agreed || !options.agreed->plan ||
+        options.agreed->plan->portal.organisation != options.organisation ||
+        fs::exists(file, ignored)) {
+        return {};
+    }
+    return replace_file(file, planned_portal_toml(*options.agreed->plan));
+}
+
 }  // namespace
 
 Result<Joined> join_network(const JoinOptions& options) {
@@ -343,6 +364,7 @@ Result<Joined> join_network(const JoinOptions& options) {
         name_organisations(*options.agreed->plan, profile);
         shared.confirmations =
             std::max(shared.confirmations, options.agreed->plan->archive_confirmations);
+        shared.portals = options.agreed->plan->portal.addresses;
     }
     Joined joined;
     joined.network = genesis.message.network();
@@ -358,7 +380,7 @@ Result<Joined> join_network(const JoinOptions& options) {
     std::vector<NodeIdentity> nodes;  // that are new here
     for (const auto& node : own) {
         SANQUAN_TRY_ASSIGN(const bool listed, is_in_genesis(genesis, node));
-        if (!fs::exists(node_toml_path(options, node), ignored)) {
+        if (!is_configured(options, node)) {
             joined.nodes.push_back({node.node.name, node.node.validator, listed});
             nodes.push_back(node);
         }
@@ -372,6 +394,7 @@ Result<Joined> join_network(const JoinOptions& options) {
         profile.nodes.push_back(client_address(node));
     }
     SANQUAN_TRY(replace_file(options.directory / "client.toml", client::profile_toml(profile)));
+    SANQUAN_TRY(configure_portal(options));
     if (!nodes_of(options.directory).empty() &&
         !fs::exists(options.directory / "start.sh", ignored)) {
         SANQUAN_TRY(write_scripts(options.directory));

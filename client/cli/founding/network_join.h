@@ -54,6 +54,7 @@ struct Joined {
 
 // An organisation signs a genesis that is as planned (client/cli/founding/planned_genesis.h) and lists its own keys, and once.
 // Writes genesis.bin, client.toml and scripts into `directory`, and node.toml for each of its nodes that has none.
+// The operator of a planned portal gets portal.toml, unless it has one.
 // kBadRequest, kGenesisInvalid, kIo.
 Result<Joined> join_network(const JoinOptions& options);
 

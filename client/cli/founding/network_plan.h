@@ -40,6 +40,20 @@ struct PlannedNode {
     std::uint16_t client_port = 0;
 };
 
+struct PlannedPortal {
+    std::string organisation;  // id; empty: the plan has no portal
+    std::string url;
+    std::vector<std::string> addresses;  // from which it reaches the nodes
+    std::vector<std::string> private_services;
+    std::string tables;  // [contact] and [mail] of its portal.toml
+};
+
+struct PlannedHost {
+    std::string organisation;  // id; empty: the plan has no host
+    std::string address;
+    std::string quota;
+};
+
 using PlannedParameters = std::map<std::string, std::uint64_t>;
 
 struct NetworkPlan {
@@ -50,6 +64,8 @@ struct NetworkPlan {
     std::vector<std::string> calendar;        // as parameters of genesis (ledger/model/day_span.h)
     PlannedParameters parameters;             // rule parameters that genesis names
     int archive_confirmations = 1;            // for node.toml; genesis does not hold it
+    PlannedPortal portal;
+    PlannedHost host;
 
     [[nodiscard]] int archives() const;  // the audit nodes
     [[nodiscard]] std::string id_of(const std::string& alias_or_id) const;

@@ -9,6 +9,7 @@
 #include "client/cli/founding/code_lists.h"
 #include "client/cli/founding/plan_parameters.h"
 #include "client/cli/founding/plan_table.h"
+#include "client/cli/founding/planned_services.h"
 #include "client/support/read_file.h"
 #include "ledger/base/limits.h"
 #include "ledger/model/asset_code.h"
@@ -22,14 +23,33 @@ namespace {
 constexpr std::size_t kPlanBytesMax = 1U << 20U;
 constexpr std::size_t kPlannedSpansMax = 400;  // both lists fit into the parameters of genesis
 constexpr int kLeadersMax = 64;
+constexpr RulesVersion kFirstRulesWithHosts = 4;
 
 class PlanReader {
   public:
     explicit PlanReader(const toml::table& root)
         : root_(root,
-                {"name", "kind", "suite", "hash", "rules", "policy", "strict", "region", "quorum",
-                 "holidays", "workdays", "codes", "sectors", "regions", "currencies",
-                 "organisations", "nodes", "parameters", "archive_confirmations"},
+                {"name",
+                 "kind",
+                 "suite",
+                 "hash",
+                 "rules",
+                 "policy",
+                 "strict",
+                 "region",
+                 "quorum",
+                 "holidays",
+                 "workdays",
+                 "codes",
+                 "sectors",
+                 "regions",
+                 "currencies",
+                 "organisations",
+                 "nodes",
+                 "parameters",
+                 "archive_confirmations",
+                 "portal",
+                 "host"},
                 mistake_) {}
 
     Result<NetworkOptions> read(const fs::path& file) {
@@ -50,6 +70,9 @@ class PlanReader {
         read_quorum();
         read_nodes();
         read_confirmations();
+        read_planned_services(root_, plan_);
+        root_.require(!root_.has("host") || options_.rules >= kFirstRulesWithHosts, "rules",
+                      "leave it out, because a host needs version 4");
         if (!mistake_.empty()) {
             return fail(Code::kBadConfig, file.string() + ":" + mistake_);
         }

@@ -114,6 +114,12 @@ class PlanTable {
         return found;
     }
 
+    [[nodiscard]] std::optional<PlanTable> table(const std::string& key, const Words& keys) const {
+        const auto* inner = table_[key].as_table();
+        require(inner != nullptr || !has(key), key, "write it as one table");
+        return inner == nullptr ? std::nullopt : std::optional(PlanTable(*inner, keys, mistake_));
+    }
+
   private:
     static constexpr std::size_t kItemsMax = 10'000;
 

@@ -63,6 +63,18 @@ constexpr const char* kPlanNodes = R"(
 # Fill in the address at which the others reach it, or give that to `sanquan network keys`.
 )";
 
+constexpr const char* kPlanServices = R"(
+# The members' web portal, and the host that delivers for sellers without a server (docs/operating/first-sale.md).
+# [portal]
+# operator = "data-exchange"
+# url = "https://data.example.org"
+# addresses = ["192.0.2.10"]  # from which it reaches the nodes
+# contact = { name = "Member services", email = "members@example.org" }
+# [host]
+# operator = "data-exchange"
+# address = "files.example.org:8443"
+)";
+
 void write_planned(std::ostream& out, const PlannedOrganisation& organisation) {
     std::string leads;
     std::string roles;
@@ -113,7 +125,7 @@ Result<std::string> plan_template(std::size_t validators) {
             << "\nrole = " << toml_quoted(node.validator ? "validator" : "audit") << "\n# host = \""
             << node.name << ".example.org\"\n# peer_port = 20000\n# client_port = 20001\n";
     }
-    return out.str();
+    return out.str() + kPlanServices;
 }
 
 }  // namespace sanquan::cli

@@ -10,6 +10,7 @@
 #include "client/cli/founding/plan_parameters.h"
 #include "client/cli/founding/suite_choice.h"
 #include "client/cli/network/commands.h"
+#include "client/cli/network/installation.h"
 #include "client/cli/processes/node_process.h"
 #include "client/cli/queries/node_register.h"
 #include "client/cli/queries/node_status.h"
@@ -42,6 +43,45 @@ Result<std::optional<Chain>> running_chain(const KeysFlags& flags) {
     return std::optional(chain);
 }
 
+// An organisation's nodes need no command each if the plan has all their addresses. Otherwise it is empty.
+std::vector<std::string> nodes_made_together(const NetworkPlan& plan, const PartOptions& part) {
+    if (!part.node.empty() || !part.keys.signing_key.empty() || !part.keys.tls_key.empty()) {
+        return {};
+    }
+    std::vector<std::string> names;
+    for (const PlannedNode& node : plan.nodes) {
+        if (node.organisation != plan.id_of(part.organisation)) {
+            continue;
+        }
+        if (node.host.empty()) {
+            return {};
+        }
+        names.push_back(node.name);
+    }
+    return names;
+}
+
+Status make_parts(const Context& context, const NetworkPlan& plan, const PartOptions& common,
+                  const std::vector<std::string>& nodes) {
+    boost::json::array files;
+    std::string text =
+        context.say("Send these to whoever assembles genesis; they hold no secret:\n",
+                    "请将下列文件交给汇总创世文件的一方；其中不含机密：\n");
+    for (const std::string& node : nodes) {
+        PartOptions part = common;
+        part.node = node;
+        SANQUAN_TRY(follow_plan(plan, part));
+        const fs::path file = part.directory / (node + ".part.json");
+        if (std::error_code ignored; !fs::exists(file, ignored)) {
+            SANQUAN_TRY(create_part(part));
+        }
+        files.emplace_back(file.string());
+        text += fmt::format("  {}\n", file.string());
+    }
+    show(context, {{"parts", std::move(files)}}, text);
+    return {};
+}
+
 Status make_part(Context& context, KeysFlags& flags) {
     SANQUAN_TRY_ASSIGN(flags.part.chain, running_chain(flags));
     if (flags.part.audit && !flags.part.chain) {
@@ -54,8 +94,11 @@ Status make_part(Context& context, KeysFlags& flags) {
         SANQUAN_TRY_ASSIGN(const auto agreed, load_plan(flags.plan));
         flags.part.suite = agreed.suite;
         SANQUAN_TRY_ASSIGN(const auto plan, plan_of(agreed));
-        SANQUAN_TRY(follow_plan(plan, flags.part));
         std::cerr << (context.json ? "" : parameters_text(context, agreed));
+        if (const auto nodes = nodes_made_together(plan, flags.part); nodes.size() > 1) {
+            return make_parts(context, plan, flags.part, nodes);
+        }
+        SANQUAN_TRY(follow_plan(plan, flags.part));
     }
     SANQUAN_TRY_ASSIGN(const auto file, create_part(flags.part));
     show(context, {{"part", file.string()}},
@@ -111,7 +154,8 @@ std::string kind_text(ChainProfile kind) {
 }
 
 // What is left to do after joining: a node that genesis does not list waits for the leading group.
-std::string next_steps(const Context& context, const JoinOptions& options, const Joined& joined) {
+std::string next_steps(const Context& context, const JoinOptions& options, const Joined& joined,
+                       const std::vector<std::string>& units) {
     const std::string directory = options.directory.string();
     std::string text = context.say(
         "Network {0}, kind {1}, region {2}, validators: {3}; approvals that the leading group "
@@ -155,10 +199,15 @@ std::string next_steps(const Context& context, const JoinOptions& options, const
                 node.name, (options.directory / (node.name + ".part.json")).string());
         }
     }
+    for (const std::string& unit : units) {
+        text += context.say("systemd runs {0}\n", "已由 systemd 运行：{0}\n", unit);
+    }
     text += context.say("Next:\n", "下一步：\n");
-    return text + (nodes_of(options.directory).empty()
-                       ? "  export SANQUAN_PROFILE=" + directory + '\n'
-                       : "  sanquan network start --dir " + directory + '\n');
+    return text +
+           (nodes_of(options.directory).empty()
+                ? "  export SANQUAN_PROFILE=" + directory + '\n'
+                : "  sanquan network start --dir " + directory + '\n') +
+           (units.empty() ? planned_service_commands(options) : "");
 }
 
 // Whether the ledger goes on and lets the node vote, which has no directory here: it never ran, or its disk was lost.
@@ -186,7 +235,8 @@ bool may_have_voted(const fs::path& directory, const std::string& name) {
     return false;
 }
 
-Status join(Context& context, JoinOptions options, const fs::path& plan_file) {
+Status join(Context& context, JoinOptions options, const fs::path& plan_file, bool installs) {
+    SANQUAN_TRY(installs ? check_can_install(context) : Status());
     if (!plan_file.empty()) {
         SANQUAN_TRY_ASSIGN(const auto agreed, load_plan(plan_file));
         SANQUAN_TRY_ASSIGN(const auto plan, plan_of(agreed));
@@ -220,6 +270,10 @@ Status join(Context& context, JoinOptions options, const fs::path& plan_file) {
         }
         nodes.push_back({{"name", node->name}, {"in_genesis", node->in_genesis}});
     }
+    std::vector<std::string> units;
+    if (installs) {
+        SANQUAN_TRY_ASSIGN(units, install_services(context, options));
+    }
     show(context,
          {{"network", joined.network},
           {"kind", kind_text(joined.kind)},
@@ -234,8 +288,9 @@ Status join(Context& context, JoinOptions options, const fs::path& plan_file) {
           {"leading_group_quorum", joined.leading_group_quorum},
           {"signature", joined.signature ? joined.signature->string() : std::string()},
           {"foreign_node", joined.foreign_node},
+          {"units", boost::json::array(units.begin(), units.end())},
           {"nodes", std::move(nodes)}},
-         next_steps(context, options, joined));
+         next_steps(context, options, joined, units));
     return {};
 }
 
@@ -349,6 +404,7 @@ void add_assemble(Subcommand& network, Context& context) {
 
 void add_join(Subcommand& network, Context& context) {
     const auto joining = std::make_shared<JoinOptions>();
+    const auto installs = std::make_shared<bool>(false);
     auto* joiner =
         network.add_command("join",
                             "Join a network: check genesis against its digest and your keys, then "
@@ -372,13 +428,18 @@ void add_join(Subcommand& network, Context& context) {
          "代码表目录，仅当创世文件以其汇总时给出（默认内置）"},
         {"--validators", &joining->validators, "Number of validators that the members agreed on",
          "各方约定的验证节点数"},
+        {"--install", installs.get(),
+         "As root: run your nodes, your planned portal and host, and daily backups under systemd",
+         "以 root 身份执行：由 systemd 运行本方节点、方案中本方的门户和托管服务，并每日备份"},
         {"--only-configure", &joining->only_configure,
          "Skip signing, if you have already signed or have replaced the key listed in genesis",
          "不签署：已经签署，或创世文件中的密钥此后已更换"},
     });
     const auto plan = std::make_shared<fs::path>();
     add_plan_option(*joiner, context, *plan);
-    on_call(joiner, context, [&context, joining, plan] { return join(context, *joining, *plan); });
+    on_call(joiner, context, [&context, joining, plan, installs] {
+        return join(context, *joining, *plan, *installs);
+    });
 }
 
 void add_signature_check(Subcommand& network, Context& context) {

@@ -51,6 +51,14 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
                             "资产从登记到确权须经的工作日数：{0}\n", notice_periods(options));
     }
     text += archives_text(context, plan);
+    if (!plan.portal.url.empty()) {
+        text += context.say("{0} runs the portal {1}\n", "{0} 运行门户 {1}\n",
+                            plan.portal.organisation, plan.portal.url);
+    }
+    if (!plan.host.address.empty()) {
+        text += context.say("{0} hosts sellers' files at {1}\n", "{0} 在 {1} 托管卖方文件\n",
+                            plan.host.organisation, plan.host.address);
+    }
     const auto warnings = plan_warnings(context, plan);
     for (const std::string& warning : warnings) {
         text += paint(context, 'y', context.say("Warning: ", "警告：")) + warning + '\n';
@@ -66,6 +74,8 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
          {{"organisations", plan.organisations.size()},
           {"validators", options.validators},
           {"archive_confirmations", plan.archive_confirmations},
+          {"portal", plan.portal.url},
+          {"host", plan.host.address},
           {"parameters", parameters_json(options)},
           {"warnings", boost::json::array(warnings.begin(), warnings.end())}},
          text);

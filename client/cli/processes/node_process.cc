@@ -174,11 +174,11 @@ std::vector<int> processes_of(const fs::path& configuration) {
     return pids;
 }
 
-std::optional<std::string> output_of(const std::vector<std::string>& arguments) {
+Result<std::string> run_to_end(const std::vector<std::string>& arguments) {
     // In memory, because the disk may be full.
     const int memory = ::memfd_create("output", MFD_CLOEXEC);
     if (memory < 0) {
-        return std::nullopt;
+        return fail(Code::kIo, "cannot run " + arguments.front());
     }
     const fs::path file = fmt::format("/proc/self/fd/{}", memory);
     const auto child = launch(arguments, file);
@@ -186,7 +186,15 @@ std::optional<std::string> output_of(const std::vector<std::string>& arguments) 
     const bool has_succeeded = child && ::waitpid(*child, &status, 0) == *child && status == 0;
     std::string text = read_text(file);
     ::close(memory);
-    return has_succeeded ? std::optional(std::move(text)) : std::nullopt;
+    if (!has_succeeded) {
+        return fail(Code::kIo, child ? text : child.error().context);
+    }
+    return text;
+}
+
+std::optional<std::string> output_of(const std::vector<std::string>& arguments) {
+    const auto text = run_to_end(arguments);
+    return text ? std::optional(*text) : std::nullopt;
 }
 
 std::string end_of_log(const fs::path& file, std::size_t bytes_max) {

@@ -33,6 +33,9 @@ std::optional<int> running_pid(const fs::path& directory, const std::string& nam
 // The processes that run the node with this configuration, whoever started them.
 std::vector<int> processes_of(const fs::path& configuration);
 
+// What the program wrote; kIo with that text if it failed.
+Result<std::string> run_to_end(const std::vector<std::string>& arguments);
+
 // What the program wrote, if it ran and succeeded.
 std::optional<std::string> output_of(const std::vector<std::string>& arguments);
 

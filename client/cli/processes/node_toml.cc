@@ -67,7 +67,12 @@ std::string node_toml(const NodeSettings& settings) {
     }
     text << "\n[client]\n"
          << line("listen", endpoint(settings.listen, settings.client_port))
-         << line("tls_certificate", "tls.crt") << line("tls_key", "tls.pem") << "\n[log]\n"
+         << line("tls_certificate", "tls.crt") << line("tls_key", "tls.pem");
+    std::string portals;
+    for (const std::string& address : settings.portals) {
+        portals += (portals.empty() ? "" : ", ") + client::toml_quoted(address);
+    }
+    text << (portals.empty() ? "" : "portals = [" + portals + "]\n") << "\n[log]\n"
          << line("level", "info");
     // The default is left out, because scripts append a [history] table and released nodes refuse the key.
     if (settings.confirmations > 1) {

@@ -28,6 +28,7 @@ struct NodeSettings {
     std::uint16_t client_port = 0;
     std::vector<NodePeer> peers;
     int confirmations = 1;  // archive nodes, before it may prune a block
+    std::vector<std::string> portals = {};
 };
 
 // What a node binds to so that others reach it as `host`: the address itself, loopback for localhost, and every
