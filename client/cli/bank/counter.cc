@@ -24,6 +24,7 @@ namespace {
 
 constexpr int kBankPlansMax = 5;
 constexpr RulesVersion kFirstBankRules = 4;
+constexpr RulesVersion kFirstAmendingRules = 5;
 
 struct BankKindWord {
     std::string_view kind;
@@ -64,6 +65,14 @@ Status send_in_batches(Context& context, const std::string& sender,
                        std::span<const wire::Operation> operations) {
     SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
     SANQUAN_TRY_ASSIGN(auto ledger, open_ledger(context, ""));
+    if (std::ranges::any_of(operations,
+                            [](const auto& one) { return one.book_line().has_amendment(); }) &&
+        ledger.rules() != client::kRulesUnknown && ledger.rules() < kFirstAmendingRules) {
+        return fail(Code::kUnknownField,
+                    context.say("amending and splitting lines need rules version 5; ask the "
+                                "leading group to upgrade the rules",
+                                "调账和拆分流水需要第 5 版规则；请提请领导小组升级规则"));
+    }
     Progress progress(context, context.say("booking", "正在入账"));
     for (std::size_t next = 0; next < operations.size();) {
         client::TransactionBuilder builder(chain, sender);
