@@ -39,3 +39,20 @@ components:
         default: {type: string}
         required: {type: boolean}
         values: {type: array, items: {type: string}}
+    StockReport:
+      description: stock.json in a service's folder.
+      type: object
+      required: [time_ms, gaps]
+      properties:
+        time_ms: {type: integer}
+        gaps: {type: array, items: {$ref: "#/components/schemas/StockGap"}}
+    StockGap:
+      description: Only a host names the `seller`. `editions` has the newest 20 of those that are missing or damaged.
+      type: object
+      required: [asset, seller, missing, damaged, editions]
+      properties:
+        asset: {type: string}
+        seller: {type: string}
+        missing: {type: integer}
+        damaged: {type: integer}
+        editions: {type: array, items: {type: integer}}

@@ -1,9 +1,12 @@
 #include "client/seller/delivery_service.h"
 
+#include <unistd.h>
+
 #include <algorithm>
 #include <boost/json/serialize.hpp>
 
 #include "client/seller/duty.h"
+#include "client/seller/kept_editions.h"
 #include "client/seller/node_meter_ledger.h"
 #include "client/seller/samples.h"
 #include "client/seller/served_apis.h"
@@ -92,6 +95,9 @@ Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& req
     if (path == "/healthz") {
         ServerResponse response = plain_response("ok\n");
         response.headers.emplace_back(kCopyHeader, settings_.copy_name);
+        if (const StockTotals stock = check_.totals(); stock.missing + stock.damaged > 0) {
+            response.headers.emplace_back(kStockHeader, "incomplete");
+        }
         return response;
     }
     if (path == "/metrics") {
@@ -104,7 +110,8 @@ Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& req
     if (path != "/readyz") {
         return fail(Code::kNoSuchResource, "files are at /v1/files/ASSET");
     }
-    SANQUAN_TRY(check_ready());
+    // A full disk stops uploads, but no purchase.
+    SANQUAN_TRY(request.target == path ? check_ready() : check_ledger());
     if (request.target != path) {
         SANQUAN_TRY(limits_.take_request(request.peer, nullptr, std::chrono::steady_clock::now()));
         SANQUAN_TRY(check_offered(std::string_view(request.target).substr(path.size())));
@@ -113,11 +120,21 @@ Result<ServerResponse> DeliveryService::answer_operator(const ServerRequest& req
 }
 
 ServiceGauges DeliveryService::gauges() {
-    return {limits_.downloads(), shelf_.size(), check_ready().has_value(), offers_.failing(),
-            /*is_on_duty=*/true};
+    std::error_code error;
+    const std::uint64_t room = std::filesystem::space(settings_.folder, error).available;
+    return {limits_.downloads(), shelf_.size(),   check_ready().has_value(), offers_.failing(),
+            /*is_on_duty=*/true, check_.totals(), error ? 0 : room};
 }
 
 Status DeliveryService::check_ready() {
+    if (host_ && (!check_room(settings_.folder, kUploadPieceBytesMax) ||
+                  ::access(settings_.folder.c_str(), W_OK) != 0)) {
+        return fail(Code::kStoreUnavailable, "the host's disk is full or read-only");
+    }
+    return check_ledger();
+}
+
+Status DeliveryService::check_ledger() {
     const std::scoped_lock lock(ready_mutex_);
     if (std::chrono::steady_clock::now() > ready_checked_ + kReadyInterval) {
         ready_ = ledger_.check_ready();
@@ -239,7 +256,15 @@ Result<ServerResponse> DeliveryService::prepare_api(const client::Download& down
 Result<ServerResponse> DeliveryService::prepare_file(Attempt& attempt, const AccessAnswer& access) {
     const client::Download& download = attempt.parts.question.download;
     const OfferName name{download.asset, attempt.parts.question.hosted_for};
-    SANQUAN_TRY_ASSIGN(auto file, open_file(name, download.edition, access.fingerprint));
+    auto opened = open_file(name, download.edition, access.fingerprint);
+    // A recorded delivery is paid unless the buyer complains.
+    if (opened && access.must_deliver && !shelf_.reread_if_quick(*opened, access.fingerprint)) {
+        opened = open_file(name, download.edition, access.fingerprint);
+    }
+    if (!opened) {
+        check_.doubt(name);
+    }
+    SANQUAN_TRY_ASSIGN(auto file, std::move(opened));
     if (settings_.keeps_copies && !(download.order.empty() && download.grant.empty())) {
         keeper_.keep(download.asset, access.fingerprint, file);
     }

@@ -27,6 +27,7 @@ struct DeliverySettings {
     std::string copy_name = {};
     ServicePlaces places = {};
     std::optional<HostSettings> host = {};
+    StockSettings stock = {};
 };
 
 class DeliveryService {
@@ -35,7 +36,7 @@ class DeliveryService {
 
     ServerResponse answer(const ServerRequest& request);
 
-    // Whether a current ledger accepts the delivery key. kLedgerUnavailable.
+    // Whether a current ledger accepts the delivery key, and a host has room for uploads. kLedgerUnavailable, kStoreUnavailable.
     Status check_ready();
     ServiceGauges gauges();
 
@@ -51,6 +52,7 @@ class DeliveryService {
     };
 
     Result<ServerResponse> answer_operator(const ServerRequest& request, std::string_view path);
+    Status check_ledger();
     Status check_offered(std::string_view query);
 
     Result<ServerResponse> show_routes(const ServerRequest& request);
@@ -82,7 +84,9 @@ class DeliveryService {
     OfferStock stock_{shelf_, host_ ? &host_->files() : nullptr};
     SealedService sealed_{settings_.folder, ledger_, shelf_, log_};
     EditionKeeper keeper_{settings_.folder, settings_.ledger.chain.content_hash(), shelf_, log_};
-    OfferWatch offers_{ledger_, stock_, settings_.keeps_copies ? &keeper_ : nullptr, log_};
+    StockCheck check_{settings_.stock, stock_,
+                      std::bind_front(&LedgerLink::load_editions, &ledger_), log_};
+    OfferWatch offers_{ledger_, stock_, check_, settings_.keeps_copies ? &keeper_ : nullptr, log_};
     DepositCollector deposits_{ledger_, log_};
     std::mutex ready_mutex_;
     SteadyTime ready_checked_;

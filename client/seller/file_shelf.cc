@@ -170,11 +170,47 @@ bool FileShelf::look_through(const ServedFiles& list, const std::string& asset) 
     return false;
 }
 
-Result<OfferedFile> FileShelf::open(const std::string& asset, const std::string& fingerprint) {
+Result<OfferedFile> FileShelf::open_unlisted(const ServedFile& file, const std::string& fingerprint,
+                                             Unhashed unhashed) {
+    if (unhashed == Unhashed::kAccept) {
+        SANQUAN_TRY_ASSIGN(auto source, open_source(*current_list(), file));
+        if (!is_known_to_differ(folder_, algorithm_, source->facts(), file.salt, fingerprint)) {
+            return OfferedFile{std::move(source), file.salt};
+        }
+    }
+    return open_file(*current_list(), file, fingerprint, /*is_listed=*/false);
+}
+
+Status FileShelf::reread(const OfferedFile& file, const std::string& fingerprint,
+                         const std::function<bool(std::uint64_t)>& go_on) {
+    const SourceFacts& facts = file.source->facts();
+    auto found = hash_source(algorithm_, *file.source, file.salt, go_on);
+    // A disk that cannot read an open file has lost it.
+    if (!found && found.error().code == Code::kStoreUnavailable && !facts.is_remote) {
+        found = std::string(2 * kDigestBytes, '0');
+    }
+    SANQUAN_TRY(found);
+    remember_fingerprint(folder_, algorithm_, facts, file.salt, *found);
+    return *found == fingerprint ? Status() : fail(Code::kFileChanged, "the file is damaged");
+}
+
+Status FileShelf::reread_if_quick(const OfferedFile& file, const std::string& fingerprint) {
+    const SourceFacts& facts = file.source->facts();
+    return facts.is_remote || facts.size > kHashedAtOnceBytesMax
+               ? Status()
+               : reread(file, fingerprint, [](std::uint64_t) { return true; });
+}
+
+bool FileShelf::was_read_within(const OfferedFile& file, std::chrono::milliseconds age) const {
+    return was_hashed_within(folder_, algorithm_, file.source->facts(), file.salt, age);
+}
+
+Result<OfferedFile> FileShelf::open(const std::string& asset, const std::string& fingerprint,
+                                    Unhashed unhashed) {
     const auto list = current_list();
     Error refusal{Code::kFileNotServed, "the asset is not in the seller's list of files"};
     if (const auto kept = find_kept_edition(folder_, asset, fingerprint)) {
-        auto opened = open_file(*list, *kept, fingerprint, /*is_listed=*/false);
+        auto opened = open_unlisted(*kept, fingerprint, unhashed);
         if (opened) {
             return opened;
         }

@@ -4,9 +4,12 @@
 // It remembers which listed file had which fingerprint, so a request costs the same however many files its asset has.
 #pragma once
 
+#include <chrono>
 #include <condition_variable>
+#include <cstdint>
 #include <deque>
 #include <filesystem>
+#include <functional>
 #include <map>
 #include <memory>
 #include <mutex>
@@ -35,18 +38,34 @@ struct ListedPlaces {
     bool is_being_hashed = false;
 };
 
+// What opening does with a copy that is named after its fingerprint, but was never hashed here.
+enum class Unhashed : std::uint8_t {
+    kHash,
+    kAccept,  // SECURITY: only for checks; never send such a file
+};
+
 class FileShelf {
   public:
     FileShelf(std::filesystem::path folder, HashAlgorithm algorithm, ServiceLog& log);
 
     // An empty `fingerprint` matches any listed file. kFileNotServed, kFileChanged, kFileNotReady, kStoreUnavailable.
-    Result<OfferedFile> open(const std::string& asset, const std::string& fingerprint);
+    Result<OfferedFile> open(const std::string& asset, const std::string& fingerprint,
+                             Unhashed unhashed = Unhashed::kHash);
     // The same for a file that the caller has found.
-    Result<OfferedFile> open_unlisted(const ServedFile& file, const std::string& fingerprint) {
-        return open_file(*current_list(), file, fingerprint, /*is_listed=*/false);
-    }
+    Result<OfferedFile> open_unlisted(const ServedFile& file, const std::string& fingerprint,
+                                      Unhashed unhashed);
+
+    // Hashes the file whatever is remembered of it, because a bad sector changes no time. After kFileChanged it no longer opens.
+    // `go_on` hears the bytes read so far, and may stop the work. kStoreUnavailable, kFileNotReady.
+    Status reread(const OfferedFile& file, const std::string& fingerprint,
+                  const std::function<bool(std::uint64_t)>& go_on);
+    // The same, but only for a file so small and near that a request can wait for it.
+    Status reread_if_quick(const OfferedFile& file, const std::string& fingerprint);
+    [[nodiscard]] bool was_read_within(const OfferedFile& file,
+                                       std::chrono::milliseconds age) const;
 
     std::shared_ptr<const ServedFiles> current_list();
+    [[nodiscard]] const std::filesystem::path& folder() const { return folder_; }
     ListedPlaces places_of(const std::string& asset);
     std::size_t size() { return current_list()->files.size(); }
 

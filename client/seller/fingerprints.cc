@@ -1,4 +1,5 @@
-// grammar: FOLDER/fingerprints/HEX(digest(salt in hexadecimal LF location)) = VERSION LF FINGERPRINT LF
+// grammar: FOLDER/fingerprints/HEX(digest(salt in hexadecimal LF location)) = VERSION LF FINGERPRINT LF [FIRST LF]
+// FIRST is what the same version gave before it was damaged. The note's time is that of the last reading.
 #include "client/seller/fingerprints.h"
 
 #include <fmt/core.h>
@@ -15,10 +16,35 @@ namespace sanquan::seller {
 namespace {
 
 constexpr std::uint64_t kHashedPieceBytes = 256U << 10U;
+// An object that its seller has mended in the store has its old ETag again.
+constexpr std::chrono::hours kDamagedObjectPause{6};
 
 std::filesystem::path fingerprint_note(const std::filesystem::path& folder, HashAlgorithm algorithm,
                                        const SourceFacts& facts, ByteView salt) {
     return folder / "fingerprints" / hash(algorithm, {to_hex(salt), "\n", facts.location}).hex();
+}
+
+struct FingerprintNote {
+    std::string fingerprint;  // empty unless the note is about this version
+    std::string first;
+};
+
+FingerprintNote load_fingerprint_note(const std::filesystem::path& file, const SourceFacts& facts) {
+    std::ifstream lines(file);
+    std::string version;
+    FingerprintNote note;
+    std::getline(lines, version);
+    std::getline(lines, note.fingerprint);
+    std::getline(lines, note.first);
+    const bool is_whole = note.fingerprint.size() == 2 * kDigestBytes && from_hex(note.fingerprint);
+    return is_whole && version == facts.version ? note : FingerprintNote();
+}
+
+bool is_note_within(const std::filesystem::path& file, std::chrono::milliseconds age) {
+    std::error_code error;
+    const auto written = std::filesystem::last_write_time(file, error);
+    return !error &&
+           std::chrono::abs(std::filesystem::file_time_type::clock::now() - written) < age;
 }
 
 }  // namespace
@@ -50,21 +76,40 @@ Result<std::unique_ptr<Source>> open_source(const ServedFiles& list, const Serve
 std::optional<std::string> load_known_fingerprint(const std::filesystem::path& folder,
                                                   HashAlgorithm algorithm, const SourceFacts& facts,
                                                   ByteView salt) {
-    std::ifstream note(fingerprint_note(folder, algorithm, facts, salt));
-    std::string version;
-    std::string fingerprint;
-    std::getline(note, version);
-    std::getline(note, fingerprint);
-    const bool is_whole = fingerprint.size() == 2 * kDigestBytes && from_hex(fingerprint);
-    return is_whole && version == facts.version ? std::optional(fingerprint) : std::nullopt;
+    const auto file = fingerprint_note(folder, algorithm, facts, salt);
+    const FingerprintNote note = load_fingerprint_note(file, facts);
+    const bool may_be_mended =
+        facts.is_remote && !note.first.empty() && !is_note_within(file, kDamagedObjectPause);
+    return note.fingerprint.empty() || may_be_mended ? std::nullopt
+                                                     : std::optional(note.fingerprint);
+}
+
+bool is_known_to_differ(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                        const SourceFacts& facts, ByteView salt, const std::string& fingerprint) {
+    const auto note =
+        load_fingerprint_note(fingerprint_note(folder, algorithm, facts, salt), facts);
+    return !note.fingerprint.empty() && note.fingerprint != fingerprint;
+}
+
+bool was_hashed_within(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                       const SourceFacts& facts, ByteView salt, std::chrono::milliseconds age) {
+    return load_known_fingerprint(folder, algorithm, facts, salt) &&
+           is_note_within(fingerprint_note(folder, algorithm, facts, salt), age);
 }
 
 void remember_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,
                           const SourceFacts& facts, ByteView salt, const std::string& fingerprint) {
     // A note that is lost or cut short only costs the time to hash the file again, so it is not synced.
     const auto note = fingerprint_note(folder, algorithm, facts, salt);
-    if (make_private_folder(folder) && make_private_folder(note.parent_path())) {
-        std::ofstream(note) << facts.version + '\n' + fingerprint + '\n';
+    const FingerprintNote old = load_fingerprint_note(note, facts);
+    if (std::error_code ignored; old.fingerprint == fingerprint) {
+        // Rewriting it would hide it from a request for a moment.
+        std::filesystem::last_write_time(note, std::filesystem::file_time_type::clock::now(),
+                                         ignored);
+    } else if (make_private_folder(folder) && make_private_folder(note.parent_path())) {
+        const std::string& first = old.first.empty() ? old.fingerprint : old.first;
+        std::ofstream(note) << facts.version + '\n' + fingerprint + '\n'
+                            << (first.empty() || first == fingerprint ? "" : first + '\n');
     }
 }
 

@@ -3,6 +3,7 @@
 // `sanquan sell` and `sanquan serve` share the memory, so a large file is hashed only once. Any thread.
 #pragma once
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -20,6 +21,13 @@ Result<std::unique_ptr<Source>> open_source(const ServedFiles& list, const Serve
 std::optional<std::string> load_known_fingerprint(const std::filesystem::path& folder,
                                                   HashAlgorithm algorithm, const SourceFacts& facts,
                                                   ByteView salt);
+
+// Whether this very version was last found to have another fingerprint, however long ago.
+bool is_known_to_differ(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                        const SourceFacts& facts, ByteView salt, const std::string& fingerprint);
+// Whether this very version was hashed no longer ago than that.
+bool was_hashed_within(const std::filesystem::path& folder, HashAlgorithm algorithm,
+                       const SourceFacts& facts, ByteView salt, std::chrono::milliseconds age);
 
 // For a version that the caller has hashed itself.
 void remember_fingerprint(const std::filesystem::path& folder, HashAlgorithm algorithm,

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "client/support/last_block.h"
+
 namespace sanquan::seller {
 namespace {
 
@@ -160,6 +162,22 @@ Status LedgerLink::read_current(
         return stamp ? check_current(*stamp, height_min)
                      : fail(Code::kLedgerUnavailable, stamp.error().context);
     });
+}
+
+Result<api::EditionPage> LedgerLink::load_editions(const std::string& asset, std::uint64_t after) {
+    return get_current<api::EditionPage>(
+        fmt::format("/v1/assets/{}/editions?after={}", client::encode_segment(asset), after));
+}
+
+Status LedgerLink::note_last_block(const std::filesystem::path& folder) {
+    Status noted;
+    SANQUAN_TRY(try_nodes([&](client::LedgerClient& node) {
+        noted = advance_last_block(node, folder);
+        return !noted && noted.error().code == Code::kHistoryChanged
+                   ? reset_last_block(node, folder)
+                   : noted;
+    }));
+    return noted;
 }
 
 Result<AccessAnswer> LedgerLink::ask(const AccessQuestion& question) {

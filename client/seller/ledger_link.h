@@ -8,6 +8,7 @@
 #include <atomic>
 #include <boost/json/object.hpp>
 #include <chrono>
+#include <filesystem>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -95,6 +96,11 @@ class LedgerLink {
             }
         }
     }
+
+    Result<api::EditionPage> load_editions(const std::string& asset, std::uint64_t after);
+
+    // Has the folder remember the newest block. It fails once with kHistoryChanged if the ledger went back.
+    Status note_last_block(const std::filesystem::path& folder);
 
     // A transaction of the delivery key. Its operations take effect together.
     Result<client::SignedTransaction> sign_all(std::vector<wire::Operation> operations,

@@ -1,7 +1,5 @@
 #include "client/seller/offer_watch.h"
 
-#include <fmt/core.h>
-
 #include <algorithm>
 #include <chrono>
 #include <condition_variable>
@@ -15,6 +13,7 @@ using WatchClock = std::chrono::steady_clock;
 
 constexpr std::chrono::seconds kLookPause{2};
 constexpr std::chrono::seconds kOffersPause{10};
+constexpr std::chrono::minutes kBlockNotePause{1};
 // A seller of thousands of files waits longer, so that the watch takes only a small part of the time.
 constexpr int kPausesPerWork = 50;
 // A store charges for each request.
@@ -35,9 +34,11 @@ OfferName reported_offer(const wire::Operation& operation) {
 
 }  // namespace
 
-OfferWatch::OfferWatch(LedgerLink& ledger, OfferStock stock, EditionKeeper* keeper, ServiceLog& log)
+OfferWatch::OfferWatch(LedgerLink& ledger, OfferStock stock, StockCheck& check,
+                       EditionKeeper* keeper, ServiceLog& log)
     : ledger_(ledger),
       stock_(stock),
+      check_(check),
       keeper_(keeper),
       log_(log),
       thread_([this](const std::stop_token& stop) { run(stop); }) {}
@@ -49,6 +50,9 @@ std::string OfferWatch::offered_content(const std::string& asset) {
 }
 
 void OfferWatch::doubt(const OfferName& name) {
+    if (check_.verdict_on(name).faults > 0) {  // an upload may have mended one
+        check_.doubt(name);
+    }
     const std::scoped_lock lock(mutex_);
     if (offers_.contains(name)) {
         doubted_.insert(name);
@@ -64,10 +68,12 @@ void OfferWatch::run(const std::stop_token& stop) {
     std::mutex sleeping;
     std::unique_lock asleep(sleeping);
     std::condition_variable_any stopping;
+    WatchClock::duration earlier_pause = kLookPause;
     for (SteadyTime next_load; !stop.stop_requested();) {
         // An older node lacks this list, and a ledger that is away shows in /readyz.
         if (const SteadyTime began = WatchClock::now(); began >= next_load) {
             next_load = began + (load_offers() ? pause_after(began, kOffersPause) : kOffersPause);
+            note_last_block();
         }
         const SteadyTime began = WatchClock::now();
         std::size_t count = 0;
@@ -81,9 +87,23 @@ void OfferWatch::run(const std::stop_token& stop) {
             const std::scoped_lock lock(mutex_);
             failing_ = count;
         }
-        const auto pause = pause_after(began, kLookPause);
+        // One slow round, such as the one that hashes a restored folder, must not delay the marks.
+        const auto earned_pause = pause_after(began, kLookPause);
+        const auto pause = std::min(earned_pause, std::exchange(earlier_pause, earned_pause));
         std::ignore = stop.stop_requested() ? Status() : report();
         stopping.wait_for(asleep, stop, pause, [] { return false; });
+    }
+}
+
+// A ledger that went back does no harm here: every download is decided anew. But sellers must publish again what it has lost.
+void OfferWatch::note_last_block() {
+    if (WatchClock::now() < next_block_note_) {
+        return;
+    }
+    next_block_note_ = WatchClock::now() + kBlockNotePause;
+    if (const Status noted = ledger_.note_last_block(stock_.shelf.folder());
+        !noted && noted.error().code == Code::kHistoryChanged) {
+        log_.warn("", noted.error());
     }
 }
 
@@ -97,11 +117,17 @@ Status OfferWatch::load_offers() {
         }
         offer.is_listed = offer.is_listed || row.listed();
         offer.is_sold = offer.is_sold || row.sold();
+        offer.is_owed = offer.is_owed || row.owed();
         if (row.has_undeliverable()) {
             offer.marked = static_cast<std::uint32_t>(row.undeliverable().edition());
         }
     };
-    const auto take_hosted = [&](const api::HostedAsset& row) { take_row(row, row.seller()); };
+    const auto take_hosted = [&](const api::HostedAsset& row) {
+        take_row(row, row.seller());
+        if (row.code() != api::HostedAssetCode::kOk) {
+            offers[{row.asset(), row.seller()}].is_owed = false;
+        }
+    };
     const auto take_own = [&](const api::ServedAsset& row) { take_row(row, ""); };
     SANQUAN_TRY_ASSIGN(const std::uint64_t rules,
                        stock_.hosted != nullptr
@@ -109,6 +135,13 @@ Status OfferWatch::load_offers() {
                            : ledger_.read_assets<api::ServedAssetPage>("", take_own));
     may_report_ = rules >= kFirstRulesWithReports;
     std::erase_if(offers, [](const auto& entry) { return entry.second.content.empty(); });
+    std::map<OfferName, OwedAsset> owed;
+    for (const auto& [name, offer] : offers) {
+        if (offer.is_owed || offer.is_listed) {
+            owed[name] = {offer.content, offer.edition, offer.is_listed};
+        }
+    }
+    check_.take(owed);
     std::erase_if(findings_, [&](const auto& entry) { return !offers.contains(entry.first); });
     const std::scoped_lock lock(mutex_);
     for (const auto& [name, offer] : offers) {
@@ -129,9 +162,11 @@ void OfferWatch::look_at(const OfferName& name, const Offer& offer) {
         std::ignore = keep_editions(asset, offer, findings);
     }
     const SteadyTime now = WatchClock::now();
+    const std::uint64_t faults = check_.verdict_on(name).faults;
     std::unique_lock lock(mutex_);
-    const bool is_doubted = doubted_.erase(name) > 0;
+    const bool is_doubted = doubted_.erase(name) > 0 || findings.faults != faults;
     lock.unlock();
+    findings.faults = faults;
     if ((!offer.is_listed && !offer.marked) || (now < findings.next_look && !is_doubted)) {
         return;
     }
@@ -140,9 +175,13 @@ void OfferWatch::look_at(const OfferName& name, const Offer& offer) {
     if (file && keeper_ != nullptr && offer.is_listed && offer.is_sold && !file->original.empty()) {
         keeper_->keep_later(asset, offer.content);
     }
-    const bool was_failing = findings.health.is_failing().value_or(offer.marked.has_value());
+    const bool was_failing =
+        findings.health.is_failing().value_or(offer.marked == offer.edition || offer.marked == 0U);
     if (findings.health.observe(found, now) && offer.is_listed && (!file || was_failing)) {
         log_.record_offer({asset, offer.edition, found});
+    }
+    if (!file && found != Code::kFileNotReady && faults == 0) {
+        check_.doubt(name);
     }
     // A store that is away is given minutes anyway.
     const bool may_turn = findings.health.is_in_doubt() && found != Code::kStoreUnavailable;
@@ -158,10 +197,7 @@ Status OfferWatch::keep_editions(const std::string& asset, const Offer& offer, F
         return {};
     }
     while (findings.kept_up_to < std::max(offer.edition, 1U)) {
-        SANQUAN_TRY_ASSIGN(const auto page,
-                           ledger_.get_current<api::EditionPage>(
-                               fmt::format("/v1/assets/{}/editions?after={}",
-                                           client::encode_segment(asset), findings.kept_up_to)));
+        SANQUAN_TRY_ASSIGN(const auto page, ledger_.load_editions(asset, findings.kept_up_to));
         for (const auto& edition : page.editions()) {
             if (edition.state() == "OK") {
                 keeper_->keep_later(asset, edition.content());
@@ -178,16 +214,21 @@ std::vector<wire::Operation> OfferWatch::due_reports() {
     for (const auto& [name, offer] : offers_) {
         const Findings& findings = findings_[name];
         const std::optional<bool> is_failing = findings.health.is_failing();
-        const bool must_mark =
-            is_failing == true && offer.is_listed && offer.marked != offer.edition;
-        const bool must_clear = is_failing == false && offer.marked.has_value();
-        if ((must_mark || must_clear) && !findings.health.is_in_doubt() &&
+        const StockVerdict stock = offer.is_owed ? check_.verdict_on(name) : StockVerdict{true};
+        // The mark stays as it is while either check is undecided.
+        std::optional<std::uint32_t> lacking = offer.marked;
+        if (offer.is_listed && is_failing == true) {
+            lacking = offer.edition;
+        } else if (stock.is_known && (is_failing == false || (stock.lacking && !offer.is_listed))) {
+            lacking = stock.lacking;
+        }
+        if (lacking != offer.marked && !findings.health.is_in_doubt() &&
             WatchClock::now() >= findings.next_report && reports.size() < kReportsAtOnce) {
             wire::ReportDelivery& report = *reports.emplace_back().mutable_report_delivery();
             report.set_asset(name.asset);
             report.set_seller(name.seller);
-            report.set_failing(must_mark);
-            report.set_edition(must_mark ? offer.edition : 0);
+            report.set_failing(lacking.has_value());
+            report.set_edition(lacking.value_or(0));
         }
     }
     return reports;

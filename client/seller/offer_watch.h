@@ -1,7 +1,7 @@
 // Checks that the service can deliver what its seller has on sale, and tells the seller and the ledger when it cannot.
 //
-// It also has the sold editions kept that nobody has downloaded yet. It looks only at what a new order would get, so its work
-// does not grow with an asset's editions. The ledger remembers the marks, so a restart sends nothing. It has a thread of its own.
+// It also has the sold editions kept that nobody has downloaded yet. It looks only at what a new order would get, and leaves
+// the other editions to the StockCheck. The ledger remembers the marks, so a restart sends nothing. It has a thread of its own.
 #pragma once
 
 #include <cstdint>
@@ -15,37 +15,18 @@
 #include <vector>
 
 #include "client/seller/edition_keeper.h"
-#include "client/seller/file_shelf.h"
-#include "client/seller/host/hosted_files.h"
 #include "client/seller/ledger_link.h"
 #include "client/seller/offer_health.h"
 #include "client/seller/service_log.h"
+#include "client/seller/stock_check.h"
 
 namespace sanquan::seller {
-
-struct OfferName {
-    std::string asset;
-    std::string seller = {};  // empty unless the service is its host
-
-    auto operator<=>(const OfferName&) const = default;
-};
-
-// Where the offered files are: on the shelf, or with `hosted` if the service is a host.
-struct OfferStock {
-    FileShelf& shelf;
-    HostedFiles* hosted = nullptr;
-
-    [[nodiscard]] Result<OfferedFile> open(const OfferName& name,
-                                           const std::string& fingerprint) const {
-        return hosted != nullptr ? hosted->open(name.seller, name.asset, fingerprint)
-                                 : shelf.open(name.asset, fingerprint);
-    }
-};
 
 class OfferWatch {
   public:
     // All of them must outlive it. Without a `keeper`, no file is copied.
-    OfferWatch(LedgerLink& ledger, OfferStock stock, EditionKeeper* keeper, ServiceLog& log);
+    OfferWatch(LedgerLink& ledger, OfferStock stock, StockCheck& check, EditionKeeper* keeper,
+               ServiceLog& log);
 
     // These three may be called on any thread.
 
@@ -63,6 +44,7 @@ class OfferWatch {
         std::uint32_t edition = 0;
         bool is_listed = false;
         bool is_sold = false;
+        bool is_owed = false;  // an older node does not say, and would stop all sales for any gap
         std::optional<std::uint32_t> marked;  // the edition, if it is marked as undeliverable
     };
     // What the service has found out about it.
@@ -70,10 +52,12 @@ class OfferWatch {
         OfferHealth health;
         SteadyTime next_look;
         SteadyTime next_report;
+        std::uint64_t faults = 0;      // that the StockCheck had found at the last look
         std::uint32_t kept_up_to = 0;  // the editions that the keeper was told of
     };
 
     void run(const std::stop_token& stop);
+    void note_last_block();
     Status load_offers();
     void look_at(const OfferName& name, const Offer& offer);
     Status keep_editions(const std::string& asset, const Offer& offer, Findings& findings);
@@ -82,8 +66,10 @@ class OfferWatch {
 
     LedgerLink& ledger_;
     OfferStock stock_;
+    StockCheck& check_;
     EditionKeeper* keeper_;
     ServiceLog& log_;
+    SteadyTime next_block_note_;
     bool may_report_ = false;
     std::map<OfferName, Findings> findings_;
     std::mutex mutex_;  // for the next three; only the watch's thread changes the offers

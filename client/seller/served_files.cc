@@ -131,10 +131,13 @@ Result<fs::path> service_folder(const Session& session, const std::string& selle
     if (seller_id.empty() || seller_id.find_first_of("/.") != std::string::npos) {
         return fail(Code::kBadRequest, "'" + seller_id + "' is not an organisation id");
     }
+    return services_folder(session) / seller_id;
+}
+
+fs::path services_folder(const Session& session) {
     std::error_code ignored;
     const fs::path& profile = session.profile_dir;
-    return (fs::is_directory(profile, ignored) ? profile : profile.parent_path()) / "serve" /
-           seller_id;
+    return (fs::is_directory(profile, ignored) ? profile : profile.parent_path()) / "serve";
 }
 
 Result<ServedFiles> load_served_files(const fs::path& folder) {

@@ -44,6 +44,8 @@ struct ServedFiles {
     [[nodiscard]] bool contains(const ServedFile& file) const;
 };
 
+// PROFILE/serve, which need not exist.
+std::filesystem::path services_folder(const Session& session);
 // PROFILE/serve/SELLER, which need not exist. kBadRequest if the id cannot name a folder.
 Result<std::filesystem::path> service_folder(const Session& session, const std::string& seller_id);
 

@@ -159,7 +159,8 @@ class ServiceCopy {
             }
             service_ = std::make_unique<DeliveryService>(
                 DeliverySettings{folder_.path, settings_.ledger, settings_.downloads_per_buyer,
-                                 start, settings_.keeps_copies, name, places_, settings_.host},
+                                 start, settings_.keeps_copies, name, places_, settings_.host,
+                                 settings_.stock},
                 settings_.keys.delivery, log_);
             watcher =
                 std::jthread([this, name](const std::stop_token& stop) { watch(stop, name); });

@@ -13,6 +13,7 @@
 #include "client/seller/service_keys.h"
 #include "client/seller/service_listener.h"
 #include "client/seller/service_places.h"
+#include "client/seller/stock_settings.h"
 #include "client/support/open_file.h"
 #include "client/support/session.h"
 #include "ledger/base/result.h"
@@ -36,6 +37,7 @@ struct ServiceSettings {
     // Called before a takeover, because the seller may have published another address or other keys. An error ends the service.
     std::function<Status(client::HostPort& published)> refresh;
     std::optional<HostSettings> host = {};  // if it delivers for others
+    StockSettings stock = {};
 };
 
 // Hold the folder before you make or publish its keys. kAddressInUse if a service runs from it; kBadFileList.

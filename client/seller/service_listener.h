@@ -4,6 +4,7 @@
 #include <cstddef>
 #include <cstdint>
 #include <string>
+#include <vector>
 
 #include "client/lib/download_request.h"
 #include "client/seller/calls/meter_ledger.h"
@@ -43,6 +44,24 @@ struct OfferEvent {
     Code cause = Code::kOk;     // kOk when it can be delivered again
 };
 
+// The files of one asset that the service owes.
+struct StockCount {
+    std::uint64_t files = 0;
+    std::uint64_t missing = 0;
+    std::uint64_t damaged = 0;                 // or unreadable
+    std::vector<std::uint32_t> editions = {};  // the newest few of both kinds
+
+    [[nodiscard]] std::uint64_t faults() const { return missing + damaged; }
+    bool operator==(const StockCount&) const = default;
+};
+
+// The number of an asset's faulty files has changed.
+struct StockEvent {
+    std::string asset;
+    std::string seller;  // empty unless the service is its host
+    StockCount count;
+};
+
 // What a service learns about other copies of itself.
 struct DutyEvent {
     enum class Kind : std::uint8_t {
@@ -76,6 +95,7 @@ class ServiceListener {
     virtual void on_claim(const MeterTerms& meter, std::uint64_t calls) = 0;
     virtual void on_order(OrderEvent event, const std::string& order) = 0;
     virtual void on_offer(const OfferEvent& event) = 0;
+    virtual void on_stock(const StockEvent& /*event*/) {}
     // Something that the operator should mend. `subject` is an asset, or empty.
     virtual void on_warning(const std::string& subject, const Error& error) = 0;
 };

@@ -87,13 +87,26 @@ std::string ServiceLog::metrics(const ServiceGauges& gauges) const {
                      gauges.is_on_duty ? 1 : 0) +
         plain_metric("overlaps_total", "Signs that another copy served at the same time.",
                      overlaps_);
+    const StockTotals& stock = gauges.stock;
+    if (gauges.is_on_duty) {
+        page += plain_metric("stock_files", "Editions that are on sale or licensed.", stock.files) +
+                plain_metric("stock_missing", "Those whose file is missing.", stock.missing) +
+                plain_metric("stock_damaged", "Those whose file is damaged or unreadable.",
+                             stock.damaged) +
+                plain_metric("stock_checked_timestamp_seconds",
+                             "Every asset was checked since then; 0 until each has been.",
+                             stock.checked.value / 1'000) +
+                plain_metric("disk_free_bytes", "Room in the service's folder.",
+                             gauges.disk_free_bytes);
+    }
     return page + plain_metric("sent_bytes_total", "Bytes of ended downloads.", bytes_) +
            plain_metric("deliveries_total", "Deliveries recorded on the ledger.", deliveries_) +
            plain_metric("downloads", "Running downloads.", gauges.downloads) +
            plain_metric("files", "Entries in the list of files.", gauges.files) +
            plain_metric("undeliverable", "Assets on sale whose file is missing or has changed.",
                         gauges.undeliverable) +
-           plain_metric("ready", "1 if a current ledger accepts the delivery key.",
+           plain_metric("ready",
+                        "1 if a current ledger accepts the delivery key, and a host has room.",
                         gauges.is_ready ? 1 : 0);
 }
 

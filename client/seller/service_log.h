@@ -11,12 +11,21 @@
 
 namespace sanquan::seller {
 
+struct StockTotals {
+    std::uint64_t files = 0;
+    std::uint64_t missing = 0;
+    std::uint64_t damaged = 0;
+    TimeMs checked = {};  // every asset was checked since then; 0 until each has been
+};
+
 struct ServiceGauges {
     std::size_t downloads = 0;
     std::size_t files = 0;
     bool is_ready = false;
     std::size_t undeliverable = 0;
     bool is_on_duty = false;
+    StockTotals stock = {};
+    std::uint64_t disk_free_bytes = 0;
 };
 
 class ServiceLog {
@@ -29,6 +38,7 @@ class ServiceLog {
     void record_order(OrderEvent event, const std::string& order);
     void record_duty(const DutyEvent& event);
     void record_offer(const OfferEvent& event) { listener_.on_offer(event); }
+    void record_stock(const StockEvent& event) { listener_.on_stock(event); }
     void warn(const std::string& subject, const Error& error) {
         listener_.on_warning(subject, error);
     }

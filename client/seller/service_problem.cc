@@ -18,7 +18,8 @@ unsigned delivery_status(Code code) {
         {Code::kCallIdUsed, 409},       {Code::kCallAnswerGone, 410},
         {Code::kRangeInvalid, 416},     {Code::kRateLimited, 429},
         {Code::kCallFailed, 502},       {Code::kEditionNotServed, 404},
-        {Code::kHostQuotaFull, 413},    {Code::kWrongContent, 409}};
+        {Code::kHostQuotaFull, 413},    {Code::kWrongContent, 409},
+        {Code::kTooLong, 413}};
     if (const auto found = statuses.find(code); found != statuses.end()) {
         return found->second;
     }

@@ -4,7 +4,6 @@
 #include <string>
 
 #include "contracts/core/records.h"
-#include "contracts/gate/hosting.h"
 #include "contracts/market/market_rules.h"
 #include "contracts/rights/asset_records.h"
 #include "contracts/rights/asset_rules.h"
@@ -16,6 +15,7 @@
 #include "node/reports/census.h"
 #include "node/reports/steps/dry_run.h"
 #include "node/reports/steps/series_facts.h"
+#include "node/reports/stock_duties.h"
 
 namespace sanquan::reports {
 namespace {
@@ -40,7 +40,7 @@ class SeriesDuties {
                 }
             }));
         SANQUAN_TRY(found);
-        add_undeliverable();
+        SANQUAN_TRY(add_stock_duties(agenda_));
         return source.each<wire::EditionLinkRecord>(
             "digest-stopped/", [&](const std::string& /*content*/, const auto& link) {
                 add_stop(link.asset(), link.edition());
@@ -146,32 +146,6 @@ class SeriesDuties {
             // SECURITY: the item tells who holds a licence, so it rests on the holder's own record.
             item.key = keys::right(code, held->second);
             agenda_.add(Duty::kEditionStopped, held->second, item);
-        }
-    }
-
-    // These records come and go, so a past state finds them only by their keys.
-    void add_undeliverable() {
-        for (const auto& [code, listings] : agenda_.notes.offers) {
-            std::set<std::string> sellers;
-            for (const std::string& id : listings) {
-                sellers.insert(contracts::peek_listing(agenda_.state, id).record->seller());
-            }
-            for (const std::string& seller : sellers) {
-                if (const auto report = contracts::undeliverable_mark(
-                        agenda_.state, agenda_.source.context, seller, code)) {
-                    Item item{keys::asset(code), code, code};
-                    if (const std::string number = std::to_string(report->edition());
-                        report->edition() != 0) {
-                        item.about = Cell("It lacks the file of edition " + number + '.',
-                                          "缺少第 " + number + " 版的文件。");
-                    } else if (!contracts::service_for(agenda_.state, agenda_.source.context,
-                                                       seller, code)) {
-                        item.about = Cell("Neither a host nor a server of yours delivers it.",
-                                          "该资产目前既无托管方，也无自有服务器交付。");
-                    }
-                    agenda_.add(Duty::kUndeliverable, seller, item);
-                }
-            }
         }
     }
 

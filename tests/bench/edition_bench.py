@@ -3,6 +3,7 @@
 
 `--part followers`: the time from `publish` until every `fetch --follow` holds a small edition.
 `--part editions`: `publish`, and `fetch` with nothing new, of a long series against one with a tenth of its editions.
+`--part stock`: a restored service's check of all editions, and its peak memory, against a tenth of the editions.
 `--part sell`: all the `sell` commands that take a folder's files to open listings, against a tenth of the files.
 """
 
@@ -11,21 +12,25 @@ import concurrent.futures
 import datetime
 import json
 import pathlib
+import re
+import shutil
 import statistics
 import sys
 import time
+import urllib.request
 from collections.abc import Callable, Sequence
 from typing import Any
 
 sys.path.insert(0, str(pathlib.Path(__file__).resolve().parent.parent / "e2e"))
 from harness import note, run, table, verdict
 from network import expect, wait_for
+from ports import free_ports
 from trade_fixture import BUYER, SELLER, TERMS, Trade, Word
 
 COMMANDS_AT_ONCE = 4
 PROGRESS_SECONDS = 10
 FIRST_DAY = datetime.date(2000, 1, 1)
-FOLLOWERS_GOAL_SECONDS, EDITIONS_GOAL, SELL_GOAL = 5, 1.5, 12
+FOLLOWERS_GOAL_SECONDS, EDITIONS_GOAL, SELL_GOAL, STOCK_GOAL = 5, 1.5, 12, 12
 
 
 def for_each(what: str, items: Sequence[Any], work: Callable[[Any], object]) -> None:
@@ -129,6 +134,40 @@ def measure_editions(options: argparse.Namespace) -> None:
     table(["command", *(f"ms at {size:,} editions" for size in sizes), "ratio", "goal"], rows)
 
 
+def time_stock(trade: Trade, size: int) -> tuple[float, float]:
+    """Seconds until every edition is counted and hashed, and the service's peak in MB."""
+    for notes in list(trade.network.directory.rglob("fingerprints")):
+        shutil.rmtree(notes)
+    address = f"127.0.0.1:{free_ports(1)[0]}"
+    service = trade.serve("--metrics", address)
+    began = time.monotonic()
+
+    def is_checked() -> bool:
+        with urllib.request.build_opener(urllib.request.ProxyHandler({})).open(f"http://{address}/metrics") as answer:
+            page = answer.read().decode()
+        return f"stock_files {size}\n" in page and "stock_missing 0\n" in page and "timestamp_seconds 0\n" not in page
+
+    wait_for("the stock is checked", is_checked, 600)
+    seconds = time.monotonic() - began
+    assert service.process
+    [peak] = re.findall(r"VmHWM:\s*(\d+)", pathlib.Path(f"/proc/{service.process.pid}/status").read_text())
+    service.stop()
+    return seconds, int(peak) / 1024
+
+
+def measure_stock(options: argparse.Namespace) -> None:
+    sizes, figures = (options.editions // 10, options.editions), []
+    with Trade(options.bin, options.validators) as trade:
+        series = Series(trade, "rain")
+        for size in sizes:
+            for_each("published", [series.next_file() for _ in range(size - series.days)], series.publish)
+            runs = [time_stock(trade, size) for _ in range(options.runs)]
+            figures.append([statistics.median(values) for values in zip(*runs, strict=True)])
+    (few, small), (many, large) = figures
+    table(["the check", *(f"{size:,} editions" for size in sizes), "ratio", "goal"],
+          [["seconds", few, many, many / few, verdict(many / few, STOCK_GOAL, True)], ["peak MB", small, large, large / small, ""]])
+
+
 def time_sell(options: argparse.Namespace, files: int) -> float:
     """The seller's own seconds. A member's quota lets it register only some files before the offices have approved them."""
     with Trade(options.bin, options.validators) as trade:
@@ -161,7 +200,7 @@ def measure_sell(options: argparse.Namespace) -> None:
 
 
 def main() -> None:
-    parts = {"followers": measure_followers, "editions": measure_editions, "sell": measure_sell}
+    parts = {"followers": measure_followers, "editions": measure_editions, "stock": measure_stock, "sell": measure_sell}
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("bin", help="folder of the optimised programs")
     parser.add_argument("--part", choices=parts, help="default: all")

@@ -4,6 +4,8 @@ import hashlib
 import http.client
 import json
 import os
+import shutil
+import subprocess
 import threading
 from typing import Any
 from urllib.parse import parse_qs, urlsplit
@@ -20,12 +22,13 @@ Json = dict[str, Any]
 
 
 class WritableStore(FaultyStore):
-    """Its one object can be written in parts, and deleted."""
+    """Its objects can be written whole or in parts, and deleted."""
 
     def __init__(self, stall: Stall) -> None:
         super().__init__(stall)
         self.RequestHandlerClass = WritingAnswers
         self.parts: dict[int, bytes] = {}
+        self.objects: dict[str, bytes] = {}
 
 
 class WritingAnswers(FaultyAnswers):
@@ -37,18 +40,34 @@ class WritingAnswers(FaultyAnswers):
         expect("the signature covers the body", self.headers["x-amz-content-sha256"] == hashlib.sha256(body).hexdigest())
         return body
 
+    def do_HEAD(self) -> None:
+        self.head(200 if self.path in self.server.objects else 404, {"Content-Length": len(self.stored())})
+
+    def do_GET(self) -> None:
+        if self.path in self.server.objects:
+            super().do_GET()
+        else:
+            self.head(404, {})
+
+    def stored(self) -> bytes:
+        return self.server.objects.get(self.path, b"")
+
     def do_PUT(self) -> None:
-        self.server.parts[int(parse_qs(urlsplit(self.path).query)["partNumber"][0])] = self.body()
+        if query := parse_qs(urlsplit(self.path).query):
+            self.server.parts[int(query["partNumber"][0])] = self.body()
+        else:
+            self.server.objects[self.path] = self.body()
         self.head(200, {})
 
     def do_POST(self) -> None:
-        self.server.data = b"".join(self.server.parts[number + 1] for number in range(self.body().count(b"<Part>")))
+        if parts := self.body().count(b"<Part>"):
+            self.server.objects[urlsplit(self.path).path] = b"".join(self.server.parts[number + 1] for number in range(parts))
         document = b"<Result><UploadId>u/1</UploadId></Result>"
         self.head(200, {"Content-Length": len(document)})
         self.wfile.write(document)
 
     def do_DELETE(self) -> None:
-        self.server.data = b""
+        self.server.objects.pop(self.path, None)
         self.head(204, {})
 
 
@@ -103,6 +122,7 @@ def keeps_sellers_apart(first: Hosted, second: Hosted) -> None:
     expect(f"a seller sees only its own file: {account}", [one["content"] for one in account["files"]] == [first.ware.fingerprint])
     expect("and its use of the quota", (account["used"], account["quota"]) == ("100000", str(10 << 20)))
     second.refused("HOST_QUOTA_FULL", f"/files/{second.ware.asset}/{'0' * 64}/{2 << 20}/0", b"")
+    first.refused("TOO_LONG", f"/files/{first.name}/{2 * PIECE}/0", bytes(2 * PIECE))
     play = first.stall.play
     raw = play.do(first.seller, "register_asset", **play.registration(first.seller, source_class="PUBLIC_DATA"))
     first.refused("RAW_DATA_NOT_HOSTED", f"/files/{raw}/{'0' * 64}/1/0", b"x")
@@ -141,7 +161,7 @@ def shows_an_office(stall: Stall, seller: str, ware: Ware) -> None:
     expect("then it gets the file", stall.begin(ware, signer=KA, seller=seller).read() == ware.data)
 
 
-def sells_a_series(stall: Stall) -> None:
+def sells_a_series(stall: Stall) -> str:
     """A seller on the command line."""
     cli, seller = stall.play.cli, stall.owner
     file, sample, bought = (stall.network.directory / name for name in ("rain.csv", "sample.csv", "bought.csv"))
@@ -164,6 +184,31 @@ def sells_a_series(stall: Stall) -> None:
     bought.unlink()
     cli("fetch", asset, "--edition", "2", "-o", str(bought), "--as", stall.buyer)
     expect("the subscriber gets the new edition", bought.read_text() == file.read_text())
+    return str(asset)
+
+
+def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: Hosted) -> None:
+    """The folder lacks an earlier edition, and all notes about a salted object."""
+    def desk(party: str) -> str:
+        return str(stall.play.cli("waiting", "--as", party).stdout)
+
+    def doctor(profile: object) -> str:
+        return subprocess.run([host.command[0], "doctor", "--profile", str(profile)], capture_output=True, text=True, check=False).stdout
+
+    host.kill()
+    shutil.rmtree(stall.folder / "hosted" / in_store.seller)
+    shutil.rmtree(stall.folder / "fingerprints")
+    min((stall.folder / "hosted" / stall.owner / "editions" / asset).iterdir(), key=lambda file: file.stat().st_mtime).unlink()
+    host.start()
+    advice = f"sanquan serve upload {asset}"
+    wait_for(lambda: f"the seller is told: {desk(stall.owner)}", lambda: advice in desk(stall.owner))
+    expect("so is the host", f"Ask {stall.owner} to upload" in desk(EX))
+    expect("the server's doctor names the edition", "delivered: 1 (missing: 1," in doctor(stall.folder.parents[2]))
+    expect("the office's doctor asks the server", "missing or damaged" in doctor(stall.network.root))
+    expect("only that file is missing", "sanquan_serve_stock_missing 1\n" in stall.get("/metrics")[1])
+    expect("the folder remembers a block", (stall.folder / "last-block").exists())
+    stall.play.cli("serve", "upload", "--as", stall.owner)
+    wait_for("the upload mends it", lambda: advice not in desk(stall.owner))
 
 
 def leaves(hosted: Hosted) -> None:
@@ -190,7 +235,7 @@ def host_for_sellers(bin_dir: str) -> None:
             first.refused("NOT_HOSTED", f"/files/{first.name}/1/0", b"x")
             first.choose_host()
             first.upload()
-            sells_a_series(stall)
+            series = sells_a_series(stall)
 
             second.choose_host()
             second.piece(0)
@@ -203,7 +248,8 @@ def host_for_sellers(bin_dir: str) -> None:
             wait_for("the host answers", lambda: stall.get("/readyz")[0] == 200)
             expect("the upload goes on where it was", second.piece(0)["received"] == str(2 * PIECE))
             second.upload()
-            expect("the store has the file", store.data == second.ware.data)
+            expect("the store has the file", second.ware.data in store.objects.values())
+            comes_back_from_a_backup(stall, host, series, second)
             keeps_sellers_apart(first, second)
             expect("both files are bought", first.is_bought() and second.is_bought())
             knows_employees(first)
@@ -215,7 +261,7 @@ def host_for_sellers(bin_dir: str) -> None:
             host.command += ["--keep-after-leaving", "1s"]
             host.start()
             wait_for("only one seller's files stay", lambda: [one.name for one in (stall.folder / "hosted").iterdir()] == [stall.owner])
-            expect("the object is deleted too", not store.data)
+            expect("the object is deleted too", not any(second.seller in name for name in store.objects))
 
 
 CASES = [host_for_sellers]

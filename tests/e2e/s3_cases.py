@@ -62,11 +62,14 @@ class FaultyAnswers(http.server.BaseHTTPRequestHandler):
             self.send_header(name, str(value))
         self.end_headers()
 
+    def stored(self) -> bytes:
+        return self.server.data
+
     def do_HEAD(self) -> None:
         self.head(200, {"Content-Length": len(self.server.data)})
 
     def do_GET(self) -> None:
-        data, fault = self.server.data, self.server.fault
+        data, fault = self.stored(), self.server.fault
         first, last = map(int, self.headers["Range"].removeprefix("bytes=").split("-"))
         if fault == "redirects" or self.headers["If-Match"] != '"1"':
             self.head(307, {"Location": "/elsewhere"})

@@ -60,6 +60,9 @@ Findings check_protections(const Chain& chain, const std::vector<NodeState>& sta
 void check_holiday_list(const Chain& chain, const std::vector<NodeState>& states, TimeMs now,
                         Findings& findings);
 
+// Adds the editions that the profile's delivery services lack. With `may_ask`, it also asks those that run elsewhere.
+void check_stock(Context& context, TimeMs now, bool may_ask, Findings& findings);
+
 // `name` is that of the node's folder, and `silent` is the node among `states`.
 Finding explain_silence(const std::filesystem::path& directory, const std::string& name,
                         const LocalNode& node, const NodeState& silent,

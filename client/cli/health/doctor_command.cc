@@ -1,4 +1,5 @@
 // `sanquan doctor`: what is wrong with the profile and its nodes, and what to do about it.
+#include <algorithm>
 #include <boost/json/array.hpp>
 
 #include "client/cli/health/block_holders.h"
@@ -26,6 +27,8 @@ Status doctor(Context& context) {
         findings.push_back(std::move(finding));
     }
     check_holiday_list(profile->chain, states, client::now_ms(), findings);
+    check_stock(context, client::now_ms(), std::ranges::any_of(states, &NodeState::is_well),
+                findings);
     json::array list;
     std::string text;
     std::size_t serious = 0;
@@ -69,11 +72,11 @@ void add_doctor_command(Subcommand& app, Context& context) {
         "  sanquan --profile net doctor --json | jq '.findings[] | .en'");
     command->add_note(
         "Checks files and permissions, certificates, ports, disk space, clocks, releases, heights, "
-        "state roots, connections, votes, the quorum, archives, their backups and the "
-        "protections.\n"
+        "state roots, connections, votes, the quorum, archives, their backups, the "
+        "protections and the files of delivery services.\n"
         "Exits with 1 if there is a problem.\n",
         "检查文件及权限、证书、端口、磁盘、时钟、版本、高度、状态根、连接、投票、法定数、归档与备份"
-        "及各项保护。"
+        "、各项保护及交付服务的文件。"
         "\n"
         "有问题时退出码为 1。\n");
     on_call(command, context, [&context] { return doctor(context); });

@@ -253,6 +253,26 @@ void AccessLog::on_offer(const seller::OfferEvent& event) {
                       sentence));
 }
 
+void AccessLog::on_stock(const seller::StockEvent& event) {
+    const std::string time = format_rfc3339(std::time(nullptr));
+    const seller::StockCount& count = event.count;
+    const char* word = count.faults() > 0 ? "stock-incomplete" : "stock-complete";
+    const std::string sentence =
+        count.faults() > 0
+            ? context_.say(
+                  "editions missing: {0}, damaged or unreadable: {1}; `sanquan doctor` lists them",
+                  "版次缺失 {0} 个，损坏或无法读取 {1} 个；`sanquan doctor` 可列出明细",
+                  count.missing, count.damaged)
+            : context_.say("every edition can be delivered again", "各版次均已恢复交付");
+    print({{"event", word},
+           {"time", time},
+           {"asset", event.asset},
+           {"seller", event.seller},
+           {"missing", count.missing},
+           {"damaged", count.damaged}},
+          fmt::format("{} {} {}: {}", time, log_word(event.asset), word, sentence));
+}
+
 void AccessLog::on_warning(const std::string& subject, const Error& error) {
     const std::string time = format_rfc3339(std::time(nullptr));
     const CodeInfo& code = info(error.code);

@@ -26,6 +26,7 @@ class AccessLog final : public seller::ServiceListener {
     void on_claim(const seller::MeterTerms& meter, std::uint64_t calls) override;
     void on_order(seller::OrderEvent event, const std::string& order) override;
     void on_offer(const seller::OfferEvent& event) override;
+    void on_stock(const seller::StockEvent& event) override;
     void on_warning(const std::string& subject, const Error& error) override;
 
   private:

@@ -19,4 +19,7 @@ void add_upload_command(Subcommand& serve, Context& context, bool& has_run);
 Option* add_host_port_option(Subcommand& command, const Context& context, const std::string& name,
                              std::string& value, const std::string& about);
 
+// Does what `serve upload ASSET` does, and returns its sentence.
+Result<std::string> upload_asset(Context& context, const std::string& as, const std::string& asset);
+
 }  // namespace sanquan::cli

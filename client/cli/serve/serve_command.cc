@@ -26,6 +26,8 @@ struct ServeFlags {
     std::string claim_every = "5s";
     std::uint32_t claim_calls = 10'000;
     bool keeps_no_copies = false;
+    std::string check_every = "7d";
+    std::string check_rate = "16MB";
     HostFlags host;
     KeyChoice keys;  // for the first start
 };
@@ -134,11 +136,28 @@ Status refresh_spare(Context& context, seller::PublishedService& service, client
     return {};
 }
 
+Result<seller::StockSettings> chosen_stock_check(const Context& context, const ServeFlags& flags) {
+    constexpr std::uint64_t kYearMs = 366ULL * 86'400'000;
+    const std::uint64_t every_ms = parse_duration_ms(flags.check_every).value_or(0);
+    if (every_ms < 1'000 || every_ms > kYearMs) {
+        return fail(Code::kBadRequest, context.say("--check-every: write a time from 1s to 366d",
+                                                   "--check-every：请填写 1s 至 366d 的时长"));
+    }
+    const std::uint64_t rate = seller::parse_byte_count(flags.check_rate).value_or(0);
+    if (rate < (64U << 10U)) {
+        return fail(Code::kBadRequest,
+                    context.say("--check-rate: write at least 64KB, such as 16MB",
+                                "--check-rate：请填写不小于 64KB 的容量，如 16MB"));
+    }
+    return seller::StockSettings{std::chrono::milliseconds(every_ms), rate};
+}
+
 Status run_serve(Context& context, const ServeFlags& flags) {
     if (flags.as.empty()) {
         return fail(Code::kBadRequest, context.say("name the seller: sanquan serve --as SELLER",
                                                    "请指定卖方：sanquan serve --as 卖方"));
     }
+    SANQUAN_TRY_ASSIGN(const auto stock, chosen_stock_check(context, flags));
     SANQUAN_TRY_ASSIGN(auto published, load_chosen_service(context, flags.as, flags.host));
     SANQUAN_TRY_ASSIGN(const auto own, seller::service_folder(context, published.seller));
     const auto folder = published.folder_in(own);
@@ -168,7 +187,8 @@ Status run_serve(Context& context, const ServeFlags& flags) {
         .keeps_copies = !flags.keeps_no_copies,
         .refresh =
             [&](client::HostPort& place) { return refresh_spare(context, published, place); },
-        .host = host};
+        .host = host,
+        .stock = stock};
     AccessLog log(context, flags.as, published);
     Status served = seller::run_service(*held, settings, log);
     if (!served && served.error().code == Code::kAddressInUse &&
@@ -236,12 +256,17 @@ void add_serve_command(Subcommand& app, Context& context) {
         *serve, context, "--watch", flags->watch,
         context.say("Stand by while another copy answers here (default: the published address)",
                     "另一实例在此地址应答时保持待命（默认为已公布的地址）"));
-    serve->add_options({{"--downloads-per-buyer", &flags->downloads_per_buyer,
-                         "Downloads that one buyer may run at once", "每个买方可同时进行的下载数",
-                         from_to(1U, 1'024U)},
-                        {"--no-copies", &flags->keeps_no_copies,
-                         "Keep no copies of sold files; you must then never change one",
-                         "不保存已售文件的副本；此时不得改动这些文件"}});
+    serve->add_options(
+        {{"--downloads-per-buyer", &flags->downloads_per_buyer,
+          "Downloads that one buyer may run at once", "每个买方可同时进行的下载数",
+          from_to(1U, 1'024U)},
+         {"--no-copies", &flags->keeps_no_copies,
+          "Keep no copies of sold files; you must then never change one",
+          "不保存已售文件的副本；此时不得改动这些文件"},
+         {"--check-every", &flags->check_every, "Read each file in full this often, to find damage",
+          "每隔此时长完整读取各文件一次，以发现损坏"},
+         {"--check-rate", &flags->check_rate, "The most that this check reads in a second",
+          "该检查每秒最多读取的数据量"}});
     add_host_offer_options(*serve, flags->host);
     add_host_storage_options(*serve, flags->host);
     add_claim_options(*serve, context, *flags);

@@ -48,14 +48,23 @@ Result<std::vector<seller::ServedFile>> load_files_to_upload(const Context& cont
         } else if (listed.contains(content)) {
             files.push_back(listed.at(content));
         } else {
-            context.warn(context.say("Edition {0} is not on this machine.", "本机没有第 {0} 版。",
-                                     edition.number()));
+            context.warn(
+                context.say("Edition {0} is not on this machine. If the host lacks it too, find it "
+                            "with `sanquan serve rebuild DATA_FOLDER`.",
+                            "本机没有第 {0} 版。如托管方也缺少该版，请用 `sanquan serve rebuild "
+                            "数据目录` 找回。",
+                            edition.number()));
         }
     }
     return files;
 }
 
-Status upload_to_host(Context& context, const UploadFlags& flags) {
+struct UploadedAsset {
+    boost::json::object shown;
+    std::string text;
+};
+
+Result<UploadedAsset> send_asset(Context& context, const UploadFlags& flags) {
     const std::string as = flag_with("as", flags.as);
     SANQUAN_TRY_ASSIGN(const auto own, trade::connect_seller_ledger(context, flags.as));
     SANQUAN_TRY_ASSIGN(auto link, trade::HostLink::find(context, own, flags.asset));
@@ -87,8 +96,7 @@ Status upload_to_host(Context& context, const UploadFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto account, api::HostAccount::read(link->load_account()));
     const std::uint64_t used = account.used();
     const std::uint64_t quota = account.quota();
-    show(
-        context,
+    return UploadedAsset{
         {{"asset", flags.asset},
          {"host", link->host()},
          {"files", files.size()},
@@ -96,11 +104,49 @@ Status upload_to_host(Context& context, const UploadFlags& flags) {
          {"quota", std::to_string(quota)}},
         context.say("{0} holds the files ({1}), and can read them. You use {2} of {3} MiB there.\n",
                     "{0} 已保存 {1} 个文件，并可读取其内容。贵方已用 {2} MiB，配额为 {3} MiB。\n",
-                    visible(link->host()), files.size(), used >> 20U, quota >> 20U));
+                    visible(link->host()), files.size(), used >> 20U, quota >> 20U)};
+}
+
+Status upload_to_host(Context& context, const UploadFlags& flags) {
+    if (!flags.asset.empty()) {
+        SANQUAN_TRY_ASSIGN(const auto sent, send_asset(context, flags));
+        show(context, sent.shown, sent.text);
+        return {};
+    }
+    SANQUAN_TRY_ASSIGN(const auto own, trade::connect_seller_ledger(context, flags.as));
+    SANQUAN_TRY_ASSIGN(
+        const auto service,
+        api::ServiceAnswer::read(own.ledger->get("/v1/services/" + own.ledger->member().id)));
+    if (service.hosted_assets().empty()) {
+        return send_asset(context, {flags.as, "ASSET"}).map([](const UploadedAsset&) {});
+    }
+    boost::json::array assets;
+    std::string lines;
+    // One asset that is not on this machine must not keep the others from their buyers.
+    for (const std::string& asset : service.hosted_assets()) {
+        if (const auto sent = send_asset(context, {flags.as, asset})) {
+            assets.emplace_back(sent->shown);
+            lines += asset + "  " + sent->text;
+        } else if (const Error& error = sent.error(); error.code == Code::kSellerUnreachable) {
+            return tl::unexpected(error);
+        } else {
+            assets.emplace_back(boost::json::object{
+                {"asset", asset}, {"code", text(error.code)}, {"detail", error.context}});
+            lines += fmt::format("{}  {}: {}\n", asset, text(error.code), visible(error.context));
+            context.exit = ExitCode::kRefused;
+        }
+    }
+    show(context, {{"assets", std::move(assets)}}, lines);
     return {};
 }
 
 }  // namespace
+
+Result<std::string> upload_asset(Context& context, const std::string& as,
+                                 const std::string& asset) {
+    SANQUAN_TRY_ASSIGN(const auto sent, send_asset(context, {as, asset}));
+    return sent.text;
+}
 
 void add_upload_command(Subcommand& serve, Context& context, bool& has_run) {
     const auto flags = std::make_shared<UploadFlags>();
@@ -108,8 +154,10 @@ void add_upload_command(Subcommand& serve, Context& context, bool& has_run) {
         "upload", "Send an asset's files and sample to the host that delivers them for you",
         "将资产的文件和样例上传至代为交付的托管方",
         "sanquan serve upload 530000S0100000001S --as lake-weather");
-    command->add_options({{"asset", &flags->asset, "The asset's code", "资产编码", mandatory()},
-                          {"--as", &flags->as, "The seller", "卖方", mandatory()}});
+    command->add_options(
+        {{"asset", &flags->asset, "The asset's code (default: all that are hosted)",
+          "资产编码（默认为全部托管资产）"},
+         {"--as", &flags->as, "The seller", "卖方", mandatory()}});
     on_call(command, context, [&context, &has_run, flags] {
         has_run = true;
         return upload_to_host(context, *flags);

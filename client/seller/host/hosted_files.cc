@@ -23,6 +23,7 @@ namespace fs = std::filesystem;
 
 constexpr std::string_view kHostedFolder = "hosted";
 constexpr std::string_view kObjectsFolder = "objects";
+constexpr const char* kSaltObjectEnding = ".salt";
 constexpr std::size_t kObjectNoteBytesMax = 1'024;
 constexpr std::array<std::pair<std::string_view, HostedFile::Kind>, 3> kHostedKinds{
     {{kEditionsFolder, HostedFile::Kind::kCopy},
@@ -56,6 +57,31 @@ HostedFile load_unfinished(const fs::path& place, std::string_view name) {
     file.size = parse_whole<std::uint64_t>(name).value_or(0);
     file.received = size_on_disk(file.path);
     return file;
+}
+
+// Null if there is none. A store that may not list its bucket answers 403 for that.
+Result<std::unique_ptr<Source>> open_if_stored(const ObjectStore& store,
+                                               const std::string& object) {
+    auto source = open_s3_source(store, object);
+    if (!source && (source.error().code == Code::kFileNotServed ||
+                    source.error().context.ends_with("(HTTP 403 AccessDenied)"))) {
+        return std::unique_ptr<Source>();
+    }
+    return source;
+}
+
+Result<Bytes> load_stored_salt(const ObjectStore& store, const std::string& object) {
+    SANQUAN_TRY_ASSIGN(const auto source, open_if_stored(store, object + kSaltObjectEnding));
+    if (!source || source->facts().size != kDigestBytes) {
+        return Bytes();
+    }
+    Bytes salt(kDigestBytes, '\0');
+    SANQUAN_TRY(source->start(0, salt.size()));
+    for (std::size_t done = 0; done < salt.size();) {
+        SANQUAN_TRY_ASSIGN(const std::size_t count, source->read(std::span(salt).subspan(done)));
+        done += count;
+    }
+    return salt;
 }
 
 }  // namespace
@@ -133,15 +159,48 @@ Result<ObjectStore> HostedFiles::find_store(const std::string& name) {
     return store->second;
 }
 
+Status HostedFiles::save_object_note(const std::string& seller, const UploadPiece& whole) {
+    const fs::path place = folder_of(seller) / kObjectsFolder / whole.asset;
+    const std::scoped_lock lock(notes_mutex_);
+    SANQUAN_TRY(make_private_folder(place));
+    SANQUAN_TRY(replace_file(place / whole.content,
+                             fmt::format("{}\n{}\n{}", whole.size, to_hex(whole.salt), store_)));
+    sync_folder_of(place / whole.content);
+    sync_folder_of(place);
+    return {};
+}
+
+// A folder that came back from a backup lacks the notes of later uploads. The object is hashed before it is sent.
+Status HostedFiles::adopt_object(const std::string& seller, const std::string& asset,
+                                 const std::string& content) {
+    SANQUAN_TRY_ASSIGN(const auto store, find_store(store_));
+    const std::string object = fmt::format("{}/{}/{}", seller, asset, content);
+    SANQUAN_TRY_ASSIGN(const auto source, open_if_stored(store, object));
+    if (!source) {
+        return {};
+    }
+    UploadPiece whole{asset, content, source->facts().size, 0, {}};
+    SANQUAN_TRY_ASSIGN(whole.salt, load_stored_salt(store, object));
+    // SECURITY: the error would name a path to a buyer.
+    if (!save_object_note(seller, whole)) {
+        return fail(Code::kStoreUnavailable, "the host cannot write to its disk");
+    }
+    note_added(seller, asset);
+    return {};
+}
+
 Result<OfferedFile> HostedFiles::open(const std::string& seller, const std::string& asset,
-                                      const std::string& content) {
+                                      const std::string& content, Unhashed unhashed) {
     if (is_plain_code(seller) && names_a_copy(asset, content)) {
         if (const auto copy = find_kept_edition(folder_of(seller), asset, content)) {
-            return shelf_.open_unlisted(*copy, content);
+            return shelf_.open_unlisted(*copy, content, unhashed);
+        }
+        if (!store_.empty() && !find_object(seller, asset, content)) {
+            SANQUAN_TRY(adopt_object(seller, asset, content));
         }
         if (const auto object = find_object(seller, asset, content)) {
             SANQUAN_TRY(find_store(object->store));
-            return shelf_.open_unlisted(*object, content);
+            return shelf_.open_unlisted(*object, content, unhashed);
         }
     }
     return fail(Code::kFileNotServed, "the seller has not uploaded this file to its host");
@@ -161,17 +220,21 @@ Result<SourceFacts> HostedFiles::add_object(const std::string& seller, const fs:
                                             const std::function<bool()>& go_on) {
     SANQUAN_TRY_ASSIGN(const auto store, find_store(store_));
     const std::string object = fmt::format("{}/{}/{}", seller, piece.asset, piece.content);
+    // ORDER: whoever finds the object must find its salt.
+    if (!piece.salt.empty()) {
+        const fs::path salt = folder_of(seller) / "salt";
+        SANQUAN_TRY(replace_file(salt, piece.salt));
+        const Status saved = save_s3_object(store, object + kSaltObjectEnding, salt, go_on);
+        std::error_code ignored;
+        fs::remove(salt, ignored);
+        SANQUAN_TRY(saved);
+    }
     SANQUAN_TRY(save_s3_object(store, object, part, go_on));
     SANQUAN_TRY_ASSIGN(const auto source, open_s3_source(store, object));
     if (source->facts().size != piece.size) {
         return fail(Code::kStoreUnavailable, "the store has not kept the whole file");
     }
-    const fs::path place = folder_of(seller) / kObjectsFolder / piece.asset;
-    SANQUAN_TRY(make_private_folder(place));
-    SANQUAN_TRY(replace_file(place / piece.content,
-                             fmt::format("{}\n{}\n{}", piece.size, to_hex(piece.salt), store_)));
-    sync_folder_of(place / piece.content);
-    sync_folder_of(place);
+    SANQUAN_TRY(save_object_note(seller, piece));
     // A copy on the disk is a damaged one, and would hide the object.
     SANQUAN_TRY(remove_kept_edition(folder_of(seller), piece.asset, piece.content));
     std::error_code ignored;
@@ -204,7 +267,7 @@ Status HostedFiles::add_sample(const std::string& seller, const std::string& ass
 
 Status HostedFiles::remove(const std::string& seller, const HostedFile& file) {
     if (file.kind == HostedFile::Kind::kCopy || file.kind == HostedFile::Kind::kObject) {
-        if (const auto opened = open(seller, file.asset, file.content)) {
+        if (const auto opened = open(seller, file.asset, file.content, Unhashed::kAccept)) {
             forget_fingerprint(folder_, algorithm_, opened->source->facts(), opened->salt);
         }
         SANQUAN_TRY(remove_kept_edition(folder_of(seller), file.asset, file.content));
@@ -212,6 +275,9 @@ Status HostedFiles::remove(const std::string& seller, const HostedFile& file) {
         if (const auto object = find_object(seller, file.asset, file.content)) {
             SANQUAN_TRY_ASSIGN(const auto store, find_store(object->store));
             SANQUAN_TRY(remove_s3_object(store, object->object));
+            SANQUAN_TRY(object->salt.empty()
+                            ? Status()
+                            : remove_s3_object(store, object->object + kSaltObjectEnding));
         }
     }
     std::error_code error;

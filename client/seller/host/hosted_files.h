@@ -3,6 +3,7 @@
 // SECURITY: every path begins with the seller. Equal files are never shared, since that would tell one seller of another's.
 // grammar: FOLDER/hosted/SELLER/{editions,samples,uploads}   as in a seller's own service
 //          FOLDER/hosted/SELLER/objects/ASSET/FINGERPRINT    SIZE LF SALT LF STORE, for the object SELLER/ASSET/FINGERPRINT
+// That note is only a shortcut. The store also has SELLER/ASSET/FINGERPRINT.salt, so the ledger's names lead to everything.
 #pragma once
 
 #include <cstdint>
@@ -48,7 +49,8 @@ class HostedFiles {
 
     // The codes are those of FileShelf::open.
     Result<OfferedFile> open(const std::string& seller, const std::string& asset,
-                             const std::string& content);
+                             const std::string& content, Unhashed unhashed = Unhashed::kHash);
+    [[nodiscard]] FileShelf& shelf() const { return shelf_; }
 
     // Takes over a whole part that has the piece's fingerprint. These three fail with kIo or kStoreUnavailable.
     Status add_file(const std::string& seller, const std::filesystem::path& part,
@@ -60,6 +62,9 @@ class HostedFiles {
     [[nodiscard]] std::optional<ServedFile> find_object(const std::string& seller,
                                                         const std::string& asset,
                                                         const std::string& content) const;
+    Status save_object_note(const std::string& seller, const UploadPiece& whole);
+    Status adopt_object(const std::string& seller, const std::string& asset,
+                        const std::string& content);
     Result<ObjectStore> find_store(const std::string& name);
     Result<SourceFacts> add_object(const std::string& seller, const std::filesystem::path& part,
                                    const UploadPiece& piece, const std::function<bool()>& go_on);
@@ -69,6 +74,7 @@ class HostedFiles {
     HashAlgorithm algorithm_;
     std::string store_;
     FileShelf& shelf_;
+    std::mutex notes_mutex_;  // a reader may adopt an object while the writer adds it
     std::mutex mutex_;
     std::map<std::string, std::set<std::string>> sellers_;  // by asset
 };

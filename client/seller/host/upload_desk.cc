@@ -15,6 +15,8 @@ namespace {
 // BOUND: tiny files would otherwise use up the host's inodes.
 constexpr std::uint64_t kCountedBytesMin = 64U << 10U;
 constexpr std::chrono::seconds kCheckWait{2};
+// BOUND: a forgotten outcome only has its file checked again.
+constexpr std::size_t kOutcomesMax = 64;
 
 bool is_check_running(const std::shared_future<Status>& check) {
     return check.valid() && check.wait_for(std::chrono::seconds(0)) != std::future_status::ready;
@@ -59,50 +61,66 @@ Status UploadDesk::check_quota(const std::string& seller, const UploadPiece& pie
                       fmt::format("it needs {} bytes, and {} of {} are free", needed, left, quota));
 }
 
-Status UploadDesk::check_and_store(const std::string& seller, const std::filesystem::path& part,
-                                   const UploadPiece& piece) {
-    std::unique_lock lock(mutex_);
-    check_ended_.wait(lock, [this] { return checks_ < kChecksAtOnce; });
-    ++checks_;
-    lock.unlock();
-    const auto go_on = [this](auto...) { return !is_stopping_; };
-    Status stored = verify_upload(files_.algorithm(), part, piece, go_on);
-    if (stored) {
-        stored = files_.add_file(seller, part, piece, go_on);
+// Does nothing while another of the seller's files is being checked. The seller asks again.
+void UploadDesk::begin_check(Seat& seat, const std::filesystem::path& part,
+                             std::function<Status()> work) {
+    if (is_check_running(seat.check)) {
+        return;
     }
-    lock.lock();
-    --checks_;
-    check_ended_.notify_one();
-    return stored;
+    seat.checked_part = part;
+    seat.check = std::async(std::launch::async, [this, work = std::move(work)] {
+        std::unique_lock lock(mutex_);
+        check_ended_.wait(lock, [this] { return checks_ < kChecksAtOnce; });
+        ++checks_;
+        lock.unlock();
+        Status done = work();
+        lock.lock();
+        --checks_;
+        check_ended_.notify_one();
+        return done;
+    });
 }
 
 Result<UploadProgress> UploadDesk::advance(Seat& seat, const std::string& seller,
                                            const UploadPiece& piece) {
     SANQUAN_TRY_ASSIGN(const auto part, upload_part(files_.folder_of(seller), piece));
-    if (seat.check.valid() && seat.checked_part == part) {
-        if (is_check_running(seat.check)) {
-            return UploadProgress{piece.size};
+    if (seat.check.valid() && !is_check_running(seat.check)) {
+        if (seat.outcomes.size() == kOutcomesMax) {
+            seat.outcomes.clear();
         }
-        SANQUAN_TRY(Status(std::exchange(seat.check, {}).get()));
+        seat.outcomes[seat.checked_part] = std::exchange(seat.check, {}).get();
     }
+    if (seat.check.valid() && seat.checked_part == part) {
+        return UploadProgress{piece.size};
+    }
+    const auto outcome = seat.outcomes.extract(part);
+    SANQUAN_TRY(outcome ? outcome.mapped() : Status());
+    const auto go_on = [this](auto...) { return !is_stopping_; };
+    UploadPiece whole = piece;
+    whole.bytes = {};
     if (std::error_code ignored; !std::filesystem::exists(part, ignored)) {
-        const auto stored = files_.open(seller, piece.asset, piece.content);
-        if (stored) {
+        // A file that is missing, damaged or unreadable is uploaded anew.
+        auto stored = files_.open(seller, piece.asset, piece.content, Unhashed::kAccept);
+        if (stored && outcome) {
             return UploadProgress{stored->source->facts().size, /*is_stored=*/true};
         }
-        // A file that is missing or damaged is uploaded anew.
-        if (info(stored.error().code).group == CodeGroup::kOperating) {
-            return tl::unexpected(stored.error());
+        if (stored) {
+            // The seller may have come because a buyer got wrong bytes, so no remembered fingerprint counts.
+            const auto file = std::make_shared<OfferedFile>(*std::move(stored));
+            begin_check(seat, part, [this, file, whole, go_on] {
+                const Status sound = files_.shelf().reread(*file, whole.content, go_on);
+                return sound || sound.error().code == Code::kFileChanged ? Status() : sound;
+            });
+            return UploadProgress{piece.size};
         }
         SANQUAN_TRY(check_quota(seller, piece, /*is_sample=*/false));
     }
     SANQUAN_TRY_ASSIGN(const std::uint64_t received, append_upload(part, piece));
-    if (received >= piece.size && !is_check_running(seat.check)) {
-        UploadPiece whole = piece;
-        whole.bytes = {};
-        seat.checked_part = part;
-        seat.check =
-            std::async(std::launch::async, &UploadDesk::check_and_store, this, seller, part, whole);
+    if (received >= piece.size) {
+        begin_check(seat, part, [this, seller, part, whole, go_on]() -> Status {
+            SANQUAN_TRY(verify_upload(files_.algorithm(), part, whole, go_on));
+            return files_.add_file(seller, part, whole, go_on);
+        });
     }
     return UploadProgress{received};
 }

@@ -55,13 +55,13 @@ class UploadDesk {
         std::mutex mutex;
         std::filesystem::path checked_part;
         std::shared_future<Status> check;
+        std::map<std::filesystem::path, Status> outcomes;  // that the seller has not asked for yet
     };
 
     Seat& seat_of(const std::string& seller);
     Status check_quota(const std::string& seller, const UploadPiece& piece, bool is_sample);
     Result<UploadProgress> advance(Seat& seat, const std::string& seller, const UploadPiece& piece);
-    Status check_and_store(const std::string& seller, const std::filesystem::path& part,
-                           const UploadPiece& piece);
+    void begin_check(Seat& seat, const std::filesystem::path& part, std::function<Status()> work);
 
     HostedFiles& files_;
     Quotas quota_of_;

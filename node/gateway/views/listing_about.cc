@@ -7,6 +7,7 @@
 #include "contracts/core/checks.h"
 #include "contracts/core/records.h"
 #include "contracts/gate/hosting.h"
+#include "contracts/invoices/exemption.h"
 #include "contracts/market/listings/plans.h"
 #include "contracts/market/listings/sealed_offer.h"
 #include "contracts/money/meter_records.h"
@@ -23,6 +24,7 @@
 #include "node/index/catalogue_entry.h"
 #include "node/reports/figures.h"
 #include "node/reports/public_listing.h"
+#include "node/reports/stock_duties.h"
 
 namespace sanquan::node {
 namespace {
@@ -30,6 +32,8 @@ namespace {
 void add_listing_vat(const ReadView& view, const wire::ListingRecord& listing,
                      boost::json::object& about) {
     auto rate = contracts::vat_before(view, listing.id(), TimeMs{UINT64_MAX});
+    const bool is_exempt =
+        contracts::is_exempt_before(view, rate ? listing.id() : listing.seller());
     if (!rate) {
         rate = contracts::vat_before(view, listing.seller(), TimeMs{UINT64_MAX});
     }
@@ -45,6 +49,9 @@ void add_listing_vat(const ReadView& view, const wire::ListingRecord& listing,
                                        {"included", !rate->not_included()},
                                        {"amount", vat.to_string()},
                                        {"total", total.to_string()}};
+    if (is_exempt) {
+        about["vat"].as_object()["exempt"] = true;
+    }
 }
 
 }  // namespace
@@ -100,8 +107,10 @@ boost::json::object listing_about(const StateSnapshot& state, const Chain& chain
     add_series(view, contracts::block_on(view, chain, block.height, std::max(state.time, clock)),
                code, about);
     // The mark is about the asset's file, which a buyer of calls never downloads.
-    if (!sells_calls) {
-        add_undeliverable(view, block, code, listing.seller(), about);
+    const contracts::Context asked = contracts::question_context(block);
+    if (const auto mark = contracts::undeliverable_mark(view, asked, listing.seller(), code);
+        mark && !sells_calls && reports::sells_edition(view, asked, listing, mark->edition())) {
+        about["undeliverable"] = to_json(*mark);
     }
     if (viewer && plan->plan().trial()) {
         about["trial_used"] = contracts::has_had_trial(view, code, viewer->organisation);

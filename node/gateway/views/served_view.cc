@@ -8,6 +8,7 @@
 #include "contracts/market/orders/holding.h"
 #include "contracts/money/meter_records.h"
 #include "contracts/rights/asset_records.h"
+#include "contracts/rights/asset_rules.h"
 #include "contracts/rights/editions.h"
 #include "contracts/rights/rights_query.h"
 #include "ledger/codec/state_party.pb.h"
@@ -28,6 +29,22 @@ bool offers_file(const StateSnapshot& state, const contracts::BlockContext& bloc
     effective.add(state, listing, standing);
     return standing.at("effective_status") == json::value("LISTED") &&
            contracts::decide_listed_file(*state.view, block, listing.terms()) == Code::kOk;
+}
+
+// A former seller is left out, because it never had the later editions.
+bool owes_sold_files(const ReadView& view, TimeMs now, const std::string& seller,
+                     const std::string& code,
+                     std::span<const Shared<wire::ListingRecord>> listings) {
+    const auto grants = contracts::peek<wire::GrantIndexRecord>(view, keys::grants(code));
+    const auto sells_files = [&](const auto& listing) {
+        return !contracts::find_call_offer(view, listing->id());
+    };
+    return grants &&
+           (std::max(grants->usage_until_ms(), grants->sold_until_ms()) > now.value ||
+            grants->open_deliveries() != 0) &&
+           (listings.empty() || std::ranges::any_of(listings, sells_files)) &&
+           (contracts::share_of(*contracts::peek_asset(view, code), seller) > 0 ||
+            contracts::exists(view, keys::right(code, seller)));
 }
 
 // What a new order would be delivered.
@@ -69,6 +86,7 @@ json::object served_asset_json(const StateSnapshot& state, const contracts::Bloc
     json::object shown{
         {"asset", code},
         {"listed", is_listed},
+        {"owed", is_listed || owes_sold_files(*state.view, block.time, seller, code, listings)},
         {"sold", grants && (grants->usage_until_ms() != 0 || grants->sold_until_ms() != 0 ||
                             grants->open_deliveries() != 0)}};
     if (listings.empty()) {

@@ -2,10 +2,13 @@
 // Method: the desk works on a real folder, without a server or a ledger.
 #include <fstream>
 #include <string>
+#include <thread>
 
+#include "client/seller/fingerprints.h"
 #include "client/seller/host/host_request.h"
 #include "client/seller/host/host_settings.h"
 #include "client/seller/host/upload_desk.h"
+#include "client/seller/stock_check.h"
 #include "tests/support/catch.h"
 #include "tests/unit/client/temporary_folder.h"
 #include "tests/unit/publish/deaf_listener.h"
@@ -21,6 +24,15 @@ struct HostFixture {
     HostedFiles files{home.path, HashAlgorithm::kSm3, "", shelf};
     UploadDesk desk{files, [](const std::string&) { return 200'000U; }};
     std::string content = hash(HashAlgorithm::kSm3, {"rainfall"}).hex();
+
+    // As a bad sector does: the bytes change, and the host remembers this version as sound.
+    void rot() {
+        const auto path = files.load_files("X-A").at(0).path;
+        std::ofstream(path) << "rainfa??";
+        remember_fingerprint(home.path, HashAlgorithm::kSm3,
+                             open_local_source(path).value()->facts(), {}, content);
+        REQUIRE(files.open("X-A", "A-1", content));
+    }
 
     // "stored", the bytes received, or the refusal.
     std::string send(const std::string& seller, std::uint64_t offset, ByteView bytes,
@@ -68,6 +80,53 @@ TEST_CASE_METHOD(HostFixture, "a damaged file can be uploaded again", "[host]") 
     std::ofstream(files.load_files("X-A").at(0).path) << "damaged";
     CHECK(send("X-A", 0, "") == "0");
     CHECK(send("X-A", 0, "rainfall") == "stored");
+}
+
+TEST_CASE_METHOD(HostFixture, "an upload or a delivery finds a bad sector", "[host]") {
+    CHECK(send("X-A", 0, "rainfall") == "stored");
+    rot();
+    CHECK(send("X-A", 0, "") == "0");
+    CHECK(send("X-A", 0, "rainfall") == "stored");
+    CHECK(shelf.reread_if_quick(files.open("X-A", "A-1", content).value(), content));
+    rot();
+    CHECK_FALSE(shelf.reread_if_quick(files.open("X-A", "A-1", content).value(), content));
+    CHECK_FALSE(files.open("X-A", "A-1", content));
+}
+
+TEST_CASE_METHOD(HostFixture, "the stock check finds what is owed, on every page", "[host]") {
+    using Object = boost::json::object;
+    CHECK(send("X-A", 0, "rainfall") == "stored");
+    rot();
+    const std::string lost(64, 'a');
+    const std::vector<Object> editions{{{"content", content}, {"state", "OK"}},
+                                       {{"content", lost}, {"state", "EDITION_STOPPED"}},
+                                       {{"content", lost}, {"state", "OK"}, {"withdrawn_ms", "1"}},
+                                       {{"content", lost}, {"state", "OK"}, {"replaced_by", 5}},
+                                       {{"content", lost}, {"state", "OK"}}};
+    const auto load = [&](const std::string&, std::uint64_t after) -> Result<api::EditionPage> {
+        Object page{{"next_after", (after + 1) % editions.size()}};
+        page["editions"].emplace_array().emplace_back(editions.at(after)).as_object()["number"] =
+            after + 1;
+        return api::EditionPage(api::Part::unchecked(page));
+    };
+    StockCheck check({.read_every = std::chrono::milliseconds(1)}, {shelf, &files}, load, log);
+    const auto comes_to = [&](std::uint64_t missing, std::uint64_t damaged) {
+        const auto deadline = std::chrono::steady_clock::now() + std::chrono::seconds(60);
+        while (std::chrono::steady_clock::now() < deadline) {
+            if (const auto now = check.totals(); now.missing == missing && now.damaged == damaged) {
+                return true;
+            }
+            std::this_thread::yield();
+        }
+        return false;
+    };
+    check.take({{OfferName{"A-1", "X-A"}, OwedAsset{lost, 5}}});
+    CHECK(comes_to(1, 1));
+    CHECK(check.totals().files == 2);
+    CHECK(send("X-A", 0, "rainfall") == "stored");
+    CHECK(comes_to(1, 0));
+    check.take({});
+    CHECK(comes_to(0, 0));
 }
 
 TEST_CASE_METHOD(HostFixture, "an unfinished file counts in full against the quota", "[host]") {

@@ -50,6 +50,7 @@ export function customerLink(task: Subject): string | undefined {
   if (kind === 'extend-right') return link('desk', 'data');
   if (kind === 'holding-lapses') return link('desk', 'holdings');
   if (kind === 'private-offer' || kind === 'agreed-price') return link('desk', 'offers');
+  if (kind === 'files-missing' || kind === 'hosted-files-missing') return link('asset', asset);
   if (editionOf(task) || ['publish', 'corrected', 'undeliverable'].includes(kind)) return link('asset', asset);
   return undefined;
 }

@@ -1,0 +1,118 @@
+// What the delivery services of this profile have found in their stock. It needs no key.
+#include <algorithm>
+#include <filesystem>
+#include <set>
+#include <string>
+#include <tuple>
+
+#include "client/api/answers.h"
+#include "client/api/services.h"
+#include "client/cli/health/doctor.h"
+#include "client/lib/ledger_client.h"
+#include "client/seller/kept_editions.h"
+#include "client/seller/service_keys.h"
+#include "client/seller/stock_settings.h"
+#include "client/support/http/curl.h"
+#include "client/support/read_file.h"
+#include "ledger/codec/strict_json.h"
+
+namespace sanquan::cli {
+namespace {
+
+constexpr std::size_t kStockReportBytesMax = 64U << 20U;
+// A running service rewrites its report far more often. An older one may be from before the service moved.
+constexpr std::uint64_t kStockReportAgeMsMax = 86'400'000;
+constexpr std::chrono::seconds kStockQuestionTimeout{2};
+
+Result<api::StockReport> load_stock_report(const std::filesystem::path& folder) {
+    SANQUAN_TRY_ASSIGN(const auto text,
+                       read_whole_file(folder / seller::kStockReportName, kStockReportBytesMax));
+    SANQUAN_TRY_ASSIGN(const auto value, parse_strict_json(text, kStockReportBytesMax));
+    return api::StockReport::read(value.is_object() ? value.get_object() : boost::json::object());
+}
+
+Finding explain_stock_gap(const api::StockGap& gap, const std::string& organisation) {
+    std::string editions = gap.editions().size() < gap.missing() + gap.damaged() ? "…" : "";
+    for (const std::uint64_t number : gap.editions()) {
+        editions += (editions.empty() ? "" : ", ") + std::to_string(number);
+    }
+    return {
+        true, gap.asset(),
+        bilingual(
+            "These editions cannot be delivered: {0} (missing: {1}, damaged or unreadable: {2}).",
+            "以下版次无法交付：{0}（缺失 {1} 个，损坏或无法读取 {2} 个）。", editions,
+            gap.missing(), gap.damaged()),
+        gap.seller().empty()
+            ? bilingual("Find the files again: sanquan serve rebuild DATA_FOLDER --as {0}",
+                        "请找回这些文件：sanquan serve rebuild 数据目录 --as {0}", organisation)
+            : bilingual("Ask the seller to upload them again: sanquan serve upload {0} --as {1}",
+                        "请通知卖方重新上传：sanquan serve upload {0} --as {1}", gap.asset(),
+                        gap.seller())};
+}
+
+// For a service that this profile has prepared, and that runs from another.
+void ask_about_stock(Context& context, const std::string& organisation, bool is_host,
+                     Findings& findings) {
+    const auto service = seller::load_published_service(context, organisation, is_host);
+    if (!service || service->address.empty() || !service->host.empty()) {
+        return;
+    }
+    Curl curl;
+    if (curl.perform({.url = "https://" + service->address + "/healthz",
+                      .pinned_key = service->tls_pin,
+                      .timeout = kStockQuestionTimeout}) &&
+        curl.header(seller::kStockHeader)) {
+        findings.push_back({true,
+                            service->address,
+                            {"Files of this delivery service are missing or damaged.",
+                             "该交付服务有文件缺失或已损坏。"},
+                            bilingual("Run `sanquan doctor` in the server's profile, or see your "
+                                      "desk: sanquan waiting --as {0}",
+                                      "请在服务器的配置目录中运行 `sanquan "
+                                      "doctor`，或查看待办：sanquan waiting --as {0}",
+                                      organisation)});
+    }
+}
+
+// `serve prepare` leaves nothing of a host in the office's profile, so the office's keys tell whose host it is.
+Status add_own_hosts(Context& context, std::set<std::string>& organisations) {
+    SANQUAN_TRY_ASSIGN(const auto* keys, context.keys());
+    SANQUAN_TRY_ASSIGN(const Chain chain, context.chain());
+    SANQUAN_TRY_ASSIGN(const auto nodes, context.nodes());
+    SANQUAN_TRY_ASSIGN(
+        const auto page,
+        api::HostPage::read(
+            client::LedgerClient(chain, nodes).get("/v1/hosts?limit=500", kStockQuestionTimeout)));
+    SANQUAN_TRY_ASSIGN(const auto own, keys->organisations());
+    for (const auto& host : page.hosts()) {
+        if (std::ranges::count(own, host.organisation()) > 0) {
+            organisations.insert(host.organisation());
+        }
+    }
+    return {};
+}
+
+}  // namespace
+
+void check_stock(Context& context, TimeMs now, bool may_ask, Findings& findings) {
+    const std::filesystem::path services = seller::services_folder(context);
+    const auto names = seller::sorted_names_in(services);
+    std::set<std::string> organisations(names.begin(), names.end());
+    // A node that fails to answer is another finding.
+    std::ignore = may_ask ? add_own_hosts(context, organisations) : Status();
+    for (const std::string& organisation : organisations) {
+        for (const bool is_host : {false, true}) {
+            const auto report =
+                load_stock_report(services / organisation / (is_host ? "host" : ""));
+            if (report && report->time_ms() + kStockReportAgeMsMax > now.value) {
+                for (const auto& gap : report->gaps()) {
+                    findings.push_back(explain_stock_gap(gap, organisation));
+                }
+            } else if (may_ask) {
+                ask_about_stock(context, organisation, is_host, findings);
+            }
+        }
+    }
+}
+
+}  // namespace sanquan::cli
