@@ -58,7 +58,7 @@ async function saveTheMonth(clerk) {
       if (!String(target).includes('/books/month')) return ask(target, options);
       window.fetch = ask;
       const book = await (await ask(target, options)).json();
-      const { rows } = book.tables.at(-1);
+      const { rows } = book.tables.find(({ name }) => name === 'recorded');
       rows.push(...Array(600).fill(rows[0]));
       return Response.json(book);
     };
