@@ -268,6 +268,11 @@ bool are_headings(const HeldRow& row, std::span<const HeldRow> below) {
            std::ranges::count(below, row) == 0;
 }
 
+bool has_usual_heading(const HeldRow& row) {
+    return std::ranges::any_of(
+        row, [](const std::string& cell) { return is_usual_heading(judged_cell({cell}, 0)); });
+}
+
 TableTop find_table_top(std::span<const HeldRow> rows) {
     const std::size_t width = rows.empty() ? 0 : usual_filled_cells(rows);
     TableTop found;

@@ -23,6 +23,9 @@ TableTop find_table_top(std::span<const HeldRow> rows);
 
 bool are_headings(const HeldRow& row, std::span<const HeldRow> below);
 
+// Whether a cell is a word that often heads a column, such as 姓名 or price.
+bool has_usual_heading(const HeldRow& row);
+
 // Whether lines without headings are a document rather than a list.
 bool is_prose(std::span<const HeldRow> rows);
 

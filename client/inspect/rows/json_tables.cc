@@ -16,6 +16,11 @@ std::string member_path(const std::string& path, const std::string& key) {
     return path.empty() ? key : path + '.' + key;
 }
 
+// GeoJSON, ArcGIS, Django and Elasticsearch wrap a record's own members. Any other object may have data as its keys.
+bool wraps_record(std::string_view key) {
+    return key == "properties" || key == "attributes" || key == "fields" || key == "_source";
+}
+
 // Neighbouring plain values of one object or array.
 struct LooseValues {
     std::string path;
@@ -65,21 +70,31 @@ class JsonTables {
         return feed_.begin(next_name());
     }
 
-    Result<std::string*> cell_at(const std::string& path) {
+    Result<std::string*> cell_at(const std::string& path, bool is_named = true) {
         const auto [column, is_new] = columns_.try_emplace(path, record_.size());
         if (is_new) {
             SANQUAN_TRY(spend_loose(path.size()));
-            SANQUAN_TRY(feed_.add_column(path));
+            SANQUAN_TRY(feed_.add_column(is_named ? path : ""));
+            if (!is_named) {
+                feed_.add_margin(views_of({path}));
+            }
             record_.emplace_back();
         }
         std::string& cell = record_[column->second];
         return cell.empty() ? &cell : &cell.append("; ");
     }
 
-    Status put(const std::string& path, const std::string& value) {
-        SANQUAN_TRY_ASSIGN(std::string * cell, cell_at(path));
+    Status put(const std::string& path, const std::string& value, bool is_named = true) {
+        SANQUAN_TRY_ASSIGN(std::string * cell, cell_at(path, is_named));
         cell->append(value);
         return {};
+    }
+
+    // Only the outermost key names the column. The others may be data.
+    Status put_nested(const std::string& path, const std::string& value) {
+        const std::size_t dot = path.find('.');
+        return put(path.substr(0, dot),
+                   dot == std::string::npos ? value : path.substr(dot + 1) + ": " + value);
     }
 
     Status end_record() {
@@ -115,7 +130,7 @@ class JsonTables {
     }
 
     Status read_member(const std::string& path) {
-        if (tokens_.next() == '{') {
+        if (tokens_.next() == '{' && (path.empty() || wraps_record(path))) {
             return tokens_.for_each(
                 [&](const std::string& key) { return read_member(member_path(path, key)); });
         }
@@ -203,11 +218,14 @@ class JsonTables {
         for (const LooseValues* list : lists) {
             names.push_back(list->path.substr(list->path.rfind('.') + 1));
         }
-        const bool is_named = are_headings(names, {});
-        for (const LooseValues* list : lists) {
-            SANQUAN_TRY(feed_.add_column(is_named ? list->path : ""));
+        const bool is_nested = !std::ranges::equal(lists, names, {}, &LooseValues::path);
+        const bool is_named = are_headings(names, {}) && (!is_nested || has_usual_heading(names));
+        for (const std::string& name : names) {
+            SANQUAN_TRY(feed_.add_column(is_named ? name : ""));
         }
-        feed_.add_margin(views_of(names));
+        for (const LooseValues* list : lists) {
+            feed_.add_margin(views_of({list->path}));
+        }
         for (std::size_t row = 0; row < lists.front()->values.size(); ++row) {
             record_.clear();
             for (const LooseValues* list : lists) {
@@ -245,11 +263,19 @@ class JsonTables {
             !is_keyed && loose_.front().path.empty() && are_headings(loose_.front().keys, {});
         for (const LooseValues& loose : std::exchange(loose_, {})) {
             SANQUAN_TRY(is_keyed ? put("", loose.path) : Status());
+            const bool is_named =
+                is_keyed &&
+                std::ranges::any_of(
+                    loose.keys, [&](const std::string& key) { return !columns_.contains(key); }) &&
+                has_usual_heading(loose.keys);
             for (std::size_t i = 0; i < loose.keys.size(); ++i) {
                 const std::string path =
                     loose.keys[i].empty() ? loose.path : member_path(loose.path, loose.keys[i]);
-                if (is_keyed || is_record) {
-                    SANQUAN_TRY(put(is_keyed ? loose.keys[i] : path, loose.values[i]));
+                if (is_keyed) {
+                    SANQUAN_TRY(put(loose.keys[i], loose.values[i], is_named));
+                } else if (is_record) {
+                    SANQUAN_TRY(loose.path.empty() ? put(path, loose.values[i])
+                                                   : put_nested(path, loose.values[i]));
                 } else {
                     record_ = {path, loose.values[i]};
                     SANQUAN_TRY(end_record());

@@ -155,7 +155,7 @@ TEST_CASE("a first row is a header only if something shows it") {
 TEST_CASE("nested JSON and the margins of a table lose no value") {
     check_transcripts({
         {R"([{"a":{"b":1.50},"c":[1,{"d":2}]},{"c":NaN,"e":true}])",
-         "[a.b][c](1.50|1; d: 2)[e](||true)"},
+         "[a][c](b: 1.50|1; d: 2)[e](||true)"},
         {R"({"day":1,"rain":4})", "[day][rain](1|4)"},
         {R"({"x":[{"a":1}],"y":[{"b":2}]})", "[a](1)#2:[b](2)"},
         {R"({"code":0,"data":[]})", ""},

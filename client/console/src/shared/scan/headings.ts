@@ -72,6 +72,8 @@ const follows = (left = '', right = '') =>
 export const mayIdentify = (text: string) => /\d([- .()]*[\d*]){10}|^.[^@]*(?<![ .])@.*\./.test(plainCell(text));
 
 /** Headings are published, so a row counts as data unless something shows that it is not. */
+export const hasUsualHeading = (row: string[]) => row.some((cell) => isUsualHeading(judged(cell)));
+
 export function areHeadings(row: string[], below: string[][] = []): boolean {
   if (row.some((cell) => mayIdentify(startOf(cell)))) return false;
   const others = below.slice(0, COMPARED_MAX).filter((other) => !isSameRow(other, row));

@@ -1,7 +1,7 @@
 // Finds the tables in JSON and JSON Lines, as client/inspect/rows/json_tables.cc does.
 import { budget } from '../sheets/workbook-parts';
 import { innerName, trimmed, type Counter } from './counter';
-import { areHeadings, isSameRow } from './headings';
+import { areHeadings, hasUsualHeading, isSameRow } from './headings';
 import { opens, type JsonTokens } from './json-tokens';
 import { Layout } from './layout';
 
@@ -16,6 +16,8 @@ interface Loose {
 
 const pathTo = (path: string, key: string) => (path ? `${path}.${key}` : key);
 const isList = ({ path, keys }: Loose) => path !== '' && /^\d{0,7}$/.test(keys[0]);
+/** GeoJSON, ArcGIS, Django and Elasticsearch wrap a record's own members. Any other object may have data as its keys. */
+const RECORD_PATHS = ['', 'properties', 'attributes', 'fields', '_source'];
 
 export class JsonTables {
   private tables = 0;
@@ -51,11 +53,20 @@ export class JsonTables {
     this.counter.begin(this.nextName());
   }
 
-  private put(path: string, value: string): void {
+  private put(path: string, value: string, isNamed = true): void {
     const at = this.columns.get(path) ?? this.columns.size;
-    if (at === this.columns.size) this.counter.addColumn(path);
+    if (at === this.columns.size) {
+      this.counter.addColumn(isNamed ? path : '');
+      if (!isNamed) this.counter.addMargin([path]);
+    }
     this.columns.set(path, at);
     this.record[at] = this.record[at] ? `${this.record[at]}; ${value}` : value;
+  }
+
+  /** Only the outermost key names the column. The others may be data. */
+  private putNested(path: string, value: string): void {
+    const [name, ...inner] = path.split('.');
+    this.put(name, inner.length ? `${inner.join('.')}: ${value}` : value);
   }
 
   /** The keys stay in the text, because a word such as "phone" tells what a number is. */
@@ -65,7 +76,7 @@ export class JsonTables {
   }
 
   private readMember(path: string): void {
-    if (this.tokens.next() !== '{') return this.put(path, this.value());
+    if (this.tokens.next() !== '{' || !RECORD_PATHS.includes(path)) return this.put(path, this.value());
     for (const key of this.tokens.keys()) this.readMember(pathTo(path, key));
   }
 
@@ -103,9 +114,10 @@ export class JsonTables {
 
   private readLooseColumns(lists: Loose[]): void {
     const names = lists.map(({ path }) => path.slice(path.lastIndexOf('.') + 1));
-    const isNamed = areHeadings(names);
-    for (const { path } of lists) this.counter.addColumn(isNamed ? path : '');
-    this.counter.addMargin(names);
+    const isNested = lists.some(({ path }) => path.includes('.'));
+    const isNamed = areHeadings(names) && (!isNested || hasUsualHeading(names));
+    for (const name of names) this.counter.addColumn(isNamed ? name : '');
+    for (const { path } of lists) this.counter.addMargin([path]);
     for (const row of lists[0].values.keys()) this.counter.addRow(trimmed(lists.map(({ values }) => values[row])));
     this.loose = this.loose.filter((one) => !isList(one));
   }
@@ -125,9 +137,12 @@ export class JsonTables {
     const isRecord = !loose[0].path && areHeadings(loose[0].keys);
     for (const { path, keys, values } of loose.splice(0)) {
       if (isKeyed) this.put('', path);
+      const isNamed = isKeyed && keys.some((key) => !this.columns.has(key)) && hasUsualHeading(keys);
       keys.forEach((key, at) => {
         const whole = key ? pathTo(path, key) : path;
-        if (isKeyed || isRecord) this.put(isKeyed ? key : whole, values[at]);
+        if (isKeyed) this.put(key, values[at], isNamed);
+        else if (isRecord && path) this.putNested(whole, values[at]);
+        else if (isRecord) this.put(whole, values[at]);
         else this.counter.addRow(trimmed([whole, values[at]]));
       });
       if (isKeyed) this.endRecord();
