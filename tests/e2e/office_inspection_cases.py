@@ -72,10 +72,14 @@ def shows_before_and_after(trade):
     (home / "guests.csv").write_text(HOTLINES.replace("shop", "guest"))
     (home / "half.csv").write_text(HOTLINES.replace("shop", "g"))
     (home / "masked.csv").write_text(HOTLINES.replace("139871", "******"))
-    sell = ("sell", "guests.csv", *TERMS, "--title", "Guests", "--source", "personal")
+    sell = ("sell", "guests.csv", *TERMS, "--title", "Guests", "--source", "personal", "--updates", "daily")
     asset = trade.answer(SELLER, *sell)["asset"]
     trade.run("sector-authority", "approve", asset, "--wait")
     trade.run(SELLER, *sell)
+    (home / "mailed.csv").write_text("guest,phone\nli@example.org,13987199887\n")
+    held = trade.run(SELLER, "publish", asset, "mailed.csv", code=3)
+    said = held.stdout + held.stderr
+    expect(f"only new identifiers hold a personal series back: {said}", "UNDECLARED_IDENTIFIERS" in said and "phone holds" not in said)
     trade.run("informatisation-authority", "org", "grant-role", "--organisation", provider, "--role", "SERVICE_PROVIDER",
               "--provider-kind", "DESENSITISING", "--until", "+365d")
     paper = ("--evidence", "ab" * 32, "--set", "staff=" + "ab" * 32)
@@ -88,6 +92,8 @@ def shows_before_and_after(trade):
     trade.run(BUYER, "cosign", home / "step.json")
     trade.run(SELLER, "submit", home / "step.json")
     says(trade, SECRECY, ("approve", asset), "Before desensitising", "people: 40")
+    held = trade.run(SELLER, "publish", asset, "half.csv", code=3)
+    expect(f"a desensitised series takes no raw edition: {held}", "UNDECLARED_IDENTIFIERS" in held.stdout + held.stderr)
 
 
 def office_inspects(bin_dir: str) -> None:

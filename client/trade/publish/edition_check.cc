@@ -126,16 +126,42 @@ bool has_other_order(const inspect::Inspection& before, const inspect::Inspectio
                               [](const auto& a, const auto& b) { return a.first == b.first; });
 }
 
-// Data that is declared personal may hold identifiers, but a desensitised series should not gain any unnoticed.
-void note_new_identifiers(const Language& language, const SignedInspection& earlier,
-                          EditionCheck& check) {
-    const auto before = by_undated_label(earlier.result.columns);
-    for (const auto& column : unexplained_columns(check.result, check.explanations)) {
-        const auto old = before.find(undated_label(column));
-        if (old == before.end() || old->second.identifiers == 0) {
-            check.findings.push_back(language.say("{0}, and held none before.", "{0}，而此前没有。",
-                                                  inspect::finding_text(language, column)));
-        }
+// Data that is declared personal may keep the identifiers that it had, but nobody has approved any others.
+std::vector<inspect::Column> newly_identifying(std::vector<inspect::Column> found,
+                                               const EditionExpectation& expected) {
+    for (const auto& other : {expected.earlier, expected.corrected}) {
+        const auto before = by_undated_label(other.value_or(SignedInspection()).result.columns);
+        std::erase_if(found, [&](const inspect::Column& column) {
+            const auto old = before.find(undated_label(column));
+            return old != before.end() && old->second.identifiers > 0 &&
+                   !has_graver_identifiers(old->second, column);
+        });
+    }
+    return found;
+}
+
+void check_edition_identifiers(const Language& language, const EditionExpectation& expected,
+                               EditionCheck& check) {
+    auto found = unexplained_columns(check.result, check.explanations);
+    if (expected.is_personal) {
+        found =
+            expected.earlier ? newly_identifying(found, expected) : std::vector<inspect::Column>();
+    }
+    if (found.empty()) {
+        return;
+    }
+    check.findings.insert(check.findings.begin(), unexplained_text(language, found));
+    if (expected.is_personal) {
+        check.findings.emplace(
+            check.findings.begin() + 1,
+            language.say(
+                "The earlier file had no such identifiers there. More personal data needs a new "
+                "asset.",
+                "此前的文件在相应列中没有此类个人标识。如需增加个人信息，请另行登记资产。"));
+    }
+    // A copy that only this machine has counted is nobody's signed word, so it only warns.
+    if (!expected.is_personal || (expected.earlier && !expected.earlier->statement.empty())) {
+        check.refusal = Code::kUndeclaredIdentifiers;
     }
 }
 
@@ -151,16 +177,10 @@ EditionCheck check_edition(const Language& language, inspect::Inspection file,
     }
     add_explanations(expected.not_personal, check.result, check.explanations);
     check_edition_columns(language, expected, check);
-    if (const auto found = unexplained_columns(check.result, check.explanations);
-        !found.empty() && !expected.is_personal) {
-        check.findings.insert(check.findings.begin(), unexplained_text(language, found));
-        check.refusal = Code::kUndeclaredIdentifiers;
-    } else if (expected.earlier) {
-        note_new_identifiers(language, *expected.earlier, check);
-        if (has_other_order(expected.earlier->result, check.result)) {
-            check.findings.emplace_back(
-                language.say("The columns have another order.", "各列的顺序有变。"));
-        }
+    check_edition_identifiers(language, expected, check);
+    if (expected.earlier && has_other_order(expected.earlier->result, check.result)) {
+        check.findings.emplace_back(
+            language.say("The columns have another order.", "各列的顺序有变。"));
     }
     return check;
 }

@@ -292,6 +292,10 @@ class PublishRun {
                 earlier && !unexplained_columns(earlier->result, earlier->explanations).empty();
             expected.is_personal =
                 !file_.served().salt.empty() && (expected.is_personal || had_identifiers);
+        } else if (expected.is_personal) {
+            // The newest inspection of desensitised data may still be that of its raw file.
+            SANQUAN_TRY_ASSIGN(const auto answer, api::Asset::read(ledger_.get(path_)));
+            expected.is_personal = !answer.asset().desensitised();
         }
         return expected;
     }

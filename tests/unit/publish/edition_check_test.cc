@@ -73,7 +73,13 @@ TEST_CASE("an explanation carries over, but not to other columns or to ID number
     SECTION("declared") {
         series.is_personal = true;
         CHECK(series.next(mailed).refusal == Code::kOk);
-        CHECK_THAT(series.next(mailed).findings.at(0), Catch::Contains("none before"));
+        CHECK_THAT(series.next(mailed).findings.at(1), Catch::Contains("no such identifiers"));
+        series.earlier.value().statement = "ST-1";
+        series.earlier.value().explanations.clear();
+        CHECK(series.next(mailed).refusal == Code::kUndeclaredIdentifiers);
+        CHECK(series.next("shop,phone\nSouth,15912473068\n").findings.empty());
+        series.corrected.emplace().result = inspect::inspect_bytes(mailed);
+        CHECK(series.next(mailed).refusal == Code::kOk);
     }
 }
 

@@ -19,12 +19,20 @@ import { loadInspections, promiseOperation } from '../inspection/signed';
 const counterpart = (column: Column, others: Column[] = []) =>
   others.find((one) => undatedLabel(one) === undatedLabel(column));
 
+const isGraver = (column: Column, old: Column) =>
+  (['id_number', 'bank_card'] as const).some((kind) => column.kinds?.[kind] && !old.kinds?.[kind]);
+
+/** Data that is declared personal may keep the identifiers that it had, but nobody has approved any others. */
+function hadIdentifiers(column: Column, earlier?: api.SignedInspection): boolean {
+  const old = counterpart(column, earlier?.result.columns);
+  return old !== undefined && old.identifiers > 0 && !isGraver(column, old);
+}
+
 /** "Shop hotlines" does not explain the ID numbers or cards that appear in that column later. */
 function carriedExplanations(earlier: api.SignedInspection | undefined, { columns }: Inspection): Explanations {
   const pairs = columns.map((column) => {
     const old = counterpart(column, earlier?.result.columns);
-    const isGraver = (['id_number', 'bank_card'] as const).some((kind) => column.kinds?.[kind] && !old?.kinds?.[kind]);
-    return [labelOf(column), old && !isGraver && explanationOf(old, earlier?.explanations)];
+    return [labelOf(column), old && !isGraver(column, old) && explanationOf(old, earlier?.explanations)];
   });
   return Object.fromEntries(pairs.filter(([, reason]) => reason));
 }
@@ -70,7 +78,10 @@ export async function loadEditionCheck({ code, asset }: api.Asset, isLive: boole
     return latest ? since(latest, result) : [];
   }
   const chosen = new ChosenFile({
-    isDeclared: () => asset.source_class === 'PERSONAL_DATA' && !asset.desensitised,
+    isDeclared: (_, column) =>
+      asset.source_class === 'PERSONAL_DATA' &&
+      !asset.desensitised &&
+      (!latest || hadIdentifiers(column, latest) || hadIdentifiers(column, corrected ? seller : undefined)),
     advice: () =>
       t(
         '请从文件中删除这些内容，或在下方说明其为何不属于个人信息。',

@@ -11,8 +11,8 @@ const EXPLANATION_LETTERS_MAX = 120;
 const questionOf = (column: Column) => `explain-${encodeURIComponent(labelOf(column))}`;
 
 interface Circumstances {
-  /** The identifiers need no explanation, as in data that is declared personal. */
-  isDeclared(answers: Answers): boolean;
+  /** The column's identifiers need no explanation, as in data that is declared personal. */
+  isDeclared(answers: Answers, column: Column): boolean;
   /** What else the reader can do about them. */
   advice(): string;
   /** The explanations that still hold for this result. */
@@ -116,9 +116,9 @@ export class ChosenFile {
 
   #open(answers: Answers): Column[] {
     const carried = this.#carried();
-    return this.circumstances.isDeclared(answers)
-      ? []
-      : findingsOf(this.result).filter((one) => !explanationOf(one, carried));
+    return findingsOf(this.result).filter(
+      (one) => !this.circumstances.isDeclared(answers, one) && !explanationOf(one, carried),
+    );
   }
 }
 
