@@ -34,7 +34,8 @@ void add_total_differences(const Language& language, const Inspection& stated,
                                      count_text(stated.bytes)));
     }
     // The signer's claim of an estimate does not count, because it would excuse any number.
-    if (!counted.is_repeated_estimated && counted.repeated_rows != stated.repeated_rows) {
+    if (is_comparable(stated) && !counted.is_repeated_estimated &&
+        counted.repeated_rows != stated.repeated_rows) {
         found.push_back(language.say(
             "The number of repeated rows is {0}, not {1}.", "重复行数为 {0}，而非 {1}。",
             count_text(counted.repeated_rows), count_text(stated.repeated_rows)));
@@ -80,7 +81,7 @@ bool is_comparable(const Inspection& stated) {
 
 std::vector<std::string> differences(const Language& language, const Inspection& stated,
                                      const Inspection& counted, std::uint64_t omitted_columns) {
-    if (!is_comparable(stated)) {
+    if (!stated.is_inspected()) {
         return {};
     }
     if (!counted.is_inspected()) {
@@ -97,7 +98,7 @@ std::vector<std::string> differences(const Language& language, const Inspection&
         const auto match = unmatched.extract(column.label());
         if (match.empty()) {
             missing.push_back(column.label());
-        } else if (found.size() < kDifferencesToldMax) {
+        } else if (is_comparable(stated) && found.size() < kDifferencesToldMax) {
             add_column_differences(language, column, *match.mapped(), found);
         }
     }

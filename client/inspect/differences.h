@@ -16,7 +16,8 @@ std::string column_names_text(const Language& language, const std::vector<std::s
 // Whether this program would have to count the same.
 bool is_comparable(const Inspection& stated);
 
-// One sentence for each difference, without a line end. Nothing unless `stated` is comparable.
+// One sentence for each difference, without a line end. The signer names the version, so the size,
+// the rows and the names are compared even if `stated` is not comparable.
 // `omitted_columns` is how many columns of a very wide file `stated` says that it leaves out.
 std::vector<std::string> differences(const Language& language, const Inspection& stated,
                                      const Inspection& counted, std::uint64_t omitted_columns = 0);

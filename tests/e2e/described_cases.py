@@ -38,6 +38,33 @@ def buy_from_liar(trade: Trade, sale: Json, content: str) -> None:
     trade.refused("ORDER_DISPUTED", BUYER, *buy, "third")
 
 
+def hold_liar_to_its_word(trade: Trade, sale: Json, content: str) -> None:
+    def sign(rows: int, version: int, name: str = "rain_mm", empty: int = 1) -> str:
+        details = json.dumps({"version": version, "bytes": len(TABLE), "columns": [["gauge", "string"], [name, "integer", empty]]})
+        values = (f"file={content}", f"rows={rows}", "identifiers=0", "unexplained=0", f"details={details}")
+        return trade.subject(SELLER, "attest", "data-inspection", "--of", sale["asset"], *(f"--set={value}" for value in values))
+
+    def stops(why: str) -> None:
+        detail = trade.refused("NOT_AS_DESCRIBED", BUYER, *buy, "lied")
+        expect(f"{why}: {detail}", "not 5,000" in detail and "lacks these columns: snow" in detail)
+
+    buy = ("buy", sale["listing"], "-o", "held.csv", "--reference")
+    sign(5000, 99, "snow")
+    stops("another version excuses neither rows nor names")
+    truth = sign(3, 1)
+    stops("true counts after the order come too late")
+    trade.run(SELLER, "statements", "end", "--statement", truth, "--reason", "withdrawn")
+    stops("so does a withdrawal")
+    trade.run(BUYER, *buy, "lied", "--accept-anyway")
+
+    truth = sign(3, 1)
+    trade.run(BUYER, *buy, "true", "--inspect")
+    sign(3, 99, empty=2)
+    checked = trade.answer(BUYER, *buy, "true")["checked"]
+    expect(f"a true count still passes once it is replaced: {checked}", checked["inspection"] == truth)
+    expect("another version may count gaps differently", trade.answer(BUYER, *buy, "other")["status"] == "SETTLED")
+
+
 def follow_new_columns(trade: Trade) -> None:
     home = trade.home(SELLER)
     (home / "first.csv").write_text("gauge,level_m\nA,1887\n")
@@ -58,7 +85,9 @@ def not_as_described(bin_dir: str) -> None:
         (trade.home(SELLER) / "sample.csv").write_text("gauge,rain_mm\nA,12\n")
         sale = trade.sell("rain.csv", "--title", "Rainfall", "--sample", "sample.csv", "--public")
         trade.serve()
-        buy_from_liar(trade, sale, buy_as_described(trade, sale["listing"]))
+        content = buy_as_described(trade, sale["listing"])
+        buy_from_liar(trade, sale, content)
+        hold_liar_to_its_word(trade, sale, content)
         follow_new_columns(trade)
 
 

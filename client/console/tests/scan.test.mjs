@@ -13,7 +13,9 @@ import { CASES, savedAgain } from './reading-cases.mjs';
 
 const VECTORS = JSON.parse(readFileSync(new URL('../../../tests/vectors/inspections.json', import.meta.url)));
 const SHOPS = Buffer.from('shop,phone,kg\nDali,13912966274,1.5\nLijiang,,2\nLijiang,,2\n');
-const modules = await openModules('export const t = (_, english) => english, count = String, visible = String;');
+const modules = await openModules(
+  'export const t = (_, english) => english, count = String, visible = String, hasRules5 = () => true, get = async () => globalThis.answer, getAll = async () => globalThis.statements;',
+);
 after(modules.close);
 const [{ inspectFile }, { inspectionOperation }] = await Promise.all(
   ['shared/scan/inspector', 'shared/inspection/signed'].map(modules.load),
@@ -33,6 +35,7 @@ for (const { name, text, base64, expect } of VECTORS)
   );
 
 const FILES = {
+  ...Object.fromEntries(VECTORS.filter(({ name }) => name.includes('JSON')).map(({ name, text }) => [name, text])),
   ...Object.fromEntries(Object.entries(CASES).map(([name, { file }]) => [name, file])),
   ...Object.fromEntries(Array.from({ length: 10 }, (_, seed) => [`layout ${seed}`, savedAgain(seed).file])),
   indented: ',shop,kg\n,Dali,1\n,Lijiang,2\n',
@@ -77,6 +80,42 @@ test('a very wide file fits a statement, and keeps its column of identifiers', a
   );
   assert.deepEqual([columns[0][0], columns.at(-1)], [names[0], ['phone', 'string', 0, [0, 1, 0, 0]]]);
   assert.equal(columns.length + omitted_columns, 901);
+});
+
+test('a buyer holds the seller to what was signed at the order, under any version', async () => {
+  const [{ loadOrderedInspection }, { differences }] = await Promise.all(
+    ['shared/inspection/ordered', 'shared/inspection/differences'].map(modules.load),
+  );
+  const result = await inspect(SHOPS);
+  async function found(claim, seller) {
+    const terms = inspectionOperation('A', 'ab', { ...result, ...claim }, {}).make_statement;
+    globalThis.statements = [{ statement: { key: 'ab', signer: 'S', made_ms: '1', ended_ms: '9', terms } }];
+    return differences(await loadOrderedInspection('A', { file: 'ab', seller }, 5), result);
+  }
+  for (const now of [undefined, { made_ms: '9', result, omitted_columns: 0 }]) {
+    assert.deepEqual(await found({}, now), []);
+    assert.deepEqual(await found({ rows: 50, repeated_rows: 0, version: 99 }, now), [
+      'The number of rows is 3, not 50.',
+    ]);
+  }
+});
+
+test('a personal series keeps its identifiers, and gains none', async () => {
+  globalThis.Worker = class {
+    postMessage = async (file) => this.onmessage({ data: await inspectFile(file) });
+    terminate() {}
+  };
+  globalThis.answer = { inspections: { latest: { result: await inspect(SHOPS), explanations: {} } } };
+  const { loadEditionCheck } = await modules.load('shared/editions/edition-check');
+  async function publish(row, desensitised = false) {
+    const check = await loadEditionCheck({ code: 'A', asset: { source_class: 'PERSONAL_DATA', desensitised } }, true);
+    check.chosen.attach({}).chosen(new Blob([`shop,phone,kg\n${row},1\n`]), {});
+    await check.requirePassed({});
+  }
+  await publish('Dali,13903411852');
+  await assert.rejects(publish('li@example.org,13903411852'), /“shop” holds 1/);
+  await assert.rejects(publish('Dali,650102197202243774'), /“phone” holds 1/);
+  await assert.rejects(publish('Dali,13903411852', true), /“phone” holds 1/);
 });
 
 test('a file past the limit is not inspected, but its head is searched', async () => {

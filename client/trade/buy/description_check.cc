@@ -4,24 +4,20 @@
 
 #include "client/inspect/differences.h"
 #include "client/lib/ledger_client.h"
+#include "client/trade/buy/ordered_inspections.h"
 #include "ledger/crypto/digest.h"
 
 namespace sanquan::trade {
 namespace {
 
-bool can_repeat_inspection(const Session& session, const SignedInspection* stated) {
-    if (stated == nullptr || inspect::is_comparable(stated->result)) {
-        return stated != nullptr;
-    }
-    session.warn(
-        session.say("Another version of the program made the signed inspection, so its counts were "
-                    "not checked.",
-                    "已签署的检查结果出自其他版本的程序，未核对其中的数字。"));
-    return false;
-}
-
 DescriptionCheck compare_with_signed(const Session& session, const SignedInspection& stated,
                                      const inspect::Inspection& counted) {
+    if (!inspect::is_comparable(stated.result)) {
+        session.warn(
+            session.say("Another version of the program made the signed inspection, so only the "
+                        "size, the rows and the columns' names were checked.",
+                        "已签署的检查结果出自其他版本的程序，仅核对了大小、行数和列名。"));
+    }
     DescriptionCheck check;
     check.statement = stated.statement;
     check.differences =
@@ -33,18 +29,14 @@ DescriptionCheck compare_with_signed(const Session& session, const SignedInspect
 }
 
 // What the buyer was shown comes first, because the seller can sign anew once it has the order.
-Result<FileInspections> load_ordered_inspections(Buyer& buyer, const Offer& offer,
-                                                 const Order& order) {
+Result<std::optional<SignedInspection>> load_ordered_inspection(Buyer& buyer, const Offer& offer,
+                                                                const Order& order) {
     SANQUAN_TRY_ASSIGN(FileInspections told, read_inspections(offer.about.json()));
     if (told.file != order.content) {
         SANQUAN_TRY_ASSIGN(told,
                            load_inspections(buyer.ledger, order.record.asset(), order.content));
     }
-    // An office's later count does not undo the seller's word, on which the buyer ordered.
-    if (told.seller && told.office && told.office->made.value > order.record.placed_ms()) {
-        told.office.reset();
-    }
-    return told;
+    return OrderedInspections(buyer.ledger, order).load(told);
 }
 
 Result<Bytes> load_consented_sample(Buyer& buyer, const Order& order) {
@@ -83,7 +75,7 @@ std::optional<inspect::Inspection> inspect_offered_sample(Buyer& buyer, const Of
 Result<DescriptionCheck> check_against_inspection(const Session& session,
                                                   const SignedInspection* stated,
                                                   const std::filesystem::path& file) {
-    if (!can_repeat_inspection(session, stated)) {
+    if (stated == nullptr) {
         return DescriptionCheck();
     }
     SANQUAN_TRY_ASSIGN(const auto counted, inspect::inspect_file(file));
@@ -93,16 +85,15 @@ Result<DescriptionCheck> check_against_inspection(const Session& session,
 Result<DescriptionCheck> check_delivered_file(Buyer& buyer, const Offer& offer, const Order& order,
                                               const std::filesystem::path& file) {
     const Session& session = buyer.session;
-    SANQUAN_TRY_ASSIGN(const FileInspections told, load_ordered_inspections(buyer, offer, order));
-    const SignedInspection* stated = told.counted();
+    SANQUAN_TRY_ASSIGN(const auto told, load_ordered_inspection(buyer, offer, order));
+    const SignedInspection* stated = told ? &*told : nullptr;
     const auto sample = inspect_offered_sample(buyer, offer, order);
     if (!sample) {
         return check_against_inspection(session, stated, file);
     }
     SANQUAN_TRY_ASSIGN(const auto counted, inspect::inspect_file(file));
-    DescriptionCheck check = can_repeat_inspection(session, stated)
-                                 ? compare_with_signed(session, *stated, counted)
-                                 : DescriptionCheck();
+    DescriptionCheck check =
+        stated != nullptr ? compare_with_signed(session, *stated, counted) : DescriptionCheck();
     const inspect::SampleFit fit = inspect::fit_of_sample(*sample, counted);
     check.has_compared_sample = fit.shares_column || !fit.missing.empty();
     if (fit.missing.empty()) {

@@ -6,6 +6,7 @@
 
 #include "client/lib/ledger_client.h"
 #include "client/trade/buy/editions.h"
+#include "client/trade/buy/ordered_inspections.h"
 
 namespace sanquan::trade {
 namespace {
@@ -20,12 +21,13 @@ Status receive_ordered_edition(Buyer& buyer, const Order& order, const ReceiveOp
     return is_present ? file->keep() : receive_file(buyer, target, *file, what, content);
 }
 
-Status check_ordered_edition(Buyer& buyer, const Edition& edition,
+Status check_ordered_edition(Buyer& buyer, OrderedInspections& ordered, const Edition& edition,
                              const std::filesystem::path& file, DescriptionCheck& all) {
     SANQUAN_TRY_ASSIGN(const auto told, load_inspections(buyer.ledger, edition.record.asset(),
                                                          edition.record.content()));
+    SANQUAN_TRY_ASSIGN(const auto stated, ordered.load(told));
     SANQUAN_TRY_ASSIGN(const auto check,
-                       check_against_inspection(buyer.session, told.counted(), file));
+                       check_against_inspection(buyer.session, stated ? &*stated : nullptr, file));
     for (const std::string& difference : check.differences) {
         all.differences.push_back(
             buyer.session.say("Edition {0}: {1}", "第 {0} 版：{1}", edition.number(), difference));
@@ -40,6 +42,7 @@ Status check_ordered_edition(Buyer& buyer, const Edition& edition,
 
 Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveOptions& options,
                                 EditionFolder& folder, DescriptionCheck& check) {
+    OrderedInspections ordered(buyer.ledger, order);
     for (std::uint32_t after = 0;;) {
         SANQUAN_TRY_ASSIGN(const EditionPage page,
                            load_editions(buyer, order.record.asset(),
@@ -60,7 +63,7 @@ Status receive_ordered_editions(Buyer& buyer, const Order& order, const ReceiveO
                             buyer.session.say("edition {0}: {1}", "第 {0} 版：{1}",
                                               edition.number(), received.error().context));
             }
-            SANQUAN_TRY(check_ordered_edition(buyer, edition, target.out, check));
+            SANQUAN_TRY(check_ordered_edition(buyer, ordered, edition, target.out, check));
         }
         if (page.next <= after) {
             return {};

@@ -99,10 +99,9 @@ TEST_CASE_METHOD(DescribedBuying, "A file that differs from its inspection is no
         CHECK(buy() == "OK");
         CHECK(report.check.statement == "S-1");
     }
-    SECTION("unless another version made the count") {
+    SECTION("even if the seller names another version") {
         stated["result"].as_object()["version"] = inspect::kInspectorVersion + 1;
-        CHECK(buy() == "OK");
-        CHECK(report.check.statement.empty());
+        CHECK(buy() == "NOT_AS_DESCRIBED");
     }
 }
 

@@ -2,6 +2,7 @@
 import type { api, Source } from '@sanquan/client';
 import { get } from '../../frame';
 import { differences, sampleMisfit } from '../inspection/differences';
+import { loadOrderedInspection } from '../inspection/ordered';
 import { inspect, INSPECTOR_VERSION } from '../inspection/result';
 import { loadInspections } from '../inspection/signed';
 import { loadOrderView } from '../orders/view';
@@ -28,7 +29,10 @@ export async function checkDescription(
     // A seller that withholds its sample must not escape the other check.
     order ? loadOrderedSample(order).catch(() => undefined) : undefined,
   ]);
-  const stated = signed?.office ?? signed?.seller;
+  const stated =
+    signed && order
+      ? await loadOrderedInspection(asset, signed, Number((await loadOrderView(order)).order.placed_ms))
+      : (signed?.office ?? signed?.seller);
   if (!stated && !sample) return [];
   const counted = await inspect(file, signal);
   if (counted.reason === 'too_large') return undefined;

@@ -5,7 +5,7 @@ import { LoadState, may, t, useLoad } from '../../frame';
 import ActionButtons from '../forms/ActionButtons.vue';
 import { action, type Form } from '../forms/form';
 import { ChosenFile } from './chosen-file';
-import { differences } from './differences';
+import { provenDifferences } from './differences';
 import InspectionCard from './InspectionCard.vue';
 import { notInspectedText, type Inspection } from './result';
 import { loadInspections } from './signed';
@@ -20,7 +20,8 @@ const { code, asset, file, isOffice } = defineProps<{
 const loaded = useLoad(() => loadInspections(code, file));
 
 function inspectionForm({ file: registered, seller, latest }: api.FileInspections): Form {
-  const contradictions = (result?: Inspection) => (isOffice && seller && result ? differences(seller, result) : []);
+  const contradictions = (result?: Inspection) =>
+    isOffice && seller && result ? provenDifferences(seller, result) : [];
   const chosen = new ChosenFile({
     isDeclared: () => isOffice || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised),
     advice: () =>

@@ -4,14 +4,14 @@ import type { api } from '@sanquan/client';
 import { computed } from 'vue';
 import { count, date, NoticeBar, PartyName, sizeText, t, visible } from '../../frame';
 import ColumnTable from './ColumnTable.vue';
-import { differences } from './differences';
+import { provenDifferences } from './differences';
 import { namesText } from './result';
 
 const { inspections } = defineProps<{ inspections: api.FileInspections }>();
 const counted = computed(() => inspections.office ?? inspections.seller);
 const contradictions = computed(() => {
   const { seller, office } = inspections;
-  return seller && office && !office.omitted_columns ? differences(seller, office.result) : [];
+  return seller && office && !office.omitted_columns ? provenDifferences(seller, office.result) : [];
 });
 const figures = ({ result, made_ms }: api.SignedInspection) => [
   [t('行数', 'Rows'), count(result.rows)],

@@ -1,5 +1,4 @@
 // Whether a file is what somebody said about it, by the rules of client/inspect/differences.cc. Each difference is a sentence.
-import type { api } from '@sanquan/client';
 import { count, t } from '../../frame';
 import { commonType } from '../scan/cell-type';
 import {
@@ -66,16 +65,23 @@ function match(stated: Column[], counted: Column[], keyOf = labelOf) {
   };
 }
 
-export function differences(
-  { result: stated, omitted_columns: omitted }: api.SignedInspection,
-  counted: Inspection,
-): string[] {
-  if (stated.version !== INSPECTOR_VERSION) return [];
+export interface Stated {
+  result: Pick<Inspection, 'version' | 'bytes' | 'rows' | 'repeated_rows' | 'columns'>;
+  omitted_columns: number;
+}
+
+/** An office calls only those counts wrong that were made in its own way. */
+export const provenDifferences = (stated: Stated, counted: Inspection) =>
+  stated.result.version === counted.version ? differences(stated, counted) : [];
+
+/** The signer names the version, so the size, the rows and the names are compared under any. */
+export function differences({ result: stated, omitted_columns: omitted }: Stated, counted: Inspection): string[] {
+  const isComparable = stated.version === INSPECTOR_VERSION;
   if (!counted.inspected) return noTable(counted);
   const { pairs, missing, added } = match(stated.columns, counted.columns);
   // A signer leaves out columns without identifiers first, so an omission cannot hide any.
   const hadRoom = stated.columns.length === 0 || stated.columns.some(({ identifiers }) => !identifiers);
-  const repeated = counted.repeated_rows_estimated ? stated.repeated_rows : counted.repeated_rows;
+  const repeated = !isComparable || counted.repeated_rows_estimated ? stated.repeated_rows : counted.repeated_rows;
   return [
     ...unequal(t('行数', 'The number of rows'), counted.rows, stated.rows),
     ...unequal(t('字节数', 'The number of bytes'), counted.bytes, stated.bytes),
@@ -88,8 +94,7 @@ export function differences(
     ...(added.length < omitted
       ? unequal(t('列数', 'The number of columns'), counted.columns.length, stated.columns.length + omitted)
       : []),
-    ...pairs.flatMap(otherCounts),
-    ...pairs.flatMap(otherType),
+    ...(isComparable ? [...pairs.flatMap(otherCounts), ...pairs.flatMap(otherType)] : []),
   ].slice(0, SENTENCES_MAX);
 }
 

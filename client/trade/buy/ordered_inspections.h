@@ -1,0 +1,29 @@
+// The inspections on which a buyer ordered. A seller can replace or withdraw its own once it has the order. One thread.
+#pragma once
+
+#include <boost/json/object.hpp>
+#include <optional>
+#include <vector>
+
+#include "client/trade/buy/order.h"
+#include "client/trade/signed_inspection.h"
+
+namespace sanquan::trade {
+
+class OrderedInspections {
+  public:
+    OrderedInspections(Ledger& ledger, const Order& order) : ledger_(ledger), order_(order) {}
+
+    // What was signed about the file of `told` when the order was placed. If nothing was, what is signed now.
+    Result<std::optional<SignedInspection>> load(const FileInspections& told);
+
+  private:
+    Status load_statements();
+
+    Ledger& ledger_;
+    const Order& order_;
+    bool is_loaded_ = false;
+    std::vector<boost::json::object> statements_;  // in force at the order, oldest first
+};
+
+}  // namespace sanquan::trade
