@@ -151,16 +151,18 @@ void check_edition_identifiers(const Language& language, const EditionExpectatio
         return;
     }
     check.findings.insert(check.findings.begin(), unexplained_text(language, found));
-    if (expected.is_personal) {
+    if (expected.is_personal && !expected.has_new_columns) {
         check.findings.emplace(
             check.findings.begin() + 1,
-            language.say(
-                "The earlier file had no such identifiers there. More personal data needs a new "
-                "asset.",
-                "此前的文件在相应列中没有此类个人标识。如需增加个人信息，请另行登记资产。"));
+            language.say("The earlier file had no such identifiers there. If the asset's "
+                         "declaration of personal "
+                         "data covers them, confirm that with --new-columns.",
+                         "此前的文件在相应列中没有此类个人标识。如该资产申报的个人信息已涵盖这些内"
+                         "容，请加上 --new-columns 予以确认。"));
     }
     // A copy that only this machine has counted is nobody's signed word, so it only warns.
-    if (!expected.is_personal || (expected.earlier && !expected.earlier->statement.empty())) {
+    const bool was_signed = expected.earlier && !expected.earlier->statement.empty();
+    if (!expected.is_personal || (was_signed && !expected.has_new_columns)) {
         check.refusal = Code::kUndeclaredIdentifiers;
     }
 }

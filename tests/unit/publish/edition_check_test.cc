@@ -78,6 +78,9 @@ TEST_CASE("an explanation carries over, but not to other columns or to ID number
         series.earlier.value().explanations.clear();
         CHECK(series.next(mailed).refusal == Code::kUndeclaredIdentifiers);
         CHECK(series.next("shop,phone\nSouth,15912473068\n").findings.empty());
+        series.has_new_columns = true;
+        CHECK(series.next(mailed).refusal == Code::kOk);
+        series.has_new_columns = false;
         series.corrected.emplace().result = inspect::inspect_bytes(mailed);
         CHECK(series.next(mailed).refusal == Code::kOk);
     }
