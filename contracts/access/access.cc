@@ -48,10 +48,13 @@ Verdict judge_access(const ReadView& view, const Context& now, const AccessQuest
     if (!question.is_sealed && terms->seal && terms->seal->key().empty()) {
         return refuse(Code::kOrderSealed);
     }
-    SANQUAN_TRY_PASS(check_licensed_file(view, now, *terms, question.use));
-    return terms->basis == AccessBasis::kGrant && only_awaits_its_file(view, now, terms->grant)
+    const Verdict verdict = check_licensed_file(view, now, *terms, question.use);
+    // Nobody is asked to spend a use on a file that would then be refused.
+    const bool is_offered = verdict.passed() || verdict.refusal().code == Code::kAccessUseNeeded;
+    return is_offered && terms->basis == AccessBasis::kGrant &&
+                   only_awaits_its_file(view, now, terms->grant)
                ? refuse(Code::kEditionStopped)
-               : kPass;
+               : verdict;
 }
 
 }  // namespace

@@ -1,6 +1,7 @@
 #include "contracts/rights/clock.h"
 
 #include <algorithm>
+#include <optional>
 #include <ranges>
 #include <string>
 #include <utility>
@@ -17,6 +18,7 @@
 #include "contracts/rights/succession.h"
 #include "ledger/codec/calls.pb.h"
 #include "ledger/model/edition_keys.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/meter_keys.h"
 #include "ledger/model/stop_keys.h"
 
@@ -150,6 +152,36 @@ Spans stops_of_licence(const ReadView& view, const Context& context, std::string
     return spans;
 }
 
+// From a renewal's order to the end that it was promised then. A stop before its settlement prolongs the licence before it,
+// and would otherwise take that time from the renewal. Empty if the licence follows no other.
+std::optional<Span> time_of_renewal(const ReadView& view, const Context& context,
+                                    const wire::GrantRecord& licence) {
+    if (!context.has(Change::kOrdersHaveAccounts) || licence.order().empty() ||
+        !exists<tables::OrderAccount>(view, licence.order())) {
+        return std::nullopt;
+    }
+    const auto place = or_blank(peek<tables::Holding>(view, licence.order()));
+    if (place->renews().empty()) {
+        return std::nullopt;
+    }
+    const auto earlier = peek_existing<tables::Order>(view, place->renews());
+    if (peek_existing<tables::Grant>(view, earlier->usage_grant())->revoked_ms() != 0) {
+        return std::nullopt;
+    }
+    const auto order = peek_existing<tables::Order>(view, licence.order());
+    const std::uint64_t start = term_start(licence, *order);
+    const std::uint64_t late = start - std::min(start, place->begins_ms());
+    return Span{order->placed_ms(), licence.valid_until_ms() - late};
+}
+
+std::uint64_t end_with_stops(const ReadView& view, const Context& context,
+                             const wire::GrantRecord& licence, const Purchase& purchase,
+                             const Spans& stops) {
+    const std::uint64_t end = end_after({purchase.start_ms, licence.valid_until_ms()}, stops);
+    const auto renewal = stops.empty() ? std::nullopt : time_of_renewal(view, context, licence);
+    return renewal ? std::max(end, end_after(*renewal, stops)) : end;
+}
+
 // Nearly every sale finds the record as it needs it, and writes nothing.
 void note_purchase(Overlay& overlay, const std::string& code, const Purchase& purchase,
                    std::uint64_t term_ms) {
@@ -187,8 +219,8 @@ std::uint64_t paid_until(const ReadView& view, const Context& context, std::stri
         return grant.valid_until_ms();
     }
     const Purchase purchase = purchase_of(view, grant);
-    return end_after({purchase.start_ms, grant.valid_until_ms()},
-                     stops_of_licence(view, context, id, grant, purchase));
+    return end_with_stops(view, context, grant, purchase,
+                          stops_of_licence(view, context, id, grant, purchase));
 }
 
 Spans stopped_spans(const ReadView& view, const Context& context, std::string_view id,
@@ -207,7 +239,7 @@ bool only_awaits_its_file(const ReadView& view, const Context& context, std::str
     Spans past = stops_of_licence(view, context, id, *licence, purchase);
     std::erase_if(past, is_running);
     return std::ranges::any_of(stops_of_files(view, context, *licence, purchase), is_running) &&
-           now >= end_after({purchase.start_ms, licence->valid_until_ms()}, std::move(past));
+           now >= end_with_stops(view, context, *licence, purchase, past);
 }
 
 std::set<std::string> sellers_of_paid_licences(const ReadView& view, std::string_view code) {
@@ -285,7 +317,9 @@ void note_settlement(Overlay& overlay, const Context& context, std::string_view 
         const std::uint64_t until = std::min(span.until, context.time.value);
         end += until - std::min(until, std::max(span.from, purchase.start_ms));
     }
-    note_purchase(overlay, licence->asset(), purchase, end - purchase.start_ms);
+    const auto renewal = time_of_renewal(overlay, context, *licence);
+    note_purchase(overlay, licence->asset(), purchase,
+                  end - (renewal ? renewal->from : purchase.start_ms));
     if (end > licence->valid_until_ms()) {
         const Bytes key = keys::grants(licence->asset());
         auto index = load_existing<wire::GrantIndexRecord>(overlay, key);

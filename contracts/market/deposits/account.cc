@@ -175,6 +175,12 @@ std::uint64_t first_period_in_grace(const ReadView& view, const wire::Calendar& 
     return period;
 }
 
+// A correction only takes its original's place, unless that never appeared.
+bool adds_to_series(const ReadView& view, const wire::EditionRecord& edition) {
+    return edition.published_ms() != 0 && (edition.original() == edition.number() ||
+                                           original_of(view, edition).published_ms() == 0);
+}
+
 // Without periods, an edition stands for the time until the next one appears, so its stop stops that time.
 void add_stops_of_newest(const ReadView& view, const std::string& code, std::uint64_t since,
                          Spans& stops) {
@@ -183,7 +189,7 @@ void add_stops_of_newest(const ReadView& view, const std::string& code, std::uin
     for (std::uint32_t back = 0; back < count && back < kRereadEditionsMax && next_ms > since;
          ++back) {
         const auto edition = find_edition(view, code, count - back);
-        if (edition && edition->published_ms() != 0) {
+        if (edition && adds_to_series(view, *edition)) {
             for (const Span& stop : stops_of_edition(view, code, edition->content())) {
                 stops.push_back(
                     {std::max(stop.from, edition->published_ms()), std::min(stop.until, next_ms)});

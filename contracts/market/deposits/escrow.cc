@@ -153,6 +153,20 @@ DepositFate fate_of_complaint(const ReadView& view, const Context& context,
     return fate;
 }
 
+// A licence that was given up regains no time, so its deposit does not wait for a stop that may never end.
+// A stop that began only afterwards took nothing from the buyer.
+DepositFate fate_of_given_up(const ReadView& view, const Context& context,
+                             const wire::OrderRecord& order, const wire::DepositRecord& deposit) {
+    const auto licence = licence_of_deposit(view, order);
+    const TimeMs ends{std::max(licence->valid_until_ms(), licence->revoked_ms())};
+    const bool was_refused =
+        obtainable_before(view, context, order).value <= licence->revoked_ms() ||
+        serving_licence(view, order) != order.usage_grant();
+    return was_refused || !has_served(view, order, deposit)
+               ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
+               : DepositFate{0, reach_working_day(view, context, ends)};
+}
+
 // The buyer asked for its money, so the record names it as the one who gave the licence up.
 void end_refunded_licence(Overlay& overlay, const Context& context,
                           const wire::OrderRecord& order) {
@@ -414,6 +428,10 @@ DepositFate deposit_fate(const ReadView& view, const Context& context,
     // A stop may never end, and the price of the missed periods must not wait for that.
     if (ends.value == kUntilDecided && has_span(view, order.id())) {
         return {0, TimeMs{licence_of_deposit(view, order)->valid_until_ms()}};
+    }
+    if (ends.value == kUntilDecided && context.has(Change::kOrdersHaveAccounts) &&
+        licence_of_deposit(view, order)->revoked_ms() != 0 && find_account(view, order.id())) {
+        return fate_of_given_up(view, context, order, *deposit);
     }
     return !has_served(view, order, *deposit)
                ? DepositFate{kBasisPointsWhole, after_last_claims(view, context, order, ends)}
