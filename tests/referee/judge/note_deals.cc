@@ -75,7 +75,7 @@ void enter_hearing(Hearing& hearing, const Event& event) {
     }
 }
 
-// The terms that were to follow it begin at once.
+// The terms that were to follow it take its place.
 void move_renewals(Minutes& minutes, const std::string& id, Ms from) {
     for (auto& [later, deal] : minutes.deals) {
         if (deal.renews == id) {
@@ -103,7 +103,7 @@ void enter_step(Minutes& minutes, Deal& deal, const Event& event) {
         }
     } else if (status == "REFUNDED" || status == "DEPOSIT_RETURNED") {
         deal.is_undone = true;
-        move_renewals(minutes, deal.id, event.time);
+        move_renewals(minutes, deal.id, std::max(event.time, deal.span_from));
     } else if (status == "SETTLED" && deal.settled == kNever) {
         deal.settled = event.time;
         deal.licence = fact_in(event.receipt, "usage_grant");

@@ -92,9 +92,12 @@ void ask_earner(const Minutes& minutes, const Deal& deal, Findings& findings) {
 bool is_bought(const Minutes& minutes, const Deal& deal, std::uint32_t number) {
     const auto& editions = minutes.assets.at(deal.asset()).editions;
     const Edition& edition = editions.at(number);
-    if (!deal.renews.empty() && edition.appeared <= minutes.deals.at(deal.renews).last_open &&
-        is_bought(minutes, minutes.deals.at(deal.renews), number)) {
-        return true;
+    for (std::string id = deal.renews; !id.empty();) {
+        const Deal& before = minutes.deals.at(id);
+        if (edition.appeared <= before.last_open && is_bought(minutes, before, number)) {
+            return true;
+        }
+        id = before.is_undone ? before.renews : "";
     }
     const bool was_delivered = std::ranges::any_of(
         deal.inspected, [&](std::uint32_t one) { return editions.at(one).original == number; });

@@ -16,6 +16,15 @@ bool is_ruling(const wire::Operation& operation) {
            operation.change_asset_status().change() == wire::CANCEL;
 }
 
+// A subscription without periods buys a fixed span, which does not wait for the time that an earlier term regains.
+Ms time_in_span(const Deal& deal, Ms from, Ms time) {
+    if (!deal.is_subscription() || deal.is_periodic()) {
+        return 0;
+    }
+    const Ms until = std::min(from + time, deal.span_from + deal.term());
+    return std::max<Ms>(0, until - std::max(from, deal.span_from));
+}
+
 }  // namespace
 
 Event Watch::send(const Act& act) {
@@ -84,8 +93,10 @@ Sight Watch::ask(const Deal& deal, std::uint32_t edition) const {
     for (const std::string& seller : sellers_of(deal)) {
         const bool is_hosted = !request.is_for_calls && asset.servers.contains(seller);
         const std::string& server = is_hosted ? asset.servers.at(seller) : seller;
-        if (sight.is_open() || server.empty() ||
-            (edition != 0 && asset.editions.at(edition).lacking.contains(seller))) {
+        // Whoever buys an asset back gets its editions like any other new owner.
+        const bool lacks_bytes = edition != 0 && !asset.owners.contains(seller) &&
+                                 asset.editions.at(edition).lacking.contains(seller);
+        if (sight.is_open() || server.empty() || lacks_bytes) {
             continue;
         }
         if (const Code code = hear(server); code != Code::kAccessUnknown) {
@@ -197,7 +208,9 @@ void Watch::count_time(Deal& deal, Ms time) {
             return;
         }
         if (before->sight.is_open() || (before->sight.until > now() && !before->is_undone)) {
-            deal.refused += before->sight.is_open() && !deal.sight.is_open() ? time : 0;
+            if (!deal.sight.is_open()) {
+                deal.refused += before->sight.is_open() ? time : time_in_span(deal, now(), time);
+            }
             // What a ruling adds to an earlier term may overlap this one.
             deal.forgone += before->hearing.verdicts.empty() ? 0 : time;
             return;
