@@ -192,8 +192,9 @@ def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: 
     def desk(party: str) -> str:
         return str(stall.play.cli("waiting", "--as", party).stdout)
 
-    def doctor(profile: object) -> str:
-        return subprocess.run([host.command[0], "doctor", "--profile", str(profile)], capture_output=True, text=True, check=False).stdout
+    def doctor(profile: object, *words: str) -> str:
+        command = [host.command[0], "doctor", "--profile", str(profile), *words]
+        return subprocess.run(command, capture_output=True, text=True, check=False).stdout
 
     host.kill()
     shutil.rmtree(stall.folder / "hosted" / in_store.seller)
@@ -203,7 +204,7 @@ def comes_back_from_a_backup(stall: Stall, host: Service, asset: str, in_store: 
     advice = f"sanquan serve upload {asset}"
     wait_for(lambda: f"the seller is told: {desk(stall.owner)}", lambda: advice in desk(stall.owner))
     expect("so is the host", f"Ask {stall.owner} to upload" in desk(EX))
-    expect("the server's doctor names the edition", "delivered: 1 (missing: 1," in doctor(stall.folder.parents[2]))
+    expect("the server's doctor names the edition", "delivered: 1 (missing: 1," in doctor(stall.folder.parents[2], "--as", EX))
     expect("the office's doctor asks the server", "missing or damaged" in doctor(stall.network.root))
     expect("only that file is missing", "sanquan_serve_stock_missing 1\n" in stall.get("/metrics")[1])
     expect("the folder remembers a block", (stall.folder / "last-block").exists())

@@ -61,7 +61,9 @@ void check_holiday_list(const Chain& chain, const std::vector<NodeState>& states
                         Findings& findings);
 
 // Adds the editions that the profile's delivery services lack. With `may_ask`, it also asks those that run elsewhere.
-void check_stock(Context& context, TimeMs now, bool may_ask, Findings& findings);
+// `only` is an organisation, or empty for all.
+void check_stock(Context& context, const std::string& only, TimeMs now, bool may_ask,
+                 Findings& findings);
 
 // `name` is that of the node's folder, and `silent` is the node among `states`.
 Finding explain_silence(const std::filesystem::path& directory, const std::string& name,

@@ -1,6 +1,7 @@
 // `sanquan doctor`: what is wrong with the profile and its nodes, and what to do about it.
 #include <algorithm>
 #include <boost/json/array.hpp>
+#include <memory>
 
 #include "client/cli/health/block_holders.h"
 #include "client/cli/health/commands.h"
@@ -15,7 +16,7 @@ namespace {
 
 namespace json = boost::json;
 
-Status doctor(Context& context) {
+Status doctor(Context& context, const std::string& as) {
     SANQUAN_TRY_ASSIGN(const auto nodes, context.all_nodes());
     const auto states = ask_settled_nodes(nodes);
     Findings findings = check_folder(context, states);
@@ -27,8 +28,8 @@ Status doctor(Context& context) {
         findings.push_back(std::move(finding));
     }
     check_holiday_list(profile->chain, states, client::now_ms(), findings);
-    check_stock(context, client::now_ms(), std::ranges::any_of(states, &NodeState::is_well),
-                findings);
+    check_stock(context, as.empty() ? as : profile->organisation_id(as), client::now_ms(),
+                std::ranges::any_of(states, &NodeState::is_well), findings);
     json::array list;
     std::string text;
     std::size_t serious = 0;
@@ -79,7 +80,11 @@ void add_doctor_command(Subcommand& app, Context& context) {
         "、各项保护及交付服务的文件。"
         "\n"
         "有问题时退出码为 1。\n");
-    on_call(command, context, [&context] { return doctor(context); });
+    const auto as = std::make_shared<std::string>();
+    command->add_options(
+        {{"--as", as.get(), "Of the delivery services, check only this organisation's",
+          "交付服务只检查该机构的"}});
+    on_call(command, context, [&context, as] { return doctor(context, *as); });
 }
 
 }  // namespace sanquan::cli

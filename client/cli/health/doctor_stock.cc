@@ -59,7 +59,7 @@ void ask_about_stock(Context& context, const std::string& organisation, bool is_
     }
     Curl curl;
     if (curl.perform({.url = "https://" + service->address + "/healthz",
-                      .pinned_key = service->tls_pin,
+                      .pinned_key = from_hex(service->tls_pin).value_or(Bytes()),
                       .timeout = kStockQuestionTimeout}) &&
         curl.header(seller::kStockHeader)) {
         findings.push_back({true,
@@ -94,13 +94,15 @@ Status add_own_hosts(Context& context, std::set<std::string>& organisations) {
 
 }  // namespace
 
-void check_stock(Context& context, TimeMs now, bool may_ask, Findings& findings) {
+void check_stock(Context& context, const std::string& only, TimeMs now, bool may_ask,
+                 Findings& findings) {
     const std::filesystem::path services = seller::services_folder(context);
     const auto names = seller::sorted_names_in(services);
     std::set<std::string> organisations(names.begin(), names.end());
     // A node that fails to answer is another finding.
     std::ignore = may_ask ? add_own_hosts(context, organisations) : Status();
-    for (const std::string& organisation : organisations) {
+    for (const std::string& organisation :
+         only.empty() ? organisations : std::set<std::string>{only}) {
         for (const bool is_host : {false, true}) {
             const auto report =
                 load_stock_report(services / organisation / (is_host ? "host" : ""));
