@@ -232,7 +232,7 @@ void add_column_promise(const StateSnapshot& state, const Bytes& subject, json::
 void add_inspections(const StateSnapshot& state, const std::string& code, ByteView file,
                      const MaybeViewer& viewer, json::object& holder) {
     const Inspectors inspectors(state, code);
-    if (!inspectors.exist()) {
+    if (!inspectors.exist() || !contracts::exists(*state.view, keys::asset(code))) {
         return;
     }
     const ReadView& view = *state.view;
