@@ -88,6 +88,11 @@ def restored_exchange(bin_dir: Path) -> None:
         mail = MailServer(trade.network.directory)
         with mail.running():
             lose_and_restore(trade, mail)
+        shutil.copytree(trade.home(HOST), trade.home("office"), ignore=shutil.ignore_patterns("host"), dirs_exist_ok=True)
+        administer(trade, "serve", "prepare", "server", "--host", "--address", "127.0.0.1:1", "--profile", "office", "--as", HOST)
+        for more in ((), ("--also", "server")):
+            said = administer(trade, "backup", "--profile", "office", "--to", "later", *more)
+            expect(f"a backup says when it lacks the host: {said}", ("that you host" in said) == (not more))
 
 
 CASES = [restored_exchange]

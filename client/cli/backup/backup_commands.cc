@@ -1,6 +1,8 @@
 // `sanquan backup` and `sanquan restore`, for all that an organisation keeps beside its node.
+#include <algorithm>
 #include <boost/json/value_from.hpp>
 #include <memory>
+#include <set>
 
 #include "client/backup/losses.h"
 #include "client/backup/saving.h"
@@ -45,6 +47,22 @@ BackupOutput backup_heading(const Context& context, const backup::Contents& cont
                         time_text(contents.began, context.zone), folder)};
 }
 
+// A profile notes the keys that it gave to a host, but not where that host's folder went.
+bool lacks_prepared_host(const backup::Contents& contents) {
+    std::set<std::filesystem::path> prepared;  // organisations
+    std::set<std::filesystem::path> saved;
+    for (const backup::Entry& entry : contents.entries) {
+        const std::filesystem::path path = entry.path;
+        const std::filesystem::path folder = path.parent_path();
+        if (folder.filename() == "host-keys") {
+            prepared.insert(folder.parent_path().filename());
+        } else if (folder.filename() == "host" && path.filename() == "keys") {
+            saved.insert(folder.parent_path().filename());
+        }
+    }
+    return !std::ranges::includes(saved, prepared);
+}
+
 Status run_backup(Context& context, BackupFlags flags) {
     SANQUAN_TRY_ASSIGN(const auto roots, flags.services
                                              ? backup::load_service_roots("/")
@@ -69,6 +87,15 @@ Status run_backup(Context& context, BackupFlags flags) {
         "outside", saved.outside,
         context.say("Not included, although a link or a setting leads there; add each with --also:",
                     "链接或配置指向以下位置，但备份未包含；请用 --also 逐个添加："));
+    const bool lacks_host = lacks_prepared_host(saved.contents);
+    out.json["lacks_host"] = lacks_host;
+    if (lacks_host) {
+        out.text += context.say(
+            "Not included: the files that you host for sellers. Add the folder from `sanquan serve "
+            "prepare` with --also, or back it up on its own machine.\n",
+            "未包含为卖方托管的文件。请用 --also 添加 `sanquan serve prepare` "
+            "生成的目录，或在其所在的机器上备份。\n");
+    }
     out.list("unreadable", saved.unreadable,
              context.say("The backup is INCOMPLETE. Check the disk and your right to read these:",
                          "备份不完整。以下内容无法读取，请检查磁盘和读取权限："));
