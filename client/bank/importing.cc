@@ -56,6 +56,38 @@ boost::json::object count_kinds(const std::vector<std::string>& kinds) {
     return boost::json::object(counts.begin(), counts.end());
 }
 
+// No statement shows the parts of a split, so they get their payer back from the lines that they replaced.
+Status restore_notes_of_parts(const Clerk& clerk, const wire::CustodyRecord& head,
+                              std::uint32_t day, PrivateFolder& folder) {
+    SANQUAN_TRY_ASSIGN(BookedLines lines, load_lines_from(clerk, head, day));
+    SANQUAN_TRY(attach_amendments(clerk, lines));
+    std::int64_t open = 0;  // the offsets and parts of one split add up to zero
+    std::uint64_t first = 0;
+    LineNote shared;
+    for (const wire::BankLineRecord& line : lines) {
+        const wire::BookLine& entry = line.entry();
+        if (entry.amendment().kind() != wire::AMEND_REGROUPED) {
+            continue;
+        }
+        if (open == 0) {
+            first = entry.line();
+            shared = {};
+        }
+        open += entry.change();
+        if (const auto number = entry.meaning().reverses(); number != 0 && number < first) {
+            SANQUAN_TRY_ASSIGN(const auto replaced, load_line(clerk, entry.currency(), number));
+            const LineNote note = folder.note_or_blank(replaced.entry());
+            // SECURITY: the money of two payers must not be sent back to one of them.
+            shared = entry.line() == first || note.account == shared.account ? note : LineNote();
+        } else if (!shared.account.empty() && folder.note_or_blank(entry).account.empty()) {
+            shared.salt.clear();
+            shared.cause = "part";
+            folder.add_note(entry, shared);
+        }
+    }
+    return {};
+}
+
 class StatementImport {
   public:
     StatementImport(const Clerk& clerk, const Statement& statement, const wire::CustodyRecord& head,
@@ -73,6 +105,12 @@ class StatementImport {
     Result<Plan> make_plan() {
         SANQUAN_TRY(is_amending_ ? find_differences() : find_place());
         SANQUAN_TRY(pass_earlier_lines());
+        const auto offset = std::ranges::find_if(history_.lines, [](const auto& line) {
+            return line.entry().meaning().reverses() > line.entry().line();
+        });
+        if (offset != history_.lines.end()) {
+            SANQUAN_TRY(restore_notes_of_parts(clerk_, head_, offset->entry().day(), folder_));
+        }
         SANQUAN_TRY(strike_lines());
         if (!new_.empty()) {
             SANQUAN_TRY(learn_members());

@@ -76,6 +76,23 @@ def uneven_lines(branch):
     branch.reconciles(balances=92_000, payouts=0, waiting_in=0, surplus=11_685)
 
 
+def parts_in_a_lost_folder(branch):
+    for name, account, fen in (("过路商行", STRANGE, 500), ("过路商行", STRANGE, 30), ("山茶行", "6222000077776666", 40)):
+        branch.bank.receive(name, account, fen, "")
+    branch.run("import", branch.statement())
+    lines = waiting(branch)
+    branch.run("split", lines[500], "--part", "2.00", "--reason", "two members")
+    branch.run("split", lines[30], lines[40], "--reason", "two payers")
+    branch.run("split", waiting(branch)[300], "--part", "1.10", "--reason", "a third member")
+    shutil.rmtree(branch.folder)
+    branch.run("import", branch.statement())
+    lines = waiting(branch)
+    branch.refused("lacks the payer", "return", lines[70])
+    branch.run("return", lines[110])
+    branch.run("payouts", "-o", branch.payouts)
+    expect("a part goes back to its payer", STRANGE in branch.payouts.read_text(encoding="utf-8"))
+
+
 def ledger_goes_back(branch):
     network, nodes, night = branch.network, branch.network.root / "nodes", branch.here / "night"
     kept = branch.withdraw("10.00")
@@ -121,6 +138,7 @@ def bank_mends(bin_dir):
         branch.run("import", branch.statement())
         codes = [network.cli("bank", "reconcile", *more, "--as", BANK, check=False).returncode for more in ((), ("--require-cover",))]
         expect(f"a script can ask to hear of a shortfall: {codes}", codes == [0, 3])
+        parts_in_a_lost_folder(branch)
 
 
 CASES = [bank_mends]
