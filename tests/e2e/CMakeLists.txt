@@ -24,6 +24,7 @@ endfunction()
 sanquan_cases(everyday 1
   alerts api_contract bank_guide books buy_through_web_proxy calls_and_sealed_guide catalogue_search console deals desk edition_desk
   guides import_catalogue import_inventory import_trades journal mirror monitoring month_end office_inspects one_escrow policy_guide
+  smaller_invoice
   portal_serves_members publish_and_serve queries quick_start reports restored_exchange restored_ledger sell_looks_inside
   sell_openapi sell_series serve_delivers
   inspect_files not_as_described sheets_as_seen sm_trade statement_views trade_doubts usage walk)

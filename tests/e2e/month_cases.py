@@ -146,9 +146,53 @@ def month_end(bin_dir: str) -> None:
         save_year(trade, month)
 
 
+def smaller_invoice(bin_dir: str) -> None:
+    """A smaller invoice accounts for a partial refund, whichever months are shown, and no other invoice does."""
+    now = datetime.now(UTC)
+    start = (now - timedelta(days=100)).replace(day=10)
+    months = [f"{start + timedelta(days=days):%Y-%m}" for days in (0, 30)]
+    with fast_clock(bin_dir, 24 * (now - start).days) as advance, Trade(bin_dir) as trade:
+        (trade.home(SELLER) / "rain.csv").write_text("Monday,12 mm\n")
+        sale = trade.sell("rain.csv", "--vat", "6%")
+        trade.serve()
+        order = trade.answer(BUYER, "buy", sale["listing"], "-o", "rain.csv")["order"]
+
+        def refund(yuan: int) -> None:
+            trade.run(SELLER, "refund", order, "--money", f"{yuan}.00:CNY", "--reason", "a gap", "--reference", f"r{yuan}")
+
+        def reissue(number: int, old: int, new: int) -> None:
+            buyer, file = trade.id_of(BUYER), trade.home(SELLER) / "issued.csv"
+            file.write_text(f"发票号码,购方识别号,价税合计,发票状态\n{number:08},{buyer},{old},已红冲-全额\n"
+                            f"{number + 1:08},{buyer},-{old},正常\n{number + 2:08},{buyer},{new},正常\n合计行,,{new},\n")
+            _, again = (trade.answer(SELLER, "invoices", "record", "--file", file) for _ in range(2))
+            expect(f"the list is recorded once: {again}", (again["recorded"], again["voided"]) == (0, []))
+
+        def lacks(wanted: list[int], *period: str) -> None:
+            for party, name in ((SELLER, "to_issue"), (BUYER, "to_receive")):
+                rows = next(one["rows"] for one in trade.answer(party, "invoices", *period)["tables"] if one["name"] == name)
+                expect(f"{wanted} are missing in {period}: {rows}", [int(row["missing"]) / 100 for row in rows] == wanted)
+
+        refund(53)
+        lacks([500, 53])
+        reissue(1, 500, 447)  # the first invoice was never recorded
+        lacks([0, 0])
+        refund(7)
+        reissue(3, 447, 440)
+        lacks([0, 0])
+        advance(30 * DAY)
+        refund(40)
+        reissue(5, 440, 440)
+        lacks([0, 0, 40])
+        lacks([40], "--month", months[1])
+        reissue(7, 440, 400)
+        lacks([0, 0, 0])
+        lacks([0, 0], "--month", months[0])
+        lacks([0], "--month", months[1])
+
+
 def accountant_guide(bin_dir: str) -> None:
     """Every command of the accountant's guide succeeds and shows what the guide says."""
     follow_guide(bin_dir, "accountant.md")
 
 
-CASES = [month_end, accountant_guide]
+CASES = [month_end, smaller_invoice, accountant_guide]

@@ -87,11 +87,12 @@ void Bill::cover_items(bool rounds_by_invoice) {
     std::ranges::sort(recorded, {}, [](const wire::InvoiceRecord& one) {
         return std::pair(one.recorded_ms(), one.terms().number());
     });
-    standing = standing_totals(recorded);
+    // What was set against refunds has covered its items already.
+    const auto netted = std::exchange(standing, standing_totals(recorded));
     for (Item& item : items) {
         // VAT on top is a debt that the buyer was shown with its order, so it keeps its own rounding.
         if (rounds_by_invoice && item.basis != VatBasis::kNotIncluded) {
-            item.vat_on_invoice = 0;
+            item.vat_on_invoice = vat_at_rate_of(item, item.invoiced);
         }
     }
     std::vector<Coverage> coverages;
@@ -112,6 +113,9 @@ void Bill::cover_items(bool rounds_by_invoice) {
         while (oldest != items.end() && coverage.cover(*oldest)) {
             ++oldest;
         }
+    }
+    for (const auto& [number, part] : netted) {
+        standing[number] += part;
     }
     Coverage still_to_issue;
     for (Item& item : items) {

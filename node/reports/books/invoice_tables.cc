@@ -141,11 +141,11 @@ Result<Table> items_table(const char* name, const char* zh, const Source& source
     return table;
 }
 
-Cell standing_cell(const Bill& bill, const wire::InvoiceRecord& invoice) {
+Cell standing_cell(const std::map<std::string, Sum>& standing, const wire::InvoiceRecord& invoice) {
     if (invoice.voided_ms() != 0) {
         return {"void", "已作废"};
     }
-    return invoice.terms().credit_note() || bill.standing.contains(invoice.terms().number())
+    return invoice.terms().credit_note() || standing.contains(invoice.terms().number())
                ? Cell("valid", "有效")
                : Cell("reversed", "已红冲");
 }
@@ -160,6 +160,7 @@ Table recorded_table(const Invoicing& invoicing, Page& page) {
                                 {"reason", "作废原因"}});
     std::size_t count = 0;
     for (const auto& [heading, bill] : invoicing.bills()) {
+        const auto standing = standing_totals(bill.recorded);
         for (const wire::InvoiceRecord& invoice : bill.recorded) {
             const wire::RecordInvoice& terms = invoice.terms();
             if (page.takes(count++)) {
@@ -168,7 +169,7 @@ Table recorded_table(const Invoicing& invoicing, Page& page) {
                 table.rows.push_back(
                     headed_cells(own, {terms.number(), contracts::amount_of(terms.total()),
                                        spaced_cell(terms.sales()), TimeMs{invoice.recorded_ms()},
-                                       standing_cell(bill, invoice), invoice.reason()}));
+                                       standing_cell(standing, invoice), invoice.reason()}));
             }
         }
     }

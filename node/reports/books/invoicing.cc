@@ -1,6 +1,8 @@
 #include "node/reports/books/invoicing.h"
 
 #include <algorithm>
+#include <span>
+#include <tuple>
 #include <utility>
 
 #include "contracts/core/checks.h"
@@ -9,6 +11,7 @@
 #include "contracts/invoices/months.h"
 #include "contracts/market/orders/fixed_terms.h"
 #include "contracts/money/vat.h"
+#include "ledger/model/holding_keys.h"
 #include "ledger/model/invoice_keys.h"
 #include "ledger/model/invoice_links.h"
 
@@ -23,6 +26,224 @@ std::string sale_of(const Payment& payment, const journal::Row& row) {
     }
     return payment.licence.empty() ? id_of(row.place) : payment.licence;
 }
+
+// A refund without a credit note of its own size. A smaller invoice for its sale may account for it.
+struct OpenRefund {
+    std::string order;
+    Sum rest = 0;
+    TimeMs time;
+    Bill* bill = nullptr;  // both are null if it lies after the period
+    Item* item = nullptr;
+};
+
+using OpenRefunds = std::map<Heading, std::vector<OpenRefund>>;  // by the heading of their sales
+
+// The state knows the refunds that the period's blocks do not show.
+void add_later_refunds(const Source& source, const Heading& heading, const Bill& bill,
+                       std::map<std::string, Sum>& seen, OpenRefunds& found) {
+    for (const Item& item : bill.items) {
+        const std::string prepaid = link_target(kPrepaidLink, item.sale);
+        const std::string order = prepaid.empty() ? item.sale : prepaid;
+        const auto refund = contracts::peek<wire::RefundRecord>(source.state, keys::refund(order));
+        if (!refund || refund->seller() != heading.issuer || refund->buyer() != heading.customer) {
+            continue;
+        }
+        Item later = item;
+        later.paid = sum_of(contracts::amount_of(refund->refunded())) - seen[order];
+        if (later.paid > 0) {
+            found[heading].push_back({order, later.total(), {refund->refunded_ms()}});
+        }
+    }
+}
+
+OpenRefunds find_open_refunds(const Source& source, std::map<Heading, Bill>& bills) {
+    const auto month_of = [](std::uint64_t ms) {
+        return contracts::month_number(contracts::month_at({ms})).value_or(0);
+    };
+    OpenRefunds found;
+    std::map<std::string, Sum> seen;
+    for (auto& [heading, bill] : bills) {
+        if (!heading.is_credit_note) {
+            continue;
+        }
+        for (Item& item : bill.items) {
+            const auto order =
+                contracts::peek<wire::OrderRecord>(source.state, keys::order(item.sale));
+            if (!order) {
+                continue;
+            }
+            seen[item.sale] += order->seller() == heading.issuer ? item.paid : 0;
+            const Sum rest = item.total() - item.invoiced;
+            const auto last =
+                month_of(order->paid().empty() ? item.time.value : order->settled_ms());
+            for (auto month = month_of(order->placed_ms()); rest > 0 && month <= last; ++month) {
+                const Heading sold{contracts::month_text(month), heading.issuer, heading.customer,
+                                   heading.currency};
+                found[sold].push_back({item.sale, rest, item.time, &bill, &item});
+            }
+        }
+    }
+    for (const auto& [heading, bill] : bills) {
+        if (!heading.is_credit_note && std::ranges::any_of(bill.recorded, [](const auto& one) {
+                return one.terms().credit_note();
+            })) {
+            add_later_refunds(source, heading, bill, seen, found);
+        }
+    }
+    return found;
+}
+
+// Sets refunds against one month's invoices, where those were lowered by exactly as much. Anything less exact could hide a missing invoice.
+class RefundNetting {
+  public:
+    // `sales` is null if the month lies before the period. Both must outlive it.
+    RefundNetting(const std::vector<wire::InvoiceRecord>& invoices, Bill* sales)
+        : sales_(sales), standing_(standing_totals(invoices)) {
+        for (const wire::InvoiceRecord& invoice : invoices) {
+            if (invoice.voided_ms() != 0) {
+                continue;
+            }
+            if (!reversed_by(invoice.terms()).empty()) {
+                reds_.push_back(&invoice);
+            } else if (!invoice.terms().credit_note()) {
+                blues_.emplace(total_of(invoice), &invoice);
+            }
+        }
+        std::ranges::stable_sort(reds_, std::greater(), &wire::InvoiceRecord::recorded_ms);
+        for (const auto& [number, total] : standing_) {
+            gap_ -= total;
+        }
+        if (sales != nullptr) {
+            for (const Item& item : sales->items) {
+                gap_ += item.total();
+            }
+        }
+    }
+
+    // One new invoice may account for all refunds, for a single one, or for those that remain.
+    void net(std::vector<OpenRefund> refunds) {
+        std::erase_if(refunds, [&](const OpenRefund& one) {
+            return (one.item != nullptr && one.item->invoiced == one.item->total()) ||
+                   (sales_ != nullptr && sale_behind(one) == nullptr);
+        });
+        if (refunds.empty() || net_together(refunds)) {
+            return;
+        }
+        std::erase_if(refunds, [&](const OpenRefund& one) { return net_together({&one, 1}); });
+        if (!refunds.empty()) {
+            std::ignore = net_together(refunds);
+        }
+    }
+
+  private:
+    static Sum total_of(const wire::InvoiceRecord& invoice) {
+        return sum_of(contracts::amount_of(invoice.terms().total()));
+    }
+
+    [[nodiscard]] Item* sale_behind(const OpenRefund& refund) const {
+        for (const std::string& sale : {refund.order, std::string(kPrepaidLink) + refund.order}) {
+            for (auto [at, end] = sales_->by_sale.equal_range(sale); at != end; ++at) {
+                if (at->second->total() - at->second->invoiced >= refund.rest) {
+                    return at->second;
+                }
+            }
+        }
+        return nullptr;
+    }
+
+    // Without the month's sales, only the order of the entries tells a smaller replacement from another sale's invoice.
+    [[nodiscard]] bool is_replaced(const wire::InvoiceRecord& red, Sum less,
+                                   TimeMs refunded) const {
+        const auto follows = [&](Sum total) {
+            const auto [first, end] = blues_.equal_range(total);
+            return std::any_of(first, end, [&](const auto& blue) {
+                return blue.second->recorded_ms() >= red.recorded_ms() &&
+                       blue.second->terms().number() != reversed_by(red.terms());
+            });
+        };
+        return follows(total_of(red) - less) &&
+               (sales_ != nullptr ||
+                (red.recorded_ms() >= refunded.value && !follows(total_of(red))));
+    }
+
+    bool net_together(std::span<const OpenRefund> refunds) {
+        Sum sum = 0;
+        TimeMs last;
+        for (const OpenRefund& one : refunds) {
+            sum += one.rest;
+            last = std::max(last, one.time);
+        }
+        if (sales_ != nullptr && sum > gap_) {
+            return false;
+        }
+        const auto red = std::ranges::find_if(
+            reds_, [&](const auto* one) { return is_replaced(*one, sum, last); });
+        if (red != reds_.end()) {
+            cover(refunds, reversed_by((*red)->terms()), (*red)->terms().number());
+            reds_.erase(red);
+            return true;
+        }
+        // A pair that cancels out is left out of a list, so the smaller invoice may stand alone.
+        if (sales_ == nullptr || sum != gap_ || !std::ranges::all_of(refunds, [&](const auto& one) {
+                const Item* sale = sale_behind(one);
+                return one.item != nullptr && sale != nullptr && sale->total() > one.rest &&
+                       !stands_in_full(*sale, one.time);
+            })) {
+            return false;
+        }
+        return cover_by_later_invoice(refunds, sum, last);
+    }
+
+    // An invoice for the whole price that predates the refund still needs its red one.
+    [[nodiscard]] bool stands_in_full(const Item& sale, TimeMs refunded) const {
+        const auto [first, end] = blues_.equal_range(sale.total());
+        return std::any_of(first, end, [&](const auto& blue) {
+            return blue.second->recorded_ms() < refunded.value &&
+                   blue.second->recorded_ms() >= sale.time.value &&
+                   standing_.contains(blue.second->terms().number());
+        });
+    }
+
+    bool cover_by_later_invoice(std::span<const OpenRefund> refunds, Sum sum, TimeMs refunded) {
+        const Item* sale = sale_behind(refunds[0]);
+        const Sum least = sale == nullptr ? 0 : sale->total() - sale->invoiced - sum;
+        const auto later =
+            std::find_if(blues_.lower_bound(least), blues_.end(), [&](const auto& blue) {
+                return blue.second->recorded_ms() >= refunded.value &&
+                       standing_.contains(blue.second->terms().number());
+            });
+        if (later != blues_.end()) {
+            cover(refunds, later->second->terms().number(), later->second->terms().number());
+        }
+        return later != blues_.end();
+    }
+
+    void cover(std::span<const OpenRefund> refunds, const std::string& blue,
+               const std::string& red) {
+        for (const OpenRefund& refund : refunds) {
+            const auto add = [&](Bill* bill, Item* item, const std::string& number) {
+                if (bill != nullptr && item != nullptr) {
+                    item->invoiced += refund.rest;
+                    item->invoices.insert(number);
+                    bill->standing[number] += refund.rest;
+                }
+            };
+            add(sales_, sales_ == nullptr ? nullptr : sale_behind(refund), blue);
+            add(refund.bill, refund.item, red);
+            if (refund.item != nullptr) {
+                refund.item->corrects = {blue};
+            }
+            gap_ -= refund.rest;
+        }
+    }
+
+    Bill* sales_;
+    Sum gap_ = 0;  // what the sales lack
+    std::map<std::string, Sum> standing_;
+    std::vector<const wire::InvoiceRecord*>
+        reds_;  // those that no refund has used, the newest first
+    std::multimap<Sum, const wire::InvoiceRecord*> blues_;
+};
 
 }  // namespace
 
@@ -251,8 +472,32 @@ Status Invoicing::match() {
             bills_[heading].recorded.push_back(invoice);
         }));
     }
+    // ORDER: a refund's own credit note comes first, and its sale then takes what is netted before any invoice.
     for (auto& [heading, bill] : bills_) {
-        bill.cover_items(query_.is_as_issued);
+        if (heading.is_credit_note) {
+            bill.cover_items(query_.is_as_issued);
+        }
+    }
+    for (const auto& open :
+         query_.is_as_issued ? find_open_refunds(source_, bills_) : OpenRefunds()) {
+        const Heading& sold = open.first;
+        if (const auto sales = bills_.find(sold); sales != bills_.end()) {
+            RefundNetting(sales->second.recorded, &sales->second).net(open.second);
+        } else if (std::ranges::count(query_.months, sold.month) == 0) {
+            std::vector<wire::InvoiceRecord> invoices;
+            SANQUAN_TRY(each_invoice(keys::invoice(sold.issuer, sold.month, sold.customer, ""),
+                                     [&](const wire::InvoiceRecord& one) {
+                                         if (one.terms().total().currency() == sold.currency) {
+                                             invoices.push_back(one);
+                                         }
+                                     }));
+            RefundNetting(invoices, nullptr).net(open.second);
+        }
+    }
+    for (auto& [heading, bill] : bills_) {
+        if (!heading.is_credit_note) {
+            bill.cover_items(query_.is_as_issued);
+        }
         for (Item& item : bill.items) {
             item.is_withheld = item.is_withheld && bill.recorded.empty();
             SANQUAN_TRY(heading.is_credit_note ? find_corrected(heading, item) : Status());
