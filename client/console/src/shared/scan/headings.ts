@@ -16,7 +16,7 @@ const USUAL = listOf(`city country state province region district county town st
 const ENDINGS = listOf(`name id code date type category status title description address phone email url number
   名称 姓名 店名 编号 序号 代码 编码 号码 证号 卡号 账号 手机号 日期 时间 年份 类型 类别 分类 状态 标题 描述 说明 备注
   内容 地址 电话 邮箱 性别 年龄 金额 价格 数量 等级 方式 联系人 负责人`);
-const TOTALS = listOf('合计 总计 小计 共计 本页合计 本月合计 total totals sum subtotal grandtotal');
+const TOTALS = listOf('合计 合计行 总计 小计 共计 本页合计 本月合计 total totals sum subtotal grandtotal');
 const NOTES = listOf('注 备注 附注 注释 说明 填表说明 填报说明 以下空白 note');
 const LABELS = listOf(`注意 来源 数据来源 资料来源 制表 制表人 填表人 填报人 审核 审核人 负责人 联系人 联系电话 填报单位
   填表日期 填报日期 制表日期 统计日期 导出时间 notes remark remarks source sources preparedby approvedby contact`);
