@@ -8,7 +8,7 @@
 #include "contracts/governance/restart.h"
 #include "contracts/invariants/whole_state.h"
 #include "ledger/base/limits.h"
-#include "ledger/crypto/ed25519_self_test.h"
+#include "ledger/crypto/self_test.h"
 #include "ledger/model/genesis.h"
 #include "ledger/model/header_rules.h"
 #include "ledger/proof/merkle.h"
@@ -423,7 +423,7 @@ std::vector<std::string> unproven_parts(const DataReport& report) {
 Result<DataReport> verify_data(const std::filesystem::path& directory,
                                const std::filesystem::path& scratch_path,
                                const BlockProgress& progress) {
-    SANQUAN_TRY(self_test_ed25519_library());
+    SANQUAN_TRY(self_test_signature_library());
     const Scratch scratch(scratch_path);
     SANQUAN_TRY_ASSIGN(const auto held, ShadowDirectory::make(directory, scratch.shadow()));
     DataReport report;

@@ -1,6 +1,4 @@
 // Ed25519Table: the precomputed multiples of one public key, which speed up its checks (D15).
-//
-// FrequentSigners decides which keys get one. A table never changes, so threads may share it.
 #pragma once
 
 #include <optional>
@@ -8,16 +6,16 @@
 #include "ledger/base/bytes.h"
 #include "ledger/base/result.h"
 #include "ledger/crypto/ed25519_point.h"
+#include "ledger/crypto/signature_table.h"
 
 namespace sanquan {
 
-class Ed25519Table {
+class Ed25519Table final : public SignatureTable {
   public:
     // Takes 172 KiB, and as long as about ten checks without a table. `key` may be any bytes.
     explicit Ed25519Table(ByteView key);
 
-    // Answers exactly as ed25519_verify does for this key, with the same code and text.
-    [[nodiscard]] Status verify(ByteView message, ByteView signature) const;
+    [[nodiscard]] Status verify(ByteView message, ByteView signature) const override;
 
   private:
     Bytes key_;

@@ -2,19 +2,27 @@
 
 #include <utility>
 
+#include "ledger/base/assert.h"
 #include "ledger/crypto/ed25519_table.h"
+#include "ledger/crypto/sm2_table.h"
 
 namespace sanquan {
 
-std::shared_ptr<const Ed25519Table> make_table(ByteView key) {
-    return std::make_shared<const Ed25519Table>(key);
+std::shared_ptr<const SignatureTable> make_table(const PublicKey& key) {
+    if (key.algorithm == KeyAlgorithm::kSm2) {
+        return std::make_shared<const Sm2Table>(key.bytes);
+    }
+    SANQUAN_ASSERT(key.algorithm == KeyAlgorithm::kEd25519);
+    return std::make_shared<const Ed25519Table>(key.bytes);
 }
 
 Status FrequentSigners::verify(const PublicKey& key, ByteView message, ByteView signature) {
-    if (key.algorithm != KeyAlgorithm::kEd25519 || alarm_.is_raised()) {
+    const bool has_tables =
+        key.algorithm == KeyAlgorithm::kEd25519 || key.algorithm == KeyAlgorithm::kSm2;
+    if (!has_tables || alarm_.is_raised()) {
         return sanquan::verify(key, message, signature);
     }
-    const auto table = table_of(key.bytes);
+    const auto table = table_of(key);
     Status verdict;
     if (!table || !table->verify(message, signature)) {
         verdict = sanquan::verify(key, message, signature);
@@ -25,36 +33,50 @@ Status FrequentSigners::verify(const PublicKey& key, ByteView message, ByteView 
             return verdict;
         }
     }
-    if (verdict && count(key.bytes)) {
-        build_table(key.bytes);
+    if (verdict && count(key)) {
+        build_table(key);
     }
     return verdict;
 }
 
-std::shared_ptr<const Ed25519Table> FrequentSigners::table_of(const Bytes& key) const {
+std::shared_ptr<const SignatureTable> FrequentSigners::table_of(const PublicKey& key) const {
     const std::lock_guard lock(mutex_);
     const auto found = signers_.find(key);
     return found == signers_.end() ? nullptr : found->second.table;
 }
 
-bool FrequentSigners::count(const Bytes& key) {
+bool FrequentSigners::count(const PublicKey& key) {
     const std::lock_guard lock(mutex_);
     if (signatures_ >= period_signatures_) {
-        std::erase_if(signers_, [](const auto& entry) {
-            return entry.second.signatures < kSignaturesPerTable;
-        });
-        for (auto& entry : signers_) {
-            entry.second.signatures = 0;
-        }
-        signatures_ = 0;
+        begin_period();
     }
     ++signatures_;
     Signer& signer = signers_[key];
     ++signer.signatures;
+    if (key.algorithm == KeyAlgorithm::kSm2 && signer.signatures == kSignaturesPerSeat &&
+        !signer.has_seat && free_seats_ > 0) {
+        --free_seats_;
+        signer.has_seat = true;
+        return !signer.table;
+    }
     return signer.signatures == kSignaturesPerTable && !signer.table;
 }
 
-void FrequentSigners::build_table(const Bytes& key) {
+void FrequentSigners::begin_period() {
+    for (auto entry = signers_.begin(); entry != signers_.end();) {
+        Signer& signer = entry->second;
+        if (signer.signatures >= (signer.has_seat ? 1 : kSignaturesPerTable)) {
+            signer.signatures = 0;
+            ++entry;
+        } else {
+            free_seats_ += signer.has_seat ? 1U : 0U;
+            entry = signers_.erase(entry);
+        }
+    }
+    signatures_ = 0;
+}
+
+void FrequentSigners::build_table(const PublicKey& key) {
     // Other threads go on checking while this one builds.
     auto table = maker_(key);
     const std::lock_guard lock(mutex_);

@@ -1,4 +1,4 @@
-// TableAlarm: remembers that an Ed25519 table answered wrongly, after which none is used (D15).
+// TableAlarm: remembers that a signature table answered wrongly, after which none is used (D15).
 //
 // Nothing lowers it again. Thread-safe.
 #pragma once

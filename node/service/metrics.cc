@@ -117,7 +117,7 @@ void add_full_check(Sheet& sheet, const FullCheck& check) {
 }
 
 void add_health(Sheet& sheet, const NodeHealth& health) {
-    sheet.gauge("sanquan_signature_tables_in_use", "1 while frequent signers get Ed25519 tables.",
+    sheet.gauge("sanquan_signature_tables_in_use", "1 while frequent signers get tables.",
                 health.signature_tables ? 1 : 0);
     sheet.gauge("sanquan_signature_table_alarm", "1 after a signature table was found wrong.",
                 health.table_alarm.empty() ? 0 : 1);

@@ -2,13 +2,13 @@
 
 #include <string>
 
-#include "ledger/crypto/ed25519_self_test.h"
+#include "ledger/crypto/self_test.h"
 #include "node/base/log.h"
 
 namespace sanquan::node {
 
 Result<TableAlarm*> choose_signature_tables(const NodeConfig& config) {
-    SANQUAN_TRY(self_test_ed25519_library());
+    SANQUAN_TRY(self_test_signature_library());
     // SECURITY: an audit node must not confirm the validators' verdicts with the same arithmetic.
     if (config.role != NodeRole::kValidator || !config.signatures.tables) {
         return static_cast<TableAlarm*>(nullptr);
@@ -20,7 +20,7 @@ Result<TableAlarm*> choose_signature_tables(const NodeConfig& config) {
               "the node goes on with the library alone; set signatures.tables = false in "
               "node.toml, and see docs/operating/monitor.md"}});
     });
-    if (const Status tested = self_test_ed25519_tables(); !tested) {
+    if (const Status tested = self_test_signature_tables(); !tested) {
         alarm.raise(tested.error().context);
     }
     return &alarm;

@@ -127,8 +127,8 @@ void bench_signatures(const CryptoSettings& settings) {
 }
 
 // The signatures differ, because a single one would keep its few table entries in the cache.
-void bench_frequent_signer(const CryptoSettings& settings) {
-    const SigningKey key = SigningKey::generate();
+void bench_frequent_signer(const CryptoSettings& settings, KeyAlgorithm algorithm) {
+    const SigningKey key = SigningKey::generate(algorithm);
     TableAlarm alarm;
     FrequentSigners signers(alarm);
     std::vector<Bytes> messages;
@@ -143,10 +143,11 @@ void bench_frequent_signer(const CryptoSettings& settings) {
         SANQUAN_ASSERT(
             signers.verify(key.public_key(), messages[next], signatures[next]).has_value());
     };
-    while (!signers.table_of(key.public_key().bytes)) {
+    while (!signers.table_of(key.public_key())) {
         check();
     }
-    print_figure({"ed25519 verify, frequent signer", rate(settings.seconds, check), "1/s", 0, ""},
+    print_figure({std::string(name(algorithm)) + " verify, frequent signer",
+                  rate(settings.seconds, check), "1/s", 0, ""},
                  settings.json);
 }
 
@@ -230,7 +231,8 @@ int run(int argc, char** argv) {
         }
     }
     bench_signatures(settings);
-    bench_frequent_signer(settings);
+    bench_frequent_signer(settings, KeyAlgorithm::kEd25519);
+    bench_frequent_signer(settings, KeyAlgorithm::kSm2);
     bench_memory(settings);
     bench_hashes(settings);
     bench_proofs(settings);

@@ -66,6 +66,24 @@ def wrong_tables(bin_dir: pathlib.Path) -> None:
         expect(f"verify-data does without tables: {checked}", checked.returncode == 0)
 
 
+def wrong_sm2_tables(bin_dir: pathlib.Path) -> None:
+    """A wrong SM2 table refuses nobody either, and the self-test finds it at the next start."""
+    with Network(bin_dir, flags=("--suite", "sm")) as network:
+        [validator] = network.validators
+        fault = network.root / "wrong"
+        spoiled = {"LD_PRELOAD": network.library("wrong_arithmetic"), "WRONG_SM2_WHILE": str(fault)}
+        network.start(env=spoiled)
+        expect_tables(validator, in_use=True)
+        fault.touch()
+        network.submit(10, connections=1)
+        expect_tables(validator, in_use=False, alarm="refused a signature that the library accepts")
+
+        validator.stop()
+        network.start(env=spoiled)
+        expect_tables(validator, in_use=False, alarm="a table refused the example of GM/T 0003.5")
+        network.submit(1)
+
+
 def late_address(bin_dir: pathlib.Path) -> None:
     """A node waits for each address that its machine lacks, says so, and starts when the last has come."""
     if subprocess.run(["unshare", "-Urn", "true"], check=False, capture_output=True).returncode != 0:
@@ -99,4 +117,4 @@ def late_address(bin_dir: pathlib.Path) -> None:
         expect("it listened on both addresses, and stops in order", node.stop() == 0)
 
 
-CASES = [wrong_tables, late_address]
+CASES = [wrong_tables, wrong_sm2_tables, late_address]

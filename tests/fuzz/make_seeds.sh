@@ -236,6 +236,18 @@ raw ed25519_table/key_off_the_curve "\\x02$(octets 00 31)$base_point\\x01$(octet
 raw ed25519_table/key_not_canonical "\\xf0$(octets ff 30)\\x7f$base_point\\x01$(octets 00 31)"
 raw ed25519_table/cut_signature "$base_point$base_point"
 
+# Key, length of the signature, signature and message (tests/fuzz/sm2_table_fuzz.cc)
+sm2_seed() { raw "sm2_table/$1" "$(printf '%s%02x%s' "$2" $((${#3} / 2)) "$3" | sed 's/../\\x&/g')message digest"; }
+sm2_key=0409f9df311e5421a150dd7d161e4bc5c672179fad1833fc076bb08ff356f35020
+sm2_key+=ccea490ce26775a52dc6ea718cc1aa600aed05fbf35e084a6632f6072da9ad13
+sm2_r=022100f5a03b0648d2c4630eeac513e1bb81a15944da3827d5b74143ac7eaceee720b3
+sm2_s=022100b1b6aa29df212fd8763182bc0d421ca1bb9038fd1f7f42d4840b69c485bbc1aa
+sm2_seed valid "$sm2_key" "3046$sm2_r$sm2_s"
+sm2_seed long_length "$sm2_key" "308146$sm2_r$sm2_s"
+sm2_seed trailing_byte "$sm2_key" "3046$sm2_r${sm2_s}00"
+sm2_seed s_is_zero "$sm2_key" "3026${sm2_r}020100"
+sm2_seed key_off_the_curve "${sm2_key%3}4" "3046$sm2_r$sm2_s"
+
 # Moves of three bytes (tests/fuzz/step_fuzz.cc): 2 tick, 1 deliver all, 3 work, 5 cut, 6 crash, 7 restart, 11 and on the villain
 rounds=$(printf '\\x03\\x00\\x00\\x01\\x00\\x00\\x02\\x00\\x05\\x02\\x01\\x05\\x02\\x02\\x05\\x02\\x03\\x05\\x01\\x00\\x00%.0s' {1..6})
 raw step/quiet "\\x00$rounds"

@@ -1,4 +1,4 @@
-// Known answers for Ed25519, against a faulty compiler, library or machine (D15).
+// Known answers for Ed25519 and SM2, against a faulty compiler, library or machine (D15).
 //
 // Each test takes a few milliseconds. Any thread may call them.
 #pragma once
@@ -9,7 +9,7 @@
 namespace sanquan {
 
 // kSelfTestFailed names the first wrong answer.
-Status self_test_ed25519_library();
-Status self_test_ed25519_tables(TableMaker maker = make_table);
+Status self_test_signature_library();
+Status self_test_signature_tables(TableMaker maker = make_table);
 
 }  // namespace sanquan
