@@ -30,12 +30,21 @@ BignumPtr make_zero() {
     return zero;
 }
 
+// OpenSSL takes a lone scalar for a secret and ignores the multiples, unless the cofactor is zero,
+// which means unknown. Its setter would replace a zero by a guess, so this clears the number itself.
+// A dummy second term would work too, but costs an inversion in each product.
+void precompute_for_public_scalars(EC_GROUP* group) {
+    SANQUAN_ASSERT(EC_GROUP_precompute_mult(group, nullptr) == 1);
+    BN_zero(const_cast<BIGNUM*>(EC_GROUP_get0_cofactor(group)));
+}
+
 // The curve, with the multiples of its base point. Never freed, because a worker may still check a
 // signature while the process exits.
 const EC_GROUP* sm2_group() {
     static const EC_GROUP* const group = [] {
         EC_GROUP* made = EC_GROUP_new_by_curve_name(NID_sm2);
-        SANQUAN_ASSERT(made != nullptr && EC_GROUP_precompute_mult(made, nullptr) == 1);
+        SANQUAN_ASSERT(made != nullptr);
+        precompute_for_public_scalars(made);
         return made;
     }();
     return group;
@@ -51,7 +60,7 @@ EcGroupPtr group_generated_by(ByteView key) {
                    1);
     SANQUAN_ASSERT(EC_GROUP_set_generator(group.get(), point.get(), EC_GROUP_get0_order(curve),
                                           BN_value_one()) == 1);
-    SANQUAN_ASSERT(EC_GROUP_precompute_mult(group.get(), nullptr) == 1);
+    precompute_for_public_scalars(group.get());
     return group;
 }
 
@@ -97,13 +106,14 @@ bool is_in_range(const BIGNUM* value, const BIGNUM* order) {
     return BN_cmp(value, BN_value_one()) >= 0 && BN_cmp(value, order) < 0;
 }
 
-// OpenSSL takes a lone scalar for a secret, and then ignores the multiples. So this adds a second
-// term, which is zero.
+// Null if OpenSSL declines. The table then refuses, which leaves the verdict to the library.
 EcPointPtr times_generator(const EC_GROUP* group, const BIGNUM* scalar, BN_CTX* scratch) {
     EcPointPtr product(EC_POINT_new(group));
     SANQUAN_ASSERT(product != nullptr);
-    SANQUAN_ASSERT(EC_POINT_mul(group, product.get(), scalar, EC_GROUP_get0_generator(group),
-                                make_zero().get(), scratch) == 1);
+    if (EC_POINT_mul(group, product.get(), scalar, nullptr, nullptr, scratch) != 1) {
+        ERR_clear_error();
+        return nullptr;
+    }
     return product;
 }
 
@@ -157,6 +167,9 @@ bool Sm2Table::verify_digest(const Digest& digest, ByteView signature) const {
     // (x, y) = s*G + t*P, and r must be e + x modulo the order.
     const EcPointPtr sum = times_generator(curve, s, scratch);
     const EcPointPtr of_key = times_generator(prepared_->group.get(), t.get(), scratch);
+    if (!sum || !of_key) {
+        return false;
+    }
     SANQUAN_ASSERT(EC_POINT_add(curve, sum.get(), sum.get(), of_key.get(), scratch) == 1);
     if (EC_POINT_is_at_infinity(curve, sum.get()) == 1) {
         return false;
