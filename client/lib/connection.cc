@@ -17,6 +17,7 @@
 #include <chrono>
 #include <fstream>
 #include <mutex>
+#include <sstream>
 #include <thread>
 
 #include "client/lib/host_port.h"
@@ -326,18 +327,38 @@ awaitable<Status> Connection::shake_hands() {
 }
 
 awaitable<Result<HttpResponse>> Connection::exchange(Request request, Deadline deadline) {
-    const auto allowed = deadline - std::chrono::steady_clock::now();
     beast::get_lowest_layer(*stream_).expires_at(deadline);
     auto [write_error, written] = co_await http::async_write(*stream_, request, kWait);
     if (write_error) {
         close();
         co_return tl::unexpected(network_error(node_, write_error, "sending"));
     }
+    co_return co_await receive(deadline, request.method() == http::verb::head);
+}
+
+awaitable<Status> Connection::send_all(std::vector<Request> requests, Deadline deadline) {
+    std::ostringstream text;
+    for (const Request& request : requests) {
+        text << request;
+    }
+    const std::string bytes = text.str();
+    beast::get_lowest_layer(*stream_).expires_at(deadline);
+    auto [error, written] = co_await asio::async_write(*stream_, asio::buffer(bytes), kWait);
+    if (error) {
+        close();
+        co_return tl::unexpected(network_error(node_, error, "sending"));
+    }
+    co_return Status();
+}
+
+awaitable<Result<HttpResponse>> Connection::receive(Deadline deadline, bool is_head) {
+    const auto allowed = deadline - std::chrono::steady_clock::now();
+    beast::get_lowest_layer(*stream_).expires_at(deadline);
     buffer_.reserve(kTlsRecordBytes);  // Beast would otherwise read 512 bytes at a time
     http::response_parser<http::string_body> parser;
     parser.body_limit(kAnswerBytesMax);
     parser.header_limit(kHeaderBytesMax);
-    parser.skip(request.method() == http::verb::head);
+    parser.skip(is_head);
     parser.eager(true);
     for (std::size_t credited_bytes = 0; !parser.is_done();) {
         auto [read_error, size] = co_await http::async_read_some(*stream_, buffer_, parser, kWait);

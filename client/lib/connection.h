@@ -1,5 +1,4 @@
-// One TLS 1.3 connection to a node, as coroutines; shared by HttpClient and BulkSubmitter, not for
-// others.
+// One TLS 1.3 connection to a node, as coroutines; only HttpClient, NodeLines and BulkSubmitter use it.
 //
 // Belongs to one io_context that one thread runs.
 #pragma once
@@ -53,6 +52,9 @@ class Connection {
     // Sends and reads one answer; the connection is closed afterwards if either side asked for it.
     // The deadline moves on while the answer keeps arriving.
     boost::asio::awaitable<Result<HttpResponse>> exchange(Request request, Deadline deadline);
+    // Sends the requests in one piece. The caller must then receive() every answer, or close. A failure of either closes.
+    boost::asio::awaitable<Status> send_all(std::vector<Request> requests, Deadline deadline);
+    boost::asio::awaitable<Result<HttpResponse>> receive(Deadline deadline, bool is_head = false);
     [[nodiscard]] bool is_open() const { return stream_ != nullptr; }
     void close();
 

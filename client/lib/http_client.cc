@@ -14,6 +14,7 @@
 #include <optional>
 
 #include "client/lib/connection.h"
+#include "client/lib/node_lines.h"
 #include "client/lib/request_observer.h"
 #include "client/lib/submit_doubt.h"
 
@@ -33,7 +34,7 @@ Connection::Deadline after(std::chrono::milliseconds timeout) {
     return std::chrono::steady_clock::now() + timeout;
 }
 
-// Runs one coroutine to its end on `context`.
+// Runs one coroutine to its end on `context`, which may have other work that lasts longer.
 template <typename T>
 T run(asio::io_context& context, awaitable<T> task) {
     std::optional<T> result;
@@ -49,7 +50,9 @@ T run(asio::io_context& context, awaitable<T> task) {
             result = std::move(value);
         }
     });
-    context.run();
+    while (!result && context.run_one() > 0) {
+    }
+    context.poll();  // releases what the coroutine has cancelled
     return std::move(*result);
 }
 
@@ -59,13 +62,19 @@ struct HttpClient::State {
     explicit State(NodeAddress address) : node(std::move(address)) {}
     NodeAddress node;
     asio::io_context context{1};
-    std::unique_ptr<Connection> connection;
+    std::unique_ptr<Connection> own_connection;
+    Connection* connection = nullptr;  // of the request under way
 
-    Status prepare() {
-        if (connection == nullptr) {
-            SANQUAN_TRY_ASSIGN(auto trust, make_server_trust(node));
-            connection = std::make_unique<Connection>(context, node, std::move(trust));
+    Status prepare(NodeLines* shared = nullptr) {
+        if (shared != nullptr) {
+            SANQUAN_TRY_ASSIGN(connection, shared->idle_connection(node));
+            return {};
         }
+        if (own_connection == nullptr) {
+            SANQUAN_TRY_ASSIGN(auto trust, make_server_trust(node));
+            own_connection = std::make_unique<Connection>(context, node, std::move(trust));
+        }
+        connection = own_connection.get();
         return {};
     }
 
@@ -179,9 +188,17 @@ Result<HttpResponse> HttpClient::request(const HttpRequest& request,
                                          std::chrono::milliseconds connect_timeout) {
     const RequestObserver observer = request_observer();
     const auto observed = observer == nullptr ? nullptr : observer(node(), request);
-    SANQUAN_TRY(state_->prepare());
+    NodeLines* shared = NodeLines::of_thread();
+    if (shared != nullptr) {
+        if (request.method != "GET") {
+            shared->forget_answers();
+        } else if (auto early = shared->take_answer(node(), request)) {
+            return *std::move(early);
+        }
+    }
+    SANQUAN_TRY(state_->prepare(shared));
     const auto send = is_submission(request) ? &State::submit : &State::exchange;
-    return run(state_->context,
+    return run(shared != nullptr ? shared->context() : state_->context,
                (*state_.*send)(state_->connection->make(request), after(timeout), connect_timeout));
 }
 

@@ -9,6 +9,7 @@
 #include "client/lib/lagging_nodes.h"
 #include "client/lib/ledger_position.h"
 #include "client/lib/lost_history.h"
+#include "client/lib/node_lines.h"
 #include "client/lib/submit_doubt.h"
 #include "ledger/base/number.h"
 #include "ledger/codec/strict_json.h"
@@ -58,6 +59,36 @@ std::optional<TimeMs> load_block_time(HttpClient& node, std::chrono::millisecond
     TimeMs time;
     const auto parsed = std::from_chars(digits.data(), digits.data() + digits.size(), time.value);
     return parsed.ec == std::errc() ? std::optional(time) : std::nullopt;
+}
+
+// Sends `request`, which is signed, together with the reads that its thread expects (shared_connections.h).
+void ask_with_expected(const HttpClient& reader, const std::vector<HttpClient>& nodes,
+                       const HttpRequest& request, std::chrono::milliseconds timeout,
+                       const std::function<Status(HttpRequest&)>& sign) {
+    NodeLines* lines = NodeLines::of_thread();
+    const auto expected =
+        lines != nullptr && request.method == "GET" ? lines->take_expected() : std::nullopt;
+    if (!expected) {
+        return;
+    }
+    std::vector<HttpRequest> requests{request};
+    for (const std::string& target : expected->targets) {
+        requests.emplace_back().target = target;
+        if (!sign(requests.back())) {
+            return;
+        }
+    }
+    if (expected->needs_ledger_time && &reader == nodes.data()) {
+        requests.emplace_back().target = "/v1/status";
+    }
+    lines->forget_answers();
+    lines->ask_early(reader.node(), requests, timeout);
+    requests.resize(expected->other_nodes == OtherNodes::kAsk ? 1 : 0);
+    for (const HttpClient& other : nodes) {
+        if (&other != &reader && expected->other_nodes != OtherNodes::kLeave) {
+            lines->ask_early(other.node(), requests, timeout);
+        }
+    }
 }
 
 }  // namespace
@@ -200,6 +231,10 @@ Result<HttpResponse> LedgerClient::send(HttpRequest request, std::chrono::millis
     SANQUAN_TRY(sign(copy));
     // A status is about the node itself.
     const bool is_behind = request.target != "/v1/status" && is_first_reader_behind();
+    if (key_ != nullptr && !is_behind) {
+        ask_with_expected(*first_reader_, nodes_, copy, timeout,
+                          [this](HttpRequest& one) { return sign(one); });
+    }
     auto first =
         is_behind ? fail(Code::kNodeBehind) : ask_unless_behind(*first_reader_, copy, timeout);
     if (first && first->status != 404 && first->status != 503 && !lacks_history(*first)) {
@@ -221,6 +256,10 @@ Result<HttpResponse> LedgerClient::send_to_any(HttpRequest request,
         return fail(Code::kBadProfile, "the profile lists no nodes");
     }
     SANQUAN_TRY(sign(request));
+    if (key_ != nullptr) {
+        ask_with_expected(nodes_[current_], nodes_, request, timeout,
+                          [this](HttpRequest& one) { return sign(one); });
+    }
     const auto deadline = std::chrono::steady_clock::now() + timeout;
     Result<HttpResponse> response = fail(Code::kUnreachable);
     std::optional<HttpResponse> unknown;

@@ -9,6 +9,7 @@
 
 #include "client/lib/call_protocol.h"
 #include "client/lib/host_port.h"
+#include "client/lib/ledger_client.h"
 #include "ledger/base/ids.h"
 
 namespace sanquan::trade {
@@ -20,6 +21,8 @@ constexpr std::size_t kProblemBytesMax = 16U << 10U;
 constexpr std::size_t kReceiveBufferBytes = 256U << 10U;
 // The seller's service has kCallTimeout, and the first byte must still travel.
 constexpr std::chrono::milliseconds kAnswerWait = client::kCallTimeout + std::chrono::seconds(10);
+// A firewall may forget an idle connection in silence, and a download on it would use up the buyer's patience.
+constexpr std::chrono::seconds kTransferIdleMax{5};
 
 }  // namespace
 
@@ -103,7 +106,7 @@ class PinnedLink final : public SellerLink {
                                           const TransferHooks& hooks) override {
         SANQUAN_TRY_ASSIGN(CurlRequest aimed, aim_at(service, request));
         aimed.receive_buffer_bytes = kReceiveBufferBytes;
-        Curl curl;
+        Curl curl = take_transfer_connection();
         client::HttpResponse response;
         bool is_success = false;
         const HeaderOf header = [&](std::string_view name) { return curl.header(name); };
@@ -119,6 +122,15 @@ class PinnedLink final : public SellerLink {
         steps.on_tick = hooks.on_tick;
         steps.reword = [&](const Error& failure) { return seller_failure(service, failure); };
         SANQUAN_TRY_ASSIGN(response.status, curl.perform(aimed, steps));
+        // libcurl repeats a request when a kept connection breaks, but a service accepts each signature only once.
+        if (curl.sendings() > 1 && client::problem_error(response).code == Code::kRequestReplayed) {
+            return fail(Code::kSellerUnreachable, service.address + ": the connection broke");
+        }
+        if (is_success) {
+            const std::scoped_lock lock(mutex_);
+            last_transfer_ = std::move(curl);
+            last_transfer_end_ = std::chrono::steady_clock::now();
+        }
         return response;
     }
 
@@ -143,6 +155,15 @@ class PinnedLink final : public SellerLink {
     }
 
   private:
+    // SECURITY: libcurl uses a kept connection only for the same address and the same pin.
+    Curl take_transfer_connection() {
+        const std::scoped_lock lock(mutex_);
+        auto kept = std::exchange(last_transfer_, std::nullopt);
+        const bool is_fresh =
+            std::chrono::steady_clock::now() - last_transfer_end_ < kTransferIdleMax;
+        return kept && is_fresh ? *std::move(kept) : Curl();
+    }
+
     Curl take_connection() {
         const std::scoped_lock lock(mutex_);
         if (idle_.empty()) {
@@ -155,6 +176,8 @@ class PinnedLink final : public SellerLink {
 
     std::mutex mutex_;
     std::vector<Curl> idle_;
+    std::optional<Curl> last_transfer_;
+    std::chrono::steady_clock::time_point last_transfer_end_;
 };
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "client/cli/proofs/trade_proof.h"
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/confirm.h"
+#include "client/lib/shared_connections.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/buy/purchase.h"
@@ -166,6 +167,7 @@ void add_buy(Subcommand& app, Context& context) {
     });
     add_order_flags(*command, context, *flags);
     on_call(command, context, [&context, flags] {
+        const client::SharedConnections connections;
         return run_as_buyer(context, *flags,
                             [&](trade::Buyer& buyer) { return run_buy(context, *flags, buyer); });
     });

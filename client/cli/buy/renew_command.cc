@@ -13,6 +13,7 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/shell/confirm.h"
 #include "client/lib/download_request.h"
+#include "client/lib/shared_connections.h"
 #include "client/support/open_file.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -175,6 +176,7 @@ void add_renew(Subcommand& app, Context& context) {
                     "将交付的文件保存到此处，或存入此版次目录"));
     add_order_flags(*command, context, *flags);
     on_call(command, context, [&context, flags] {
+        const client::SharedConnections connections;
         return run_as_buyer(context, *flags,
                             [&](trade::Buyer& buyer) { return run_renew(context, *flags, buyer); });
     });

@@ -14,6 +14,7 @@
 #include "client/trade/buy/agreed_price.h"
 #include "client/trade/buy/edition_folder.h"
 #include "client/trade/buy/holding.h"
+#include "client/trade/buy/next_reads.h"
 #include "client/trade/buy/ordered_editions.h"
 #include "client/trade/buy/quote.h"
 #include "client/trade/buy/voucher_file.h"
@@ -152,13 +153,16 @@ class Purchase {
     }
 
     Result<Order> obtain_order() {
+        expect_listing_reads(options_);
         SANQUAN_TRY(load_file_offer(options_.listing));
         SANQUAN_TRY(choose_reference());
         SANQUAN_TRY(open_output());
+        expect_quote_reads(session_, offer_);
         SANQUAN_TRY_ASSIGN(std::string id, find_order(buyer_, reference()));
         if (id.empty()) {
             SANQUAN_TRY_ASSIGN(id, order_anew());
         }
+        expect_download_reads(offer_);
         SANQUAN_TRY_ASSIGN(Order order, load_order(buyer_, id));
         // The seller may have listed the asset anew since the order was placed.
         if (order.record.listing() != offer_.id) {
@@ -256,6 +260,7 @@ class Purchase {
         SANQUAN_TRY(options_.accept_anyway ? Status() : check_as_described());
         // The operations stand alone, because an objection may hold the price back although the delivery is accepted.
         if (status() != wire::SETTLED) {
+            expect_voucher_read(order_);
             SANQUAN_TRY(advance_order(buyer_, order_, settling_operations(order_), wire::SETTLED));
         }
         return keep_voucher();
