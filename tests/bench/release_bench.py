@@ -2,11 +2,12 @@
 """Compares a build with a release in alternating pairs of runs, and prints medians, ranges and goals.
 
 Each side gets new networks under its newest rules. This build's client drives both, with the same operations.
-A pair takes about four minutes.
+A pair takes about four minutes. --brief measures only licences, batches and light load, on one small network.
 """
 
 import argparse
 import dataclasses
+import os
 import pathlib
 from statistics import median
 
@@ -21,7 +22,7 @@ EXECUTOR = "market_executor_us"
 # The ratios that a build should reach against a release. Where none is named, it should be no slower.
 GOALS = {"dc14a9b": {MARKET: 2, LICENCES: 2, BOTH_SIGNED: 2, UNBUNDLED: 1.5, BATCHES: 1.5},
          "0985a185": {MARKET: 1.3, UNBUNDLED: 1.25, BATCHES: 1.3, EXECUTOR: 0.5},
-         "83ee3b56": {MARKET: 0.95, LICENCES: 0.95}}
+         "83ee3b56": {MARKET: 0.95}}
 CHARTED = {MARKET: "a trade in the market", UNBUNDLED: "a single sale", BATCHES: "a sale in a batch"}
 # For each network: its options, and the options of each benchmark on it.
 NETWORKS = (
@@ -29,6 +30,10 @@ NETWORKS = (
     (ALL_RULES, ("--phases both-signed --parties 2048 --assets 2048 --batches 1",)),
     (STRICT, ("--phases market,licences --transactions 6000 --parties 2000 --assets 2000 --seconds {seconds}",)),
 )
+BRIEF = ((ALL_RULES, (("--phases latency,batches,licences --light 40 --light-rate 60 --batches 100 --assets 1200 "
+                       "--transactions 1600 --connections 64"),)),)
+# OpenSSL then ignores bit 29 of CPUID leaf 7, which announces the SHA instructions of x86.
+WITHOUT_SHA = {"OPENSSL_ia32cap": ":~0x20000000"}
 TRIAL = "--transactions 20 --batches 2 --assets 256 --light 3 --parties 4 --seconds 1"
 
 
@@ -50,12 +55,12 @@ class Figure:
 def figures_of(pairs, release):
     def figure(name, key, *, has_goal=False, is_delay=False):
         goal = GOALS.get(release, {}).get(key, 1) if has_goal else 0
-        return Figure(name, [old[key] for old, _ in pairs], [new[key] for _, new in pairs], goal, is_delay)
+        return Figure(name, [old.get(key) for old, _ in pairs], [new.get(key) for _, new in pairs], goal, is_delay)
 
     rates = (("market trades/s", MARKET), ("licences/s in four transactions", LICENCES),
              ("sales/s among 2,048 parties", BOTH_SIGNED), ("sales/s, one request each", UNBUNDLED),
-             ("sales/s in batches, with journal", BATCHES))
-    return [
+             ("sales/s in batches", BATCHES))
+    figures = [
         *(figure(name, key, has_goal=True) for name, key in rates),
         figure("µs of the executor's thread for a market trade", EXECUTOR, has_goal=True, is_delay=True),
         figure("final at light load, p50, ms", "finality_ms_p50", has_goal=True, is_delay=True),
@@ -63,12 +68,13 @@ def figures_of(pairs, release):
         *(figure("processor µs for each of: " + name, key + "_processor_us") for name, key in rates),
         figure("V, signature checks/s per core", "signature_verifications_per_second_per_core"),
     ]
+    return [one for one in figures if None not in one.new]
 
 
 def measure(label, programs, options):
     note(label)
     found = {}
-    for flags, workloads in NETWORKS:
+    for flags, workloads in BRIEF if options.brief else NETWORKS:
         with running(programs, flags=flags) as network:
             for workload in workloads:
                 words = workload.format(seconds=options.seconds).split()
@@ -77,9 +83,10 @@ def measure(label, programs, options):
                                sample=sampler)
                 found |= answer | {("threads", key): sampler.costs(answer, key)[1] for key in CHARTED if key in answer}
     # LevelDB's thread has the name of the thread that started it, so only the busiest of this name counts.
-    found[EXECUTOR] = max((seconds * 1e6 for seconds, name in found["threads", MARKET] if name == "executor"), default=1)
+    if MARKET in found:
+        found[EXECUTOR] = max((seconds * 1e6 for seconds, name in found["threads", MARKET] if name == "executor"), default=1)
     note("  " + ", ".join(f"{key} {number(found[key])}" for key in (
-        MARKET, LICENCES, BOTH_SIGNED, UNBUNDLED, BATCHES, EXECUTOR, "finality_ms_p50", "finality_ms_p99")))
+        MARKET, LICENCES, BOTH_SIGNED, UNBUNDLED, BATCHES, EXECUTOR, "finality_ms_p50", "finality_ms_p99") if key in found))
     return found
 
 
@@ -97,7 +104,10 @@ def main():
     parser.add_argument("programs", type=pathlib.Path, help="folder of sanquan and sanquan-node, built with the preset ci")
     parser.add_argument("--pairs", type=int, choices=range(1, 100), default=5, metavar="N", help="pairs of runs (default 5)")
     parser.add_argument("--seconds", type=int, default=10, help="how long each market lasts (default 10)")
-    parser.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="also draw this build's threads into this SVG file")
+    parser.add_argument("--without-sha", action="store_true", help="hash as an x86 processor without SHA instructions does")
+    extent = parser.add_mutually_exclusive_group()
+    extent.add_argument("--brief", action="store_true", help="run short loads, whose clock does not wait for the journal")
+    extent.add_argument("--chart", type=pathlib.Path, metavar="FILE", help="also draw this build's threads into this SVG file")
     parser.add_argument("--trial", action="store_true", help="use tiny sizes, to try the script; the figures mean nothing")
     add_release_options(parser)
     options = parser.parse_args()
@@ -107,6 +117,8 @@ def main():
     if release == FIRST_RELEASE:
         parser.error(f"{release} has no journal and cannot carry these loads; leave out --release")
     sides = [(release, released_programs(options)), ("this build", options.programs)]
+    if options.without_sha:
+        os.environ.update(WITHOUT_SHA)
     pairs = []
     for count in range(1, options.pairs + 1):
         found = {name: measure(f"Pair {count} of {options.pairs}: {name}", programs, options) for name, programs in sides}
