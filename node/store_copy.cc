@@ -66,6 +66,7 @@ Status copy_missing_files(Env& env, const fs::path& from, const fs::path& to,
 
 bool is_loss_note(std::string_view name) { return name.ends_with(".lost"); }
 bool is_log_file(std::string_view name) { return name.ends_with(".log"); }
+bool is_group_mark(std::string_view name) { return GroupMark::parse(name).has_value(); }
 bool is_checkpoint_file(std::string_view name) { return name.ends_with(".ckpt"); }
 
 // Not the witnesses: they may confirm more than the copy of their log holds.
@@ -124,6 +125,8 @@ Result<Height> copy_stores(const fs::path& from, const fs::path& to) {
     SANQUAN_TRY(copy_missing_files(env, from / "state", state, is_checkpoint_file));
     SANQUAN_TRY(copy_database(env, from / "blocks", to / "blocks"));
     SANQUAN_TRY(copy_missing_files(env, from / "state", state, is_log_file));
+    // The node may have lost power in the middle of a group. The cut below removes the marks again.
+    SANQUAN_TRY(copy_missing_files(env, from / "state", state, is_group_mark));
 
     SANQUAN_TRY_ASSIGN(auto kv, open_salvaging_leveldb(to / "blocks"));
     SANQUAN_TRY_ASSIGN(const auto blocks, BlockStore::open_recorded(std::move(kv)));

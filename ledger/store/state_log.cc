@@ -1,6 +1,7 @@
 #include "ledger/store/state_log.h"
 
 #include <algorithm>
+#include <utility>
 
 #include "ledger/base/assert.h"
 #include "ledger/base/number.h"
@@ -15,6 +16,8 @@ constexpr std::string_view kSuffix = ".log";
 constexpr std::size_t kDigits = 20;
 // BOUND: files that stay open. History is kept for ever; what lies further back is opened when it is read.
 constexpr std::ptrdiff_t kOpenSegmentsMax = 256;
+// A group costs a second sync for its mark, so fewer records gain nothing.
+constexpr std::size_t kGroupRecordsMin = 3;
 
 std::optional<std::uint64_t> start_of(std::string_view name) {
     if (name.size() != kPrefix.size() + kDigits + kSuffix.size() || !name.starts_with(kPrefix) ||
@@ -37,6 +40,9 @@ Result<std::unique_ptr<StateLog>> StateLog::open(Env& env, std::string directory
     std::unique_ptr<StateLog> log(new StateLog(env, std::move(directory), segment_bytes));
     SANQUAN_TRY_ASSIGN(const std::vector<std::string> names, env.list(log->directory_));
     for (const std::string& name : names) {
+        if (const auto mark = GroupMark::parse(name)) {
+            log->found_marks_.push_back(*mark);
+        }
         const std::optional<std::uint64_t> start = start_of(name);
         if (!start) {
             continue;
@@ -177,7 +183,12 @@ Status StateLog::scan_segment(std::uint64_t start, std::uint64_t offset, std::ui
     while (!rest.empty()) {
         const std::uint64_t at = offset + (bytes.size() - rest.size());
         const ScannedRecord scanned = scan_record(rest, at - start, sequence, salt_);
-        if (scanned.end == RecordEnd::kTorn && is_last) {
+        const bool is_torn_group =
+            scanned.end == RecordEnd::kDamaged &&
+            std::ranges::any_of(found_marks_,
+                                [&](const GroupMark& mark) { return mark.excuses(at, end()); }) &&
+            has_unwritten_sector(rest, at - start);
+        if ((scanned.end == RecordEnd::kTorn || is_torn_group) && is_last) {
             return on_torn == OnTorn::kCut ? truncate(at) : Status{};
         }
         if (scanned.end != RecordEnd::kRecord) {
@@ -204,7 +215,21 @@ Status StateLog::begin_at(std::uint64_t offset) {
     return begin_segment(offset);
 }
 
-Status StateLog::append(ByteView record) {
+Status StateLog::remove_found_marks() {
+    if (found_marks_.empty()) {
+        return {};
+    }
+    for (const GroupMark& mark : std::exchange(found_marks_, {})) {
+        SANQUAN_TRY(env_.remove_file(directory_ + "/" + mark.file_name()));
+    }
+    return env_.sync_directory(directory_);
+}
+
+Status StateLog::open_tail() {
+    if (!found_marks_.empty()) {
+        // ORDER: a process that was killed may have left its group whole but not durable. The cut syncs it.
+        SANQUAN_TRY(segments_.empty() ? remove_found_marks() : truncate(end()));
+    }
     if (segments_.empty() || segments_.rbegin()->second.bytes >= segment_bytes_) {
         SANQUAN_TRY(begin_segment(end()));
     } else if (tail_ == nullptr) {
@@ -215,11 +240,58 @@ Status StateLog::append(ByteView record) {
     if (salt_ == kNoSalt) {
         salt_ = draw_salt();
     }
-    SANQUAN_TRY(tail_->append(salted_header(record, salt_)));
-    SANQUAN_TRY(tail_->append(record.substr(kRecordHeaderBytes)));
+    return {};
+}
+
+Status StateLog::append_all(std::span<const ByteView> records) {
+    while (!records.empty()) {
+        SANQUAN_TRY(open_tail());
+        // Segments end at the same records, however those were grouped.
+        const std::uint64_t filled = segments_.rbegin()->second.bytes;
+        std::uint64_t bytes = 0;
+        std::size_t count = 0;
+        while (count < records.size() && filled + bytes < segment_bytes_) {
+            bytes += records[count++].size();
+        }
+        count = count < kGroupRecordsMin ? 1 : count;
+        SANQUAN_TRY(count == 1 ? write_and_sync(records.first(1))
+                               : write_group(records.first(count), bytes));
+        records = records.subspan(count);
+    }
+    return {};
+}
+
+Status StateLog::write_group(std::span<const ByteView> records, std::uint64_t bytes) {
+    const std::string mark = directory_ + "/" + GroupMark{end(), end() + bytes}.file_name();
+    SANQUAN_TRY(env_.open_append(mark));
+    // ORDER: the mark is durable before any byte of its group can reach the disk.
+    SANQUAN_TRY(env_.sync_directory(directory_));
+    SANQUAN_TRY(write_and_sync(records));
+    // This needs no sync: a mark that comes back excuses nothing once the log has grown.
+    return env_.remove_file(mark);
+}
+
+Status StateLog::write_and_sync(std::span<const ByteView> records) {
+    // The small records of a group share one system call. Others are not worth a copy.
+    constexpr std::size_t kCopiedBytesMax = 16U << 10U;
+    Bytes pending;
+    std::uint64_t bytes = 0;
+    for (const ByteView record : records) {
+        bytes += record.size();
+        pending += salted_header(record, salt_);
+        if (records.size() > 1 && record.size() <= kCopiedBytesMax) {
+            pending += record.substr(kRecordHeaderBytes);
+        } else {
+            SANQUAN_TRY(tail_->append(std::exchange(pending, {})));
+            SANQUAN_TRY(tail_->append(record.substr(kRecordHeaderBytes)));
+        }
+    }
+    if (!pending.empty()) {
+        SANQUAN_TRY(tail_->append(pending));
+    }
     SANQUAN_TRY(tail_->sync());
     const std::lock_guard lock(mutex_);
-    segments_.rbegin()->second.bytes += record.size();
+    segments_.rbegin()->second.bytes += bytes;
     return {};
 }
 
@@ -236,7 +308,7 @@ Status StateLog::truncate(std::uint64_t offset) {
     auto& [start, segment] = *segments_.rbegin();
     SANQUAN_TRY(env_.truncate_file(path_of(start), offset - start));
     segment.bytes = offset - start;
-    return {};
+    return remove_found_marks();
 }
 
 Status StateLog::remove_before(std::uint64_t offset) {

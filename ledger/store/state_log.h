@@ -1,4 +1,4 @@
-// StateLog: the state log's segment files, read by offset and appended a record at a time.
+// StateLog: the state log's segment files, read by offset and appended in whole records.
 //
 // A segment is named by the offset of its first byte; segments follow each other without a gap; a
 // record never spans two. The records' framing is state/record_format.h, their body
@@ -9,11 +9,14 @@
 #include <map>
 #include <memory>
 #include <mutex>
+#include <span>
 #include <string>
+#include <vector>
 
 #include "ledger/state/record_format.h"
 #include "ledger/state/state_base.h"
 #include "ledger/store/env.h"
+#include "ledger/store/group_mark.h"
 
 namespace sanquan {
 
@@ -44,7 +47,9 @@ class StateLog final : public LogBytes {
     Status begin_at(std::uint64_t offset);
     // Appends a sealed record under the log's salt and syncs; durable on return. After an error the
     // log is broken.
-    Status append(ByteView record);
+    Status append(ByteView record) { return append_all(std::span(&record, 1)); }
+    // The same for several, with two syncs for each segment that they reach. A crash may keep the first few.
+    Status append_all(std::span<const ByteView> records);
     // Cuts everything from `offset` on, durably.
     Status truncate(std::uint64_t offset);
     // Removes segments that end at or before `offset`.
@@ -63,6 +68,12 @@ class StateLog final : public LogBytes {
                         OnTorn on_torn, const Visitor& visit);
     Status begin_segment(std::uint64_t start);
     Status find_salt();
+    // Makes tail_ the segment that takes the next record.
+    Status open_tail();
+    Status write_and_sync(std::span<const ByteView> records);
+    Status write_group(std::span<const ByteView> records, std::uint64_t bytes);
+    // Only when the whole log is durable.
+    Status remove_found_marks();
 
     Env& env_;
     const std::string directory_;
@@ -71,6 +82,7 @@ class StateLog final : public LogBytes {
     std::map<std::uint64_t, Segment> segments_;  // by start
     RecordSalt salt_ = kNoSalt;                  // until a record was read or written
     std::unique_ptr<AppendFile> tail_;           // the last segment, once something was appended
+    std::vector<GroupMark> found_marks_;         // left by a crash
 };
 
 }  // namespace sanquan

@@ -4,6 +4,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <deque>
+#include <vector>
 
 #include "ledger/base/assert.h"
 #include "ledger/base/limits.h"
@@ -63,19 +64,17 @@ struct StateStore::Parts {
     std::mutex commit_mutex;  // held by whoever changes the base, and guards what follows
     std::unique_ptr<CheckpointWriter> writer;
     std::uint64_t checkpoint_offset = 0;  // log end when the last checkpoint began
+    std::size_t held_max = kHeldVersionsMax;
     bool broken = false;
 
     Status load();
+    Status commit(std::span<const VersionPtr> versions);
     Status add_last_block(ByteView body);
     void remember_tombstones(const StateDelta& delta);
     void fold_what_nobody_reads();
     Status continue_checkpoint(std::size_t appended);
     Status finish_checkpoint();
     Status continue_trim(std::size_t appended);
-    Status break_off(Error error) {
-        broken = true;
-        return tl::unexpected(std::move(error));
-    }
 };
 
 StateStore::StateStore(std::unique_ptr<Parts> parts) : parts_(std::move(parts)) {}
@@ -188,40 +187,52 @@ Result<VersionPtr> StateStore::extend(const VersionPtr& parent, Height height,
     return VersionPtr(std::make_shared<StateVersion>(std::move(delta)));
 }
 
-Status StateStore::commit(const VersionPtr& version) {
+Status StateStore::commit(const VersionPtr& version) { return commit_all(std::span(&version, 1)); }
+
+Status StateStore::commit_all(std::span<const VersionPtr> versions) {
     Parts& parts = *parts_;
     const std::lock_guard committing(parts.commit_mutex);
     if (parts.broken) {
         return fail(Code::kIo, "the state store failed before; the node must stop");
     }
-    const StateDelta& delta = version->delta();
-    SANQUAN_ASSERT(delta.base == parts.base.get() && delta.parent == parts.durable.back());
-    SANQUAN_ASSERT(delta.record_offset == parts.log->end());
-    if (Status status = parts.log->append(delta.record); !status) {
-        return parts.break_off(status.error());
+    Status status = parts.commit(versions);
+    parts.broken = !status;
+    return status;
+}
+
+Status StateStore::Parts::commit(std::span<const VersionPtr> versions) {
+    SANQUAN_ASSERT(!versions.empty());
+    std::vector<ByteView> records;
+    std::size_t appended = 0;
+    const StateVersion* parent = durable.back().get();
+    for (const VersionPtr& version : versions) {
+        const StateDelta& delta = version->delta();
+        SANQUAN_ASSERT(delta.base == base.get() && delta.parent.get() == parent);
+        SANQUAN_ASSERT(delta.record_offset == log->end() + appended);
+        records.emplace_back(delta.record);
+        appended += delta.record.size();
+        parent = version.get();
     }
-    if (parts.tombstones != nullptr) {
-        parts.remember_tombstones(delta);
-        if (Status status = parts.tombstones->write(); !status) {
-            return parts.break_off(status.error());
+    SANQUAN_TRY(log->append_all(records));
+    if (tombstones != nullptr) {
+        for (const VersionPtr& version : versions) {
+            remember_tombstones(version->delta());
+        }
+        SANQUAN_TRY(tombstones->write());
+    }
+    for (const VersionPtr& version : versions) {
+        const std::lock_guard lock(mutex);
+        durable.push_back(version);
+        roots.emplace_back(version->height(), version->root());
+        if (roots.size() > kRootsKept) {
+            roots.pop_front();
         }
     }
-    {
-        const std::lock_guard lock(parts.mutex);
-        parts.durable.push_back(version);
-        parts.roots.emplace_back(version->height(), version->root());
-        if (parts.roots.size() > kRootsKept) {
-            parts.roots.pop_front();
-        }
-    }
-    parts.fold_what_nobody_reads();
-    if (Status status = parts.continue_checkpoint(delta.record.size()); !status) {
-        return parts.break_off(status.error());
-    }
-    if (Status status = parts.continue_trim(delta.record.size()); !status) {
-        return parts.break_off(status.error());
-    }
-    return {};
+    // Otherwise one long commit would fold the version that readers have just taken as the head.
+    held_max = kHeldVersionsMax + versions.size() - 1;
+    fold_what_nobody_reads();
+    SANQUAN_TRY(continue_checkpoint(appended));
+    return continue_trim(appended);
 }
 
 Status StateStore::Parts::continue_trim(std::size_t appended) {
@@ -248,7 +259,7 @@ void StateStore::Parts::fold_what_nobody_reads() {
             // Two holders are this list and the version after it; any further one may still read
             // it.
             held = durable.front().use_count() > 2;
-            if (held && (tombstones == nullptr || durable.size() <= kHeldVersionsMax)) {
+            if (held && (tombstones == nullptr || durable.size() <= held_max)) {
                 return;
             }
             oldest = durable.front();

@@ -11,6 +11,7 @@
 
 #include <functional>
 #include <memory>
+#include <span>
 #include <string>
 
 #include "ledger/base/error.h"
@@ -56,7 +57,7 @@ class StateStore {
 
     // The durable state: the parent for extend(), and for readers. A version stays readable while
     // someone holds it (or a version above it). What is held costs memory and every read time, so
-    // that beyond kHeldVersionsMax blocks (with history) a held version is folded all the same: its
+    // that beyond kHeldVersionsMax blocks and the last commit (with history) a held version is folded all the same: its
     // values are then read from history, and whoever scans or proves asks the head anew.
     [[nodiscard]] std::shared_ptr<const StateVersion> head() const;
     [[nodiscard]] std::shared_ptr<const StateVersion> snapshot() const { return head(); }
@@ -73,6 +74,8 @@ class StateStore {
     // Makes a child of the head durable and the new head. After an error the store is broken: stop
     // the node.
     Status commit(const std::shared_ptr<const StateVersion>& version);
+    // The same for versions that follow the head and each other, which share their syncs. A crash may keep the first few.
+    Status commit_all(std::span<const std::shared_ptr<const StateVersion>> versions);
 
     // The first block after which this state can tell of the past: not 0 when it began as a snapshot or is pruned.
     [[nodiscard]] Height history_from() const;

@@ -14,9 +14,8 @@ namespace {
 
 constexpr std::uint64_t kRulesWarningEveryMs = 60'000;
 constexpr std::uint64_t kExpireEveryMs = 1'000;
-// Of a range that is caught up: executed one on the other, and stored with one synced batch. More would save little, and
-// every read looks through the blocks that are not durable yet.
-constexpr std::size_t kBlocksPerSyncMax = 16;
+// So many certified blocks share their syncs. With more, a crash could leave the state further ahead than recover() allows.
+constexpr std::size_t kBlocksPerSyncMax = limits::kUnfinalizedDepthMax;
 constexpr std::size_t kBytesPerSyncMax = 4U << 20U;
 
 FinalizedBlock stored_form(const ExecutedBlock& block, const Bytes& certificate) {
@@ -122,13 +121,14 @@ Status Executor::store(const std::vector<SharedExecution>& blocks, const Bytes& 
     const auto began = Strand::Clock::now();
     // ORDER: the state log first, then one synced batch with everything else (D6): a crash between them leaves the
     // state ahead of the blocks, which recover() undoes.
-    Status status = mark_rules(parts_, *blocks.back()->state);
+    SANQUAN_TRY(mark_rules(parts_, *blocks.back()->state));
+    std::vector<std::shared_ptr<const StateVersion>> states;
     std::vector<FinalizedBlock> stored;
-    for (auto next = blocks.begin(); next != blocks.end() && status; ++next) {
-        status = parts_.state.commit((*next)->state);
-        stored.push_back(stored_form(**next, certificate));
+    for (const SharedExecution& block : blocks) {
+        states.push_back(block->state);
+        stored.push_back(stored_form(*block, certificate));
     }
-    SANQUAN_TRY(status);
+    SANQUAN_TRY(parts_.state.commit_all(states));
     SANQUAN_TRY(parts_.blocks.append(stored));
     counters_.commit_us += static_cast<std::uint64_t>(
         std::chrono::duration_cast<std::chrono::microseconds>(Strand::Clock::now() - began)

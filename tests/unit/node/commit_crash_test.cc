@@ -111,12 +111,13 @@ struct StartedNode {
     std::unique_ptr<node::Executor> executor;
 
     // In the order of Node::open().
-    Status open(tests::VirtualDisk& disk, const Chain& chain, const node::GenesisBlock& genesis) {
+    Status open(tests::VirtualDisk& disk, const Chain& chain, const node::GenesisBlock& genesis,
+                std::uint64_t segment_bytes) {
         StateOptions options;
         options.hash = chain.hash;
-        // A segment for each record, and an index checkpoint whenever there is something new for one.
-        options.segment_bytes = 1;
+        // An index checkpoint whenever there is something new for one.
         options.checkpoint_bytes = 1;
+        options.segment_bytes = segment_bytes;
         SANQUAN_TRY_ASSIGN(options.tombstones, LoggedKv::open(disk, "/tombstones"));
         SANQUAN_TRY_ASSIGN(state, StateStore::open(disk, "/state", options));
         SANQUAN_TRY_ASSIGN(auto kv, LoggedKv::open(disk, "/blocks"));
@@ -194,6 +195,8 @@ struct Original : ExecutorBench {
 
 TEST_CASE("a crash at every step of committing blocks", "[node][executor][crash]") {
     const Loss loss = GENERATE(Loss::kNothing, Loss::kUnsynced, Loss::kTorn, Loss::kReordered);
+    // With a segment for each record, no records share a sync.
+    const std::uint64_t segment_bytes = GENERATE(1U, 1U << 20U);
     logged_errors();  // from now on the log, which tells of every crash, goes to a file
     const Original original;
     const std::vector<Range>& ranges = original.ranges;
@@ -207,14 +210,14 @@ TEST_CASE("a crash at every step of committing blocks", "[node][executor][crash]
         Height reported;
         {
             StartedNode first;
-            if (first.open(disk, chain, genesis)) {
+            if (first.open(disk, chain, genesis, segment_bytes)) {
                 reported = first.commit(ranges);
             }
         }
         INFO("step " << step << ", reported " << reported.value);
         if (!disk.power_is_off()) {
             CHECK(reported == last);
-            CHECK(step > 60);
+            CHECK(step > (segment_bytes == 1 ? 60U : 40U));
             break;
         }
         disk.restart(loss, step);
@@ -224,7 +227,7 @@ TEST_CASE("a crash at every step of committing blocks", "[node][executor][crash]
         for (std::uint64_t again = 1; started == nullptr; ++again) {
             disk.arm(again);
             started = std::make_unique<StartedNode>();
-            const Status opened = started->open(disk, chain, genesis);
+            const Status opened = started->open(disk, chain, genesis, segment_bytes);
             if (disk.power_is_off()) {
                 started.reset();
                 disk.restart(loss, step + again);

@@ -5,6 +5,7 @@
 #include <random>
 
 #include "ledger/state/record_format.h"
+#include "ledger/store/group_mark.h"
 #include "ledger/store/memory_kv_store.h"
 #include "ledger/store/state_store.h"
 #include "tests/support/catch.h"
@@ -45,12 +46,13 @@ struct Machine {
     VirtualDisk disk;
     std::shared_ptr<TombstoneKv> tombstones = std::make_shared<TombstoneKv>(disk);
     bool keep_history = true;
+    std::uint64_t segment_bytes = 8U << 10U;
 
     [[nodiscard]] StateOptions options() const {
         StateOptions options;
         options.tombstones = tombstones;
         options.keep_history = keep_history;
-        options.segment_bytes = 8U << 10U;
+        options.segment_bytes = segment_bytes;
         options.checkpoint_bytes = 24U << 10U;
         options.on_damage = [](const Error& error) { throw std::runtime_error(to_string(error)); };
         return options;
@@ -159,6 +161,96 @@ void check_history(Machine& machine) {
                     (found == values.end() ? "absent" : found->second));
         }
     }
+}
+
+constexpr std::uint64_t kGroupBlocks = 20;
+
+// As run(), with several blocks in each commit.
+std::uint64_t run_in_groups(Machine& machine) {
+    const auto store = machine.open();
+    std::uint64_t confirmed = store ? (*store)->height().value : 0;
+    while (store && confirmed < kBlocks) {
+        const std::uint64_t last = std::min(kBlocks, confirmed + kGroupBlocks);
+        std::vector<std::shared_ptr<const StateVersion>> group;
+        for (std::uint64_t height = confirmed + 1; height <= last; ++height) {
+            group.push_back((*store)
+                                ->extend(group.empty() ? (*store)->head() : group.back(),
+                                         Height{height}, writes_of(height))
+                                .value());
+        }
+        if (!(*store)->commit_all(group)) {
+            break;
+        }
+        confirmed = last;
+    }
+    return confirmed;
+}
+
+TEST_CASE("a crash at every step of commits in groups", "[store][crash][group]") {
+    const Loss loss = GENERATE(Loss::kNothing, Loss::kUnsynced, Loss::kTorn, Loss::kReordered);
+    for (std::uint64_t step = 1;; ++step) {
+        INFO("step " << step);
+        Machine machine;
+        machine.segment_bytes = 64U << 10U;
+        machine.disk.arm(step);
+        std::uint64_t confirmed = run_in_groups(machine);
+        if (!machine.disk.power_is_off()) {
+            CHECK(step > 25);
+            CHECK(step < 2 * kBlocks);  // one by one, each block takes three steps
+            break;
+        }
+        machine.disk.restart(loss, step);
+        // The second crash comes during the recovery or soon after.
+        machine.disk.arm(1 + step % 11);
+        confirmed = std::max(confirmed, run_in_groups(machine));
+        machine.disk.restart(Loss::kReordered, step);
+        machine.tombstones->forget_unsynced();
+        {
+            const auto store = machine.open();
+            INFO((store ? "" : to_string(store.error())));
+            REQUIRE(store.has_value());
+            REQUIRE((*store)->height().value >= confirmed);
+            REQUIRE((*store)->root() == true_roots()[(*store)->height().value]);
+        }
+        REQUIRE(run_in_groups(machine) == kBlocks);
+        check_history(machine);
+    }
+}
+
+TEST_CASE("only a hole in a marked last group is torn", "[store][crash][group]") {
+    Machine machine;
+    machine.segment_bytes = 1U << 20U;
+    REQUIRE(run_in_groups(machine) == kBlocks);
+    const std::string log = "/state/state-" + std::string(20, '0') + ".log";
+    Bytes bytes = machine.disk.content(log);
+    const std::size_t hole = (bytes.size() - 16'000) / 512 * 512;
+    const Bytes sector = bytes.substr(hole, 512);
+    bytes.replace(hole, 512, 512, '\0');
+    GroupMark mark{hole - 16'000, bytes.size()};
+    bool is_torn = false;
+    SECTION("the mark covers it") { is_torn = true; }
+    SECTION("it lies before the group") { mark.begin = hole + 512; }
+    SECTION("the log has grown since") { --mark.end; }
+    SECTION("a bit has flipped instead") { bytes.replace(hole, 512, sector)[hole] ^= 1; }
+    machine.disk.set_content(log, bytes);
+    REQUIRE_FALSE(machine.open().has_value());
+    REQUIRE(machine.disk.open_append("/state/" + mark.file_name()).has_value());
+    CHECK(machine.open().has_value() == is_torn);
+    CHECK(machine.disk.exists("/state/" + mark.file_name()) != is_torn);
+}
+
+TEST_CASE("a long commit leaves its readers the head before it", "[store][group]") {
+    Machine machine;
+    const auto store = *machine.open();
+    const auto before = store->head();
+    std::vector<std::shared_ptr<const StateVersion>> group;
+    for (std::uint64_t height = 1; height <= StateStore::kHeldVersionsMax; ++height) {
+        group.push_back(
+            store->extend(group.empty() ? before : group.back(), Height{height}, writes_of(height))
+                .value());
+    }
+    REQUIRE(store->commit_all(group));
+    CHECK(store->snapshot_at(before->height()) == before);
 }
 
 TEST_CASE("history survives a crash with its tombstones", "[store][crash]") {
