@@ -35,9 +35,9 @@ namespace {
 
 constexpr std::size_t kVerdictsMax = 200'000;
 // Clients, gossip (of all peers together), serving listed nodes and others: the last ones' answers are built when their
-// turn comes and weigh much. The fifth queue reads ahead for the executor.
+// turn comes and weigh much. The fifth queue reads records and checks ranges ahead of the executor.
 constexpr WorkQueueLimits kWorkQueues{
-    {{20'000, 64U << 20U}, {20'000, 64U << 20U}, {512, 1U << 20U}, {64, 1U << 20U}, {4, 0}}};
+    {{20'000, 64U << 20U}, {20'000, 64U << 20U}, {512, 1U << 20U}, {64, 1U << 20U}, {8, 0}}};
 constexpr std::uint64_t kGossipAgainHeartbeats = 2;
 constexpr std::uint64_t kGossipAgainMsMax = 60'000;
 // Of one key; an honest node waits for the answer before it asks again.
@@ -366,7 +366,10 @@ Status Node::make_network(const NodeConfig& config) {
                 return encode_peer_message(range_server_->answer(FetchBlockMessage{digest}));
             });
         },
-        [this](const Error& error) { fail_for_good(error); }});
+        [this](const Error& error) { fail_for_good(error); },
+        [this](std::function<void()> task) {
+            return workers_->post(WorkClass::kReadAhead, 0, std::move(task));
+        }});
     return {};
 }
 

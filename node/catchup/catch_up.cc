@@ -69,10 +69,17 @@ void CatchUp::ask_more() {
         active_ = false;
         return;
     }
+    is_paced_ = false;
     const auto send = [this](const RangePlan::Request& request) {
-        return parts_.network.send(
-            request.peer, Lane::kCatchUp,
-            encode_peer_message(FetchRangeMessage{request.first, request.count}));
+        // Waiting a moment for the best peer costs less than asking one that may be silent.
+        is_paced_ = is_paced_ || !pace_.allows(request.key, Clock::now());
+        if (is_paced_ || !parts_.network.send(request.peer, Lane::kCatchUp,
+                                              encode_peer_message(FetchRangeMessage{
+                                                  request.first, request.count}))) {
+            return false;
+        }
+        pace_.count(request.key, Clock::now());
+        return true;
     };
     const bool is_sent = plan_.ask(parts_.executor.head()->height(), held(),
                                    parts_.network.connected(), send, Clock::now());
@@ -81,6 +88,30 @@ void CatchUp::ask_more() {
 }
 
 void CatchUp::on_range(PeerNumber from, RangeMessage message) {
+    if (!plan_.awaits(from, message.first) || checking_.contains(from)) {
+        return;
+    }
+    const auto shared = std::make_shared<RangeMessage>(std::move(message));
+    const auto check = [this, from, shared] {
+        // A refusal is judged again on the strand, because the range's validators may be known by then.
+        std::optional<CheckedRange> proven;
+        if (auto range = check_range(parts_.chain, parts_.verifier, *shared)) {
+            proven = std::move(*range);
+        }
+        parts_.post([this, from, shared, proven = std::move(proven)]() mutable {
+            checking_.erase(from);
+            take_range(from, std::move(*shared), std::move(proven));
+        });
+    };
+    if (!shared->blocks.empty() && parts_.post_to_worker(check)) {
+        checking_.insert(from);
+    } else {
+        take_range(from, std::move(*shared), std::nullopt);
+    }
+}
+
+void CatchUp::take_range(PeerNumber from, RangeMessage message,
+                         std::optional<CheckedRange> proven) {
     const auto request = plan_.answered(from, message.first);
     if (!request) {
         return;
@@ -90,7 +121,8 @@ void CatchUp::on_range(PeerNumber from, RangeMessage message) {
         ask_more();
         return;
     }
-    auto range = check_range(parts_.chain, parts_.verifier, message);
+    auto range = proven ? Result<CheckedRange>(std::move(*proven))
+                        : check_range(parts_.chain, parts_.verifier, message);
     if (auto restart =
             range ? std::nullopt : check_lone_restart(parts_.chain, parts_.verifier, message)) {
         range = std::move(*restart);
@@ -238,7 +270,7 @@ CatchUp::Clock::time_point CatchUp::on_tick(Clock::time_point now) {
     } else {
         ask_more();
     }
-    const auto next = now + RangePlan::kAnswerLimit / 2;
+    const auto next = is_paced_ ? now + QuestionPace::kEvery : now + RangePlan::kAnswerLimit / 2;
     return again_ ? std::min(next, begun_ + kBeginEvery) : next;
 }
 

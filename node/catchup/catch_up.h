@@ -2,7 +2,7 @@
 //
 // Trusts nobody: every range must end in a finalization certificate of its epoch's validators and link back to this
 // node's head by digests. Asks several peers at once for consecutive ranges; a peer that stays silent or sends what does
-// not hold is asked last. Used on the consensus strand only.
+// not hold is asked last. Used on the consensus strand only; workers check the ranges while earlier ones are executed.
 #pragma once
 
 #include <chrono>
@@ -11,10 +11,12 @@
 #include <map>
 #include <memory>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "consensus/certificate.h"
 #include "node/catchup/checked_range.h"
+#include "node/catchup/question_pace.h"
 #include "node/catchup/range_plan.h"
 #include "node/executor/executor.h"
 #include "node/net/peer_message.h"
@@ -34,6 +36,7 @@ struct CatchUpParts {
     std::function<void(const consensus::Certificate&, const BlockHeader&)> on_caught_up;
     // The head has moved, perhaps into another epoch; before on_caught_up.
     std::function<void()> on_new_head;
+    std::function<bool(std::function<void()>)> post_to_worker;  // false: they have no room
 };
 
 class CatchUp {
@@ -83,6 +86,8 @@ class CatchUp {
     void abandon_gathering(const Error& error);
 
     void append(const std::shared_ptr<CheckedRange>& range);
+    // `proven` is what a worker has made of the message. Without it, the message is checked here.
+    void take_range(PeerNumber from, RangeMessage message, std::optional<CheckedRange> proven);
     void ask_more();
     // What is here and not on the ledger yet.
     [[nodiscard]] std::vector<RangePlan::Span> held() const;
@@ -97,6 +102,9 @@ class CatchUp {
 
     CatchUpParts parts_;
     RangePlan plan_;
+    QuestionPace pace_;
+    bool is_paced_ = false;          // a question waits for pace_
+    std::set<PeerNumber> checking_;  // BOUND: the workers hold one answer of each peer
     bool is_held_ = false;
     bool active_ = false;  // wants ticks
     bool again_ = false;   // begin() was called too soon after the last time

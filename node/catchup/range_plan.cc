@@ -147,6 +147,12 @@ bool RangePlan::ask(Height head, const std::vector<Span>& held, std::vector<Peer
     return is_sent;
 }
 
+bool RangePlan::awaits(PeerNumber from, Height first) const {
+    return std::ranges::any_of(requests_, [&](const Request& request) {
+        return request.peer == from && request.first == first;
+    });
+}
+
 std::optional<RangePlan::Request> RangePlan::answered(PeerNumber from, Height first) {
     const auto found = std::find_if(requests_.begin(), requests_.end(), [&](const auto& request) {
         return request.peer == from && request.first == first;

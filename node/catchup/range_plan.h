@@ -68,6 +68,8 @@ class RangePlan {
     bool ask(Height head, const std::vector<Span>& held, std::vector<PeerInfo> peers,
              const std::function<bool(const Request&)>& send, Clock::time_point now);
 
+    // Whether this would answer a request.
+    [[nodiscard]] bool awaits(PeerNumber from, Height first) const;
     // Takes out the request that this answers.
     std::optional<Request> answered(PeerNumber from, Height first);
     // Requests that waited too long cost their peer a fault and hold nobody up; those of which nothing arrives are

@@ -195,7 +195,7 @@ EffectsRunner::EffectsRunner(RunnerParts parts)
                      events_.push(consensus::CaughtUp{certificate, facts_of(header)});
                      blocks_.forget_final(header.epoch, header.height, certificate.subject.view);
                  },
-                 [this] { follow_epoch(); }}),
+                 [this] { follow_epoch(); }, parts_.post_to_worker}),
       input_(parts_, seat_,
              {events_, blocks_, catch_up_, [this](const consensus::Message& message) {
                   return !failed_ && replica_->wants(message);

@@ -30,6 +30,8 @@ struct RunnerParts {
     std::function<void(const PeerInfo&, const BlockDigest&)> serve_stored;
     std::function<void(const Error&)>
         on_failure;  // the node must stop; nothing is signed afterwards
+    // False when the workers have no room for the task.
+    std::function<bool(std::function<void()>)> post_to_worker = [](const auto&) { return false; };
 };
 
 }  // namespace sanquan::node

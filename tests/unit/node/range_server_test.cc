@@ -2,6 +2,7 @@
 #include "node/catchup/range_server.h"
 
 #include "ledger/store/memory_kv_store.h"
+#include "node/catchup/question_pace.h"
 #include "tests/support/catch.h"
 
 using namespace sanquan;
@@ -48,4 +49,24 @@ TEST_CASE("a new connection fills no bucket, and strangers take nothing of a val
     now += std::chrono::seconds(1);
     CHECK(answers(4'000, false, 1'000) <= 40);
     CHECK(answers(1, true, 1'000) == 50);
+}
+
+TEST_CASE("a node that keeps its pace gets every answer", "[node][range_server]") {
+    const Chain chain{};
+    const auto blocks = BlockStore::open(std::make_unique<MemoryKvStore>(), chain.hash);
+    REQUIRE(blocks);
+    RangeServer server(chain, **blocks);
+    QuestionPace pace;
+    const PeerInfo asker = peer(1, 1, true);
+    auto now = RangeServer::Clock::now();
+    int asked = 0;
+    for (int ms = 0; ms < 100'000; ++ms) {
+        now += std::chrono::milliseconds(1);
+        for (; pace.allows(asker.key, now); ++asked) {
+            pace.count(asker.key, now);
+            REQUIRE(server.take_token(asker, now));
+        }
+    }
+    CHECK(asked > 4'500);
+    CHECK(pace.allows(peer(2, 2, true).key, now));
 }
