@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "consensus/quorum.h"
+#include "ledger/display/time_left.h"
 #include "node/base/log.h"
 
 namespace sanquan::node {
@@ -19,6 +20,7 @@ constexpr auto kTwinMemory = std::chrono::seconds(30);
 constexpr std::uint64_t kBehindBlocks = 64;
 // A starting node needs this long to meet its peers.
 constexpr auto kSettling = std::chrono::seconds(3);
+constexpr auto kForecastLineEvery = std::chrono::seconds(30);
 
 std::size_t votes_needed(const Vitals& vitals) {
     return consensus::quorum_size(static_cast<std::uint16_t>(vitals.validators.size()));
@@ -50,7 +52,8 @@ std::string missing_block(const Vitals& vitals, const NodeHealth& health) {
 }
 
 std::pair<std::string, std::string> readiness_of(const Vitals& vitals, const NodeHealth& health,
-                                                 bool is_stalled) {
+                                                 bool is_stalled,
+                                                 std::optional<std::uint64_t> minutes_left) {
     if (!vitals.status.alarm().empty()) {
         return {vitals.status.diverged ? "diverged" : "halted", vitals.status.alarm()};
     }
@@ -58,7 +61,8 @@ std::pair<std::string, std::string> readiness_of(const Vitals& vitals, const Nod
     // Before the quorum, because a node that is behind may count the validators of an old epoch.
     if (health.blocks_behind > kBehindBlocks && !is_stalled) {
         return {"catching_up",
-                missing.empty() ? "catching up, " + std::to_string(health.blocks_behind) + " to go"
+                missing.empty() ? "catching up, " + std::to_string(health.blocks_behind) +
+                                      " to go" + (minutes_left ? time_left_text(*minutes_left) : "")
                                 : missing};
     }
     if (health.voting < health.needed) {
@@ -93,9 +97,24 @@ std::uint64_t whole_ms(HealthWatch::Clock::duration span) {
 
 void HealthWatch::look(const Vitals& vitals, Clock::time_point now) {
     count_votes(vitals, now);
+    follow_catch_up(vitals, now);
     if (now - started_ >= kSettling) {
         log_changes(vitals.status.name, judge(vitals, now));
     }
+}
+
+void HealthWatch::follow_catch_up(const Vitals& vitals, Clock::time_point now) {
+    const std::uint64_t behind = blocks_behind(vitals);
+    std::unique_lock lock(mutex_);
+    forecast_.note(behind > kBehindBlocks ? behind : 0, now);
+    const auto minutes = forecast_.minutes_left();
+    if (!minutes || now < next_forecast_line_) {
+        return;
+    }
+    next_forecast_line_ = now + kForecastLineEvery;
+    lock.unlock();
+    log(LogLevel::kInfo, "catching_up",
+        {{"height", vitals.status.height}, {"blocks_left", behind}, {"minutes_left", *minutes}});
 }
 
 void HealthWatch::count_votes(const Vitals& vitals, Clock::time_point now) {
@@ -167,8 +186,8 @@ NodeHealth HealthWatch::judge(const Vitals& vitals, Clock::time_point now) const
         health.connected += node.validator && node.connected ? 1U : 0U;
         health.voting += node.votes ? 1U : 0U;
     }
-    std::tie(health.state, health.reason) =
-        readiness_of(vitals, health, health.quiet_ms > whole_ms(stall_after_));
+    std::tie(health.state, health.reason) = readiness_of(
+        vitals, health, health.quiet_ms > whole_ms(stall_after_), forecast_.minutes_left());
     return health;
 }
 

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "node/ledger_service.h"
+#include "node/service/catch_up_forecast.h"
 
 namespace sanquan::node {
 
@@ -53,6 +54,7 @@ class HealthWatch {
     };
 
     void count_votes(const Vitals& vitals, Clock::time_point now);
+    void follow_catch_up(const Vitals& vitals, Clock::time_point now);
     void log_changes(const std::string& name, const NodeHealth& health);
 
     const std::chrono::milliseconds stall_after_;
@@ -61,6 +63,8 @@ class HealthWatch {
     Clock::time_point progressed_;
     std::optional<Height> height_;
     bool has_heard_votes_ = false;
+    CatchUpForecast forecast_;
+    Clock::time_point next_forecast_line_;
     std::map<std::string, Peer> peers_;          // BOUND: names that the ledger has listed
     std::map<std::string, std::string> logged_;  // the last state of each topic
 };

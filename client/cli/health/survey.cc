@@ -53,6 +53,16 @@ std::vector<SeenNode> merge_register(const NodeState& witness,
     return nodes;
 }
 
+Bilingual catching_up_text(std::uint64_t blocks, std::uint64_t minutes) {
+    if (blocks == 0) {
+        return {"catching up", "正在同步"};
+    }
+    return minutes == 0
+               ? bilingual("catching up, {0} to go", "正在同步，还差 {0} 个区块", blocks)
+               : bilingual("catching up, {0} to go, about {1} min left",
+                           "正在同步，还差 {0} 个区块，预计还需 {1} 分钟", blocks, minutes);
+}
+
 void add_progress(const NodeState& state, const NodeState& newest, Symptoms& symptoms) {
     const std::string& name = state.address.name;
     const std::uint64_t lag = std::max(newest.height - state.height, state.blocks_behind);
@@ -77,14 +87,12 @@ void add_progress(const NodeState& state, const NodeState& newest, Symptoms& sym
                "请检查其日志与磁盘；若所有节点均停滞，请排查卡死或未投票的验证节点"}}});
     } else if (state.readiness == "catching_up" || lag > kLagBlocks ||
                (lag > 1 && newest.time_ms > state.time_ms + kLagMs)) {
-        symptoms.push_back(
-            {{"catching up", "同步中"},
-             {true,
-              name,
-              lag == 0 ? Bilingual{"catching up", "正在同步"}
-                       : bilingual("catching up, {0} to go", "正在同步，还差 {0} 个区块", lag),
-              {"wait; if its height does not rise, check its log",
-               "请稍候；若高度不再增长，请查看其日志"}}});
+        symptoms.push_back({{"catching up", "同步中"},
+                            {true,
+                             name,
+                             catching_up_text(lag, state.minutes_left),
+                             {"wait; if its height does not rise, check its log",
+                              "请稍候；若高度不再增长，请查看其日志"}}});
     }
 }
 

@@ -8,6 +8,7 @@
 #include "client/support/answer.h"
 #include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
+#include "ledger/display/time_left.h"
 #include "ledger/model/rules_version.h"
 
 namespace sanquan::cli {
@@ -25,6 +26,7 @@ void read_health(const json::object& body, TimeMs asked, NodeState& state) {
     state.table_alarm = visible(member_text(health, "table_alarm"));
     state.votes_needed = member_number(health, "needed");
     state.blocks_behind = member_number(health, "blocks_behind");
+    state.minutes_left = minutes_left_in(member_text(health, "reason"));
     state.quiet_ms = member_number(health, "quiet_ms");
     state.uptime_ms = member_number(health, "uptime_ms");
     if (const auto told = std::min(member_number(health, "clock_ms"), kClockMsMax); told != 0) {

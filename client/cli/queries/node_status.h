@@ -73,6 +73,7 @@ struct NodeState {
     bool awaits_snapshot = false;
     std::uint64_t votes_needed = 0;
     std::uint64_t blocks_behind = 0;
+    std::uint64_t minutes_left = 0;  // until it has caught up; 0: unknown
     std::uint64_t quiet_ms = 0;
     std::uint64_t uptime_ms = 0;
     std::optional<ClockReading> clock;

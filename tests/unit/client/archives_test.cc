@@ -192,6 +192,10 @@ TEST_CASE_METHOD(PrunedNetwork,
 TEST_CASE_METHOD(PrunedNetwork, "a node is told to wait only if somebody can send its blocks") {
     archive.height = 200;
     CHECK(has(said(), "a: catching up, 700 to go; wait"));
+    SECTION("it knows how long") {
+        archive.minutes_left = 12;
+        CHECK(has(said(), "a: catching up, 700 to go, about 12 min left; wait"));
+    }
     SECTION("the profile lacks the node that sends them") {
         states.pop_back();
         CHECK(has(said(), "wait"));

@@ -3,6 +3,8 @@
 
 #include <catch2/catch.hpp>
 
+#include "ledger/display/time_left.h"
+
 namespace sanquan::node {
 namespace {
 
@@ -52,6 +54,21 @@ TEST_CASE_METHOD(WatchedNode, "one validator cannot tell a node that it is behin
     CHECK(health().reason == "needs block 1, which no peer has sent");
     pass(1, 100, {});
     CHECK(health().reason == "catching up, 700 to go");
+}
+
+TEST_CASE_METHOD(WatchedNode, "the time that is left follows the gap of the last minute",
+                 "[node][health]") {
+    vitals.claims.assign(2, Height{100'000});
+    pass(2, 100, {});
+    CHECK(minutes_left_in(health().reason) == 0);
+    pass(8, 100, {});
+    CHECK(health().reason == "catching up, 99000 to go, about 17 min left");
+    pass(100, 10, {});
+    CHECK(minutes_left_in(health().reason) == 164);
+    vitals.claims.assign(2, Height{200'000});
+    pass(1, 10, {});
+    CHECK(health().reason == "catching up, 197990 to go");
+    CHECK(minutes_left_in("") == 0);
 }
 
 TEST_CASE_METHOD(WatchedNode, "a validator is silent only while the others vote",
