@@ -33,7 +33,7 @@ sanquan_cases(everyday 2
 # Details and faults wait for ./check --all.
 sanquan_cases(thorough 1
   accountant_guide altered_state approve approve_every_proposal approve_faults approve_many bad_config bad_directory bad_keys
-  bank_days bank_kills bank_mends batch_quotas bench bench_many_parties books_routes bought_once buy_choices call_limits calls_stopped
+  bank_days bank_kills bank_mends batch_quotas bench bench_many_parties books_routes bought_once buy_choices buy_round_trips call_limits calls_stopped
   case_file cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
   host_for_sellers http_standards key_used_twice killed_calls late_address late_audit licence_kinds lying_seller market_year
   member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key
@@ -42,11 +42,12 @@ sanquan_cases(thorough 1
   sealed_trade second_address sell sell_an_api_guide sell_many sell_table sell_variations serve_changed_files serve_faulty_store
   serve_on_a_server serve_rebuilds_its_folder serve_with_a_spare service_down slow_clock sm_features start_script subscription
   tariff team_guide tls_key_in_token trade_oddities vote_key_in_token waits_are_named whole_calls whole_trade wrong_network
-  sell_product sold_series subscriptions_upgrade wrong_tables)
+  sell_product sold_series subscriptions_upgrade wrong_tables wrong_sm2_tables buy_kept_connection)
 sanquan_cases(thorough 2
   abstaining all_validators_lost clock_skew clocks_corrected clocks_step_back common_pause damaged_archive damaged_node
   disk_faults disk_full fifth_validator founded_in_devices four_organisations hostile_clients hostile_peers idle init_asks_peers
-  kill_loop killed_trade lost_history lost_logs machine_lost plan_on_several_machines power_cut pruned_rejoin pruning quorum_lost
+  kill_loop killed_trade lost_history lost_logs machine_lost plan_on_several_machines power_cut power_cut_in_catch_up
+  pruned_rejoin pruning quorum_lost
   sealed_kills serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
   plan_with_services split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
 
@@ -87,5 +88,12 @@ set_target_properties(wrong_arithmetic PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMA
 add_library(power_supply MODULE power_supply.cc)
 target_compile_options(power_supply PRIVATE ${SANQUAN_WARNINGS})
 set_target_properties(power_supply PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+
+# Both serve aged_network.py.
+sanquan_program(age_ledger SOURCES age_ledger.cc DEPENDS sanquan_node)
+sanquan_unoptimised(age_ledger)
+add_library(slow_disk MODULE slow_disk.cc)
+target_compile_options(slow_disk PRIVATE ${SANQUAN_WARNINGS})
+set_target_properties(slow_disk PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
 
 sanquan_allow_for_sanitizers()

@@ -12,8 +12,8 @@ SYNC = struct.Struct("=QQ")  # inode, size
 class Power:
     """Supplies the nodes that start with `env`."""
 
-    def __init__(self, network):
-        self._nodes = network.nodes
+    def __init__(self, network, nodes=None):
+        self._nodes = nodes or network.nodes
         self._folder = network.directory / "power"
         self._folder.mkdir()
         self._syncs, self._fuse = self._folder / "syncs", self._folder / "fuse"

@@ -51,7 +51,9 @@ int sync_with_power(long call, int file) {
     struct stat before{};
     const bool is_file = ::fstat(file, &before) == 0 && S_ISREG(before.st_mode);
     const auto result = static_cast<int>(::syscall(call, file));
-    if (result == 0 && is_file) {
+    if (result == 0) {
+        // A directory counts too, as inode 0. Otherwise the power could never fail at the sync that follows it.
+        before.st_ino = is_file ? before.st_ino : 0;
         record(file, before);
     }
     return result;
