@@ -1,66 +1,41 @@
 #include "client/trade/buy/ordered_inspections.h"
 
 #include <algorithm>
-#include <boost/json/parse.hpp>
 #include <cstdint>
 #include <string>
 
+#include "client/inspect/signed_details.h"
 #include "client/lib/ledger_client.h"
-#include "client/support/answer.h"
+#include "ledger/base/number.h"
 
 namespace sanquan::trade {
 namespace {
 
-// SECURITY: the signer chose the details, so whatever has the wrong shape reads as empty.
-inspect::Column unpacked_column(const boost::json::value& packed) {
-    boost::json::object named;
-    for (const char* name : {"name", "type", "empty", "kinds", "sheet"}) {
-        if (packed.is_array() && named.size() < packed.get_array().size()) {
-            named.emplace(name, packed.get_array()[named.size()]);
-        }
-    }
-    inspect::Column column;
-    column.name = member_text(named, "name");
-    column.type = member_text(named, "type");
-    column.empty = member_number(named, "empty");
-    column.sheet = member_text(named, "sheet");
-    for (const auto& count : member_list(named, "kinds")) {
-        column.identifiers += count.is_int64() ? static_cast<std::uint64_t>(count.get_int64()) : 0;
-    }
-    return column;
-}
-
 // A node unpacks only the statements in force. This reads as much of any other as a comparison needs.
-SignedInspection unpacked_inspection(const boost::json::object& statement) {
-    SignedInspection one;
-    one.statement = member_text(statement, "id");
+SignedInspection unpacked_inspection(const api::StatementRecord& statement) {
     std::string joined;
-    for (const auto& fact : member_objects(member_object(statement, "terms"), "values")) {
-        if (const std::string name = member_text(fact, "name"); name == "details") {
-            joined += member_text(fact, "value");
-        } else if (name == "rows") {
-            one.result.rows = member_number(fact, "value");
+    std::uint64_t rows = 0;
+    for (const auto& fact : statement.terms().values()) {
+        if (fact.name() == "details") {
+            joined += fact.value();
+        } else if (fact.name() == "rows") {
+            rows = parse_whole<std::uint64_t>(fact.value()).value_or(0);
         }
     }
-    boost::json::error_code ignored;
-    const auto parsed = boost::json::parse(joined, ignored);
-    const auto details = parsed.is_object() ? parsed.get_object() : boost::json::object();
-    one.omitted_columns = member_number(details, "omitted_columns");
-    one.result.version = member_number(details, "version");
-    one.result.bytes = member_number(details, "bytes");
-    one.result.repeated_rows = member_number(details, "repeated_rows");
-    for (const auto& packed : member_list(details, "columns")) {
-        one.result.columns.push_back(unpacked_column(packed));
-    }
+    const inspect::SignedDetails details = inspect::unpack_details(joined);
+    SignedInspection one;
+    one.statement = statement.id();
+    one.omitted_columns = details.omitted_columns;
+    one.result = details.result;
+    one.result.rows = rows;
     return one;
 }
 
 // The buyer cannot have seen what happened in the order's own block.
-bool stood_before(const boost::json::object& statement, std::uint64_t placed_ms) {
+bool stood_before(const api::StatementRecord& statement, std::uint64_t placed_ms) {
     const auto lasts = [&](std::uint64_t end_ms) { return end_ms == 0 || end_ms >= placed_ms; };
-    return member_number(statement, "made_ms") < placed_ms &&
-           lasts(member_number(statement, "ended_ms")) &&
-           lasts(member_number(member_object(statement, "terms"), "valid_until_ms"));
+    return statement.made_ms() < placed_ms && lasts(statement.ended_ms()) &&
+           lasts(statement.terms().valid_until_ms());
 }
 
 }  // namespace
@@ -69,21 +44,20 @@ Status OrderedInspections::load_statements() {
     const std::string target = "/v1/statements?form=data-inspection&subject=" +
                                client::percent_encode("asset/" + order_.record.asset());
     for (std::string cursor; !is_loaded_; is_loaded_ = cursor.empty()) {
-        const auto page = ledger_.get(
-            target + (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor)));
+        const auto page = api::StatementPage::read(ledger_.get(
+            target + (cursor.empty() ? "" : "&cursor=" + client::percent_encode(cursor))));
         if (!page && page.error().code == Code::kNotFound) {
             break;
         }
         SANQUAN_TRY(page);
-        for (const auto& entry : member_objects(*page, "statements")) {
-            if (stood_before(member_object(entry, "statement"), order_.record.placed_ms())) {
-                statements_.push_back(member_object(entry, "statement"));
+        for (const auto& entry : page->statements()) {
+            if (stood_before(entry.statement(), order_.record.placed_ms())) {
+                statements_.push_back(entry.statement());
             }
         }
-        cursor = member_text(*page, "next_cursor");
+        cursor = page->next_cursor();
     }
-    std::ranges::sort(statements_, {},
-                      [](const auto& one) { return member_number(one, "made_ms"); });
+    std::ranges::sort(statements_, {}, &api::StatementRecord::made_ms);
     return {};
 }
 
@@ -99,11 +73,11 @@ Result<std::optional<SignedInspection>> OrderedInspections::load(const FileInspe
     SANQUAN_TRY(load_statements());
     auto found = told.seller ? told.seller : told.office;
     for (const auto& statement : statements_) {
-        if (member_text(statement, "key") != to_hex(told.file)) {
+        if (statement.key() != to_hex(told.file)) {
             continue;
         }
         found = unpacked_inspection(statement);
-        if (told.office && told.office->signer == member_text(statement, "signer")) {
+        if (told.office && told.office->signer == statement.signer()) {
             break;  // its earlier count outweighed the seller's too
         }
     }

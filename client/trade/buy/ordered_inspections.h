@@ -1,10 +1,10 @@
 // The inspections on which a buyer ordered. A seller can replace or withdraw its own once it has the order. One thread.
 #pragma once
 
-#include <boost/json/object.hpp>
 #include <optional>
 #include <vector>
 
+#include "client/api/answers.h"
 #include "client/trade/buy/order.h"
 #include "client/trade/signed_inspection.h"
 
@@ -23,7 +23,7 @@ class OrderedInspections {
     Ledger& ledger_;
     const Order& order_;
     bool is_loaded_ = false;
-    std::vector<boost::json::object> statements_;  // in force at the order, oldest first
+    std::vector<api::StatementRecord> statements_;  // in force at the order, oldest first
 };
 
 }  // namespace sanquan::trade
