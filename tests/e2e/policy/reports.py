@@ -87,6 +87,7 @@ def real_time_rate(walk):
     """A dataset counts towards the real-time target of 60% only while its daily summary shows that collection was on time.
     The report also gives the share that recorded batches bear out. With `policy.evidence`, a summary cannot claim more."""
     owner, collector = walk.member("owner"), walk.provider("COLLECTION")
+    others = int(walk.counts("report catalogue", "totals")["real_time"])
     prompt, slow, _ = (walk.asset(owner, dataset={"real_time": True}) for _ in range(3))
     day = {"day": "yesterday", "expected": 24, "standard": "GBT-38619-2020"}
     walk.attest(collector, "collection-day", prompt, on_time=24, code="STATEMENT_COSIGNER", **day)
@@ -94,7 +95,7 @@ def real_time_rate(walk):
     walk.attest([collector, owner], "collection-day", prompt, on_time=24, **day)
     walk.attest(owner, "collection-day", slow, on_time=12, **day)
     height = walk.height()
-    active = walk.counts(f"report catalogue --at {height}", "totals", real_time="3")["active"]
+    active = walk.counts(f"report catalogue --at {height}", "totals", real_time=str(others + 3))["active"]
     walk.counts(f"report targets --at {height}", "targets", measure="real-time", fraction=f"1/{active}")
     walk.counts(f"report targets --at {height}", "recorded", fraction=f"0/{active}")
 
