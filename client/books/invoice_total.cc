@@ -147,7 +147,7 @@ Result<InvoiceTotal> InvoiceTotals::read_cell(const imports::SheetRow& row,
 }
 
 Result<InvoiceTotal> InvoiceTotals::add_tax(const imports::SheetRow& row) const {
-    SANQUAN_TRY_ASSIGN(const InvoiceTotal net, read_cell(row, "net"));
+    SANQUAN_TRY_ASSIGN(InvoiceTotal net, read_cell(row, "net"));
     const std::string& written = table_.cell(row, "tax").text;
     // An exempt invoice prints stars in place of its VAT.
     if (!net.units.empty() && (written == "***" || cell_says(written, "exempt-words"))) {

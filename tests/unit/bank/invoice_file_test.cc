@@ -104,7 +104,9 @@ TEST_CASE("a list is taken as the tax system issued it", "[invoices]") {
     for (std::string line; std::getline(cases, line);) {
         const std::size_t tab = line.find('\t');
         if (tab == std::string::npos) {
-            header = line.starts_with('#') ? header : line + '\n';
+            if (!line.starts_with('#')) {
+                header = line + '\n';
+            }
             continue;
         }
         std::ranges::replace(line, '|', '\n');
