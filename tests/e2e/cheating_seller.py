@@ -106,10 +106,12 @@ def main() -> None:
     parser.add_argument("--cheat", choices=CHEATS, default="bytes", help="; ".join(map(": ".join, CHEATS.items())))
     options = parser.parse_args()
     signal.signal(signal.SIGTERM, signal.default_int_handler)
+    never = threading.Event()
     with contextlib.suppress(KeyboardInterrupt), cheating_seller(options.sanquan, options.profile, options.seller) as seller:
         seller.data, seller.cheat = options.file.read_bytes(), options.cheat
         print(json.dumps({"event": "serving", "address": seller.address}), flush=True)
-        signal.pause()
+        while True:
+            never.wait(0.1)  # signal.pause() would sleep through a signal that reaches another thread
 
 
 if __name__ == "__main__":
