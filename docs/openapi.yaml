@@ -4,7 +4,7 @@ info:
   version: "1"
   license: {name: Apache-2.0, identifier: Apache-2.0}
   description: |
-    HTTP/1.1 over TLS 1.3 on a node's client port. docs/guides/integrate.md explains keys, signatures and client generators.
+    HTTP/1.1 over TLS 1.3 on a node's client port. docs/integrate/http.md explains keys, signatures and client generators.
     Rules that hold everywhere:
 
     * JSON is strict RFC 8259: UTF-8, no duplicate keys, no unknown members. Bytes are lower-case hexadecimal. 64-bit
@@ -14,10 +14,10 @@ info:
       answer of state also carries them in X-Sanquan-Height and X-Sanquan-State-Root. Problem details and the events of
       /v1/events carry no stamp: a refusal is no reading of the state, and an event names the height of its own block,
       whose state root the next header certifies.
-    * Refusals are problem details (RFC 9457) with the stable codes of docs/CODES.md; titles are English or 中文 by
+    * Refusals are problem details (RFC 9457) with the stable codes of docs/reference/codes.md; titles are English or 中文 by
       Accept-Language.
     * Where `suite` in /v1/status is "sm", every digest of content, evidence, a document or a draft is SM3, although the
-      descriptions name SHA-256. Key ids, TLS pins and the catalogue's `fingerprint` stay SHA-256 (docs/operating/sm-suite.md).
+      descriptions name SHA-256. Key ids, TLS pins and the catalogue's `fingerprint` stay SHA-256 (docs/operate/sm-suite.md).
     * HEAD answers as GET does, without the content.
     * A node also serves the installed web console, or the folder `client.console_dir`, under /console/, and its index.html at /.
     * Lists have a cursor: pass `next_cursor` back as `cursor` until it is absent. Every node accepts it. A page and its
@@ -218,7 +218,7 @@ paths:
       operationId: listAssets
       tags: [assets]
       summary: The catalogue
-      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/QUERIES.md).
+      description: Anonymous callers see assets whose access level is PUBLIC. `q` and the parameters after it make the request a search, which takes neither `at` nor `content` and answers 504 while the node builds its index (docs/reference/queries.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/At"}
@@ -250,7 +250,7 @@ paths:
       operationId: getCatalogue
       tags: [assets]
       summary: A page of the public catalogue as DCAT
-      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/QUERIES.md).
+      description: Every caller gets the PUBLIC datasets that are not gone, cancelled or refused (docs/reference/queries.md).
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: format, in: query, schema: {type: string, enum: [dcat, dcat-us], default: dcat}}
@@ -339,7 +339,7 @@ paths:
                   sector: {type: string}
                   region: {type: string}
                   asset: {$ref: "#/components/schemas/AssetRecord"}
-                  effective_status: {type: string, description: "The status as the rules see it now, which may be ASSET_FROZEN or ASSET_BLOCKED (docs/QUERIES.md)"}
+                  effective_status: {type: string, description: "The status as the rules see it now, which may be ASSET_FROZEN or ASSET_BLOCKED (docs/reference/queries.md)"}
                   blocked_by: {type: string, description: "For members: the code that stops the asset"}
                   stops: {type: array, items: {$ref: "#/components/schemas/Stop"}, description: "For members, from rules version 3: the stops in force"}
                   copy:
@@ -779,7 +779,7 @@ paths:
         The stamp is the state that was read. Every record that the answer rests on is named in `proof_keys`; each can be
         proven to a stranger by /v1/proofs/state?key=&at=, which also proves that a holder was never granted anything.
         A caller who does not see the asset in full gets the grants that name it both now and at that height.
-        Follow `next_cursor` with `holder` too. docs/QUERIES.md lists how many grants a holder may have.
+        Follow `next_cursor` with `holder` too. docs/reference/queries.md lists how many grants a holder may have.
       parameters:
         - {name: asset, in: query, required: true, schema: {type: string}}
         - {name: holder, in: query, schema: {type: string}}
@@ -845,7 +845,7 @@ paths:
     get:
       operationId: getDeals
       tags: [reports]
-      summary: The deals that were made in a period, as they stand at its end (docs/DEALS.md)
+      summary: The deals that were made in a period, as they stand at its end (docs/reference/deals.md)
       description: A page can be short or empty, so follow `next_cursor` until it is absent.
       security: [{challenge: []}, {certificate: []}]
       parameters:
@@ -877,7 +877,7 @@ paths:
     get:
       operationId: getJournal
       tags: [reports]
-      summary: What happened on the ledger, as far as you may see it (docs/JOURNAL.md)
+      summary: What happened on the ledger, as far as you may see it (docs/reference/journal.md)
       description: |
         Without `asset` or `reference`, a page also ends after the blocks that hold 100,000 rows, whoever may see them. It can
         then be short or empty, so follow `next_cursor` until it is absent.
@@ -914,7 +914,7 @@ paths:
     get:
       operationId: getAlertsReport
       tags: [reports]
-      summary: The suspicious trades of a period, for supervisors (docs/JOURNAL.md)
+      summary: The suspicious trades of a period, for supervisors (docs/reference/journal.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -946,7 +946,7 @@ paths:
     get:
       operationId: listAlertCases
       tags: [reports]
-      summary: Alerts as cases, newest first; the first page also counts them (docs/JOURNAL.md)
+      summary: Alerts as cases, newest first; the first page also counts them (docs/reference/journal.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -1452,7 +1452,7 @@ paths:
     get:
       operationId: getCustodyReport
       tags: [reports]
-      summary: Where members pay in, with their references, registered accounts, payouts and corrections (docs/JOURNAL.md)
+      summary: Where members pay in, with their references, registered accounts, payouts and corrections (docs/reference/journal.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -1480,7 +1480,7 @@ paths:
     get:
       operationId: getReconciliationReport
       tags: [reports]
-      summary: The custody accounts against the ledger's money, for banks and supervisors (docs/JOURNAL.md)
+      summary: The custody accounts against the ledger's money, for banks and supervisors (docs/reference/journal.md)
       security: [{challenge: []}, {certificate: []}]
       parameters:
         - {$ref: "#/components/parameters/From"}
@@ -2647,7 +2647,7 @@ paths:
       summary: Any record of the state that the caller may read
       description: |
         Tenders, proposals, mandates, negotiations, objections, freezes, rule parameters and all else that has no path of its
-        own; docs/DATA_ON_DISK.md lists the keys. `key` names one record, or with a slash at its end all below it, of which
+        own; docs/reference/data-on-disk.md lists the keys. `key` names one record, or with a slash at its end all below it, of which
         the answer holds those that the caller may read. Who may is said at /v1/proofs/state, which proves the same records.
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
@@ -2822,7 +2822,7 @@ paths:
 
         A proof also shows parts of neighbouring records. The node answers 403 (401 to an anonymous caller) when a proof of
         absence would expose another party's secret, or when the proof of a bid would name a rival. Auditors can obtain every
-        proof. docs/THREAT_MODEL.md has the rules and lists what remains visible.
+        proof. docs/internals/threat-model.md has the rules and lists what remains visible.
       security: [{}, {challenge: []}, {certificate: []}]
       parameters:
         - {name: key, in: query, required: true, schema: {type: string, maxLength: 255, examples: ["right/530000S0100000001S/X-STRANGER"]}}
@@ -3115,7 +3115,7 @@ components:
   parameters:
     Cursor: {name: cursor, in: query, schema: {type: string}}
     Limit: {name: limit, in: query, schema: {type: integer, minimum: 1, maximum: 500, default: 100}}
-    Net: {name: net, in: query, description: "Allows for refunds, other sources and repeated editions; see docs/JOURNAL.md, Gross and net", schema: {type: boolean, default: false}}
+    Net: {name: net, in: query, description: "Allows for refunds, other sources and repeated editions; see docs/reference/journal.md, Gross and net", schema: {type: boolean, default: false}}
     From: {name: from, in: query, description: "The first height, date or RFC 3339 time to include", schema: {type: string}}
     To: {name: to, in: query, description: "The last height, date or RFC 3339 time to include", schema: {type: string}}
     Day: {name: day, in: query, description: "One date, instead of from and to", schema: {type: string}}
@@ -3237,7 +3237,7 @@ components:
           type: array
           minItems: 1
           maxItems: 1000
-          description: Together they may weigh 3,000, which is 187 orders. docs/guides/integrate.md lists the weights.
+          description: Together they may weigh 3,000, which is 187 orders. docs/integrate/http.md lists the weights.
           items: {$ref: "#/components/schemas/Operation"}
     Receipt:
       type: object
@@ -3670,7 +3670,7 @@ components:
             ripe: {type: boolean, description: "`settle_deposit` would settle the rest now"}
             returning: {$ref: "#/components/schemas/Money", description: "What goes back to the buyer at the end, for the periods that a subscription has missed"}
     OrderAccount:
-      description: "Where an order's price stands (docs/SUBSCRIPTIONS.md). `paid_out`, `returned` and `held` sum to `price`"
+      description: "Where an order's price stands (docs/reference/subscriptions.md). `paid_out`, `returned` and `held` sum to `price`"
       type: object
       required: [price, earned, paid_out, returned, held, returning]
       properties:
@@ -3687,7 +3687,7 @@ components:
         periods_missed: {type: integer, description: "Those that are overdue without one"}
         vat: {$ref: "#/components/schemas/VatRate"}
     Series:
-      description: An asset's editions as a whole (docs/QUERIES.md)
+      description: An asset's editions as a whole (docs/reference/queries.md)
       type: object
       required: [live, approved, graded, reviewed, frequency, period_ms, editions, newest, on_sale, last_ms, due_ms, overdue, on_time, late, revisions, waiting, reviewers, publishers]
       properties:
@@ -3797,7 +3797,7 @@ components:
         host: {type: string, description: "Who delivers it for the seller"}
         undeliverable: {$ref: "#/components/schemas/UndeliverableRecord"}
     Meter:
-      description: "A buyer's deposit for calls (docs/DELIVERY.md)"
+      description: "A buyer's deposit for calls (docs/reference/delivery-protocol.md)"
       allOf:
         - {$ref: "#/components/schemas/MeterRecord"}
         - type: object
@@ -3806,7 +3806,7 @@ components:
             effective_status: {type: string, enum: [OPEN, ENDED, CLOSED], description: "ENDED: its time or its calls are used up"}
             offer: {$ref: "#/components/schemas/CallOffer"}
     Listing:
-      description: "A listing as the rules see it now (docs/QUERIES.md)"
+      description: "A listing as the rules see it now (docs/reference/queries.md)"
       allOf:
         - {$ref: "#/components/schemas/ListingRecord"}
         - type: object
@@ -5204,7 +5204,7 @@ components:
         readers: {type: array, items: {type: string}, description: "Actors who may read it, besides supervisors, its signer, its addressees, those who may answer it and the parties to its subject. \"public\" needs no account."}
         review: {$ref: "#/components/schemas/ReviewKind", description: "set when record_review makes it, instead of make_statement"}
         description: {$ref: "#/components/schemas/Text"}
-        clauses: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "rows of docs/POLICY.md"}
+        clauses: {type: array, items: {type: integer, format: int64, minimum: 0}, description: "rows of docs/reference/policy.md"}
     FormField:
       type: object
       properties:
@@ -6624,7 +6624,7 @@ components:
         gate: {type: string, description: "\"list\", \"order\", \"deliver\", …"}
         when: {type: string, description: "such as \"level gteq IMPORTANT\"; empty: always"}
         needs: {type: string, description: "such as \"risk-assessment of asset\""}
-        clause: {type: integer, format: int64, minimum: 0, description: "row of docs/POLICY.md"}
+        clause: {type: integer, format: int64, minimum: 0, description: "row of docs/reference/policy.md"}
     ReservedUsesRecord:
       type: object
       description: "reserved-uses/<grant>: a contributed licence took these uses from its product's limit in advance."
@@ -7297,7 +7297,7 @@ components:
         edition: {type: integer, format: int64, minimum: 0}
     UpgradeRules:
       type: object
-      description: "Adopts the next rules version (docs/COMPATIBILITY.md). It replaces an upgrade that is enacted but not yet in force."
+      description: "Adopts the next rules version (docs/reference/compatibility.md). It replaces an upgrade that is enacted but not yet in force."
       properties:
         version: {type: integer, format: int64, minimum: 0}
         activation_height: {$ref: "#/components/schemas/Number64", description: "The earliest height. The version never begins sooner than governance.activation_delay_blocks after the deciding vote."}

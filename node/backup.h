@@ -1,4 +1,4 @@
-// Backups of a running node, and new data directories made from them (docs/operating/recover.md).
+// Backups of a running node, and new data directories made from them (docs/operate/recover.md).
 //
 // A backup is a data directory without votes and derived indexes. An old vote log would let a validator vote twice, so none
 // is ever copied. Called by the commands, on the main thread.

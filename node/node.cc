@@ -28,7 +28,7 @@ namespace {
 [[noreturn]] void exit_for_state_damage(const std::string& directory, const Error& error) {
     constexpr int kDamagedData = 5;  // kExitDamaged of node/commands/command.h
     log(LogLevel::kError, "state_damaged",
-        {{"error", to_string(error)}, {"action", "the node stops; see docs/operating/recover.md"}});
+        {{"error", to_string(error)}, {"action", "the node stops; see docs/operate/recover.md"}});
     restart_for_repair(directory);
     std::_Exit(kDamagedData);
 }
@@ -156,9 +156,8 @@ Status Node::check_listing(bool key_is_new) const {
     const PublicKey* vote_key = vote_key_ ? &vote_key_->public_key() : nullptr;
     const auto listing = find_listing(*executor_->head()->state, config_.name, own_key_, vote_key);
     if (!listing && !key_is_new) {
-        return fail(
-            listing.error().code,
-            listing.error().context + "; see `sanquan node list` and docs/operating/keys.md");
+        return fail(listing.error().code,
+                    listing.error().context + "; see `sanquan node list` and docs/operate/keys.md");
     }
     if (listing && *listing == Listing::kUnknownKey) {
         log(LogLevel::kWarn, "node_key_not_listed_yet",

@@ -23,7 +23,7 @@ SOURCES = (".h", ".cc", ".def", ".proto", ".sql", ".py", ".sh", ".cmake", "CMake
 TOP = ("ledger/", "consensus/", "contracts/", "node/", "client/", "tests/", "network-config/", "docs/", "scripts/",
        "cmake/", ".ci/")
 CODE = (".cc", ".h", ".proto", ".py", ".sh")
-EXEMPT = ("docs/openapi.yaml", "tests/fuzz/corpus/", "docs/CODES.md", "scripts/docs_words.json",
+EXEMPT = ("docs/openapi.yaml", "tests/fuzz/corpus/", "docs/reference/codes.md", "scripts/docs_words.json",
           "tests/gates/")
 OUR_COMMANDS = ("./check", "./demo", "scripts/", "sanquan", "sanquan-node", "network-config/", "build/", ".ci/run",
                 "tests/")

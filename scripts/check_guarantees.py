@@ -6,13 +6,14 @@ limits, the figures and the links. A limit is an item of a list, or a sentence o
 """
 
 import pathlib
+import posixpath
 import re
 from collections.abc import Iterator
 from typing import NamedTuple
 
 from gate_lib import finish, line_of, parse_root, read
 
-PAGES = ("docs/GUARANTEES", "docs/SAFEGUARDS")
+PAGES = ("start/guarantees.md", "reference/safeguards.md")
 PLAYS = "tests/e2e/guarantees"
 NO_PROMISES = ("Guarantees", "Safeguards")
 LIMITS = ("*Limits:*", "*局限：*")
@@ -52,7 +53,7 @@ def make_outline(section: Section) -> dict[str, object]:
         "paragraphs": len(section.paragraphs),
         "limits": sum(map(count_limits, section.paragraphs)),
         "figures": sorted(set(re.findall(r"\d+(?:[.,]\d+)*", _LINK.sub("", text)))),
-        "links": sorted({target.replace(".zh.md", ".md") for target in _LINK.findall(text)}),
+        "links": sorted({posixpath.basename(target.partition("#")[0]) for target in _LINK.findall(text)}),
         "names": section.names,
     }
 
@@ -79,7 +80,7 @@ def main() -> None:
     root = parse_root(__doc__).root
     problems: list[str] = []
     for page in PAGES:
-        english, chinese = (list(load_sections(root, page + ending)) for ending in (".md", ".zh.md"))
+        english, chinese = (list(load_sections(root, folder + page)) for folder in ("docs/", "docs/zh/"))
         problems += [*check_step(english, chinese), *check_names(english, load_plays(root))]
     finish("guarantees", problems, f"{len(PAGES)} pages")
 

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/CODES.md from ledger/base/codes/*.def, the one source of every stable code.
+"""Writes docs/reference/codes.md from ledger/base/codes/*.def, the one source of every stable code.
 
 Usage: scripts/make_codes_doc.py [--root DIR] [--check]   (--check: compare only, red when they differ)
 """
@@ -68,10 +68,10 @@ def main():
     problems = []
     codes = collect(options.root, problems)
     wanted = render(codes)
-    target = options.root / "docs/CODES.md"
+    target = options.root / "docs/reference/codes.md"
     if options.check:
         if not target.exists() or target.read_text(encoding="utf-8") != wanted:
-            problems.append("docs/CODES.md:1: differs from ledger/base/codes; run ./check --fix")
+            problems.append("docs/reference/codes.md:1: differs from ledger/base/codes; run ./check --fix")
     elif not problems:
         target.parent.mkdir(exist_ok=True)
         target.write_text(wanted, encoding="utf-8")

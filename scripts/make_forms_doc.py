@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes the table of hooks in docs/FORMS.md from the hooks' operands and from the rows of the operations that meet them.
+"""Writes the table of hooks in docs/reference/forms.md from the hooks' operands and from the rows of the operations that meet them.
 
 Usage: scripts/make_forms_doc.py [--root DIR] [--check]   (--check: compare only)
 """
@@ -9,7 +9,7 @@ import re
 
 from gate_lib import finish, parse_root, read
 
-TARGET = "docs/FORMS.md"
+TARGET = "docs/reference/forms.md"
 HOOKS = "contracts/policy/vocabulary.cc"
 OPERATIONS = "ledger/model/operations.def"
 HEAD = "| hook | operations | operands |\n|---|---|---|\n"

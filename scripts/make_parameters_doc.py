@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/PARAMETERS.md from ledger/model/parameters.def, the one source of every rule parameter.
+"""Writes docs/reference/parameters.md from ledger/model/parameters.def, the one source of every rule parameter.
 
 Usage: scripts/make_parameters_doc.py [--root DIR] [--check]   (--check: compare only, red when they differ)
 """
@@ -36,7 +36,7 @@ def render(parameters):
         "# Rule parameters", "",
         "A parameter has the default of its chain's profile, demo or production, unless the genesis names another value.",
         "The leading group can change it by proposal, within the bounds. Names end in their unit. A period is a second on a",
-        "demo chain and a [working day](FORMS.md#public-holidays) on a production chain.", "",
+        "demo chain and a [working day](forms.md#public-holidays) on a production chain.", "",
         f"`scripts/make_parameters_doc.py` generates this page from `{SOURCE}`.",
     ]
     for version in sorted({parameter[1] for parameter in parameters}):
@@ -53,10 +53,10 @@ def main():
     problems = []
     parameters = collect(options.root, problems)
     wanted = render(parameters)
-    target = options.root / "docs/PARAMETERS.md"
+    target = options.root / "docs/reference/parameters.md"
     if options.check:
         if not target.exists() or target.read_text(encoding="utf-8") != wanted:
-            problems.append(f"docs/PARAMETERS.md:1: differs from {SOURCE}; run ./check --fix")
+            problems.append(f"docs/reference/parameters.md:1: differs from {SOURCE}; run ./check --fix")
     elif not problems:
         target.write_text(wanted, encoding="utf-8")
     finish("parameters", problems, f"{len(parameters)} parameters")

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes docs/POLICY.md from the stories of tests/e2e/policy, so that it lists only what a test does.
+"""Writes docs/reference/policy.md from the stories of tests/e2e/policy, so that it lists only what a test does.
 
 Usage: scripts/make_policy_doc.py [--root DIR] [--check]   (--check: compare only)
 It fails when a row is missing, shows nothing, or names an operation, form, requirement or code that does not exist.
@@ -16,7 +16,7 @@ from collections.abc import Iterable, Iterator
 from gate_lib import finish, parse_root
 
 ROWS = range(1, 78)
-TARGET = "docs/POLICY.md"
+TARGET = "docs/reference/policy.md"
 SECTIONS = {"1": "一", "2": "二", "4": "四"} | {
     f"{chapter}.{part}": f"{name}（{numeral}）"
     for chapter, name, parts in ((3, "三", 4), (5, "五", 8), (6, "六", 3))
@@ -67,7 +67,7 @@ sanquan network create --dir net --kind demo --policy yunnan --strict
 
 Three parameters add duties that older programs do not meet, so those flags leave them off: `policy.evidence` (rows 17 and 22),
 `combination.review_required` (row 76) and `pilot.plan_required` (row 77). A vote switches each on.
-[Forms and requirements](FORMS.md) explains the rules that a vote can change, and [Codes](CODES.md) explains the refusals.
+[Forms and requirements](forms.md) explains the rules that a vote can change, and [Codes](codes.md) explains the refusals.
 `scripts/make_policy_doc.py` generates this page from the tests.
 
 | row | section | rule | who | operations, forms and requirements | refusals | where you see it | test |

@@ -26,7 +26,7 @@ components:
         size: {type: integer}
         salt: {type: string}
     SavedFolder:
-      description: FOLDER/.sanquan-editions.json; see docs/DELIVERY.md.
+      description: FOLDER/.sanquan-editions.json; see docs/reference/delivery-protocol.md.
       type: object
       required: [format, after, revisions]
       properties:

@@ -1,4 +1,4 @@
-# What the C++ client reads of the answers of sellers' and hosts' services. docs/DELIVERY.md has the requests.
+# What the C++ client reads of the answers of sellers' and hosts' services. docs/reference/delivery-protocol.md has the requests.
 components:
   schemas:
     HostAccount:

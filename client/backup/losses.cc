@@ -43,10 +43,10 @@ void advise(const Session& session, const std::string& day, Loss& loss) {
             "The node has its keys and settings, but no data. Make sure that its old machine stays "
             "off. Restore its own backup as the node's user, and start it. Without a backup, or "
             "without a quorum of other validators, see "
-            "docs/operating/recover.md.",
+            "docs/operate/recover.md.",
             "节点的密钥和配置已恢复，但没有数据。请确认原机器不再启动，以节点的系统用户恢复其备份后"
             "再启动节"
-            "点；如无备份，或其他验证节点不足法定数，请参阅 docs/operating/recover.md。");
+            "点；如无备份，或其他验证节点不足法定数，请参阅 docs/operate/recover.md。");
         loss.next = {"sanquan-node restore" +
                      flag_with("config", (loss.folder / "node.toml").string()) +
                      " --from NODE-BACKUP"};

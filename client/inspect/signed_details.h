@@ -1,4 +1,4 @@
-// The `details` of an inspection on the ledger, as their signer packed them (docs/FORMS.md).
+// The `details` of an inspection on the ledger, as their signer packed them (docs/reference/forms.md).
 #pragma once
 
 #include <cstdint>

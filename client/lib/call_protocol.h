@@ -1,4 +1,4 @@
-// A paid call: buyers make the request, and `sanquan serve` reads it. docs/CALLS.md describes the protocol.
+// A paid call: buyers make the request, and `sanquan serve` reads it. docs/reference/call-protocol.md describes the protocol.
 //
 // grammar: GET|POST /v1/calls/METER/ROUTE [/VALUE]... [?QUERY]
 //          Authorization: Sanquan-Call pass=HEX, total=DECIMAL, signature=HEX

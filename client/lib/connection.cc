@@ -66,7 +66,7 @@ Status check_pin(const NodeAddress& node, X509* certificate) {
     return {};
 }
 
-// By our own profile (docs/operating/configuration.md), not by the library's rules.
+// By our own profile (docs/reference/configuration.md), not by the library's rules.
 Status check_path(const NodeAddress& node, const std::vector<Bytes>& roots, SSL* ssl,
                   X509* certificate) {
     X509Question question;

@@ -1,4 +1,4 @@
-// The signed request for a file: buyers make it, and `sanquan serve` reads it. docs/DELIVERY.md describes the protocol.
+// The signed request for a file: buyers make it, and `sanquan serve` reads it. docs/reference/delivery-protocol.md describes the protocol.
 //
 // grammar: GET /v1/files/ASSET [?order=ORDER | ?grant=GRANT] [&use=REFERENCE] [&sealed=true] [&calls=1] [&edition=N]
 //          Authorization: Sanquan-Download key=HEX(encoded public key), ts=MILLISECONDS, nonce=HEX(16 bytes), signature=HEX

@@ -1,4 +1,4 @@
-// Where a new key comes from, and how a folder keeps it (docs/operating/devices.md).
+// Where a new key comes from, and how a folder keeps it (docs/operate/devices.md).
 //
 // A key in a device is kept as an address file under the name that its key file would have, so whoever opens keys with
 // open_key() need not know the difference. Stateless; any thread.

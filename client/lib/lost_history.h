@@ -1,4 +1,4 @@
-// Recognises the answers of a node that lacks blocks which the ledger records as lost (docs/operating/history.md).
+// Recognises the answers of a node that lacks blocks which the ledger records as lost (docs/operate/history.md).
 #pragma once
 
 #include <string>

@@ -1,6 +1,6 @@
 // The ways to a server from inside a company: directly, or through a tunnel of its web proxy (RFC 9110, 9.3.6).
 //
-// The environment decides, as docs/operating/configuration.md describes. Each connection attempt has its own ServerWays; any thread.
+// The environment decides, as docs/reference/configuration.md describes. Each connection attempt has its own ServerWays; any thread.
 // SECURITY: messages name a proxy by its variable alone. Its value may hold a password, and a seller's errors reach buyers.
 #pragma once
 

@@ -112,8 +112,8 @@ class PortalFile {
                 refuse_unread(*node.as_table(), key + '.');
             } else {
                 demand(read_.contains(key), key,
-                       "there is no such setting; docs/operating/portal.md lists them",
-                       "没有此设置项；全部设置项见 docs/operating/portal.md");
+                       "there is no such setting; docs/operate/portal.md lists them",
+                       "没有此设置项；全部设置项见 docs/operate/portal.md");
             }
         }
     }

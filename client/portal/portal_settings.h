@@ -1,4 +1,4 @@
-// portal.toml, which docs/operating/portal.md describes.
+// portal.toml, which docs/operate/portal.md describes.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The file with an S3 store's keys, in the forms that docs/DELIVERY.md lists. Any thread.
+// The file with an S3 store's keys, in the forms that docs/reference/delivery-protocol.md lists. Any thread.
 #pragma once
 
 #include <filesystem>

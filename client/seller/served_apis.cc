@@ -288,7 +288,8 @@ Status save_api_text(const fs::path& folder, const std::string& asset, const Api
     if (!is_plain_code(asset)) {
         return fail(Code::kBadRequest, "'" + asset + "' is not an asset code");
     }
-    std::string content = "# Where the calls of this asset go. You may edit it: docs/CALLS.md.\n";
+    std::string content =
+        "# Where the calls of this asset go. You may edit it: docs/reference/call-protocol.md.\n";
     for (const auto& [key, member] : kApiKeys) {
         if (!(text.*member).empty()) {
             content += fmt::format("{} = {}\n", key, client::toml_quoted(text.*member));

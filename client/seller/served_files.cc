@@ -17,7 +17,7 @@ namespace fs = std::filesystem;
 constexpr std::size_t kFileListBytesMax = 64U << 20U;
 constexpr std::string_view kFileListHeading =
     "# Which file is which asset. `sanquan sell` adds to this list, and you may edit it: "
-    "docs/DELIVERY.md.\n";
+    "docs/reference/delivery-protocol.md.\n";
 
 // SECURITY: a line may hold a storage address, and the message goes to the service's log.
 tl::unexpected<Error> bad_list_line(const toml::source_region& place, std::string_view what) {

@@ -1,6 +1,6 @@
 // Brings a whole file from a seller's service to a receiver: it signs the requests, checks the answers and resumes.
 //
-// It knows neither the ledger nor the disk. docs/DELIVERY.md has the protocol. Blocks; any thread.
+// It knows neither the ledger nor the disk. docs/reference/delivery-protocol.md has the protocol. Blocks; any thread.
 #pragma once
 
 #include <chrono>

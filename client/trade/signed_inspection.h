@@ -1,4 +1,4 @@
-// Inspections and promises of columns as they stand on the ledger (docs/FORMS.md#inspections), for sellers, offices and buyers. Any thread.
+// Inspections and promises of columns as they stand on the ledger (docs/reference/forms.md#inspections), for sellers, offices and buyers. Any thread.
 #pragma once
 
 #include <boost/json/object.hpp>

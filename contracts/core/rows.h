@@ -1,4 +1,4 @@
-// Rule rows: code lists, forms and requirements, versioned by activation height like parameters (docs/FORMS.md).
+// Rule rows: code lists, forms and requirements, versioned by activation height like parameters (docs/reference/forms.md).
 //
 // The defaults are version 0 of their row. They are part of the program, and each rules version has its own set.
 // The state holds only what proposals have enacted, and that hides a default with the same key.

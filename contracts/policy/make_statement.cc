@@ -1,4 +1,4 @@
-// MakeStatement 作出声明: somebody whom a form entitles signs a dated fact about a subject (docs/FORMS.md).
+// MakeStatement 作出声明: somebody whom a form entitles signs a dated fact about a subject (docs/reference/forms.md).
 #include <algorithm>
 #include <limits>
 #include <string>

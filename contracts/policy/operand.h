@@ -1,4 +1,4 @@
-// The operands that requirements can name (docs/FORMS.md). Code and parsed rows hold an operand as its number, so that an
+// The operands that requirements can name (docs/reference/forms.md). Code and parsed rows hold an operand as its number, so that an
 // operation at a hook compares no names.
 #pragma once
 

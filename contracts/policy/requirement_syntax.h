@@ -1,4 +1,4 @@
-// Parses a requirement's `when` and `needs`. docs/FORMS.md gives the grammar.
+// Parses a requirement's `when` and `needs`. docs/reference/forms.md gives the grammar.
 #pragma once
 
 #include <cstdint>

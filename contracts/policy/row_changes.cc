@@ -96,7 +96,7 @@ Verdict check_built_in(const wire::RuleRow& row, const ReadView& view, Height he
                    ? kPass
                    : row_malformed("review", "only default forms stand for reviews");
     }
-    // docs/GUARANTEES.md promises the other stand-ins. A network may do without those that the policy set adds.
+    // docs/start/guarantees.md promises the other stand-ins. A network may do without those that the policy set adds.
     const bool is_optional = row.table() == "stand-in" &&
                              policy::has_word("secrecy-review security-review listing-check",
                                               row.key().substr(0, row.key().find('.')));

@@ -1,4 +1,4 @@
-// Compares a price in any currency with an amount in yuan, by the list price-threshold (docs/FORMS.md).
+// Compares a price in any currency with an amount in yuan, by the list price-threshold (docs/reference/forms.md).
 #pragma once
 
 #include <string_view>

@@ -1,4 +1,4 @@
-// The hooks at which requirements apply, and the operands that each hook knows (docs/FORMS.md).
+// The hooks at which requirements apply, and the operands that each hook knows (docs/reference/forms.md).
 // Released fields, keys and receipts call a hook "gate", and must keep that word.
 #pragma once
 

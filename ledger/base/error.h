@@ -1,6 +1,6 @@
 // What went wrong: a stable code and the circumstances.
 //
-// The codes stand in codes/*.def, one line each, with an English and a Chinese sentence; docs/CODES.md is generated
+// The codes stand in codes/*.def, one line each, with an English and a Chinese sentence; docs/reference/codes.md is generated
 // from the same lines. A code's number and name never change once released.
 #pragma once
 

@@ -1,4 +1,4 @@
-// Opens a key by its address, wherever it is kept (docs/operating/devices.md).
+// Opens a key by its address, wherever it is kept (docs/operate/devices.md).
 //
 // grammar: address = path | "pkcs11:" … (RFC 7512) | "program:" path "?key=" name
 //

@@ -1,4 +1,4 @@
-// A key behind an outside program, which answers one line with one line (docs/operating/devices.md).
+// A key behind an outside program, which answers one line with one line (docs/operate/devices.md).
 #include <fcntl.h>
 #include <poll.h>
 #include <spawn.h>

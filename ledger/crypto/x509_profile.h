@@ -1,5 +1,5 @@
 // X.509 certification paths on the client port, checked in full (D3; the profile is
-// docs/operating/configuration.md).
+// docs/reference/configuration.md).
 //
 // RFC 5280 with one algorithm list, exact names and no revocation lists (revocation stands on the
 // ledger). Called by the node for client certificates and by the client for the server's. All work

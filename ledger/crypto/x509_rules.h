@@ -1,4 +1,4 @@
-// The rules of docs/operating/configuration.md that OpenSSL's own path check leaves open; for x509_profile.cc
+// The rules of docs/reference/configuration.md that OpenSSL's own path check leaves open; for x509_profile.cc
 // only.
 #pragma once
 

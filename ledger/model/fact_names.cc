@@ -19,7 +19,7 @@ std::string chinese_fact_name(std::string_view name) {
             return known.empty() ? std::string(name) : std::string(known).append(ending[1]);
         }
     }
-    // Rule parameters are named as docs/PARAMETERS.md lists them.
+    // Rule parameters are named as docs/reference/parameters.md lists them.
     return name.find('.') == std::string_view::npos ? std::string(name)
                                                     : std::string("规则参数 ").append(name);
 }

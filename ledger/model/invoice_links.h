@@ -1,4 +1,4 @@
-// What an invoice's `sales` can name besides a sale. Clients write these, and the books read them (docs/BOOKS.md).
+// What an invoice's `sales` can name besides a sale. Clients write these, and the books read them (docs/reference/books.md).
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// What the buyer and the seller of calls must compute alike. docs/DELIVERY.md describes the protocol.
+// What the buyer and the seller of calls must compute alike. docs/reference/delivery-protocol.md describes the protocol.
 #pragma once
 
 #include <cstdint>

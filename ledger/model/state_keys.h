@@ -3,7 +3,7 @@
 //
 // Every key of the ledger is made here and nowhere else. Ids hold no slash (they are checked when
 // they are registered); a client's reference may, so it comes last. Layout table:
-// docs/DATA_ON_DISK.md.
+// docs/reference/data-on-disk.md.
 #pragma once
 
 #include <initializer_list>

@@ -1,4 +1,4 @@
-// How a network's suite is named, and which keys it makes. docs/operating/sm-suite.md says what a suite covers. Pure.
+// How a network's suite is named, and which keys it makes. docs/operate/sm-suite.md says what a suite covers. Pure.
 #pragma once
 
 #include <optional>

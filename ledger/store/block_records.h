@@ -1,7 +1,7 @@
 // The records of the block store: keys and values of its KvStore, shared by BlockStore and
 // BlockImport.
 //
-// Keys begin with one letter; numbers are big-endian, so that heights sort. docs/DATA_ON_DISK.md has
+// Keys begin with one letter; numbers are big-endian, so that heights sort. docs/reference/data-on-disk.md has
 // the table.
 //   M                 "SQBS" ‖ version (4) ‖ hash algorithm (1); the version is 2 once pruned, else 1
 //   H                 first height (8) ‖ last height (8) ‖ history frontier

@@ -54,7 +54,7 @@ Result<ConfirmedLog> load_witness(Env& env, const std::string& path) {
 
 tl::unexpected<Error> lost_writes(const std::string& what) {
     return fail(Code::kCorrupt,
-                what + ": the disk lost confirmed writes; see docs/operating/recover.md");
+                what + ": the disk lost confirmed writes; see docs/operate/recover.md");
 }
 
 }  // namespace sanquan

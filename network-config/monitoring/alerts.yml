@@ -1,4 +1,4 @@
-# docs/operating/monitor.md says what to do about each alert. Give each network a job of its own, whose name begins with sanquan.
+# docs/operate/monitor.md says what to do about each alert. Give each network a job of its own, whose name begins with sanquan.
 groups:
   - name: sanquan
     rules:

@@ -1,4 +1,4 @@
-# Scrapes the nodes in targets.json. docs/operating/monitor.md shows how to make that file and nodes.crt.
+# Scrapes the nodes in targets.json. docs/operate/monitor.md shows how to make that file and nodes.crt.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s

@@ -46,7 +46,7 @@ def make_tarball(trees: Path, output: Path, release: Release) -> Path:
         shutil.copy(file, top)
     shutil.copy(HERE / "postinst", top / "lib/sanquan")
     (top / "lib/sanquan/empty").mkdir()  # for the Containerfile
-    (top / "INSTALL.md").symlink_to("share/doc/sanquan/docs/operating/install.md")
+    (top / "INSTALL.md").symlink_to("share/doc/sanquan/docs/operate/install.md")
     normalise(top, release)
     tarball = output / f"{top.name}.tar.gz"
     run("tar", "--create", "--format=gnu", "--sort=name", "--owner=0", "--group=0", "--numeric-owner", "--hard-dereference",

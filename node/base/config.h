@@ -1,7 +1,7 @@
 // What one TOML file says about one node; everything that the ledger should decide is not here.
 //
 // Read once at start by main.cc. Strict: an unknown key, a wrong type or a value outside its limit is refused with
-// file, line and the fix. docs/operating/configuration.md lists each key with unit, default and limit.
+// file, line and the fix. docs/reference/configuration.md lists each key with unit, default and limit.
 #pragma once
 
 #include <cstdint>

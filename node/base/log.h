@@ -1,6 +1,6 @@
 // Structured one-line logs: "time level event key=value ...", with everything odd in a value escaped.
 //
-// Every transaction's way is told by log_step: grep a digest and read the ten steps of docs/TRANSACTION_WALK.md in
+// Every transaction's way is told by log_step: grep a digest and read the ten steps of docs/internals/transaction-walk.md in
 // order. Thread-safe. Secrets never enter a field.
 #pragma once
 

@@ -16,7 +16,7 @@ constexpr const char* kHelpOfBackup = R"(Examples:
   sanquan-node backup --config net/nodes/NAME/node.toml --to backups/monday
 
 The node may keep running. The backup holds every block that it had reported when the command began, and the state. It holds
-no keys and no votes, and it is not encrypted. What else belongs in the safe: docs/operating/recover.md.
+no keys and no votes, and it is not encrypted. What else belongs in the safe: docs/operate/recover.md.
 )";
 
 constexpr const char* kHelpOfRestore = R"(Examples:
@@ -26,7 +26,7 @@ The data directory must be absent or empty. A backup of any node of the same led
 validator abstains until the others have shown that it cannot vote twice.
 
 First it asks the other nodes for the blocks after the backup. If they lack some, it warns, and at a terminal it asks
-whether to go on. `sanquan-node repair` can fill such a gap from old folders. See docs/operating/recover.md.
+whether to go on. `sanquan-node repair` can fill such a gap from old folders. See docs/operate/recover.md.
 )";
 
 struct BackupFlags {
@@ -63,7 +63,7 @@ int run_backup(const BackupFlags& flags) {
     }
     std::cout << "backed up " << config->name << " at block " << height->value << " to "
               << flags.folder
-              << "\nThe backup holds no keys; docs/operating/recover.md lists what belongs in the "
+              << "\nThe backup holds no keys; docs/operate/recover.md lists what belongs in the "
                  "safe.\n";
     return kExitOk;
 }

@@ -33,11 +33,11 @@ int exit_code_of(const Error& error, bool running) {
 std::string_view file_advice(const Error& error) {
     if (error.code == Code::kNotFound && error.context.ends_with(std::strerror(ENOENT))) {
         return "A file or folder is missing. Check the path and that its disk is mounted; if "
-               "data was lost, see docs/operating/recover.md.";
+               "data was lost, see docs/operate/recover.md.";
     }
     if (error.code == Code::kCorrupt) {
         return "Stored data is damaged. Keep the directory, and run sanquan-node repair --config "
-               "FILE; see docs/operating/recover.md.";
+               "FILE; see docs/operate/recover.md.";
     }
     return info(error.code).english;
 }

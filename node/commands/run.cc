@@ -52,7 +52,7 @@ Exit codes:
      (a node whose state diverges keeps running and reports it: `sanquan status`, /metrics, the log)
   9  repair has not heard a source that may have the missing blocks
 
-Every key of node.toml: docs/operating/configuration.md. The log goes to standard error or to log.file.
+Every key of node.toml: docs/reference/configuration.md. The log goes to standard error or to log.file.
 SIGHUP reopens the log, and reloads [log], [limits] and the certificates of [client].
 )";
 
@@ -214,7 +214,7 @@ void log_storage_faults(const std::string& name) {
                      {"store", store},
                      {"error", to_string(error)},
                      {"left_out", *left_out},
-                     {"action", "check the disk; see docs/operating/recover.md"}});
+                     {"action", "check the disk; see docs/operate/recover.md"}});
             }
         });
 }
@@ -303,7 +303,7 @@ Command add_run_command(CLI::App& app) {
     const auto flags = std::make_shared<RunFlags>();
     app.footer(kHelpOfNode);
     app.add_option("--config", flags->config,
-                   "TOML file of this node (docs/operating/configuration.md)");
+                   "TOML file of this node (docs/reference/configuration.md)");
     app.add_flag("--key-is-new", flags->key_is_new,
                  "Start even though the local copy of the ledger still lists this node's old keys");
     app.add_option("--restart-order", flags->restart_order,

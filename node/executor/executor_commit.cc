@@ -340,7 +340,7 @@ Status Executor::recover_heights(const GenesisBlock& genesis) {
         return fail(Code::kCorrupt,
                     "state/ reaches block " + std::to_string(parts_.state.height().value) +
                         ", but blocks/ ends at " + std::to_string(stored.value) +
-                        ": the disk lost confirmed writes; see docs/operating/recover.md");
+                        ": the disk lost confirmed writes; see docs/operate/recover.md");
     }
     // A state log that lost everything is made again from the blocks.
     SANQUAN_TRY(recover_genesis_state(genesis));

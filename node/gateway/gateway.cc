@@ -35,7 +35,7 @@ using asio::ip::tcp;
 int accept_any_certificate(X509_STORE_CTX* /*store*/, void* /*unused*/) { return 1; }
 
 // Whether a path leads from the client's certificate to one of the configured roots, by our own profile
-// (docs/operating/configuration.md) in place of the library's rules.
+// (docs/reference/configuration.md) in place of the library's rules.
 int judge_client_certificate(X509_STORE_CTX* store, void* roots) {
     X509Question question;
     question.chain =

@@ -17,7 +17,7 @@ namespace sanquan::node {
 // What the replica knows of a block.
 consensus::BlockFacts facts_of(const BlockHeader& header);
 
-// Logs a step of docs/TRANSACTION_WALK.md for each transaction; at debug level only, since it computes their ids.
+// Logs a step of docs/internals/transaction-walk.md for each transaction; at debug level only, since it computes their ids.
 void log_block_step(int step, const Chain& chain, const Block& block);
 
 class BlockSupply {

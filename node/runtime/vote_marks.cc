@@ -14,7 +14,7 @@ constexpr std::size_t kJoinedBytesMax = 20;
 Status VoteMarks::mark_halted() {
     return write_file_atomically(
         env_, directory_, kHaltedMark,
-        "This validator saw contradicting certificates. See docs/operating/recover.md.\n");
+        "This validator saw contradicting certificates. See docs/operate/recover.md.\n");
 }
 
 bool VoteMarks::is_halted() const { return is_present(env_, path(kHaltedMark)).value_or(true); }

@@ -19,7 +19,7 @@
 
 namespace sanquan::node {
 
-// Types of vote-log records (docs/DATA_ON_DISK.md).
+// Types of vote-log records (docs/reference/data-on-disk.md).
 constexpr std::uint8_t kConsensusVoteRecord = 1;
 constexpr std::uint8_t kBlockVoteRecord = 2;
 

@@ -60,7 +60,7 @@ bool repair_before_opening(const RepairParts& parts) {
     const Result<bool> repaired = repair_log_and_tombstones(parts);
     if (!repaired) {
         log(LogLevel::kError, "file_not_repaired",
-            {{"why", to_string(repaired.error())}, {"action", "see docs/operating/recover.md"}});
+            {{"why", to_string(repaired.error())}, {"action", "see docs/operate/recover.md"}});
     }
     return repaired.value_or(false);
 }

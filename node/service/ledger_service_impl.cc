@@ -72,7 +72,7 @@ NodeStatus LedgerServiceImpl::status() const {
         status.halted =
             "two certificates contradict each other: more validators are faulty than the ledger "
             "tolerates; this node's log holds the proof (event evidence). A validator stays halted "
-            "until its operator removes votes/HALTED (docs/operating/recover.md)";
+            "until its operator removes votes/HALTED (docs/operate/recover.md)";
     }
     status.abstaining = abstaining_text(consensus.replica);
     if (const std::optional<Error> fault = parts_.runner.device_fault()) {

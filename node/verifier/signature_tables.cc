@@ -18,7 +18,7 @@ Result<TableAlarm*> choose_signature_tables(const NodeConfig& config) {
             {{"error", reason},
              {"action",
               "the node goes on with the library alone; set signatures.tables = false in "
-              "node.toml, and see docs/operating/monitor.md"}});
+              "node.toml, and see docs/operate/monitor.md"}});
     });
     if (const Status tested = self_test_signature_tables(); !tested) {
         alarm.raise(tested.error().context);

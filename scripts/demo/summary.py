@@ -101,7 +101,7 @@ def show(figures, stage, out, sanquan, running):
            (f"{out}/proofs/", "the voucher and the other proofs, for anyone to verify"),
            (f"{out}/network/nodes/*/node.log", "what each node did"),
            (f"{out}/network/serve-*.log", "who downloaded or called what"),
-           ("docs/guides/", "a working day of a member, a regulator and an owner; calls and sealed delivery")])
+           ("docs/README.md", "a working day of a member, a regulator and an owner; calls and sealed delivery")])
     SCREEN.detail()
     SCREEN.detail(bold("More to try 更多命令"))
     SCREEN.detail(f"  {sanquan} verify {out}/{os.path.relpath(stage.files['purchase'], stage.out)} --genesis-digest {figures['genesis_digest']}")

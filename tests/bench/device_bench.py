@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures finality at light load with every vote key in SoftHSM, against key files (docs/PERFORMANCE.md).
+"""Measures finality at light load with every vote key in SoftHSM, against key files (docs/internals/performance.md).
 
 Each round makes one network of four validators of each kind, in alternating order. The goal is at most 1.3 times.
 """

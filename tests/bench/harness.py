@@ -54,7 +54,7 @@ def number(value):
 
 
 def table(heads, rows):
-    """Prints a table in Markdown, as docs/PERFORMANCE.md has it."""
+    """Prints a table in Markdown, as docs/internals/performance.md has it."""
     for row in (heads, ["---"] * len(heads), *rows):
         print("| " + " | ".join(cell if isinstance(cell, str) else number(cell) for cell in row) + " |")
     print(flush=True)

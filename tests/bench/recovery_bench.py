@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Measures how soon the ledger goes on after four faults (docs/RELIABILITY.md).
+"""Measures how soon the ledger goes on after four faults (docs/internals/reliability.md).
 
 Each figure runs from the event until a client that starts afterwards holds a final receipt, so blocks in flight do not count.
 Every round uses a new network of four validators and an audit node on loopback.

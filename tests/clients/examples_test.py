@@ -17,7 +17,7 @@ class Examples(unittest.TestCase):
         first = examples("README.md", "python")
         self.assertEqual(first.partition("#")[0], examples("README.zh.md", "python").partition("#")[0])
         self.assertLessEqual(first.count("\n"), 10)
-        script = first + examples("docs/guides/integrate.md", "python") + examples("client/python/README.md", "python")
+        script = first + examples("docs/integrate/http.md", "python") + examples("client/python/README.md", "python")
         with Practice(os.environ["SANQUAN_BIN"]) as market:
             folder, before = market.network.directory, market.balance(BUYER)
             done = subprocess.run([sys.executable, "-W", "always::ResourceWarning", "-c", script],

@@ -1,4 +1,4 @@
-"""Backups, snapshots after several epochs, and the loss of all validators. The commands are read from docs/operating."""
+"""Backups, snapshots after several epochs, and the loss of all validators. The commands are read from docs/operate."""
 
 import os
 import re
@@ -11,7 +11,7 @@ from epoch_cases import decide, operate, report_ready
 from manual import block, blocks
 from network import Network, expect, heights_of, on_ledger, wait_for
 
-PAGE = "operating/recover.md"
+PAGE = "operate/recover.md"
 
 
 def shell(network, commands, node, code=0):

@@ -264,7 +264,7 @@ def bank_kills(bin_dir: str) -> None:
 
 def bank_guide(bin_dir: str) -> None:
     """The bank's guide runs as it is written."""
-    follow_guide(bin_dir, "bank.md")
+    follow_guide(bin_dir, "supervise/bank.md")
 
 
 CASES = [bank_days, bank_kills, bank_guide]

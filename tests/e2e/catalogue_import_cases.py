@@ -259,7 +259,7 @@ def import_catalogue(bin_dir):
         steward.run([dataset("1", "Ferries"), dataset("2", "Wells")], "--update", code=3, changed=1, revised=0)
         for town in ("East", "West"):
             steward.run([dataset("1", "Schools", "School Office", town)], assets_registered=1, organisations_registered=1)
-    follow_guide(bin_dir, "steward.md")
+    follow_guide(bin_dir, "trade/catalogue.md")
 
 
 CASES = [import_catalogue]

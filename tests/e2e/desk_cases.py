@@ -36,7 +36,7 @@ def run_commands(bin_dir, name, script):
 
 def follow_guide(bin_dir, name, ports=()):
     """Runs all `sh` blocks in one shell, with free ports for `ports`. A line `# shows: TEXT` must hold for the command above it."""
-    commands = "".join(blocks(f"guides/{name}"))
+    commands = "".join(blocks(name))
     for port in ports:
         commands = commands.replace(port, str(free_ports(1)[0]))
     script, promised = [], []
@@ -78,7 +78,7 @@ def quick_start(bin_dir):
 
 def guides(bin_dir):
     """Every command of the three working days and of the integration guide succeeds and shows what its guide says."""
-    for name in ("member.md", "regulator.md", "owner.md", "integrate.md"):
+    for name in ("trade/buy.md", "supervise/reports.md", "trade/sell.md", "integrate/http.md"):
         follow_guide(bin_dir, name)
 
 
@@ -126,12 +126,12 @@ says 'contains.*15.00%' sanquan sell more.csv --from "$made" --from "$a" --price
 
 def sell_product(bin_dir):
     """`sell --from` takes sources that were never sold, refuses terms that their grants rule out, and finds its product again."""
-    run_commands(bin_dir, "sell --from", next(iter(blocks("guides/owner.md"))) + PRODUCT_SALE)
+    run_commands(bin_dir, "sell --from", next(iter(blocks("trade/sell.md"))) + PRODUCT_SALE)
 
 
 def calls_and_sealed_guide(bin_dir):
     """The guide sells calls and a sealed file, and catches a cheat, as it says."""
-    follow_guide(bin_dir, "delivery.md", ports=("8080", "7390"))
+    follow_guide(bin_dir, "trade/deliver.md", ports=("8080", "7390"))
 
 
 def whole_answers(ask, references):

@@ -1,4 +1,4 @@
-"""Networks whose keys are all in devices, with the commands of docs/operating/devices.md."""
+"""Networks whose keys are all in devices, with the commands of docs/operate/devices.md."""
 
 import json
 import re
@@ -15,7 +15,7 @@ from network import LONG, expect, wait_for
 from plan_cases import terminal
 from ports import free_ports
 
-PAGE = "operating/devices.md"
+PAGE = "operate/devices.md"
 FOUNDERS = {"office": 'roles = ["informatisation-authority", "leading-group"]\nleads = ["S01"]',
             "secrecy": 'roles = ["secrecy-authority"]', "exchange": 'roles = ["exchange"]', "bank": 'roles = ["settlement-bank"]'}
 
@@ -78,7 +78,7 @@ def found_in_devices(desk: Desk, suite: str, options: dict[str, str]) -> str:
     for alias, roles in FOUNDERS.items():
         plan += (f'[[organisations]]\nalias = "{alias}"\nid = "X-{alias.upper()}"\nname_zh = "机构"\nname_en = "{alias}"\n'
                  f'kind = "institution"\n{roles}\n')
-    _, assemble, join, signatures, start = blocks("operating/create-a-network.md", "On several machines")[:5]
+    _, assemble, join, signatures, start = blocks("operate/create-a-network.md", "On several machines")[:5]
     for alias in FOUNDERS:
         (desk.root / alias).mkdir(exist_ok=True)
         (desk.root / alias / "plan.toml").write_text(plan)

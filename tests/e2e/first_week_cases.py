@@ -53,7 +53,7 @@ def expect_served(root: Path, file: str = "tls.crt") -> None:
 
 def renewal(bin_dir: str) -> None:
     """An expired certificate is renewed while the node runs, with a key in a file or a token; an authority's is kept."""
-    renew = "export SANQUAN_PROFILE=mine\n" + block("operating/configuration.md", "Renew a certificate").replace("NAME", NAME).strip()
+    renew = "export SANQUAN_PROFILE=mine\n" + block("reference/configuration.md", "Renew a certificate").replace("NAME", NAME).strip()
     with terminal(bin_dir) as (root, run):
         run("sanquan network create --validators 1 --kind demo --strict --dir mine")
         run("openssl x509 -in tls.crt -key tls.pem -passin file:passphrase -days -1 -out tls.crt", FOLDER)

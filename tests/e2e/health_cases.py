@@ -181,7 +181,7 @@ def check_scrape(network, port):
 def monitoring(bin_dir):
     """The guide's commands work, the alerts fire when they should, and a real Prometheus fills every panel."""
     subprocess.run(["promtool", "test", "rules", SOURCE / "tests/e2e/alert_rules.yml"], check=True)
-    incidents = section("operating/monitor.md", "Incidents")
+    incidents = section("operate/monitor.md", "Incidents")
     for alert in re.findall(r"alert: (\w+)", (MONITORING / "alerts.yml").read_text()):
         expect(f"the table of incidents explains {alert}", alert in incidents)
     with Network(bin_dir, validators=4, kind="demo") as network:
@@ -192,7 +192,7 @@ def monitoring(bin_dir):
         says(network, "status", "survives 1 failure", code=0)
         (network.directory / "mine").symlink_to(network.root)
         (network.directory / "network-config").symlink_to(MONITORING.parent)
-        commands = "".join(blocks("operating/monitor.md"))
+        commands = "".join(blocks("operate/monitor.md"))
         done = subprocess.run(["bash", "-exc", commands], cwd=network.directory, text=True, capture_output=True,
                               env={**os.environ, "PATH": f"{network.bin_dir.resolve()}:{os.environ['PATH']}", "no_proxy": "*"},
                               check=False, timeout=120)

@@ -1,4 +1,4 @@
-"""The only archive is damaged after pruning, and an administrator follows docs/operating/history.md."""
+"""The only archive is damaged after pruning, and an administrator follows docs/operate/history.md."""
 
 from __future__ import annotations
 
@@ -15,7 +15,7 @@ from network import Network, expect, wait_for
 from prune_cases import PRUNE, add_blocks, has_pruned, history, write_plan
 from scrub_cases import largest, restart, zero_sector
 
-PAGE = "operating/history.md"
+PAGE = "operate/history.md"
 READER = ("--as", "regulator")
 RECORD = ("govern", "record-loss", "--as", "leading-group-1")
 

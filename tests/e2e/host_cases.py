@@ -1,4 +1,4 @@
-"""`sanquan serve --host`: one service for two sellers, with an uploader written from docs/DELIVERY.md alone."""
+"""`sanquan serve --host`: one service for two sellers, with an uploader written from docs/reference/delivery-protocol.md alone."""
 
 import hashlib
 import http.client

@@ -12,7 +12,7 @@ from network import expect
 
 def inspect_files(bin_dir):
     """A table is counted, described and compared, and no cell's value is printed."""
-    follow_guide(bin_dir, "inspect.md")
+    follow_guide(bin_dir, "trade/inspect.md")
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
 

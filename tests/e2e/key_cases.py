@@ -1,4 +1,4 @@
-"""Keys that members keep, rotate and lose, with the commands of docs/operating."""
+"""Keys that members keep, rotate and lose, with the commands of docs/operate."""
 
 import contextlib
 import json
@@ -11,7 +11,7 @@ from network import expect, wait_for
 from plan_cases import terminal
 from ports import free_ports
 
-PAGE = "operating/keys.md"
+PAGE = "operate/keys.md"
 VALIDATORS = ["sector-authority", "platform-company", "data-exchange", "informatisation-authority"]
 
 
@@ -135,7 +135,7 @@ def machine_lost(bin_dir):
     with running_network(bin_dir) as (root, run):
         ports = dict(zip(("20000", "20001"), map(str, free_ports(2)), strict=True))
         restore, recover, refresh = (re.sub("2000[01]", lambda port: ports[port[0]], block).replace("new.example.org", "127.0.0.1")
-                                     for block in blocks("operating/recover.md", "Replace a lost machine"))
+                                     for block in blocks("operate/recover.md", "Replace a lost machine"))
         run("sanquan node new-key --name data-exchange --as data-exchange")
         run(recover, refused="exists")
         run("sanquan network stop --dir mine --only data-exchange; rm -r mine/nodes/data-exchange\n"

@@ -192,7 +192,7 @@ def smaller_invoice(bin_dir: str) -> None:
 
 def accountant_guide(bin_dir: str) -> None:
     """Every command of the accountant's guide succeeds and shows what the guide says."""
-    follow_guide(bin_dir, "accountant.md")
+    follow_guide(bin_dir, "trade/accounts.md")
 
 
 CASES = [month_end, smaller_invoice, accountant_guide]

@@ -117,7 +117,7 @@ def sell_openapi(bin_dir: str) -> None:
 
 def sell_an_api_guide(bin_dir: str) -> None:
     """The guide's commands run as they are written."""
-    follow_guide(bin_dir, "sell-an-api.md", ports=("8080",))
+    follow_guide(bin_dir, "trade/sell-an-api.md", ports=("8080",))
 
 
 CASES = [sell_openapi, sell_an_api_guide]

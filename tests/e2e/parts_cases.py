@@ -1,4 +1,4 @@
-"""A network whose organisations each have a machine of their own: here a folder, as docs/operating/create-a-network.md tells it."""
+"""A network whose organisations each have a machine of their own: here a folder, as docs/operate/create-a-network.md tells it."""
 
 import json
 import pathlib

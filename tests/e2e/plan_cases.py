@@ -1,4 +1,4 @@
-"""Networks founded from a written plan, with the commands of docs/operating."""
+"""Networks founded from a written plan, with the commands of docs/operate."""
 
 import contextlib
 import datetime
@@ -16,7 +16,7 @@ from manual import block, blocks
 from network import expect
 from ports import free_ports
 
-PAGE = "operating/create-a-network.md"
+PAGE = "operate/create-a-network.md"
 CHINA = datetime.timezone(datetime.timedelta(hours=8))
 MISTAKES = [  # a piece of the example, what replaces it, and the remedy
     ('name = "example"', 'name = "My Net"', "a-z"),
@@ -216,7 +216,7 @@ SERVICE_MISTAKES = [
 
 def plan_with_services(bin_dir):
     """A wrong portal or host is refused with its line, nodes learn of the portal, and advice names the plan's offices."""
-    example = block("operating/first-sale.md", "1. Write the plan", "toml")
+    example = block("operate/go-live.md", "1. Write the plan", "toml")
     with terminal(bin_dir) as (root, run):
         for right, wrong, remedy in SERVICE_MISTAKES:
             (root / "plan.toml").write_text(example.replace(right, wrong, 1))

@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Walks through the rows of docs/POLICY.md on a new local network, using the command line alone.
+"""Walks through the rows of docs/reference/policy.md on a new local network, using the command line alone.
 
 Usage: tests/e2e/policy_walk.py BIN_DIR [ROW…]
 With a single row, every command and its answer is printed.

@@ -146,7 +146,7 @@ def snapshot(bin_dir):
 
 
 def walk(bin_dir):
-    """At level debug the nodes' logs tell every one of a transaction's ten steps (docs/TRANSACTION_WALK.md)."""
+    """At level debug the nodes' logs tell every one of a transaction's ten steps (docs/internals/transaction-walk.md)."""
     with Network(bin_dir, validators=4) as network:
         for node in network.nodes:
             node.edit('level = "info"', 'level = "debug"')

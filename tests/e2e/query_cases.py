@@ -1,4 +1,4 @@
-"""Goal: what a reader is told is complete and agrees with the rules (docs/QUERIES.md).
+"""Goal: what a reader is told is complete and agrees with the rules (docs/reference/queries.md).
 
 Method: one source is sold 70 times inside a product, then frozen and withdrawn. A node of another network plays the liar.
 """

@@ -1,4 +1,4 @@
-"""A buyer that speaks the call protocol from docs/DELIVERY.md alone. The openssl program makes its signatures."""
+"""A buyer that speaks the call protocol from docs/reference/delivery-protocol.md alone. The openssl program makes its signatures."""
 
 import dataclasses
 import http.client

@@ -276,7 +276,7 @@ HEADER = 32  # bytes of a record's header
 
 
 def altered_record(content):
-    """A state log whose last record with entries holds another value, with all checksums right (docs/DATA_ON_DISK.md)."""
+    """A state log whose last record with entries holds another value, with all checksums right (docs/reference/data-on-disk.md)."""
     at = last = 0
     while at < len(content):
         size = struct.unpack_from(">I", content, at + 4)[0]

@@ -1,4 +1,4 @@
-"""A seller with files on offer, and buyers that speak the download protocol from docs/DELIVERY.md alone."""
+"""A seller with files on offer, and buyers that speak the download protocol from docs/reference/delivery-protocol.md alone."""
 
 import contextlib
 import dataclasses

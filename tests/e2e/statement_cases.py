@@ -151,7 +151,7 @@ def statement_views(bin_dir):
 
 def policy_guide(bin_dir):
     """A sector authority adds a requirement, and sees it refuse and then allow."""
-    follow_guide(bin_dir, "policy.md")
+    follow_guide(bin_dir, "supervise/policy.md")
 
 
 CASES = [statement_views, policy_guide]

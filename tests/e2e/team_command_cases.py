@@ -85,17 +85,17 @@ grep -a 'Lake Holdings' payouts.csv
 
 def team_guide(bin_dir):
     """The commands of the guide on teams work as printed."""
-    follow_guide(bin_dir, "team.md")
+    follow_guide(bin_dir, "trade/team.md")
 
 
 def employees_trade(bin_dir):
     """Employees trade on the command line, each with a key of their own."""
-    run_commands(bin_dir, "employees", "".join(blocks("guides/team.md")[:2]) + f"port={free_ports(1)[0]}" + TRADE)
+    run_commands(bin_dir, "employees", "".join(blocks("trade/team.md")[:2]) + f"port={free_ports(1)[0]}" + TRADE)
 
 
 def renamed_and_recovered(bin_dir):
     """A company changes its name, objects to a recovery, is overruled, and is paid once it keeps its account."""
-    run_commands(bin_dir, "recovered", "".join(blocks("guides/team.md")[:2]) + RECOVERY)
+    run_commands(bin_dir, "recovered", "".join(blocks("trade/team.md")[:2]) + RECOVERY)
 
 
 CASES = [team_guide, employees_trade, renamed_and_recovered]

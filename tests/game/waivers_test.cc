@@ -24,7 +24,7 @@ std::string read_limits(const std::string& name) {
 }
 
 std::string read_upgrades() {
-    std::ifstream page(path_in_tree("docs/COMPATIBILITY.md"));
+    std::ifstream page(path_in_tree("docs/reference/compatibility.md"));
     std::string words;
     for (std::string word; page >> word;) {
         words += word + ' ';
@@ -35,7 +35,8 @@ std::string read_upgrades() {
 }  // namespace
 
 TEST_CASE("Every waiver is a sentence in the manual", "[game]") {
-    const std::string limits = read_limits("GUARANTEES.md") + read_limits("SAFEGUARDS.md");
+    const std::string limits =
+        read_limits("start/guarantees.md") + read_limits("reference/safeguards.md");
     const std::string upgrades = read_upgrades();
     for (const auto& [name, ground, sentence] : kWaivers) {
         INFO(name << ": " << sentence);

@@ -239,7 +239,7 @@ GATES = {
     ]),
     "codes": (["python3", "scripts/make_codes_doc.py", "--check"], [
         ("new code", planted("ledger/base/codes/node.def",
-                             '\nSANQUAN_CODE(kPlanted, 7998, "PLANTED", kLimit, "Planted.", "植入。")\n', True), ["docs/CODES.md", "differs"]),
+                             '\nSANQUAN_CODE(kPlanted, 7998, "PLANTED", kLimit, "Planted.", "植入。")\n', True), ["docs/reference/codes.md", "differs"]),
         ("number twice", planted("ledger/base/codes/node.def",
                                  '\nSANQUAN_CODE(kPlanted, 1000, "PLANTED", kLimit, "Planted.", "植入。")\n', True), ["number 1000 is used twice"]),
         ("name twice", planted("ledger/base/codes/node.def",
@@ -247,7 +247,7 @@ GATES = {
         ("unknown group", planted("ledger/base/codes/node.def",
                                   '\nSANQUAN_CODE(kPlanted, 7998, "PLANTED", kGone, "Planted.", "植入。")\n', True), ["unknown group kGone"]),
         ("unknown shape", planted("ledger/base/codes/node.def", "\nSANQUAN_CODE(kPlanted)\n", True), ["does not have the expected shape"]),
-        ("hand edit", planted("docs/CODES.md", "| 9 | x |\n", True), ["docs/CODES.md", "differs"]),
+        ("hand edit", planted("docs/reference/codes.md", "| 9 | x |\n", True), ["docs/reference/codes.md", "differs"]),
     ]),
     "schemas": (["python3", "scripts/make_api_schemas.py", "--check"], [
         ("new record", planted("ledger/codec/state_market.proto", "message PlantedRecord {\n  string id = 1;\n}\n", True),
@@ -257,11 +257,11 @@ GATES = {
     ]),
     "parameters": (["python3", "scripts/make_parameters_doc.py", "--check"], [
         ("new parameter", planted("ledger/model/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "planted.max", 1, 1, 2, 1, 3, "Planted.")\n', True),
-         ["docs/PARAMETERS.md", "differs"]),
+         ["docs/reference/parameters.md", "differs"]),
         ("name twice", planted("ledger/model/parameters.def", '\nSANQUAN_PARAMETER(kPlanted, "party.keys_max", 1, 1, 2, 1, 3, "Planted.")\n', True),
          ["party.keys_max is used twice"]),
         ("unknown shape", planted("ledger/model/parameters.def", "\nSANQUAN_PARAMETER(kPlanted)\n", True), ["does not have the expected shape"]),
-        ("hand edit", planted("docs/PARAMETERS.md", "| x |\n", True), ["docs/PARAMETERS.md", "differs"]),
+        ("hand edit", planted("docs/reference/parameters.md", "| x |\n", True), ["docs/reference/parameters.md", "differs"]),
     ]),
     "references": (["python3", "scripts/make_references.py", "--check"], [
         ("new spelling", reworded("ledger/model/references.toml", '"renew-', '"again-'),
@@ -270,23 +270,23 @@ GATES = {
     "weights": (["python3", "scripts/make_weights_doc.py", "--check"], [
         ("new operation", planted("ledger/model/operations.def",
                                   'SANQUAN_OPERATION(P, planted, "p", 2, kAsset, 7, kNoSurcharge, kFree, kFrozenNever, kNoRule, kNoHook)\n', True),
-         ["docs/guides/integrate.md", "differ"]),
+         ["docs/integrate/http.md", "differ"]),
         ("unknown shape", planted("ledger/model/operations.def", "SANQUAN_OPERATION(Planted)\n", True), ["does not have the expected shape"]),
         ("counter without words", planted("ledger/model/weight.cc", ""), ["the counter per_key needs a comment"]),
-        ("no markers", planted("docs/guides/integrate.md", "# Integrate\n"), ["docs/guides/integrate.md", "markers"]),
+        ("no markers", planted("docs/integrate/http.md", "# Integrate\n"), ["docs/integrate/http.md", "markers"]),
     ]),
     "forms": (["python3", "scripts/make_forms_doc.py", "--check"], [
         ("new operation", planted("ledger/model/operations.def", "SANQUAN_OPERATION(Planted, planted, kBid)\n", True),
-         ["docs/FORMS.md", "differs"]),
+         ["docs/reference/forms.md", "differs"]),
         ("hook without an operation", planted("ledger/model/operations.def", ""), ["no operation meets the hook bid"]),
-        ("table that is gone", planted("docs/FORMS.md", "# Forms\n"), ["docs/FORMS.md", "needs exactly one table"]),
+        ("table that is gone", planted("docs/reference/forms.md", "# Forms\n"), ["docs/reference/forms.md", "needs exactly one table"]),
     ]),
     "policy": (["python3", "scripts/make_policy_doc.py", "--check"], [
         ("missing row", planted("tests/e2e/policy/lists.py", ""), ["row 20 has no story"]),
         ("unknown names", planted("tests/e2e/policy/planted.py", '@row(1, "9", "x")\ndef planted(walk):\n'
                                   '    walk.stopped("no-rule", "NO_CODE", x, "no_op")\n    walk.attest(x, "no-form")\n'),
          ["a number of its own", "section 9", "and a view", "requirement no-rule", "code NO_CODE", "operation no_op", "form no-form"]),
-        ("hand edit", planted("docs/POLICY.md", "| x |\n", True), ["docs/POLICY.md", "differs"]),
+        ("hand edit", planted("docs/reference/policy.md", "| x |\n", True), ["docs/reference/policy.md", "differs"]),
     ]),
     "codes_tested": (["python3", "scripts/check_codes.py"], [
         ("code without a test", planted("ledger/base/codes/node.def",
@@ -321,13 +321,13 @@ GATES = {
         ("script without suffix", planted("planted_entry", "#!/bin/bash\ncd $x\n"), ["planted_entry", "SC2164"]),
     ]),
     "guarantees": (["python3", "scripts/check_guarantees.py"], [
-        ("listed limit in one language", reworded("docs/SAFEGUARDS.zh.md", "\n- ", "\n- 植入。\n- "), ["the limits differ"]),
-        ("sentence of limits in one language", reworded("docs/GUARANTEES.md", "*Limits:* ", "*Limits:* Planted. "), ["the limits differ"]),
-        ("paragraph in one language", planted("docs/GUARANTEES.md", "\nWait [77 days](README.md).\n", True),
+        ("listed limit in one language", reworded("docs/zh/reference/safeguards.md", "\n- ", "\n- 植入。\n- "), ["the limits differ"]),
+        ("sentence of limits in one language", reworded("docs/start/guarantees.md", "*Limits:* ", "*Limits:* Planted. "), ["the limits differ"]),
+        ("paragraph in one language", planted("docs/start/guarantees.md", "\nWait [77 days](README.md).\n", True),
          ["the paragraphs differ", "the figures differ", "the links differ"]),
-        ("promise in one language", planted("docs/GUARANTEES.md", "\n## Planted\n\nIt holds.\n", True),
+        ("promise in one language", planted("docs/start/guarantees.md", "\n## Planted\n\nIt holds.\n", True),
          ["sections, but", "does not end with a name"]),
-        ("name that cannot be run", reworded("docs/GUARANTEES.md", "`paid_time`", "`planted`"), ["the names differ", "does not play planted"]),
+        ("name that cannot be run", reworded("docs/start/guarantees.md", "`paid_time`", "`planted`"), ["the names differ", "does not play planted"]),
     ]),
     "docs": (["python3", "scripts/check_docs.py"], [
         ("gone file", planted("docs/PLANTED.md", "See `ledger/base/gone.h`.\n"), ["docs/PLANTED.md:1", "ledger/base/gone.h"]),
@@ -353,7 +353,7 @@ GATES = {
         ("API parameter that is gone", api("{name: cursor,", "{name: planted_gone,"), ["planted_gone does not occur"]),
         ("API code that is gone", api("code:SIG_INVALID", "code:PLANTED_GONE"), ["PLANTED_GONE does not occur"]),
         ("API enumerator that is gone", api("[ATOMIC, INDEPENDENT]", "[ATOMIC, PLANTEDGONE]"), ["PLANTEDGONE does not occur"]),
-        ("API file that is gone", api("docs/CODES.md", "docs/PLANTED_GONE.md"), ["docs/PLANTED_GONE.md, which does not exist"]),
+        ("API file that is gone", api("docs/reference/codes.md", "docs/PLANTED_GONE.md"), ["docs/PLANTED_GONE.md, which does not exist"]),
         ("API document that is gone", lambda garden: garden.remove("docs/openapi.yaml"), ["docs/openapi.yaml:1", "the document is gone"]),
         ("API flag that is gone", api("--anchor", "--planted-gone"), ["--planted-gone"]),
     ]),

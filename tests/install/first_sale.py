@@ -1,4 +1,4 @@
-"""Goal: docs/operating/first-sale.md leads to a paid sale on a production network, in as many commands as it says.
+"""Goal: docs/operate/go-live.md leads to a paid sale on a production network, in as many commands as it says.
 
 Method: six parties follow the page in folders of their own, under the systemd of systemd_root.sh. All clocks skip the notice together.
 """
@@ -14,7 +14,7 @@ from pathlib import Path
 from manual import DOCS, block, blocks
 from network import wait_for
 
-PAGE = "operating/first-sale.md"
+PAGE = "operate/go-live.md"
 FOUNDERS = ["exchange", "data-office", "audit-office", "bank"]
 CLOCK = {"LD_PRELOAD": "/usr/lib/libskewed_clock.so", "SKEW_FILE": "/etc/skew"}
 HOME = Path("/root")

@@ -8,7 +8,7 @@ from pathlib import Path
 
 HERE = Path(__file__).resolve().parent
 SOURCE = HERE.parents[1]
-INSTALL = "operating/install.md"
+INSTALL = "operate/install.md"
 SKIPPED = 77
 PAYMENT = "sanquan --profile mine org issue-money --as settlement-bank --to data-exchange --money 1.00:CNY --reference"
 

@@ -64,7 +64,7 @@ def administer(root, is_native):
         cd /root; {PAYMENT} after
         sanquan --profile mine journal --as data-exchange --csv | grep before
         mkdir /practice; cd /practice
-        ({as_reader("".join(blocks("guides/owner.md")))})
+        ({as_reader("".join(blocks("trade/sell.md")))})
         apt-get install -y /second/*.ddeb
         {"apt-get install -y --simulate /second/libsanquan-dev_*.deb" if is_native else ""}
         apt-get purge -y sanquan sanquan-node

@@ -1,4 +1,4 @@
-"""Goal: certification paths follow docs/operating/configuration.md.
+"""Goal: certification paths follow docs/reference/configuration.md.
 
 Method: a valid path of root, intermediate and peer gets one change at a time, on both sides of each rule.
 """

@@ -1,7 +1,7 @@
 // `sanquan bench`: load through the public API, each figure beside its ceiling measured in the same
 // run.
 //
-// Two cores share all n nodes (docs/PERFORMANCE.md). Ceiling for signed transactions: L = 2V / n, where V is how many of the
+// Two cores share all n nodes (docs/internals/performance.md). Ceiling for signed transactions: L = 2V / n, where V is how many of the
 // network's signatures one core of this machine verifies a second. Ceiling for operations in batches: what two cores could execute n
 // times over, by the processor time that the nodes report for this very load, and verify.
 #include <algorithm>

@@ -108,8 +108,8 @@ void add_console_command(Subcommand& app, Context& context) {
     command->add_options(
         {{"--portal", &flags->portal,
           "Serve all members at a public address, with the settings in this file "
-          "(docs/operating/portal.md)",
-          "按此设置文件在公开网址为全体会员提供服务（见 docs/operating/portal.md）",
+          "(docs/operate/portal.md)",
+          "按此设置文件在公开网址为全体会员提供服务（见 docs/operate/portal.md）",
           not_with("--port")},
          {"--bank-folder", &flags->bank_folder,
           "A settlement bank's private folder, if `sanquan bank` is given --folder",

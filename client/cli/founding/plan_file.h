@@ -1,4 +1,4 @@
-// plan.toml: what the founders of a network agree on (docs/operating/create-a-network.md).
+// plan.toml: what the founders of a network agree on (docs/operate/create-a-network.md).
 #pragma once
 
 #include <string>

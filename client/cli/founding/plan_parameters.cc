@@ -58,9 +58,10 @@ std::string remedy_for_unknown(std::string_view name) {
         }
     }
     // In TOML, a key below the heading belongs to this table, though it was meant for the plan itself.
-    return similar.empty() ? "unknown; use a name from docs/PARAMETERS.md, and put the plan's "
-                             "other keys above [parameters]"
-                           : "unknown; use one of:" + similar;
+    return similar.empty()
+               ? "unknown; use a name from docs/reference/parameters.md, and put the plan's "
+                 "other keys above [parameters]"
+               : "unknown; use one of:" + similar;
 }
 
 // Empty if the entry is fine.
@@ -135,8 +136,9 @@ std::string parameters_text(const Context& context, const NetworkOptions& option
     if (!options.plan || options.plan->parameters.empty()) {
         return {};
     }
-    std::string text = context.say("The plan sets these rule parameters (docs/PARAMETERS.md):\n",
-                                   "方案设定了下列规则参数（docs/PARAMETERS.md）：\n");
+    std::string text =
+        context.say("The plan sets these rule parameters (docs/reference/parameters.md):\n",
+                    "方案设定了下列规则参数（docs/reference/parameters.md）：\n");
     for (const KnownParameter& known : kKnownParameters) {
         const auto planned = options.plan->parameters.find(std::string(known.name));
         if (planned != options.plan->parameters.end()) {

@@ -11,19 +11,19 @@ namespace {
 constexpr const char* kPlanSettings =
     R"(# The plan of a Sanquan network. Replace the placeholders, and give every founder the same file.
 # Check it: sanquan network plan --check plan.toml
-# Guide: docs/operating/create-a-network.md, "Write the plan"
+# Guide: docs/operate/create-a-network.md, "Write the plan"
 
 name = "sanquan"     # a-z, 0-9 and hyphen
 kind = "production"  # periods are working days; with "demo" they are seconds
-suite = "standard"   # Ed25519 and SHA-256; "sm" is SM2 and SM3 alone (docs/operating/sm-suite.md)
-policy = "yunnan"    # the policy's requirements (docs/POLICY.md), or "none"
-strict = true        # mandate limits and the other duties of docs/GUARANTEES.md
+suite = "standard"   # Ed25519 and SHA-256; "sm" is SM2 and SM3 alone (docs/operate/sm-suite.md)
+policy = "yunnan"    # the policy's requirements (docs/reference/policy.md), or "none"
+strict = true        # mandate limits and the other duties of docs/start/guarantees.md
 region = "530000"    # GB/T 2260; an organisation can name its own
 quorum = 2           # votes that the leading group needs: a majority, but not all of three or more
 )";
 
 constexpr const char* kPlanLists = R"(
-# How many archive nodes must hold a block before a validator may prune it (docs/operating/history.md).
+# How many archive nodes must hold a block before a validator may prune it (docs/operate/history.md).
 # Every audit node is an archive. Write a number, or "auto": two, or one if the plan has fewer.
 archive_confirmations = "auto"
 
@@ -31,7 +31,7 @@ archive_confirmations = "auto"
 holidays = []  # such as ["2027-01-01", "2027-10-01..2027-10-07"]
 workdays = []  # weekend days that are worked, such as ["2027-10-09"]
 
-# Rule parameters that shall differ from their defaults in docs/PARAMETERS.md.
+# Rule parameters that shall differ from their defaults in docs/reference/parameters.md.
 # Set party.recovery_notice_periods, or two offices can replace a company's keys without warning it.
 # parameters = { "party.recovery_notice_periods" = 3, "asset.notice_periods" = 5, "order.complaint_periods" = 20 }
 
@@ -64,7 +64,7 @@ constexpr const char* kPlanNodes = R"(
 )";
 
 constexpr const char* kPlanServices = R"(
-# The members' web portal, and the host that delivers for sellers without a server (docs/operating/first-sale.md).
+# The members' web portal, and the host that delivers for sellers without a server (docs/operate/go-live.md).
 # [portal]
 # operator = "data-exchange"
 # url = "https://data.example.org"

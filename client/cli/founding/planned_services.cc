@@ -98,7 +98,7 @@ void read_planned_services(const PlanTable& root, NetworkPlan& plan) {
 std::string planned_portal_toml(const NetworkPlan& plan) {
     using client::toml_quoted;
     std::string text = fmt::format(
-        "# Written from the plan. docs/operating/portal.md describes further settings.\n"
+        "# Written from the plan. docs/operate/portal.md describes further settings.\n"
         "url = {}\nweb_servers = [\"127.0.0.1\"]\nmetrics = \"127.0.0.1:9380\"\noperator = {}\n",
         toml_quoted(plan.portal.url), toml_quoted(plan.portal.organisation));
     if (!plan.host.organisation.empty()) {

@@ -1,4 +1,4 @@
-// Which protections of docs/GUARANTEES.md a network lacks, in words.
+// Which protections of docs/start/guarantees.md a network lacks, in words.
 #pragma once
 
 #include <string>

@@ -27,15 +27,15 @@ inline constexpr auto kStrictDuties = std::to_array<StrictDuty>({
 });
 
 inline constexpr const char* kStrictHelp =
-    "Switch on every duty that the guarantees need (docs/GUARANTEES.md); recommended unless "
+    "Switch on every duty that the guarantees need (docs/start/guarantees.md); recommended unless "
     "members run old programs";
 inline constexpr const char* kStrictHelpZh =
-    "启用各项保障所需的全部义务（docs/GUARANTEES.md）；成员不再使用旧版程序时建议启用";
+    "启用各项保障所需的全部义务（docs/start/guarantees.md）；成员不再使用旧版程序时建议启用";
 
 // `--policy NAME` sets the parameter policy.NAME.
 inline constexpr std::string_view kPolicyPrefix = "policy.";
 inline constexpr const char* kPolicyHelp =
-    "Switch on the requirements of this policy (docs/POLICY.md)";
-inline constexpr const char* kPolicyHelpZh = "启用该政策规定的各项要求（docs/POLICY.md）";
+    "Switch on the requirements of this policy (docs/reference/policy.md)";
+inline constexpr const char* kPolicyHelpZh = "启用该政策规定的各项要求（docs/reference/policy.md）";
 
 }  // namespace sanquan::cli

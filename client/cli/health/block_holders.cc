@@ -58,9 +58,9 @@ Bilingual repair_advice(bool is_held_elsewhere, const std::string& command) {
 
 Bilingual loss_advice() {
     return {
-        "If no copy exists, see \"Record a loss\" in docs/operating/history.md (sanquan govern "
+        "If no copy exists, see \"Record a loss\" in docs/operate/history.md (sanquan govern "
         "record-loss)",
-        "若确无任何副本，请参阅 docs/operating/history.md 的“Record a loss”一节（sanquan govern "
+        "若确无任何副本，请参阅 docs/operate/history.md 的“Record a loss”一节（sanquan govern "
         "record-loss）"};
 }
 

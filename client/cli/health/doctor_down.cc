@@ -179,8 +179,8 @@ std::optional<Cause> damaged_data(const SilentNode& node) {
     // SECURITY: a validator that drops data needs a quorum of the others before it may vote again.
     if (!node.others_go_on || !node.run.failure || names("identity")) {
         return Cause{
-            what, bilingual("keep its folder, and see docs/operating/recover.md; to check it: {0}",
-                            "请保留其目录并参阅 docs/operating/recover.md；检查数据：{0}", verify)};
+            what, bilingual("keep its folder, and see docs/operate/recover.md; to check it: {0}",
+                            "请保留其目录并参阅 docs/operate/recover.md；检查数据：{0}", verify)};
     }
     std::string command;
     // ORDER: the mark comes first, so that no start finds the stores gone without it.
@@ -215,8 +215,8 @@ std::optional<Cause> locked_key(const SilentNode& node) {
 std::optional<Cause> other_failure(const SilentNode& node) {
     if (node.failed_with(Code::kBadConfig)) {
         return Cause{bilingual("refuses its configuration: {0}", "配置有误：{0}", node.message()),
-                     bilingual("correct that (docs/operating/configuration.md), then: {0}",
-                               "请更正（见 docs/operating/configuration.md），再执行：{0}",
+                     bilingual("correct that (docs/reference/configuration.md), then: {0}",
+                               "请更正（见 docs/reference/configuration.md），再执行：{0}",
                                node.commands.start())};
     }
     const Bilingual what = bilingual("has stopped with {0}", "已停止：{0}", node.message());

@@ -37,8 +37,8 @@ Finding unconfirmed_finding(const NodeState& state) {
                   "有 {0} 个旧区块未获 {1} 个归档节点确认，因此未裁剪", state.unconfirmed_blocks,
                   state.confirmations),
         {"start or repair the archive nodes, and check them with sanquan audit status "
-         "(docs/operating/history.md, \"Prune old history\")",
-         "请启动或修复归档节点，并用 sanquan audit status 检查（见 docs/operating/history.md "
+         "(docs/operate/history.md, \"Prune old history\")",
+         "请启动或修复归档节点，并用 sanquan audit status 检查（见 docs/operate/history.md "
          "的“Prune old history”一节）"}};
 }
 

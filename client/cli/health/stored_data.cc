@@ -34,9 +34,9 @@ Finding damaged_file_finding(const std::string& node, const DamagedFile& damaged
 Finding storage_fault_finding(const std::string& node, const std::string& store,
                               bool is_held_elsewhere) {
     const Bilingual look{
-        "look for storage_fault in its log, and see docs/operating/recover.md, \"The node reports "
+        "look for storage_fault in its log, and see docs/operate/recover.md, \"The node reports "
         "a storage fault\"",
-        "请在其日志中查找 storage_fault，并参阅 docs/operating/recover.md 的“The node reports a "
+        "请在其日志中查找 storage_fault，并参阅 docs/operate/recover.md 的“The node reports a "
         "storage fault”一节"};
     const bool mends_itself = store.starts_with("index");
     return {!mends_itself, node,

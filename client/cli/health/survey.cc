@@ -107,9 +107,9 @@ void add_table_alarm(const NodeState& state, Symptoms& symptoms) {
           bilingual("found a signature table wrong, and checks with the library alone: {0}",
                     "发现验签预计算表有误，现仅用密码库验签：{0}", state.table_alarm),
           {"set signatures.tables = false on every validator, run sanquan-node verify-data on a "
-           "backup, and report it (docs/operating/monitor.md)",
+           "backup, and report it (docs/operate/monitor.md)",
            "请在所有验证节点上设置 signatures.tables = false，对备份运行 sanquan-node "
-           "verify-data，并报告此问题（见 docs/operating/monitor.md）"}}});
+           "verify-data，并报告此问题（见 docs/operate/monitor.md）"}}});
 }
 
 void add_own_report(const NodeState& state, const std::vector<NodeState>& states,
@@ -124,10 +124,10 @@ void add_own_report(const NodeState& state, const std::vector<NodeState>& states
               {"does not vote: vote_key is not the one that the ledger lists",
                "未投票：vote_key 与账本登记的不一致"},
               {"set keys.vote_key in its node.toml to this epoch's key, and restart it "
-               "(docs/operating/keys.md, \"Replace a vote key\"); "
+               "(docs/operate/keys.md, \"Replace a vote key\"); "
                "after node recover, wait for the next epoch instead",
                "请将其 node.toml 的 keys.vote_key 设为本纪元的密钥并重启（见 "
-               "docs/operating/keys.md 的“Replace a vote key”一节）；"
+               "docs/operate/keys.md 的“Replace a vote key”一节）；"
                "若刚执行过 node recover，等待下一纪元即可"}}});
     }
     add_stored_data(state, states, symptoms);

@@ -95,9 +95,9 @@ Status check_can_install(const Context& context) {
     }
     return fail(Code::kBadRequest,
                 context.say("--install needs root, systemd, and the packages or the tarball's "
-                            "install-units; see docs/operating/install.md",
+                            "install-units; see docs/operate/install.md",
                             "--install 须以 root 身份在运行 systemd 的机器上执行，且已安装软件包或"
-                            "已运行压缩包中的 install-units；见 docs/operating/install.md"));
+                            "已运行压缩包中的 install-units；见 docs/operate/install.md"));
 }
 
 Result<std::vector<std::string>> install_services(Context& context, const JoinOptions& options) {

@@ -326,10 +326,10 @@ std::string keys_footer(const Context& context) {
                "  sanquan network keys --dir mine --organisation X-DATA-EXCHANGE --from shared \\\n"
                "    --node newcomer --host new.example.org --peer-port 20000 --client-port 20001") +
            context.say(
-               "To found a network: docs/operating/create-a-network.md, \"On several machines\".\n"
-               "To join a running one: docs/operating/keys.md, \"Add a node\".\n",
-               "创建网络：见 docs/operating/create-a-network.md 的“On several machines”一节。\n"
-               "加入运行中的网络：见 docs/operating/keys.md 的“Add a node”一节。\n");
+               "To found a network: docs/operate/create-a-network.md, \"On several machines\".\n"
+               "To join a running one: docs/operate/keys.md, \"Add a node\".\n",
+               "创建网络：见 docs/operate/create-a-network.md 的“On several machines”一节。\n"
+               "加入运行中的网络：见 docs/operate/keys.md 的“Add a node”一节。\n");
 }
 
 void add_keys(Subcommand& network, Context& context) {

@@ -350,8 +350,8 @@ void add_new_key(Subcommand& group, Context& context) {
                           "为本方节点生成下一个密钥并登记",
                           "sanquan node new-key --name data-exchange --as data-exchange");
     command->add_note(
-        "Next steps: docs/operating/keys.md, \"Replace a TLS key\" or \"Replace a vote key\".\n",
-        "后续步骤见 docs/operating/keys.md 的“Replace a TLS key”或“Replace a vote key”一节。\n");
+        "Next steps: docs/operate/keys.md, \"Replace a TLS key\" or \"Replace a vote key\".\n",
+        "后续步骤见 docs/operate/keys.md 的“Replace a TLS key”或“Replace a vote key”一节。\n");
     command->add_options({
         {"--name", &flags->node, "Name of the node", "节点名称", mandatory()},
         {"--kind", &flags->kind, "tls: for connections (default); vote: for a validator's votes",

@@ -109,7 +109,7 @@ Result<std::vector<fs::path>> replace_certificates(const LocalNode& node, const 
         return fail(
             Code::kBadRequest,
             "node.toml names no self-signed certificate; ask the issuing authority for a new "
-            "one, put it in place and reload the node (docs/operating/install.md)");
+            "one, put it in place and reload the node (docs/operate/install.md)");
     }
     std::vector<fs::path> replaced;
     for (const auto& [file, certificate] : renewed) {

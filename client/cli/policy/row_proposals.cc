@@ -163,8 +163,8 @@ SharedRowFlags flags_for(const char* table_name) {
 void add_require(Subcommand& govern, Context& context) {
     const auto flags = flags_for("requirement");
     auto* command =
-        govern.add_command("require", "Propose a requirement (docs/guides/policy.md)",
-                           "提议增设一项要求（见 docs/guides/policy.md）",
+        govern.add_command("require", "Propose a requirement (docs/supervise/policy.md)",
+                           "提议增设一项要求（见 docs/supervise/policy.md）",
                            "sanquan govern require tourism-quality --sector S01 --gate list \\\n"
                            "    --when 'price gteq 5000.00 CNY' --needs 'quality-report of asset' "
                            "--as sector-authority");

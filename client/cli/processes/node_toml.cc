@@ -52,7 +52,7 @@ Status check_listen(const std::string& listen) {
 
 std::string node_toml(const NodeSettings& settings) {
     std::ostringstream text;
-    text << "# Every key is described in docs/operating/configuration.md. "
+    text << "# Every key is described in docs/reference/configuration.md. "
             "Paths are relative to this folder.\n"
          << line("name", settings.name) << line("role", settings.validator ? "validator" : "audit")
          << line("data_dir", "data") << line("genesis", "../../genesis.bin") << "\n[keys]\n"

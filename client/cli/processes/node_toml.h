@@ -1,7 +1,7 @@
 // node.toml as this program writes it, and what it reads out of one again: where the node listens, whom it knows, where
 // its files are.
 //
-// The node itself reads the file strictly (docs/operating/configuration.md); here a setting that is missing is empty.
+// The node itself reads the file strictly (docs/reference/configuration.md); here a setting that is missing is empty.
 #pragma once
 
 #include <filesystem>

@@ -1,7 +1,7 @@
 // A case as one HTML file: its account, its rows as a workbook, their proofs and a supervisor's signature. No I/O.
 //
 // The last line holds the voucher of a `case-file` statement, whose evidence is the digest of every byte before that line.
-// docs/CASES.md has the format, and the console's case-file.ts is its second reader.
+// docs/reference/cases.md has the format, and the console's case-file.ts is its second reader.
 #pragma once
 
 #include <string>

@@ -1,4 +1,4 @@
-// Reads a proof of a right: what its vouchers prove, and what is only a node's word (docs/PROOF_OF_RIGHT.md).
+// Reads a proof of a right: what its vouchers prove, and what is only a node's word (docs/reference/proof-of-right.md).
 //
 // The maker of the page and `sanquan verify` both use it. client/console/src/shared/vouchers/right.ts reads the same way.
 #pragma once

@@ -75,10 +75,11 @@ Result<std::optional<seller::HostSettings>> load_host_settings(
     }
     SANQUAN_TRY_ASSIGN(const auto list, seller::load_served_files(folder));
     if (!flags.store.empty() && !list.stores.contains(flags.store)) {
-        return fail(Code::kBadRequest,
-                    context.say("add [stores.{0}] to {1}; see docs/DELIVERY.md",
-                                "请在 {1} 中添加 [stores.{0}]；见 docs/DELIVERY.md", flags.store,
-                                (folder / seller::kFileListName).string()));
+        return fail(
+            Code::kBadRequest,
+            context.say("add [stores.{0}] to {1}; see docs/reference/delivery-protocol.md",
+                        "请在 {1} 中添加 [stores.{0}]；见 docs/reference/delivery-protocol.md",
+                        flags.store, (folder / seller::kFileListName).string()));
     }
     const seller::HostSettings settings{*quota, flags.store, keep};
     SANQUAN_TRY(seller::load_quota(folder, settings, ""));

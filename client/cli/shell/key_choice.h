@@ -1,4 +1,4 @@
-// The options with which a command that makes keys is told to keep them in a device (docs/operating/devices.md).
+// The options with which a command that makes keys is told to keep them in a device (docs/operate/devices.md).
 #pragma once
 
 #include <filesystem>

@@ -1,4 +1,4 @@
-// Reads a published catalogue of any known form, one dataset at a time (docs/CATALOGUE_FORMS.md).
+// Reads a published catalogue of any known form, one dataset at a time (docs/reference/catalogue-forms.md).
 #pragma once
 
 #include <boost/json/fwd.hpp>

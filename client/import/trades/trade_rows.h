@@ -15,7 +15,7 @@
 
 namespace sanquan::imports {
 
-// docs/guides/member.md explains each.
+// docs/trade/buy.md explains each.
 enum class TradeStatus : std::uint8_t {
     kDone,
     kAlreadyDone,

@@ -1,4 +1,4 @@
-"""What the package raises. Programs branch on `code`, which is stable; docs/CODES.md lists the codes."""
+"""What the package raises. Programs branch on `code`, which is stable; docs/reference/codes.md lists the codes."""
 
 from collections.abc import Mapping
 from pathlib import Path

@@ -178,11 +178,11 @@ class LedgerClient:
         return next(iter((await self.report("journal", **query)).values()))
 
     async def deals(self, /, **query: object) -> Table:
-        """One row for each deal (docs/DEALS.md), such as `deals(asset=code, products=True)`. `table="parts"` gives each payee's part."""
+        """One row for each deal (docs/reference/deals.md), such as `deals(asset=code, products=True)`. `table="parts"` gives each payee's part."""
         return next(iter((await self.report("deals", **query)).values()))
 
     async def report(self, name: str, /, **query: object) -> Report:
-        """A report of docs/JOURNAL.md, such as "market-day", or your "statement", or what is "waiting" for you."""
+        """A report of docs/reference/journal.md, such as "market-day", or your "statement", or what is "waiting" for you."""
         path = f"/v1/{name}" if name in ("journal", "deals", "statement", "waiting") else f"/v1/reports/{name}"
         return Report([page async for page in self.pages(path, **query)])
 

@@ -1,6 +1,6 @@
 """Reads from the environment which ways lead to a server: direct, through a web proxy, or one after the other.
 
-`sanquan` follows the same rule (docs/operating/configuration.md).
+`sanquan` follows the same rule (docs/reference/configuration.md).
 """
 
 import base64

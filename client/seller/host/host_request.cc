@@ -67,7 +67,8 @@ Result<HostRequest> parse_host_request(const ServerRequest& request) {
         return one.method == request.method && one.word == word && one.names == names.size();
     });
     if (route == kHostRoutes.end() || !is_plain_code(seller)) {
-        return fail(Code::kBadRequest, "a host has no such request; see docs/DELIVERY.md");
+        return fail(Code::kBadRequest,
+                    "a host has no such request; see docs/reference/delivery-protocol.md");
     }
     HostRequest asked{route->verb, seller};
     if (names.size() == 1) {

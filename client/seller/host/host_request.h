@@ -1,4 +1,4 @@
-// What a seller asks of its host. docs/DELIVERY.md describes the protocol. Stateless; any thread.
+// What a seller asks of its host. docs/reference/delivery-protocol.md describes the protocol. Stateless; any thread.
 //
 // SECURITY: a download's signature covers neither method nor body. So each target has one method, and names its body's fingerprint.
 #pragma once

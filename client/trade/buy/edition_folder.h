@@ -1,6 +1,6 @@
 // A buyer's folder of editions. Its top level holds the files to use, and nothing in it is ever deleted.
 //
-// The Python and TypeScript packages keep the same layout (docs/DELIVERY.md), so each program continues another's folder.
+// The Python and TypeScript packages keep the same layout (docs/reference/delivery-protocol.md), so each program continues another's folder.
 #pragma once
 
 #include <cstdint>

@@ -96,9 +96,10 @@ Status EditionFile::load_fingerprint(const Bytes& salt) {
         SANQUAN_TRY_ASSIGN(list, seller::load_served_files(folder_));
         if (!list.stores.contains(file_.store)) {
             return fail(Code::kBadRequest,
-                        session_->say("add [stores.{0}] to {1}; see docs/DELIVERY.md",
-                                      "请在 {1} 中添加 [stores.{0}]；见 docs/DELIVERY.md",
-                                      file_.store, (folder_ / seller::kFileListName).string()));
+                        session_->say(
+                            "add [stores.{0}] to {1}; see docs/reference/delivery-protocol.md",
+                            "请在 {1} 中添加 [stores.{0}]；见 docs/reference/delivery-protocol.md",
+                            file_.store, (folder_ / seller::kFileListName).string()));
         }
     }
     const std::string shown = file_.store.empty() ? file_.path.string() : file_.object;

@@ -119,9 +119,9 @@ class FileFinder {
             if (!list_.stores.contains(store) || place.empty()) {
                 return fail(Code::kBadRequest,
                             session_.say("write s3://STORE/OBJECT, and first add [stores.{0}] to "
-                                         "{1}; see docs/DELIVERY.md",
+                                         "{1}; see docs/reference/delivery-protocol.md",
                                          "请写作 s3://存储名/对象名，并先在 {1} 中添加 "
-                                         "[stores.{0}]；见 docs/DELIVERY.md",
+                                         "[stores.{0}]；见 docs/reference/delivery-protocol.md",
                                          store, (party_.folder / seller::kFileListName).string()));
             }
             return try_file({.asset = {}, .store = store, .object = std::string(place)}, {});

@@ -191,9 +191,9 @@ Status take_fingerprint(const Session& session, const SellingParty& party, Sale&
         if (!list.stores.contains(sale.file.store)) {
             return fail(
                 Code::kBadRequest,
-                session.say("add [stores.{0}] to {1}; see docs/DELIVERY.md",
-                            "请在 {1} 中添加 [stores.{0}]；见 docs/DELIVERY.md", sale.file.store,
-                            (party.folder / seller::kFileListName).string()));
+                session.say("add [stores.{0}] to {1}; see docs/reference/delivery-protocol.md",
+                            "请在 {1} 中添加 [stores.{0}]；见 docs/reference/delivery-protocol.md",
+                            sale.file.store, (party.folder / seller::kFileListName).string()));
         }
         SANQUAN_TRY_ASSIGN(const auto source, seller::open_source(list, sale.file));
         SANQUAN_TRY_ASSIGN(

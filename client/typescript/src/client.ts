@@ -205,12 +205,12 @@ export class Client implements LedgerClient {
     }
   }
 
-  /** The rows of the journal that you may see. docs/JOURNAL.md lists the filters. */
+  /** The rows of the journal that you may see. docs/reference/journal.md lists the filters. */
   async *journal(query?: Query): AsyncGenerator<Row> {
     for await (const page of this.pages<Tables>("/v1/journal", query)) yield* page.tables[0].rows;
   }
 
-  /** A report of docs/JOURNAL.md, such as "market-day". */
+  /** A report of docs/reference/journal.md, such as "market-day". */
   report(name: string, query?: Query): Promise<Tables> {
     return this.get(`/v1/reports/${name}`, query);
   }

@@ -1,4 +1,4 @@
-// The errors of this package. Their codes are those of docs/CODES.md.
+// The errors of this package. Their codes are those of docs/reference/codes.md.
 // Every module throws them, so transaction.ts and trade/money.ts declare the members that have their types.
 import { CODES } from "./generated/tables.js";
 import type { Outcome, Problem } from "./http/answers.js";

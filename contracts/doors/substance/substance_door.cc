@@ -1,4 +1,4 @@
-// The substance door refuses a statement that the ledger itself shows to be wrong (docs/POLICY.md).
+// The substance door refuses a statement that the ledger itself shows to be wrong (docs/reference/policy.md).
 #include <algorithm>
 #include <array>
 #include <string>

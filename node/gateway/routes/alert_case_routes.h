@@ -1,4 +1,4 @@
-// Alerts as cases: newest first, counted, and with what the supervisors decided (docs/JOURNAL.md).
+// Alerts as cases: newest first, counted, and with what the supervisors decided (docs/reference/journal.md).
 #pragma once
 
 #include "node/gateway/routes/routes.h"

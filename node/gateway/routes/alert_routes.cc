@@ -1,4 +1,4 @@
-// Market alerts for supervisors: the report of a period, and the feed that `sanquan watch` follows (docs/JOURNAL.md).
+// Market alerts for supervisors: the report of a period, and the feed that `sanquan watch` follows (docs/reference/journal.md).
 #include <algorithm>
 #include <set>
 

@@ -1,4 +1,4 @@
-// A party's statement, invoices and month (docs/BOOKS.md).
+// A party's statement, invoices and month (docs/reference/books.md).
 #include <utility>
 
 #include "node/gateway/routes/routes.h"

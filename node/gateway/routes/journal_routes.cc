@@ -1,4 +1,4 @@
-// The journal, deals, statements, and the height of a date (docs/JOURNAL.md).
+// The journal, deals, statements, and the height of a date (docs/reference/journal.md).
 #include <boost/json/object.hpp>
 
 #include "ledger/base/number.h"

@@ -1,4 +1,4 @@
-// The reports of docs/JOURNAL.md, and what waits for the caller.
+// The reports of docs/reference/journal.md, and what waits for the caller.
 
 #include "contracts/core/records.h"
 #include "contracts/rights/rights_query.h"

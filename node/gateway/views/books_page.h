@@ -1,4 +1,4 @@
-// One page of a party's books, as a request asks for it (docs/BOOKS.md). Any thread.
+// One page of a party's books, as a request asks for it (docs/reference/books.md). Any thread.
 #pragma once
 
 #include <cstdint>

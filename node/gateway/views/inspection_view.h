@@ -1,4 +1,4 @@
-// The signed inspections of an asset's file, and its promise of columns (docs/FORMS.md#inspections). Gateway threads.
+// The signed inspections of an asset's file, and its promise of columns (docs/reference/forms.md#inspections). Gateway threads.
 #pragma once
 
 #include <boost/json/object.hpp>

@@ -1,4 +1,4 @@
-// One page of the journal or of a statement, as a request asks for it (docs/JOURNAL.md). Any thread.
+// One page of the journal or of a statement, as a request asks for it (docs/reference/journal.md). Any thread.
 #pragma once
 
 #include "node/gateway/views/table_answer.h"

@@ -1,4 +1,4 @@
-// Writes tables as JSON or CSV, with the same bytes on every node (docs/JOURNAL.md). Any thread.
+// Writes tables as JSON or CSV, with the same bytes on every node (docs/reference/journal.md). Any thread.
 #pragma once
 
 #include <string>

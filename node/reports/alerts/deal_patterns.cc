@@ -8,7 +8,7 @@ namespace {
 // BOUND: of each list, which keeps the work per row constant.
 constexpr std::size_t kNotedDealsMax = 256;
 
-// docs/DEAL_ALERTS.md states these figures, and the honest business that each lets pass.
+// docs/reference/deal-alerts.md states these figures, and the honest business that each lets pass.
 constexpr std::uint32_t kFullRefundPoints = 9'000;
 constexpr std::uint32_t kDeepDiscountPoints = 2'000;
 constexpr std::size_t kRefundsToOneGroup = 3;

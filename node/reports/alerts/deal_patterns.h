@@ -1,4 +1,4 @@
-// The rules about deals and editions (docs/DEAL_ALERTS.md). They judge an order when it is placed, because a
+// The rules about deals and editions (docs/reference/deal-alerts.md). They judge an order when it is placed, because a
 // subscription's money moves only weeks later. Pure.
 #pragma once
 

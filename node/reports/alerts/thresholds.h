@@ -1,4 +1,4 @@
-// The rule parameters "alert.*" and "combination.*" at one height; docs/PARAMETERS.md describes them. Pure.
+// The rule parameters "alert.*" and "combination.*" at one height; docs/reference/parameters.md describes them. Pure.
 #pragma once
 
 #include <cstdint>

@@ -1,4 +1,4 @@
-// The tables of docs/BOOKS.md. Each passes on the errors of its source, and gives kTooLong for too many sales. Pure.
+// The tables of docs/reference/books.md. Each passes on the errors of its source, and gives kTooLong for too many sales. Pure.
 #pragma once
 
 #include <cstdint>

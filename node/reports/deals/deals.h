@@ -1,4 +1,4 @@
-// The table of deals (docs/DEALS.md), as one reader may see it. Reports, alerts and routes read it. Pure.
+// The table of deals (docs/reference/deals.md), as one reader may see it. Reports, alerts and routes read it. Pure.
 #pragma once
 
 #include <functional>

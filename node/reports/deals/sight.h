@@ -1,4 +1,4 @@
-// Hides what a reader may not see of a deal (docs/DEALS.md). Only this folder calls it. Pure.
+// Hides what a reader may not see of a deal (docs/reference/deals.md). Only this folder calls it. Pure.
 #pragma once
 
 #include <cstdint>

@@ -29,7 +29,7 @@ ROWS = {}
 def row(number, section, who, alone=False, gap=None, word=None):
     """Registers a story. Stories run side by side, unless one changes common rules or needs a quiet node (`alone`).
 
-    The section, `who` and the story's docstring go into docs/POLICY.md. A row with a `gap` says PARTIAL there.
+    The section, `who` and the story's docstring go into docs/reference/policy.md. A row with a `gap` says PARTIAL there.
     `word` says what the ledger cannot check and only records.
     """
     def register(story):

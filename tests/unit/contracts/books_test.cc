@@ -1,4 +1,4 @@
-// The books give the figures that docs/BOOKS.md defines. books.table runs real operations and asks for the tables.
+// The books give the figures that docs/reference/books.md defines. books.table runs real operations and asks for the tables.
 #include "node/reports/books/books.h"
 
 #include <algorithm>

@@ -56,7 +56,7 @@ export function word(name = ''): string {
   return ENGLISH.get(name) ?? spaced.charAt(0).toUpperCase() + spaced.slice(1);
 }
 
-/** The sentence of docs/CODES.md for a code, without its advice for the command line. */
+/** The sentence of docs/reference/codes.md for a code, without its advice for the command line. */
 export function explain(code: string): string {
   const plain = PLAIN_SENTENCES[code];
   return plain ? t(...plain) : forPeople(text(codes.get(code))) || code;

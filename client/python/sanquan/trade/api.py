@@ -1,4 +1,4 @@
-"""Paid calls under one meter, as docs/CALLS.md defines them."""
+"""Paid calls under one meter, as docs/reference/call-protocol.md defines them."""
 
 import asyncio
 import json as json_text

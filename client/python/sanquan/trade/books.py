@@ -1,4 +1,4 @@
-"""`client.books`: the statement, invoices and payouts, for a company's accounting system (docs/guides/accountant.md)."""
+"""`client.books`: the statement, invoices and payouts, for a company's accounting system (docs/trade/accounts.md)."""
 
 from collections.abc import Sequence
 

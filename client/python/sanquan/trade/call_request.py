@@ -1,4 +1,4 @@
-"""Turns a route, its path values and the caller's headers into what a paid call sends (docs/CALLS.md)."""
+"""Turns a route, its path values and the caller's headers into what a paid call sends (docs/reference/call-protocol.md)."""
 
 import re
 from collections.abc import Mapping, Sequence

@@ -1,4 +1,4 @@
-"""The copies from which `sanquan serve` delivers editions, even after the original has changed (docs/DELIVERY.md)."""
+"""The copies from which `sanquan serve` delivers editions, even after the original has changed (docs/reference/delivery-protocol.md)."""
 
 import secrets
 import shutil

@@ -1,4 +1,4 @@
-"""The list that tells `sanquan serve` which local file is which asset (docs/DELIVERY.md)."""
+"""The list that tells `sanquan serve` which local file is which asset (docs/reference/delivery-protocol.md)."""
 
 import json
 import re

@@ -1,4 +1,4 @@
-// Paid calls under one meter, as docs/CALLS.md defines them.
+// Paid calls under one meter, as docs/reference/call-protocol.md defines them.
 import { type Bytes, toHex, utf8 } from "../bytes.js";
 import { domainMessage } from "../crypto/digest.js";
 import { check, NotConnected, SanquanError } from "../error.js";

@@ -1,4 +1,4 @@
-// Turns a route, its path values and the caller's options into what a paid call sends (docs/CALLS.md).
+// Turns a route, its path values and the caller's options into what a paid call sends (docs/reference/call-protocol.md).
 import { randomBytes } from "node:crypto";
 import { utf8 } from "../bytes.js";
 import { attempt, check } from "../error.js";

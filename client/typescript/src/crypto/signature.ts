@@ -1,4 +1,4 @@
-// Public keys and signature checks, by the ledger's rule (docs/decisions/0002-one-rule-for-signatures.md).
+// Public keys and signature checks, by the ledger's rule (docs/internals/decisions/0002-one-rule-for-signatures.md).
 import { DER } from "@noble/curves/abstract/weierstrass";
 import { ed25519 } from "@noble/curves/ed25519";
 import { p256 } from "@noble/curves/nist";

@@ -1,4 +1,4 @@
-// The copies from which `sanquan serve` delivers editions, even after the original has changed (docs/DELIVERY.md).
+// The copies from which `sanquan serve` delivers editions, even after the original has changed (docs/reference/delivery-protocol.md).
 import { randomUUID } from "node:crypto";
 import { constants, existsSync } from "node:fs";
 import { copyFile, mkdir, rm, stat } from "node:fs/promises";

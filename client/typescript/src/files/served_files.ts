@@ -1,4 +1,4 @@
-// The list that tells `sanquan serve` which local file is which asset (docs/DELIVERY.md).
+// The list that tells `sanquan serve` which local file is which asset (docs/reference/delivery-protocol.md).
 import { existsSync } from "node:fs";
 import { appendFile, mkdir, readdir, readFile } from "node:fs/promises";
 import { join, relative, resolve } from "node:path";

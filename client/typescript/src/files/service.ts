@@ -1,4 +1,4 @@
-// A seller's delivery service, as docs/DELIVERY.md defines it: only the published address, and only with the published TLS key.
+// A seller's delivery service, as docs/reference/delivery-protocol.md defines it: only the published address, and only with the published TLS key.
 import { fstatSync, writeSync } from "node:fs";
 import type { FileHandle } from "node:fs/promises";
 import { check, proxyNoteOf, SanquanError } from "../error.js";

@@ -1,5 +1,5 @@
 // Reads from the environment which ways lead to a server: direct, through a web proxy, or one after the other. Node.js only.
-// `sanquan` follows the same rule (docs/operating/configuration.md).
+// `sanquan` follows the same rule (docs/reference/configuration.md).
 import { BlockList, isIP } from "node:net";
 import { attempt, check } from "../error.js";
 

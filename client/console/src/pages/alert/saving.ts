@@ -1,4 +1,4 @@
-// Saves a case as one file, which the reader signs on the ledger. docs/CASES.md has the format.
+// Saves a case as one file, which the reader signs on the ledger. docs/reference/cases.md has the format.
 import { type Book, contentHash, verifyTrade, verifyVoucher } from '@sanquan/client';
 import { download, get, getBytes, me, Problem, type Query, status, t, transact } from '../../frame';
 import { CASES_PATH } from '../../shared/alerts/cases';

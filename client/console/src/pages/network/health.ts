@@ -73,7 +73,7 @@ export function describe(condition: Condition): Finding {
         label: t('暂停投票', 'Not voting'),
         tone: 'warn',
         advice: t('请其运维人员按运维手册恢复节点。', 'Ask its operator to recover it as the manual describes.'),
-        forOperators: 'docs/operating/recover.md',
+        forOperators: 'docs/operate/recover.md',
       };
     case 'keyless':
       return {
@@ -83,7 +83,7 @@ export function describe(condition: Condition): Finding {
           '保管投票密钥的设备过慢、已锁定或无法连接，节点暂停投票。请其运维人员检查设备。',
           'The device that holds its vote key is slow, locked or gone, so it does not vote. Ask its operator to examine the device.',
         ),
-        forOperators: 'docs/operating/devices.md',
+        forOperators: 'docs/operate/devices.md',
       };
     case 'disagrees':
       return {
@@ -103,7 +103,7 @@ export function describe(condition: Condition): Finding {
           '它已证实故障验证节点过多。请暂停交易，由领导小组按运维手册重启账本。',
           'It has proof that too many validators are faulty. Stop trading, and have the leading group restart the ledger as the manual describes.',
         ),
-        forOperators: 'docs/operating/recover.md',
+        forOperators: 'docs/operate/recover.md',
       };
   }
 }

@@ -1,4 +1,4 @@
-// Groups the forms by the row of docs/POLICY.md that each names first. An answer stands under the form that it follows.
+// Groups the forms by the row of docs/reference/policy.md that each names first. An answer stands under the form that it follows.
 import { t } from '../../frame';
 import type { FormRow } from '../../shared/statements/statement';
 

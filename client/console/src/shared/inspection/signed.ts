@@ -1,4 +1,4 @@
-// Inspections and promises of columns on the ledger, in the format of docs/FORMS.md.
+// Inspections and promises of columns on the ledger, in the format of docs/reference/forms.md.
 import type { api, wire } from '@sanquan/client';
 import { get, hasRules5, t } from '../../frame';
 import {

@@ -1,4 +1,4 @@
-// The parts of the node's answers that the asset pages read (docs/QUERIES.md).
+// The parts of the node's answers that the asset pages read (docs/reference/queries.md).
 import type { api, Having } from '@sanquan/client';
 
 /** What the node tells members about an asset or a listing beyond its record. */

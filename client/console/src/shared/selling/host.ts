@@ -1,4 +1,4 @@
-// The signed-in seller's shelf at a host, which delivers for sellers without a server. See docs/DELIVERY.md.
+// The signed-in seller's shelf at a host, which delivers for sellers without a server. See docs/reference/delivery-protocol.md.
 import { Problem, sizeText, t } from '../../frame';
 import { sellerProblem } from '../downloads/seller';
 import { askSigned } from '../downloads/signed';

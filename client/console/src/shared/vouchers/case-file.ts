@@ -1,4 +1,4 @@
-// Verifies a case file, as client/cli/proofs/case_file.cc does. docs/CASES.md has the format.
+// Verifies a case file, as client/cli/proofs/case_file.cc does. docs/reference/cases.md has the format.
 import {
   type decoded,
   digest,

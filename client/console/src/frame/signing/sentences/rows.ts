@@ -1,5 +1,5 @@
 // What a proposed form or requirement says. Its title is the proposer's claim, so voters get the rule itself in words.
-// docs/FORMS.md has the grammar.
+// docs/reference/forms.md has the grammar.
 import type { decoded } from '@sanquan/client';
 import { fieldTitle } from '../../fields';
 import { count, duration, money } from '../../format';
