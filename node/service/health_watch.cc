@@ -128,8 +128,6 @@ void HealthWatch::count_votes(const Vitals& vitals, Clock::time_point now) {
     for (const auto& [name, votes] : vitals.votes_heard) {
         if (std::exchange(peers_[name].votes_heard, votes) != votes) {
             heard.insert(name);
-            peers_[name].has_voted = true;
-            has_heard_votes_ = true;
         }
     }
     // Silence means nothing while the ledger is idle, or while this node fetches old blocks.
@@ -144,10 +142,11 @@ void HealthWatch::count_votes(const Vitals& vitals, Clock::time_point now) {
     }
 }
 
-void HealthWatch::on_connected(const std::string& node, bool displaces, Clock::time_point now) {
+void HealthWatch::on_connected(const std::string& node, bool displaces, Clock::time_point now,
+                               std::uint64_t earlier_votes) {
     const std::lock_guard lock(mutex_);
     Peer& peer = peers_[node];
-    peer.has_voted = false;
+    peer.earlier_votes = earlier_votes;
     if (!displaces || now - peer.displaced > kTwinMemory) {
         peer.displacements = 0;
     }
@@ -176,8 +175,10 @@ NodeHealth HealthWatch::judge(const Vitals& vitals, Clock::time_point now) const
         node.validator = vitals.validators.contains(name);
         node.connected = name == own.name || vitals.connected.contains(name);
         // A node that was set up anew lacks this epoch's key, so it counts only once it has voted.
+        const bool has_voted =
+            vitals.votes_heard.contains(name) && vitals.votes_heard.at(name) > peer.earlier_votes;
         const bool is_in_doubt =
-            vitals.rekeyed.contains(name) && !peer.has_voted && has_heard_votes_;
+            vitals.rekeyed.contains(name) && !has_voted && !vitals.votes_heard.empty();
         node.votes = name == own.name ? health.votes
                                       : node.validator && node.connected && !is_in_doubt &&
                                             peer.looks_missed < kSilentLooks;

@@ -41,7 +41,9 @@ class HealthWatch {
     // Notes progress and votes since the last look, and logs what has changed.
     void look(const Vitals& vitals, Clock::time_point now);
     // `displaces`: a connection with the same key was still open.
-    void on_connected(const std::string& node, bool displaces, Clock::time_point now);
+    // `earlier_votes`: its entry in Vitals::votes_heard at this moment.
+    void on_connected(const std::string& node, bool displaces, Clock::time_point now,
+                      std::uint64_t earlier_votes = 0);
     [[nodiscard]] NodeHealth judge(const Vitals& vitals, Clock::time_point now) const;
 
   private:
@@ -50,7 +52,7 @@ class HealthWatch {
         std::uint64_t looks_missed = 0;   // in a row, although the others voted
         std::uint64_t displacements = 0;  // in a row
         Clock::time_point displaced;
-        bool has_voted = false;  // since it last connected
+        std::uint64_t earlier_votes = 0;  // heard before it last connected
     };
 
     void count_votes(const Vitals& vitals, Clock::time_point now);
@@ -62,7 +64,6 @@ class HealthWatch {
     mutable std::mutex mutex_;  // guards what follows
     Clock::time_point progressed_;
     std::optional<Height> height_;
-    bool has_heard_votes_ = false;
     CatchUpForecast forecast_;
     Clock::time_point next_forecast_line_;
     std::map<std::string, Peer> peers_;          // BOUND: names that the ledger has listed

@@ -134,7 +134,8 @@ HealthWatch::Clock::time_point LedgerServiceImpl::watch_health(HealthWatch::Cloc
 void LedgerServiceImpl::on_connected(const PeerInfo& peer) {
     if (peer.pinned) {
         const auto open = std::ranges::count(parts_.network.connected(), peer.key, &PeerInfo::key);
-        watch_.on_connected(peer.name, open > 1, HealthWatch::Clock::now());
+        watch_.on_connected(peer.name, open > 1, HealthWatch::Clock::now(),
+                            parts_.runner.snapshot().votes_heard[peer.name]);
     }
 }
 

@@ -151,7 +151,8 @@ def machine_lost(bin_dir):
             nodes = json.loads(run("sanquan --node platform-company get /v1/status"))["health"]["nodes"]
             return [node for node in nodes if node["name"] == "data-exchange" and node["connected"]]
 
-        expect("the others do not count on its vote", not wait_for("it connects", sightings)[0]["votes"])
+        wait_for("it connects", sightings)  # A node lists a connection a moment before it judges it.
+        expect("the others do not count on its vote", not wait_for("it stays connected", sightings)[0]["votes"])
         run(refresh)
         listed = json.loads(run("sanquan node list --json"))
         keys = next(node["tls_pins"] for node in listed["nodes"] if node["name"] == "data-exchange")

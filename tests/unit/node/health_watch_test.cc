@@ -93,10 +93,20 @@ TEST_CASE_METHOD(WatchedNode, "a validator with a new vote key counts only once 
     CHECK(health().voting == 4);  // a node that has just started knows no better
     pass(1, 1, {"b", "c", "d"});
     CHECK(health().voting == 4);
-    watch.on_connected("d", /*displaces=*/false, now);
+    watch.on_connected("d", /*displaces=*/false, now, vitals.votes_heard["d"]);
     CHECK(health().voting == 3);
     pass(1, 1, {"b", "c", "d"});
     CHECK(health().voting == 4);
+}
+
+TEST_CASE_METHOD(WatchedNode, "a lost machine's last votes do not vouch for its replacement",
+                 "[node][health]") {
+    vitals.rekeyed = {"d"};
+    vitals.votes_heard = {{"b", 2}, {"c", 2}, {"d", 2}};  // no look has counted them yet
+    watch.on_connected("d", /*displaces=*/false, now, 2);
+    CHECK(health().voting == 3);
+    pass(1, 0, {});
+    CHECK(health().voting == 3);
 }
 
 TEST_CASE_METHOD(WatchedNode, "restarts with crossed dials are not a second process",
