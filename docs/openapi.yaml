@@ -3506,7 +3506,7 @@ components:
         votes: {type: boolean}
         wrong_vote_key: {type: boolean, description: this epoch lists the node as a validator with another key}
         awaits_snapshot: {type: boolean, description: "the node is about to begin with a snapshot, so it needs no old blocks"}
-        signature_tables: {type: boolean, description: the node checks frequent signers with its own Ed25519 tables now}
+        signature_tables: {type: boolean, description: the node checks frequent signers with prepared tables now}
         table_alarm: {type: string, description: how a table was found wrong; empty if none was}
         validators: {type: integer}
         connected: {type: integer, description: "validators, including this node"}

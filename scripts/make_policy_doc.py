@@ -156,7 +156,7 @@ def render(row: Row) -> str:
     means = (listed(row.named("operation") + row.named("command")), listed(row.named("form"), "forms: "),
              listed(row.named("requirement"), "requirements: "))
     cells = (str(row.number), SECTIONS.get(row.section), rule, row.who, "; ".join(filter(None, means)),
-             listed(row.named("code")), listed(row.named("view")), f"[{row.status}](../{row.file})")
+             listed(row.named("code")), listed(row.named("view")), f"[{row.status}](../../{row.file})")
     return "| " + " | ".join(cell or "–" for cell in cells) + " |\n"
 
 
