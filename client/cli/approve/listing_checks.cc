@@ -105,7 +105,7 @@ std::string reach_text(const Context& context, const ListingChecks& checks) {
     }
     if (checks.reach == Code::kNoService) {
         return context.say("CANNOT BE DOWNLOADED: the seller has no delivery service or host",
-                           "【无法下载】卖方既未开通交付服务，也未委托托管");
+                           "【无法下载】卖方既未开通交付服务，也未委托代存");
     }
     if (checks.reach == Code::kSellerUnreachable) {
         return context.say("CANNOT BE REACHED: {0} does not answer", "【无法获取】{0} 没有应答",
@@ -154,7 +154,7 @@ void add_check_lines(const Context& context, const ListingChecks& checks, Labell
                                     "【低于收费标准】{0}，标准为 {1}", fee, asked)
                       : context.say("{0}; the tariff is {1}", "{0}，收费标准为 {1}", fee, asked));
     }
-    lines.add("host", "托管方",
+    lines.add("host", "代存方",
               checks.host.empty() ? "" : context.directory().organisation(checks.host));
     lines.add("data", "数据", reach_text(context, checks));
     if (checks.is_loopback()) {

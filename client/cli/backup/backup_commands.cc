@@ -93,7 +93,7 @@ Status run_backup(Context& context, BackupFlags flags) {
         out.text += context.say(
             "Not included: the files that you host for sellers. Add the folder from `sanquan serve "
             "prepare` with --also, or back it up on its own machine.\n",
-            "未包含为卖方托管的文件。请用 --also 添加 `sanquan serve prepare` "
+            "未包含为卖方代存的文件。请用 --also 添加 `sanquan serve prepare` "
             "生成的目录，或在其所在的机器上备份。\n");
     }
     out.list("unreadable", saved.unreadable,
@@ -200,7 +200,7 @@ void add_backup_commands(Subcommand& app, Context& context) {
     const auto saving = std::make_shared<BackupFlags>();
     auto* save =
         app.add_command("backup", "Back up keys, hosted files and papers while the services run",
-                        "备份密钥、托管文件和业务材料，无需停止服务",
+                        "备份密钥、代存文件和业务材料，无需停止服务",
                         "sanquan backup --to /mnt/backups --keep 14\nsanquan backup --services "
                         "--to /var/backups/sanquan");
     save->add_options({

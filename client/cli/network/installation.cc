@@ -47,7 +47,7 @@ Status wait_for_first_block(Context& context) {
         context.warn(context.say(
             "The host waits for the first block, which needs more than two thirds of the "
             "validators. Ctrl-C stops, and the same command continues.",
-            "托管服务正在等待首个区块，须有超过三分之二的验证节点启动。按 Ctrl-C "
+            "代存服务正在等待首个区块，须有超过三分之二的验证节点启动。按 Ctrl-C "
             "可中止，再次执行同一命令即可继续。"));
     }
     const Poll poll(kFirstBlockPatience, std::chrono::milliseconds(200), std::chrono::seconds(5));
@@ -80,7 +80,7 @@ Status install_host(Context& context, const JoinOptions& options, const NetworkP
         return fail(Code::kServiceElsewhere,
                     context.say("the ledger names a host at {0}, whose folder is not on this "
                                 "machine; if it was lost, run `sanquan restore` first",
-                                "账本已登记 {0} 处的托管服务，但其目录不在本机；如已丢失，请先执行 "
+                                "账本已登记 {0} 处的代存服务，但其目录不在本机；如已丢失，请先执行 "
                                 "`sanquan restore`",
                                 service.address));
     }

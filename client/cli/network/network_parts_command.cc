@@ -430,7 +430,7 @@ void add_join(Subcommand& network, Context& context) {
          "各方约定的验证节点数"},
         {"--install", installs.get(),
          "As root: run your nodes, your planned portal and host, and daily backups under systemd",
-         "以 root 身份执行：由 systemd 运行本方节点、方案中本方的门户和托管服务，并每日备份"},
+         "以 root 身份执行：由 systemd 运行本方节点、方案中本方的门户和代存服务，并每日备份"},
         {"--only-configure", &joining->only_configure,
          "Skip signing, if you have already signed or have replaced the key listed in genesis",
          "不签署：已经签署，或创世文件中的密钥此后已更换"},

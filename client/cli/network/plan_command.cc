@@ -56,7 +56,7 @@ Status print_or_check_plan(const Context& context, const PlanCommandFlags& flags
                             plan.portal.organisation, plan.portal.url);
     }
     if (!plan.host.address.empty()) {
-        text += context.say("{0} hosts sellers' files at {1}\n", "{0} 在 {1} 托管卖方文件\n",
+        text += context.say("{0} hosts sellers' files at {1}\n", "{0} 在 {1} 代存卖方文件\n",
                             plan.host.organisation, plan.host.address);
     }
     const auto warnings = plan_warnings(context, plan);

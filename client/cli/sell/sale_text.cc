@@ -24,10 +24,10 @@ std::string host_advice(const Context& context, const trade::SellingParty& party
         return context.say(
             "  A host answers no calls, so you need a server of your own; see `sanquan serve "
             "--help`.\n",
-            "  托管方不提供接口调用，贵方须自行运行交付服务；见 `sanquan serve --help`。\n");
+            "  代存方不提供接口调用，贵方须自行运行交付服务；见 `sanquan serve --help`。\n");
     }
     return context.say("  If your host does not have the file yet:\n",
-                       "  如托管方尚未收到该文件，请执行：\n") +
+                       "  如代存方尚未收到该文件，请执行：\n") +
            fmt::format(
                "    sanquan trade host-asset --asset {0} --host {1} --as {2}\n    sanquan serve "
                "upload {0} --as {2}\n",

@@ -322,7 +322,7 @@ class SaleScreen final : public trade::SaleListener {
                 std::exchange(hosting_, hand_to_host(context_, ledger_, sales, hosted_));
             if (before && !hosting_) {
                 context_.warn(context_.say("The host does not have the files yet: {0}: {1}",
-                                           "托管方尚未收到文件：{0}：{1}",
+                                           "代存方尚未收到文件：{0}：{1}",
                                            text(hosting_.error().code),
                                            visible(hosting_.error().context)));
             }
@@ -484,7 +484,7 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
          "不试调接口的 GET 路由", only_with("--api")},
         {"--host", &flags.host,
          "Upload the files to this host, which delivers them and can read them",
-         "将文件上传至该托管方，由其代为交付（托管方可以读取文件）"},
+         "将文件上传至该代存方，由其代为交付（代存方可以读取文件）"},
         {"--wait", &flags.wait, "Go on until the listing is open", "持续办理，直至挂牌生效"},
         {"--again", &flags.again, "Start anew after a refusal or a withdrawal",
          "被拒绝或撤回后重新申请"},

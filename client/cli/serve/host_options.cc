@@ -10,7 +10,7 @@ void add_host_offer_options(Subcommand& command, HostFlags& flags) {
     command.add_options(
         {{"--host", &flags.is_host,
           "The service in which an exchange or a platform company delivers for other sellers",
-          "交易中心或平台公司代其他卖方交付的托管服务"},
+          "交易中心或平台公司代其他卖方交付的代存服务"},
          {"--sector", &flags.sector, "With --host: the sector of a platform company's franchise",
           "配合 --host：平台公司特许经营的行业"},
          {"--portal", &flags.portal, "With --host: the https address of the members' console",
@@ -25,7 +25,7 @@ void add_host_storage_options(Subcommand& serve, HostFlags& flags) {
           "配合 --host：将上传的文件存入 files.toml 中的此 S3 存储"},
          {"--keep-after-leaving", &flags.keep,
           "With --host: delete files this long after their hosting has ended (default: 30d)",
-          "配合 --host：托管结束后保留文件的时长（默认 30d）"}});
+          "配合 --host：代存结束后保留文件的时长（默认 30d）"}});
 }
 
 Result<seller::PublishedService> load_chosen_service(Context& context, const std::string& as,
@@ -33,14 +33,14 @@ Result<seller::PublishedService> load_chosen_service(Context& context, const std
     if (!flags.is_host &&
         !(flags.sector + flags.portal + flags.quota + flags.store + flags.keep).empty()) {
         return fail(Code::kBadRequest,
-                    context.say("a host's options need --host", "托管服务的选项须与 --host 同用"));
+                    context.say("a host's options need --host", "代存服务的选项须与 --host 同用"));
     }
     SANQUAN_TRY_ASSIGN(auto service, seller::load_published_service(context, as, flags.is_host));
     if (!service.host.empty()) {
         return fail(
             Code::kHostedElsewhere,
             context.say("to stay with {0}, send it your files: `sanquan serve upload ASSET{1}`",
-                        "如继续由 {0} 托管，请上传文件：`sanquan serve upload 资产{1}`",
+                        "如继续由 {0} 代存，请上传文件：`sanquan serve upload 资产{1}`",
                         service.host, flag_with("as", as)));
     }
     return service;

@@ -188,7 +188,7 @@ Status rebuild_folder(Context& context, RebuildFlags flags) {
     if (!service.host.empty()) {
         text += context.say(
             "Give your host the files that it lacks:\n  sanquan serve upload ASSET{0}\n",
-            "请向托管方上传其缺少的文件：\n  sanquan serve upload 资产{0}\n", as);
+            "请向代存方上传其缺少的文件：\n  sanquan serve upload 资产{0}\n", as);
     } else if (is_elsewhere) {
         text += context.say(
             "The keys of the service at {0} are not here. Unless it runs on another "

@@ -68,7 +68,7 @@ Result<seller::ServiceKeys> open_service_keys(Context& context, const ServeFlags
         return fail(Code::kServiceElsewhere,
                     context.say("the keys of the host at {0} are not in {1}, or were revoked; "
                                 "`sanquan serve rotate --host{2}` replaces them",
-                                "{0} 处托管服务的密钥不在 {1} 中，或已被吊销；可用 `sanquan serve "
+                                "{0} 处代存服务的密钥不在 {1} 中，或已被吊销；可用 `sanquan serve "
                                 "rotate --host{2}` 更换",
                                 service.address, folder.string(), flag_with("as", flags.as)));
     }

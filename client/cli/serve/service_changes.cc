@@ -34,7 +34,7 @@ Status send_service_change(Context& context, const std::string& seller,
                     receipt_line(context, answer.body) +
                         context.say("A host is an exchange, or a platform company that gives "
                                     "--sector. See `sanquan explain {0}`.",
-                                    "托管方须为交易中心，或用 --sector 指明行业的平台公司。详见 "
+                                    "代存方须为交易中心，或用 --sector 指明行业的平台公司。详见 "
                                     "`sanquan explain {0}`。",
                                     answer.id.hex()));
     }

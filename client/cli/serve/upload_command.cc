@@ -51,7 +51,7 @@ Result<std::vector<seller::ServedFile>> load_files_to_upload(const Context& cont
             context.warn(
                 context.say("Edition {0} is not on this machine. If the host lacks it too, find it "
                             "with `sanquan serve rebuild DATA_FOLDER`.",
-                            "本机没有第 {0} 版。如托管方也缺少该版，请用 `sanquan serve rebuild "
+                            "本机没有第 {0} 版。如代存方也缺少该版，请用 `sanquan serve rebuild "
                             "数据目录` 找回。",
                             edition.number()));
         }
@@ -73,8 +73,8 @@ Result<UploadedAsset> send_asset(Context& context, const UploadFlags& flags) {
             Code::kNotHosted,
             context.say("first choose a host, which can then read the files: `sanquan trade "
                         "host-asset --asset {0} --host HOST{1}`",
-                        "请先选择托管方（托管方可以读取文件）：`sanquan trade host-asset "
-                        "--asset {0} --host 托管方{1}`",
+                        "请先选择代存方（代存方可以读取文件）：`sanquan trade host-asset "
+                        "--asset {0} --host 代存方{1}`",
                         shell_word(flags.asset), as));
     }
     SANQUAN_TRY_ASSIGN(const auto files, load_files_to_upload(context, own, flags.asset));
@@ -152,11 +152,11 @@ void add_upload_command(Subcommand& serve, Context& context, bool& has_run) {
     const auto flags = std::make_shared<UploadFlags>();
     auto* command = serve.add_command(
         "upload", "Send an asset's files and sample to the host that delivers them for you",
-        "将资产的文件和样例上传至代为交付的托管方",
+        "将资产的文件和样例上传至代为交付的代存方",
         "sanquan serve upload 530000S0100000001S --as lake-weather");
     command->add_options(
         {{"asset", &flags->asset, "The asset's code (default: all that are hosted)",
-          "资产编码（默认为全部托管资产）"},
+          "资产编码（默认为全部代存资产）"},
          {"--as", &flags->as, "The seller", "卖方", mandatory()}});
     on_call(command, context, [&context, &has_run, flags] {
         has_run = true;

@@ -98,7 +98,7 @@ Status HostLink::send_file(const seller::ServedFile& file) {
     SANQUAN_TRY_ASSIGN(const auto content, seller::load_source_fingerprint(
                                                *session_, seller_->folder, *source, file.salt));
     const std::uint64_t size = source->facts().size;
-    Progress progress(*session_, session_->say("Uploading to the host", "正在上传至托管方"));
+    Progress progress(*session_, session_->say("Uploading to the host", "正在上传至代存方"));
     client::HttpRequest request;
     request.method = "POST";
     request.headers.emplace_back(client::kSaltHeader, to_hex(file.salt));

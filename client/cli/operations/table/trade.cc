@@ -373,7 +373,7 @@ OperationEntry offer_hosting() {
             .about =
                 "Offer to deliver files for sellers that have no server; without options, withdraw "
                 "the offer",
-            .about_zh = "为没有服务器的卖方开通托管交付；不带选项则停止提供",
+            .about_zh = "为没有服务器的卖方开通代存交付；不带选项则停止提供",
             .fields = {
                 kServerAddress,
                 kServerKey,
@@ -389,8 +389,8 @@ OperationEntry host_asset() {
         .sample = {"host_asset", kPlatform, "", kExample},
         .command = "host-asset",
         .about = "Let an exchange or platform company deliver an asset; it can read the files",
-        .about_zh = "委托交易中心或平台公司交付资产（托管方可读取文件）",
-        .fields = {kAsset, {"host", "host", K::kOrganisation, kMust, "Who delivers it", "托管方"}}};
+        .about_zh = "委托交易中心或平台公司交付资产（代存方可读取文件）",
+        .fields = {kAsset, {"host", "host", K::kOrganisation, kMust, "Who delivers it", "代存方"}}};
 }
 
 OperationEntry end_hosting() {
@@ -398,11 +398,11 @@ OperationEntry end_hosting() {
     return {.sample = {"end_hosting", kPlatform, "", kExample},
             .command = "end-hosting",
             .about = "End the hosting of one asset or of all",
-            .about_zh = "结束一项或全部资产的托管",
+            .about_zh = "结束一项或全部资产的代存",
             .fields = {{"asset", "asset", K::kText, kMay, "Asset code (default: all)",
                         "资产编码（默认全部）"},
                        {"seller", "seller", K::kOrganisation, kMay,
-                        "For a host: whose hosting ends", "由托管方填写：结束哪个卖方的托管"}}};
+                        "For a host: whose hosting ends", "由代存方填写：结束哪个卖方的代存"}}};
 }
 
 }  // namespace
