@@ -3,7 +3,7 @@ set(documents share/doc/sanquan)
 # Messages name documents by their path in the source tree, so that layout is kept.
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/docs DESTINATION ${documents} COMPONENT programs)
 install(DIRECTORY ${PROJECT_SOURCE_DIR}/network-config DESTINATION ${documents} COMPONENT programs PATTERN packaging EXCLUDE)
-foreach(file README.md README.zh.md SECURITY.md consensus/SPEC.md contracts/versions.def tests/vectors/README.md)
+foreach(file README.md README.zh.md CHANGELOG.md SECURITY.md consensus/SPEC.md contracts/versions.def tests/vectors/README.md)
   get_filename_component(folder ${documents}/${file} DIRECTORY)
   install(FILES ${PROJECT_SOURCE_DIR}/${file} DESTINATION ${folder} COMPONENT programs)
 endforeach()
