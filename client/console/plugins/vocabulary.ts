@@ -1,6 +1,7 @@
 // Reads words, codes and currencies from the programs' own tables, so that the console and `sanquan` speak alike.
 import { readdirSync, readFileSync } from 'node:fs';
 import type { Plugin } from 'vite';
+import { withoutJargon } from '../src/frame/prose';
 
 const ROOT = new URL('../../../', import.meta.url);
 const MODULE = 'virtual:vocabulary';
@@ -32,7 +33,7 @@ function quotedCells(paths: string[], macro: string, count: number): string[][] 
       .split('"')
       .filter((_, index) => index % 2 === 1);
     if (quoted.length !== count) throw new Error(`expected ${count} quoted cells in ${row}`);
-    return quoted.map((cell): string => JSON.parse(`"${cell}"`));
+    return quoted.map((cell): string => withoutJargon(JSON.parse(`"${cell}"`)));
   });
 }
 
@@ -56,7 +57,7 @@ function source(): string {
     .sort()
     .map((name) => CODES + name);
   const maps = {
-    words: [...wordRows('facts'), ...wordRows('records')],
+    words: [...wordRows('facts'), ...wordRows('records')].map((row) => row.map(withoutJargon)),
     codes: phrases(codeFiles, 'SANQUAN_CODE'),
     actors: phrases(['ledger/model/actors.def'], 'SANQUAN_ACTOR'),
     subjects: phrases(['ledger/model/actors.def'], 'SANQUAN_SUBJECT'),

@@ -3,10 +3,11 @@
 import en from 'element-plus/es/locale/lang/en';
 import zh from 'element-plus/es/locale/lang/zh-cn';
 import { computed, defineAsyncComponent, ref, watch, watchEffect, type Component } from 'vue';
-import { language, LoadState, me, myKey, PowerNotice, route, t, useLoad } from './frame';
+import { language, LoadState, me, myKey, route, siteName, t, useLoad } from './frame';
 import { keepFocusInDialogue } from './frame/focus';
+import EntryPages from './frame/header/EntryPages.vue';
 import LedgerPulse from './frame/header/LedgerPulse.vue';
-import { lackedPower, titles } from './frame/header/menu';
+import { titles } from './frame/header/menu';
 import NodeAgreement from './frame/header/NodeAgreement.vue';
 import PageHeader from './frame/header/PageHeader.vue';
 import RemovalNotice from './frame/header/RemovalNotice.vue';
@@ -26,12 +27,11 @@ const page = useLoad(async () => {
     throw new Error(t('没有这个页面，请从上方菜单选择。', 'This page does not exist. Choose one from the menu.'));
   return { name, component: await load() };
 });
-const lacked = computed(() => (route.id ? undefined : lackedPower(route.page)));
 const reader = computed(() => `${me.value?.id} ${myKey.value?.key_id}`);
 const main = ref<HTMLElement>();
 
 addEventListener('keydown', keepFocusInDialogue, { capture: true });
-watchEffect(() => (document.title = [titles.value[route.page], t('三权', 'Sanquan')].filter(Boolean).join(' · ')));
+watchEffect(() => (document.title = [titles.value[route.page], siteName()].filter(Boolean).join(' · ')));
 watch([() => route.page, () => route.id], () => {
   main.value?.focus({ preventScroll: true });
   scrollTo(0, 0);
@@ -42,11 +42,11 @@ watch([() => route.page, () => route.id], () => {
   <ElConfigProvider :locale="language === 'zh' ? zh : en">
     <button class="button skip no-print" @click="main?.focus()">{{ t('跳到正文', 'Skip to content') }}</button>
     <PageHeader><WaitingBell v-if="me" :key="reader" /></PageHeader>
+    <EntryPages />
     <NodeAgreement when="troubled" />
     <main ref="main" class="column" tabindex="-1">
       <RemovalNotice />
-      <PowerNotice v-if="lacked" :power="lacked" />
-      <LoadState v-else :of="page">
+      <LoadState :of="page">
         <component :is="page.data.component" v-if="page.data?.name === route.page" :key="`${route.id} ${reader}`" />
       </LoadState>
     </main>

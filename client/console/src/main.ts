@@ -1,6 +1,7 @@
 // Starts the console.
 import 'element-plus/dist/index.css';
 import './frame/style.css';
+import './shared/forms/desk.css';
 import { createApp, watch } from 'vue';
 import ConsoleApp from './ConsoleApp.vue';
 import { describeServer, followLedger } from './frame/pulse';

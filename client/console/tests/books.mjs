@@ -39,7 +39,7 @@ async function list(stage, seller) {
 
 /** Each of the two programs records from the other's workbook. */
 async function exchangeWorkbooks(stage, clerk, seller) {
-  await visit(clerk, '#/books/issue');
+  await visit(clerk, '#/finance/issue');
   await clerk.sees('VAT (6%) ¥30.00');
   const ours = fillIn(await stage.save(clerk.page, 'Save as a workbook'), FIRST, '200');
   await stage.play('cli', ['invoices', 'record', '--file', ours, '--as', seller]);
@@ -88,7 +88,7 @@ export async function closeTheMonth(stage) {
   await act(seller, 'deliver', { order, delivered: content });
   await act(buyer, 'accept_delivery', { order, received: content });
   await act(buyer, 'settle_order', { order });
-  await visit(clerk, '#/books');
+  await visit(clerk, '#/finance/statement');
   const sale = await clerk.main.getByRole('row', { name: 'PO-17' }).innerText();
   assert.match(sale, /Licensed from .*¥530\.00\s+¥15\.90\s.*¥514\.10\s+\+¥514\.10/s);
   await stage.shot(clerk.page, 'books-statement');
@@ -113,7 +113,7 @@ export async function closeTheMonth(stage) {
     .filter({ hasText: /Missing.*¥15\.90/ })
     .waitFor();
   await saveTheMonth(clerk);
-  await visit(clerk, '#/books?month=2020-01');
+  await visit(clerk, '#/finance/statement?month=2020-01');
   await clerk.click('Save the month');
   await clerk.sees('The ledger had not begun');
 }

@@ -11,11 +11,18 @@ export class Clerk {
   click = (name) => this.page.getByRole('button', { name, exact: true }).first().click();
   follow = (name) => this.main.getByRole('link', { name, exact: true }).first().click();
 
-  /** Opens a tab of the desk, with what others have done since. */
-  async desk(tab) {
-    const here = this.main.locator('.desk-tabs [aria-current]');
-    if (!this.page.url().includes('#/desk')) await this.page.locator('a[href="#/desk"]').first().click();
-    await ((await here.innerText()) === tab ? this.click('Refresh') : this.follow(tab));
+  /** Opens an address such as `finance/statement` afresh, with what others have done since. */
+  async visit(address) {
+    const open = (hash) => this.page.evaluate((to) => (location.hash = to), hash);
+    // A reload would sign the clerk out, so another page stands in between.
+    await open('#/nowhere');
+    await this.main.getByText(/This page does not exist|没有这个页面/).waitFor();
+    await open(`#/${address}`);
+  }
+
+  async signFile() {
+    await this.page.evaluate(() => (location.hash = '#/settings/more'));
+    await this.click(/Sign a file|签署文件/);
   }
 
   async choose(input, party) {
@@ -49,6 +56,6 @@ export class Clerk {
   }
 }
 
-export async function openDesk(stage, as, { address = '#/desk', ...options } = {}) {
+export async function openDesk(stage, as, { address = '#/inbox', ...options } = {}) {
   return new Clerk(stage, await stage.open(address, { as, ...options }));
 }

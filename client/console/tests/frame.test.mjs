@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import test from 'node:test';
-import { fileOf, openDesk } from './clerk.mjs';
+import { Clerk, fileOf, openDesk } from './clerk.mjs';
 import { startStage } from './stage.mjs';
 
 const [BANK, EXCHANGE, MEMBER] = ['X-SETTLEMENT-BANK', 'X-DATA-EXCHANGE', 'X-CURVE'];
@@ -15,11 +15,13 @@ async function signWithoutKey(stage) {
   await page.getByText('My key is kept elsewhere').click();
   await page.getByLabel('Organisation id').fill(MEMBER);
   await page.keyboard.press('Enter');
-  await page.locator('nav a[href="#/register"]').first().click();
+  await page.getByRole('link', { name: 'Products', exact: true }).click();
+  await clerk.follow('Sell data');
   await clerk.fill({
     Title: 'Rain',
     'Data file': fileOf('rain.csv', '12'),
     'Kind of data': { option: 'ENTERPRISE_DATA' },
+    'What to do': { option: 'register' },
     Access: { option: 'PUBLIC' },
     Sector: { option: 'S01' },
   });
@@ -44,7 +46,7 @@ async function readDraft(stage, page) {
   });
   const { content } = (await stage.play('get', [`/v1/drafts/${draft}`])).draft;
   const file = join(stage.profile, 'draft.tx');
-  await page.getByRole('button', { name: 'Sign a file' }).click();
+  await new Clerk(stage, page).signFile();
   for (const [digest, shown] of [
     ['0'.repeat(64), 'Do not sign it'],
     [content, /^You agree that .+ will pay out .+ from your account\.$/],
@@ -98,6 +100,15 @@ test('the frame', async (t) => {
     await page.getByRole('heading', { name: 'Curve Ltd' }).waitFor();
   });
 
+  await t.test('an old address is replaced, and Back passes over it', async () => {
+    const before = page.url();
+    await page.evaluate(() => (location.hash = '#/books/issue?month=2026-01'));
+    await page.getByRole('heading', { name: 'Finance' }).waitFor();
+    assert.equal(await page.evaluate(() => location.hash), '#/finance/issue?month=2026-01');
+    await page.goBack();
+    await page.waitForURL(before);
+  });
+
   await t.test('a wrong passphrase is explained, and the right one stores nothing', async () => {
     await page.click('[data-test=sign-in]');
     await page.setInputFiles('[type=file]', join(stage.profile, 'keys', `${MEMBER}.pem`));
@@ -120,7 +131,7 @@ test('the frame', async (t) => {
       begun,
       { as: BANK, also: [MEMBER, EXCHANGE], operations: [{ redeem_money: { from: MEMBER, money, reference: 'out' } }] },
     ]);
-    await page.getByRole('button', { name: 'Sign a file' }).click();
+    await new Clerk(stage, page).signFile();
     await page.setInputFiles('[type=file]', begun);
     await page.getByText('¥9,007,199,254,740,993.01').waitFor();
     const saved = await stage.save(page, 'Sign and save');

@@ -11,8 +11,8 @@ const modules = await openModules(`export { money, parseMoney } from './format';
 export const t = (_, en) => en, text = (both) => both.en;`);
 after(modules.close);
 const { readSheets } = await modules.load('shared/sheets/file');
-const { readInvoices } = await modules.load('pages/books/invoices/file');
-const { planInvoices } = await modules.load('pages/books/invoices/plan');
+const { readInvoices } = await modules.load('pages/finance/books/invoices/file');
+const { planInvoices } = await modules.load('pages/finance/books/invoices/plan');
 const { workbookOf } = await modules.load('shared/books/workbook');
 
 const USUAL = { month: '2026-10', document: 'invoice', issuer: 'X-MILL', customer: 'X-INN', currency: 'CNY' };

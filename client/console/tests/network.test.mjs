@@ -24,7 +24,7 @@ test('Network', async (t) => {
   const [first, ...others] = stage.nodes;
   const page = await stage.open('#/network');
   const sees = (words) => page.getByText(words).waitFor();
-  await sees('5 of 5 nodes agree');
+  await sees('The ledger is in order');
   await sees('The network is healthy');
   assert.equal(await page.innerText('[data-test=margin]'), '1');
 
@@ -66,6 +66,6 @@ test('Network', async (t) => {
   await page.getByRole('button', { name: '中文' }).click();
   await sees('没有节点应答');
   await stage.play('start_node', [first]);
-  await sees('1/5 个节点一致');
+  await sees('5 台账本服务器中有 1 台正常');
   await sees('不足法定人数');
 });

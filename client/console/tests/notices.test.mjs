@@ -45,7 +45,7 @@ before(async () => {
   const term = { valid_from_ms: String(Date.now()), valid_until_ms: String(Date.now() + 3_600_000) };
   for (let count = 0; count < 6; count++)
     await stage.play('do', [owner, 'grant_right'], { asset, holder: buyer, right: 'USAGE', actions: ['USE'], ...term });
-  page = await stage.open('#/notices', { as: buyer });
+  page = await stage.open('#/settings/notices', { as: buyer });
 });
 after(() => stage.close());
 

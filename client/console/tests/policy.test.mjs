@@ -1,4 +1,4 @@
-// Goal: a requirement refuses, the refusal leads to its form, and the statement lifts it; questions are answered from the desk.
+// Goal: a requirement refuses, the refusal leads to its form, and the statement lifts it; questions are answered from the inbox.
 // Method: each party clicks against a real network with the policy set, and the ledger's records are checked.
 import assert from 'node:assert/strict';
 import test from 'node:test';
@@ -26,7 +26,7 @@ test('forms lift a refusal and answer a finding', async (context) => {
   const seller = await openDesk(stage, SELLER);
   const { page } = seller;
   const visit = (address) => page.goto(stage.url + address);
-  await visit(`#/register/${asset}`);
+  await visit(`#/product/${asset}?tab=sale`);
   await page.getByRole('link', { name: 'Open the form: Yearly disclosure' }).waitFor();
   await seller.click('Create a listing');
   await assert.rejects(seller.submit({ Price: '100' }), /STATEMENT_MISSING/);
@@ -46,14 +46,14 @@ test('forms lift a refusal and answer a finding', async (context) => {
 
   const inspection = await attest('inspection', { subject: `asset/${asset}` }, 'summary', 'Yearly visit');
   const finding = await attest('finding', { answers: inspection }, 'summary', '<b>Logs</b> are missing');
-  await seller.desk('Waiting');
+  await seller.visit('inbox');
   await seller.click('Remedy');
   await seller.form.getByText('<b>Logs</b> are missing').waitFor();
   await stage.shot(page, 'policy-answer');
   await seller.submit({ Summary: 'Logs restored', Evidence });
   assert.equal((await stage.play('get', [`/v1/statements/${finding}`])).status, 'ANSWERED');
 
-  await visit(`#/asset/${asset}`);
+  await visit(`#/product/${asset}?tab=history`);
   await seller.click('中文');
   await page.getByRole('heading', { name: '整改通知 已答复' }).waitFor();
   await stage.shot(page, 'policy-asset');

@@ -9,6 +9,8 @@ const MACHINE_TEXT = {
   'minor units': /\b\d+[ :]CNY|CNY \d+(?![\d,.])|basis point|万分比|基点|毫秒|\b1\d{12}\b/i,
   'a rule expression': /\b(gteq|lteq|neq|eq|isAnyOf|isNoneOf)\b|\$[a-z]/,
   'a UTC time': /\d\d-\d\dT\d\d|\bUTC\b/,
+  jargon:
+    /授权经营|授权许可|整合汇集|处理加工|目录内编号|门限|高度|节点一致|登记应用成果|结算预付款|托管(方|文件|空间|交付)/,
   'a command': /\bsanquan [a-z]|\s--[a-z]|`|\/v1\//,
 };
 // Chinese writes these formats, standards and units in Latin letters too.

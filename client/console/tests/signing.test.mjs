@@ -35,7 +35,7 @@ async function openFile(clerk, sender, operations, cosigners = []) {
   await dialogue(clerk)
     .getByRole('button', { name: /^(Cancel|Close|取消)$/ })
     .evaluateAll((buttons) => buttons[0]?.click());
-  await clerk.page.getByRole('button', { name: /Sign a file|签署文件/ }).click();
+  await clerk.signFile();
   const file = fileOf('request.tx', Transaction.build(chain, operations, { sender, cosigners }).toText());
   await dialogue(clerk).locator('[type=file]').setInputFiles(file);
   return dialogue(clerk).locator('[data-test=sentence], [role=alert]').innerText();
@@ -104,7 +104,7 @@ test('a limit that changed after the form read it is named in local time', async
   await leader.page.route(/freeze.term_ms_max/, (route) =>
     route.fulfill({ json: { records: [{ record }], stamp: { height: '1' } } }),
   );
-  await visit(leader, '#/desk');
+  await visit(leader, '#/inbox');
   await leader.click('Ratify');
   await leader.fill({ 'Keep frozen for': '9 days' });
   await leader.click('Continue');

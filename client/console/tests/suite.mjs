@@ -43,7 +43,7 @@ async function joins() {
 
 /** WebCrypto has no SM2, and the page must not promise what it cannot keep. */
 async function makesEverydayKey() {
-  await visit('#/team');
+  await visit('#/settings/team');
   await clerk.click('Make an everyday key');
   await clerk.sees('cannot protect this kind from export');
   await clerk.submit({ 'Daily sum': '500' });
@@ -68,7 +68,7 @@ async function buys() {
 }
 
 async function takesFingerprint() {
-  await visit('#/register');
+  await visit('#/products/new');
   await clerk.fill({ 'Data file': fileOf('rain.csv', readFileSync(SANQUAN_FILE)) });
   await clerk.form.getByText('SM3', { exact: true }).click();
   await clerk.sees(SANQUAN_CONTENT);

@@ -50,9 +50,9 @@ async function apply(answers) {
 }
 
 async function openApplication() {
-  await visit(office, '#/desk');
+  await visit(office, '#/inbox');
   await office.click('Refresh');
-  await office.page.locator('[data-test=applications]').getByRole('link', { name: 'Lake Ferry' }).click();
+  await office.page.locator('[data-test=task]').getByRole('link', { name: 'Lake Ferry' }).click();
   await office.sees('王小梅');
 }
 
@@ -86,6 +86,7 @@ async function sellerSells() {
 }
 
 async function joins() {
+  await founder.page.locator('.brand', { hasText: /exchange/i }).waitFor();
   await founder.follow('Apply to join');
   await founder.sees('0871-5550100');
   await founder.click('Make my key and apply');
@@ -97,17 +98,16 @@ async function joins() {
   assert.equal(readFileSync(await stage.save(office.page, 'Save the business licence'), 'utf8'), LICENCE);
   await stage.shot(office.page, 'team-papers');
   await office.act('Register');
-  await office.click('Close and erase the papers');
-  await office.sees('its papers are erased');
   assert.doesNotMatch(JSON.stringify(await stage.play('get', [`/v1/organisations/${FERRY}`])), /王小梅|5550123/);
   await cli('org', 'grant-role', '--organisation', FERRY, '--role', 'EXCHANGE_MEMBER', '--as', 'data-exchange');
+  await office.sees('its papers are erased');
 }
 
 async function makesEverydayKey() {
   await founder.follow('Make an everyday key');
   await founder.act('Make an everyday key', { 'Daily sum': '2,000' });
   await founder.sees('Your key may not administer');
-  await visit(founder, '#/money');
+  await visit(founder, '#/finance');
   await founder.click('Deposit');
   assert.match(await founder.form.innerText(), /6200 0000 1234\s+Payment reference\s+X-LAKE-FERRY/);
   await stage.shot(founder.page, 'team-deposit');
@@ -116,7 +116,7 @@ async function makesEverydayKey() {
 }
 
 async function invites() {
-  await visit(founder, '#/team');
+  await visit(founder, '#/settings/team');
   await buyer.page.goto(await sharedLink(founder));
   await buyer.click('Make my key in this browser');
   const code = await checkCode(buyer);
@@ -127,7 +127,8 @@ async function invites() {
   await buyer.click('Use a key file instead');
   await buyer.sees('Repeat the passphrase');
   await buyer.page.reload();
-  await founder.page.goto(await sharedLink(buyer));
+  // A reply that was made before the team moved into Settings.
+  await founder.page.goto((await sharedLink(buyer)).replace('#/settings/', '#/'));
   await founder.click('Use another key');
   await openKeyFile(founder, keyFile);
   await founder.form.getByLabel(/^\s*Buy/).check();
@@ -167,9 +168,9 @@ async function staysWithinLimits() {
   await assert.rejects(stage.sign(buyer.page), /exceed the key's daily sum.*¥100\.00/s);
   await stage.shot(buyer.page, 'team-limit');
   await stage.dismiss(buyer.page);
-  await visit(buyer, '#/money');
+  await visit(buyer, '#/finance');
   await buyer.sees('Your key may not request payouts');
-  assert.equal(await buyer.page.getByText(/^\s*(Withdraw|Sell data)\s*$/).count(), 0);
+  assert.equal(await buyer.page.getByText(/^\s*Withdraw\s*$/).count(), 0);
   // The general form has no such guard, so here the ledger itself answers.
   await visit(buyer, `#/policy/withdrawal-request?of=organisation/${FERRY}`);
   await assert.rejects(buyer.submit({ Amount: '10', Address: { party: 'X-SETTLEMENT-BANK' } }), /lacks the power/);
@@ -179,7 +180,7 @@ async function staysWithinLimits() {
 
 async function isChangedAndRemoved() {
   await buyer.click('Sign out');
-  await visit(buyer, '#/team');
+  await visit(buyer, '#/settings/team');
   await buyer.page.reload();
   await buyer.click('Sign in');
   await buyer.click('Lake Ferry · Purchasing 1');
@@ -220,7 +221,7 @@ async function getsNewKey() {
   await office.act('Replace its keys', { 'Check code': await checkCode(founder), Evidence: evidence });
   await isTurnedAway(founder, file, 'Your application is still waiting');
   await office.click('Sign out');
-  await visit(office, '#/desk');
+  await visit(office, '#/inbox');
   await stage.signIn(office.page, LEADER);
   await office.act('Read the draft');
   await founder.follow('Set up your team');

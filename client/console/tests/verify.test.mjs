@@ -144,7 +144,7 @@ test('Verify', async (t) => {
     const blank = await stage.open(pathToFileURL(join(files, 'verify.html')));
     const checked = verdict(blank, settled);
     await blank.getByText('Not checked yet').waitFor();
-    await page.getByRole('link', { name: 'Network' }).click();
+    await page.getByRole('link', { name: 'The ledger is in order' }).click();
     const buffer = await page.getByRole('img', { name: 'QR code' }).screenshot({ caret: 'initial' });
     await blank
       .getByLabel('A picture of the QR code')

@@ -22,7 +22,7 @@ const VISITS = {
     'asset',
     'join',
     'join?purpose=new_key',
-    'team/{buyer}',
+    'settings/team/{buyer}',
     'market',
     'policy',
     'trace',
@@ -31,50 +31,61 @@ const VISITS = {
     'search/lake',
   ],
   buyer: [
-    'team',
+    'settings',
+    'settings/mandates',
+    'settings/more',
+    'shop',
     'product/{listing}',
     'order/{settled}',
-    'desk/orders',
-    'desk/holdings',
-    'desk/licences',
-    'desk/statement',
-    'money',
+    'order/{settled}?tab=account',
+    'order/{settled}?tab=details',
+    'purchases/orders',
+    'purchases/offers',
+    'purchases',
+    'purchases/licences',
+    'finance/statement',
+    'finance',
     'record/statement/{opinion}',
     'record/organisation/{seller}',
   ],
   seller: [
-    'desk',
-    'desk/offers',
-    'desk/data',
-    'sell',
-    'sell/{fresh}',
-    'books',
-    'books/issue',
-    'books/received',
-    'hosting',
-    'notices',
-    'register',
+    'inbox',
+    'products/offers',
+    'products',
+    'products/new',
+    'product/{fresh}?tab=sale',
+    'finance',
+    'finance/statement',
+    'finance/issue',
+    'finance/received',
+    'products/files',
+    'settings/notices',
+    'products/import',
     'product/{listing}',
+    'product/{listing}?tab=sale',
+    'product/{listing}?tab=customers',
     'order/{funded}',
     'record/grant/{grant}',
     'record/transaction/{refusal}',
   ],
-  exchange: ['desk', 'dispute/{disputed}'],
-  bank: ['desk', 'bank', 'join/{buyer}'],
+  exchange: ['inbox', 'purchases/orders', 'products/offers', 'settings/tariff', 'dispute/{disputed}'],
+  bank: ['inbox', 'finance', 'bank', 'join/{buyer}'],
   authority: [
-    'desk',
+    'inbox',
     'market',
     'alert',
     'alert/{alert}',
     'report',
-    'asset/{asset}',
+    'product/{asset}?tab=record',
+    'product/{asset}?tab=rights',
+    'product/{frozen}?tab=history',
     'trace/{asset}',
-    'asset/{frozen}',
+    'product/{frozen}?tab=record',
     'policy?tab=requirements',
     'policy/staff-credential',
     'record/block/5',
   ],
-  leader: ['desk', 'proposal', 'proposal/{proposal} > Vote for'],
+  leader: ['inbox', 'proposal', 'proposal/{proposal} > Vote for'],
 };
 let stage, page, ids, settled;
 
@@ -84,6 +95,12 @@ const speak = (language) => page.locator('header [lang]').filter({ hasText: lang
 async function open(address) {
   await page.evaluate((hash) => (location.hash = hash), `#/${address.replace(/\{(\w+)\}/, (_, name) => ids[name])}`);
   await settled();
+}
+
+async function become(reader) {
+  await open('verify');
+  if (await button('Sign out').count()) await button('Sign out').click();
+  if (cast[reader]) await stage.signIn(page, cast[reader]);
 }
 
 async function proofread(reader, visit) {
@@ -103,6 +120,7 @@ async function proofread(reader, visit) {
   if (click) await stage.dismiss(page);
   await speak('中文').then(settled);
   found.push(...(await sidewaysScrolling(page)));
+  await stage.shot(page, `${name}.zh-phone`);
   await page.setViewportSize(DESKTOP);
   found.push(...(await wrongWords(page, 'zh')));
   await stage.shot(page, `${name}.zh`);
@@ -128,7 +146,7 @@ test('no page is left out', () => {
 
 test('the proofreader finds machine text, except where it may stand', async () => {
   const wrong = ['L-a80846ba00112233', 'X-FERRY', 'S01', 'STEP_CLEANING', '500 CNY', 'price gteq 1', 'sanquan attest'];
-  wrong.push('2026-12-26T03:51:41Z', 'not a party');
+  wrong.push('2026-12-26T03:51:41Z', 'not a party', '签名门限');
   const sample = await stage.browser.newPage();
   await sample.setContent(`${wrong.map((text) => `<p>${text}</p>`).join('')}
     <p class="code">X-FERRY</p><p translate="no">Lake Ferry</p><details><summary>详情</summary>S01<p>S01</p></details>`);
@@ -152,16 +170,14 @@ test('the Tab key stays in a dialogue, and a phone’s header is one line', asyn
   assert((await page.getByRole('banner').boundingBox()).height < 70);
   await button('Menu').click();
   await stage.shot(page, 'menu.phone');
-  await page.getByRole('link', { name: 'Network', exact: true }).click();
-  await page.getByRole('link', { name: 'Network', exact: true }).waitFor({ state: 'hidden' });
+  await page.getByRole('link', { name: 'Market', exact: true }).click();
+  await page.getByRole('link', { name: 'Market', exact: true }).waitFor({ state: 'hidden' });
   await page.setViewportSize(DESKTOP);
 });
 
 for (const [reader, visits] of Object.entries(VISITS))
   test(`the ${reader} reads words`, async () => {
-    await open('verify');
-    if (await button('Sign out').count()) await button('Sign out').click();
-    if (cast[reader]) await stage.signIn(page, cast[reader]);
+    await become(reader);
     const found = [];
     for (const visit of visits)
       found.push(...(await proofread(reader, visit).catch((error) => [`${visit}: ${error.message}`])));
@@ -173,6 +189,16 @@ test('a record leads to its real page', async () => {
   assert(page.url().endsWith(`#/proposal/${ids.proposal}`));
   await open('record/listing/{listing}');
   assert(page.url().endsWith(`#/product/${ids.listing}`));
+});
+
+test('both sides see the two open orders as pending, and not the settled one', async () => {
+  for (const [reader, title] of Object.entries({ seller: 'From your sales', buyer: 'For your purchases' })) {
+    await become(reader);
+    await open('finance');
+    const pending = page.locator('[data-test=pending]');
+    assert.equal(await pending.locator('h3').innerText(), title);
+    assert.equal(await pending.locator('strong').innerText(), '¥10,000.00');
+  }
 });
 
 test('the console is below 1 MB compressed', () => {

@@ -40,6 +40,8 @@ export function word(name = ''): string {
   const stem = name.replace(/_ms$/, '').replace(ENUM_PREFIX, '');
   if (language.value === 'zh') {
     if (name.endsWith('basis_points')) return name.startsWith('owners') ? '所有权人分成' : '比例';
+    // The table's word is also the name of one of the modes, and a transaction has a mode too.
+    if (name === 'mode') return '方式';
     const forms = [name, stem, stem.toUpperCase().replaceAll('-', '_')];
     return (
       forms

@@ -3,6 +3,8 @@ import { shallowRef } from 'vue';
 
 export interface Portal {
   url: string;
+  /** What the exchange calls its site. Both are empty unless its settings say so. */
+  name?: { zh: string; en: string };
   /** The ids of who runs the portal and of who hosts files, or empty. */
   operator: string;
   host: string;

@@ -19,8 +19,32 @@ const REWORDED = [
   ['日志的 evidence 行', '日志的证据记录中'],
 ];
 
+// The policy and the operators have their own terms, which the command line and the API keep.
+const JARGON = [
+  ['授权经营', '指定销售方'],
+  ['授权许可', '销售授权'],
+  ['整合汇集', '数据合并'],
+  ['处理加工该', '处理该'],
+  ['处理加工', '数据处理'],
+  ['目录内编号', '内部编号'],
+  ['签名门限', '所需签名数'],
+  ['门限', '所需签名数'],
+  ['区块高度', '账本序号'],
+  ['账本高度', '账本序号'],
+  ['高度', '账本序号'],
+  ['结算预付款', '结清余款'],
+  ['托管文件', '代存文件'],
+  ['托管的文件', '代存的文件'],
+];
+
+const replaced = (written: string, pairs: string[][]) =>
+  pairs.reduce((all, [old, plain]) => all.replaceAll(old, plain), written);
+
+/** Only for the programs' own words. In what a user or an office wrote, 高度 may well mean an altitude. */
+export const withoutJargon = (written: string) => replaced(written, JARGON);
+
 export const forPeople = (written: string) =>
-  REWORDED.reduce((all, [old, plain]) => all.replace(old, plain), written)
+  replaced(written, REWORDED)
     .split(/(?<=。|\. )/)
     .map(withoutAdvice)
     .join('')

@@ -1,5 +1,6 @@
 // Addresses of the form #/PAGE/ID?QUERY, which need nothing from the server.
 import { reactive } from 'vue';
+import { presentAddress } from './old-addresses';
 
 export type Query = Record<string, string | number | boolean | undefined | null>;
 
@@ -12,7 +13,10 @@ export function queryText(query: Query = {}): string {
 }
 
 function current() {
-  const [, page, id = '', query] = /^#\/([^/?]*)\/?([^?]*)(.*)$/.exec(location.hash) ?? [];
+  const hash = presentAddress(location.hash);
+  // Replacing the entry lets Back pass over the old address.
+  if (hash !== location.hash) history.replaceState(null, '', hash);
+  const [, page, id = '', query] = /^#\/([^/?]*)\/?([^?]*)(.*)$/.exec(hash) ?? [];
   // Unlike decodeURIComponent, URLSearchParams accepts a truncated escape.
   return {
     page: page || 'shop',
@@ -32,7 +36,7 @@ export function go(page: string, id?: string, query?: Query): void {
 }
 
 const REAL_PAGES = new Map(
-  Object.entries({ asset: 'asset', listing: 'product', order: 'order', dispute: 'dispute', proposal: 'proposal' }),
+  Object.entries({ asset: 'product', listing: 'product', order: 'order', dispute: 'dispute', proposal: 'proposal' }),
 );
 
 /** The best page for a state key such as `order/O-…`: its real page, or else its record. */

@@ -12,7 +12,7 @@ const proven = inject(PROVEN_NAMES, undefined);
 
 <template>
   <bdi v-if="proven" translate="no" :title="code">{{ text(proven(`dataset/${code}`)) || code }}</bdi>
-  <a v-else-if="code" :href="link('asset', code)" :title="code"
+  <a v-else-if="code" :href="link('product', code)" :title="code"
     ><bdi translate="no">{{ assetTitle(code) }}</bdi></a
   >
 </template>

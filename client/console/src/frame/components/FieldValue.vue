@@ -53,7 +53,7 @@ const otherLanguage = computed(() =>
   <span v-else-if="title"
     >{{ title }} <small class="expert">{{ value }}</small></span
   >
-  <SubjectName v-else-if="record" :subject="record" />
+  <SubjectName v-else-if="record" :subject="record" :field="name" />
   <span v-else-if="isText(value)" translate="no"
     ><bdi>{{ text(value) }}</bdi
     ><span v-if="otherLanguage" :class="{ expert: !proven }">

@@ -71,7 +71,7 @@ const bare = computed(() => ({
       >
     </p>
     <p v-if="result.code === 'INSUFFICIENT_FUNDS'">
-      <a :href="link('money')"
+      <a :href="link('finance')"
         >{{ t('办理入金：', 'Deposit money with ') }}<span translate="no">{{ officeNames('SETTLEMENT_BANK') }}</span></a
       >
     </p>

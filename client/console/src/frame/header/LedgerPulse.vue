@@ -1,7 +1,7 @@
 <!-- The line below every page that says how fresh the answers are, whose they are, and which clock they use. -->
 <script setup lang="ts">
 import { onUnmounted, ref } from 'vue';
-import { count, relative, status, t } from '..';
+import { link, me, relative, status, t } from '..';
 import ClockChoice from './ClockChoice.vue';
 import NodeAgreement from './NodeAgreement.vue';
 
@@ -15,12 +15,10 @@ onUnmounted(() => clearInterval(ticker));
     <div v-if="status" class="column row">
       <NodeAgreement when="well" />
       <span :title="t(`应答节点：${status.name}`, `Read from ${status.name}`)"
-        >{{ t('高度', 'Height') }} <b>{{ count(status.height) }}</b></span
-      >
-      <span
-        >{{ t('最新区块', 'Last block') }} <b>{{ relative(Math.min(Number(status.time_ms), now - 1), now) }}</b></span
+        >{{ t('最近记账', 'Last entry') }} <b>{{ relative(Math.min(Number(status.time_ms), now - 1), now) }}</b></span
       >
       <span v-if="status.profile === 'demo'">{{ t('演示链', 'Demo chain') }}</span>
+      <a v-if="!me" :href="link('settings', 'more')">{{ t('更多页面', 'More pages') }}</a>
       <ClockChoice />
     </div>
     <div v-else class="column">{{ t('正在连接…', 'Connecting…') }}</div>

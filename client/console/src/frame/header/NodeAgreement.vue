@@ -9,11 +9,11 @@ defineProps<{ when: 'well' | 'troubled' }>();
 const agreeing = computed(() => nodes.value.filter(({ verdict }) => verdict === 'agrees').length);
 const well = computed(() => agreeing.value === nodes.value.length);
 const agreement = computed(() => {
-  const all = nodes.value.length;
-  if (forwarded.value) return t(`${agreeing.value}/${all} 个节点一致`, `${agreeing.value} of ${all} nodes agree`);
-  return well.value
-    ? t('本节点与法定多数一致', 'This node agrees with the quorum')
-    : t('本节点异常', 'This node has a problem');
+  if (well.value) return t('账本正常', 'The ledger is in order');
+  const [sound, all] = [agreeing.value, nodes.value.length];
+  return forwarded.value
+    ? t(`${all} 台账本服务器中有 ${sound} 台正常`, `Ledger servers in order: ${sound} of ${all}`)
+    : t('本站的账本服务器异常', 'This site’s ledger server has a problem');
 });
 </script>
 

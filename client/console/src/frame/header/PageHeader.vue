@@ -1,11 +1,10 @@
 <!-- The brand, the search, the reader's account and the menu. A phone shows one line, and the rest behind a button. -->
 <script setup lang="ts">
 import { ref, watch } from 'vue';
-import { askSignIn, hasRules4, link, me, myKey, PartyName, portal, route, status, t, visible } from '..';
+import { askSignIn, hasRules4, link, me, myKey, PartyName, portal, route, siteName, status, t, visible } from '..';
 import { signOut } from '../session';
-import { openDialogue } from '../signing/transact';
 import LanguageButton from './LanguageButton.vue';
-import { ownPages, PUBLIC_PAGES, titles } from './menu';
+import { entries, markedEntry, menuLink, titles } from './menu';
 import SearchBox from './SearchBox.vue';
 
 const open = ref(false);
@@ -16,7 +15,7 @@ watch([route, me], () => (open.value = false));
   <header class="masthead no-print" :class="{ open }">
     <div class="column top">
       <a class="brand" :href="link('shop')"
-        ><img src="/icon.svg" alt="" width="30" height="30" />{{ t('三权', 'Sanquan') }}</a
+        ><img src="/icon.svg" alt="" width="30" height="30" /><span translate="no">{{ siteName() }}</span></a
       >
       <span v-if="status?.profile === 'demo'" class="badge warn">{{ t('演示', 'Demo') }}</span>
       <SearchBox :key="me?.id" class="folds search" />
@@ -24,13 +23,12 @@ watch([route, me], () => (open.value = false));
       <slot />
       <div v-if="me" class="row folds account">
         <PartyName :id="me.id" />
-        <a v-if="myKey" :href="link('team')"
+        <a v-if="myKey" :href="link('settings', 'team')"
           ><span class="badge" translate="no">{{ visible(myKey.label) }}</span></a
         >
-        <a v-else-if="portal && hasRules4()" :href="link('team')"
+        <a v-else-if="portal && hasRules4()" :href="link('settings', 'team')"
           ><span class="badge warn">{{ t('管理员', 'Administrator') }}</span></a
         >
-        <button class="quiet" @click="openDialogue()">{{ t('签署文件', 'Sign a file') }}</button>
         <button class="button" @click="signOut">{{ t('退出', 'Sign out') }}</button>
       </div>
       <button v-else class="button" data-test="sign-in" @click="askSignIn">{{ t('登录', 'Sign in') }}</button>
@@ -41,23 +39,21 @@ watch([route, me], () => (open.value = false));
       </button>
     </div>
     <nav class="column folds" :aria-label="t('页面', 'Pages')">
-      <div v-for="(pages, index) in [ownPages, PUBLIC_PAGES]" :key="index" @click="open = false">
-        <a
-          v-for="name in pages"
-          :key="name"
-          :href="link(name)"
-          :aria-current="name === route.page ? 'page' : undefined"
-          >{{ titles[name] }}</a
-        >
-      </div>
+      <a
+        v-for="{ name, pages } in entries"
+        :key="name"
+        :href="menuLink(pages[0])"
+        :aria-current="name === markedEntry?.name ? 'page' : undefined"
+        @click="open = false"
+        >{{ titles[name] }}</a
+      >
     </nav>
   </header>
 </template>
 
 <style scoped>
 .top,
-nav,
-nav > div {
+nav {
   display: flex;
   flex-wrap: wrap;
   align-items: center;
@@ -66,8 +62,13 @@ nav > div {
 .top {
   gap: 10px 12px;
 }
+.brand > span {
+  overflow: hidden;
+  text-overflow: ellipsis;
+  white-space: nowrap;
+}
 .search {
-  flex: 0 1 340px;
+  flex: 0 1 300px;
   margin-left: auto;
 }
 .account > a {
@@ -82,12 +83,7 @@ path {
   stroke-width: 2;
 }
 nav {
-  justify-content: space-between;
   margin-block: 6px -12px;
-}
-nav > div + div {
-  color: #c6d3e4;
-  font-size: 14px;
 }
 nav a {
   padding: 8px 0;
@@ -113,8 +109,11 @@ nav a[aria-current] {
     display: flex;
     align-items: center;
   }
-  .language {
-    margin-left: auto;
+  .brand {
+    flex: 1;
+    gap: 6px;
+    min-width: 0;
+    font-size: 15px;
   }
   .search,
   .account {
@@ -125,13 +124,10 @@ nav a[aria-current] {
     margin-right: auto;
   }
   nav {
-    align-items: start;
+    display: grid;
+    grid-template-columns: repeat(3, 1fr);
     margin-bottom: 0;
-  }
-  nav > div {
-    flex: 1;
-    flex-direction: column;
-    align-items: start;
+    text-align: center;
   }
 }
 </style>

@@ -1,37 +1,26 @@
-// The pages' names, and which of them each reader is offered. A page that is not offered still opens by its address.
+// The names of the pages, and the reader's menu.
 import { computed } from 'vue';
 import { t } from '../language';
-import { portal } from '../portal';
-import { may, type Power } from '../powers';
-import { handlesAlerts, isSupervisor } from '../roles';
+import { isOffice } from '../offices';
+import { link, route } from '../route';
 import { hasRules4, me } from '../state';
+import { entriesFor, isOfficeRole } from './entries';
 
-const OVERSEERS = [
-  'auditor',
-  'cyber-security-authority',
-  'informatisation-authority',
-  'leading-group',
-  'office',
-  'secrecy-authority',
-  'sector-authority',
-];
-const TRADERS = ['asset-owner', 'data-user', 'exchange-member', 'platform-company'];
-const holds = (...roles: string[]) => me.value?.roles.some((role) => roles.includes(role.split('/')[0])) ?? false;
-export const holdsOffice = () => holds(...OVERSEERS, 'exchange', 'settlement-bank');
-const admits = () => holds('informatisation-authority', 'exchange');
+export const holdsOffice = () => me.value?.roles.some(isOfficeRole) ?? false;
 
 export const titles = computed<Record<string, string | undefined>>(() => ({
-  shop: t('数据商城', 'Shop'),
-  desk: t('我的工作台', 'My desk'),
-  sell: t('出售数据', 'Sell data'),
-  register: t('登记数据', 'Register data'),
-  money: t('资金', 'Money'),
-  books: t('账务', 'Books'),
+  shop: t('商城', 'Shop'),
+  inbox: t('待办', 'Inbox'),
+  purchases: isOffice('EXCHANGE') ? t('订单', 'Orders') : t('采购', 'Purchases'),
+  products: isOffice('EXCHANGE') ? t('挂牌', 'Listings') : t('产品', 'Products'),
+  finance: t('财务', 'Finance'),
+  settings: t('设置', 'Settings'),
+  trade: t('交易', 'Trade'),
+  oversight: t('监管', 'Oversight'),
+  data: t('数据', 'Data'),
+  governance: t('治理', 'Governance'),
   bank: t('资金存管', 'Custody'),
-  join: admits() ? t('入会申请', 'Applications') : t('申请加入', 'Join'),
-  hosting: t('托管文件', 'Hosted files'),
-  team: t('团队', 'Team'),
-  notices: t('邮件提醒', 'E-mail notices'),
+  join: t('申请加入', 'Join'),
   alert: t('预警', 'Alerts'),
   report: t('月报', 'Monthly report'),
   proposal: t('提案', 'Proposals'),
@@ -48,29 +37,15 @@ export const titles = computed<Record<string, string | undefined>>(() => ({
   search: t('搜索', 'Search'),
 }));
 
-export const PUBLIC_PAGES = ['asset', 'trace', 'market', 'policy', 'verify', 'network'];
+/** An exchange comes for the orders and listings of its members, not for its own. */
+const EXCHANGE_TABS: Record<string, string | undefined> = { purchases: 'orders', products: 'offers' };
+export const menuLink = (page: string) => link(page, isOffice('EXCHANGE') ? EXCHANGE_TABS[page] : '');
 
-/** The power without which a page is of no use to the reader, if the reader's key lacks it. */
-export const lackedPower = (page: string): Power | undefined =>
-  (page === 'sell' || (page === 'register' && !may('decide'))) && !may('sell') ? 'sell' : undefined;
+export const entries = computed(() => entriesFor(me.value?.roles, hasRules4() ? [] : ['bank']));
 
-export const ownPages = computed(() => {
-  if (!me.value) return ['shop', 'sell', 'join'];
-  const trades = holds(...TRADERS) || !holdsOffice();
-  const offered = {
-    shop: true,
-    desk: true,
-    sell: trades,
-    register: trades || holds('sector-authority', 'informatisation-authority', 'office'),
-    hosting: trades && Boolean(portal.value?.host) && (may('sell') || may('publish')),
-    money: trades || holds('exchange', 'settlement-bank'),
-    books: trades || holds('exchange'),
-    bank: hasRules4() && holds('settlement-bank', 'informatisation-authority', 'auditor'),
-    join: admits() ? may('decide') : trades && !holds('exchange-member'),
-    alert: handlesAlerts.value,
-    report: isSupervisor.value,
-    proposal: holds('leading-group', 'office', 'auditor'),
-    team: hasRules4(),
-  };
-  return Object.entries(offered).flatMap(([page, isOffered]) => (isOffered && !lackedPower(page) ? [page] : []));
-});
+/** Buyers, sellers and offices share the pages of products and orders, so these stay under the entry that led there. */
+const SHARED_PAGES = ['product', 'order', 'dispute', 'record'];
+export const markedPage = computed<string>((before) =>
+  before && SHARED_PAGES.includes(route.page) ? before : route.page,
+);
+export const markedEntry = computed(() => entries.value.find(({ pages }) => pages.includes(markedPage.value)));

@@ -10,7 +10,7 @@ const { busy, failure, attempt } = useAttempt();
 
 async function choose(kept: KeptKey) {
   if (kept.label) await signInKept(kept);
-  else go('team', kept.organisation);
+  else go('settings', `team/${kept.organisation}`);
   emit('chosen');
 }
 </script>

@@ -10,7 +10,6 @@ import { ALL_TIME, periodAddress, periodIn, periodQuery } from '../../shared/fig
 import PeriodChoice from '../../shared/figures/PeriodChoice.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
 import ExportButton from '../../shared/lists/ExportButton.vue';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';

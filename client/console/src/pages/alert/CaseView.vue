@@ -31,7 +31,6 @@ import {
 } from '../../shared/alerts/cases';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
 import { action } from '../../shared/forms/form';
 import { amountOf, type JournalRow, kindName, rowsOf, type Sheet } from '../../shared/records/tables';
 import type { Step } from '../../shared/vouchers/case-words';

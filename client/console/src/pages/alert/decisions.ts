@@ -114,8 +114,8 @@ export const closeCase = (found: Case, sector: string): Action =>
 export const handOver = (found: Case, sector: string): Action =>
   primary(t('移交主管部门', 'Hand over'), async () => ({
     note: t(
-      '接收部门将在其工作台看到此预警及相关交易，并可冻结资产。交易各方不会得知。',
-      'The authority finds the alert and its trades on its desk, and can freeze the asset. The parties are not told.',
+      '接收部门将在其“待办”中看到此预警及相关交易，并可冻结资产。交易各方不会得知。',
+      'The authority finds the alert and its trades in its inbox, and can freeze the asset. The parties are not told.',
     ),
     fields: [
       { name: 'authority', label: t('接收部门', 'Authority'), choices: await competentAuthorities(found, sector) },

@@ -37,7 +37,7 @@ const currencies = computed(() =>
           >{{ t('导出报表', 'Export report') }}</ExportButton
         >
         <span class="muted"
-          >{{ t('截至高度', 'As of height') }} {{ count(figures.data.report.height) }} ·
+          >{{ t('截至账本序号', 'As of height') }} {{ count(figures.data.report.height) }} ·
           {{ dateTime(figures.data.report.time_ms) }}</span
         >
       </div>

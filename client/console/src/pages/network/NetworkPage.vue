@@ -142,7 +142,7 @@ const stalled = computed(
               <th>{{ t('运营机构', 'Run by') }}</th>
               <th>{{ t('角色', 'Role') }}</th>
               <th>{{ t('保存的区块', 'Blocks kept') }}</th>
-              <th class="num">{{ t('高度', 'Height') }}</th>
+              <th class="num">{{ t('账本序号', 'Height') }}</th>
               <th class="num">{{ t('已连节点', 'Peers') }}</th>
               <th class="num">{{ t('所见作恶证据', 'Evidence seen') }}</th>
             </tr>
@@ -170,7 +170,7 @@ const stalled = computed(
         <div v-for="epoch in register.data?.epochs" :key="epoch.number">
           <b>{{
             t(
-              `纪元 ${epoch.number}，自高度 ${count(epoch.first_height)} 起`,
+              `纪元 ${epoch.number}，自账本序号 ${count(epoch.first_height)} 起`,
               `Epoch ${epoch.number}, from height ${count(epoch.first_height)}`,
             )
           }}</b>

@@ -40,8 +40,8 @@ export function kept(history: NodeStatus['history']): string {
   if (!history) return '–';
   const first = count(history.first_height);
   if (Number(history.first_height) > 1 && Number(history.first_height) <= Number(history.lost_before))
-    return t(`自高度 ${first} 起，此前的已丢失`, `From height ${first}; earlier blocks are lost`);
-  if (Number(history.first_height) > 1) return t(`自高度 ${first} 起`, `From height ${first}`);
+    return t(`自账本序号 ${first} 起，此前的已丢失`, `From height ${first}; earlier blocks are lost`);
+  if (Number(history.first_height) > 1) return t(`自账本序号 ${first} 起`, `From height ${first}`);
   return history.archive ? t('全部（归档节点）', 'All, as an archive') : t('全部', 'All');
 }
 
@@ -56,7 +56,7 @@ export function describe(condition: Condition): Finding {
         label: t('落后', 'Behind'),
         tone: 'warn',
         advice: t(
-          '节点会自行追赶。如果高度不再增长，请其运维人员检查。',
+          '节点会自行追赶。如果账本序号不再增长，请其运维人员检查。',
           'It catches up by itself. If its height stops rising, ask its operator to examine it.',
         ),
         forOperators: 'sanquan doctor',

@@ -51,7 +51,7 @@ const stuck = () => rowsOf<{ excluded: string }>(report.data, 'repeats').filter(
       }}
     </p>
     <p class="muted">
-      {{ t('截至高度', 'As of height') }} {{ count(report.data?.height) }} · {{ dateTime(report.data?.time_ms) }}
+      {{ t('截至账本序号', 'As of height') }} {{ count(report.data?.height) }} · {{ dateTime(report.data?.time_ms) }}
     </p>
   </LoadState>
 </template>

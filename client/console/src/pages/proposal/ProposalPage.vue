@@ -2,7 +2,6 @@
 <script setup lang="ts">
 import { me, route, SignInPrompt, t } from '../../frame';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
 import ProposalList from './ProposalList.vue';
 import ProposalView from './ProposalView.vue';
 </script>

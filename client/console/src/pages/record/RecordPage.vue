@@ -62,7 +62,7 @@ function prove() {
     </div>
     <div v-if="record.data" class="row no-print">
       <template v-if="table === 'organisation'">
-        <a v-if="id === me?.id" :href="link('team')">{{ t('人员与密钥', 'People and keys') }}</a>
+        <a v-if="id === me?.id" :href="link('settings', 'team')">{{ t('人员与密钥', 'People and keys') }}</a>
         <a :href="link('asset', '', { owner: id })">{{ t('名下资产', 'Its assets') }}</a>
         <a :href="link('market', '', { party: id, day: 'all' })">{{ t('相关交易', 'Its trades') }}</a>
         <ActionButtons v-if="hasRules5() && isOffice('INFORMATISATION_AUTHORITY')" :actions="[rename(id)]" />

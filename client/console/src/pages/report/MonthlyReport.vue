@@ -103,13 +103,13 @@ const summary = computed(() => {
       <p>
         {{
           t(
-            `数据取自账本高度 ${count(figures.report.height)}（${dateTime(figures.report.time_ms)}）。权限相同的机构在任一节点按此高度查询，结果一致。预警的办理状态截至 ${dateTime(Date.now())}。`,
+            `数据取自账本序号 ${count(figures.report.height)}（${dateTime(figures.report.time_ms)}）。权限相同的机构在任一节点按此序号查询，结果一致。预警的办理状态截至 ${dateTime(Date.now())}。`,
             `The figures come from the ledger at height ${count(figures.report.height)} (${dateTime(figures.report.time_ms)}). A colleague with the same rights gets them from any node at that height. The status of alerts is that of ${dateTime(Date.now())}.`,
           )
         }}
       </p>
       <p class="muted">
-        {{ t('该高度的账本指纹：', 'The ledger’s fingerprint at that height: ')
+        {{ t('此时的账本指纹：', 'The ledger’s fingerprint at that height: ')
         }}<span class="code">{{ figures.report.state_root }}</span>
       </p>
     </footer>

@@ -26,7 +26,7 @@ export async function addressOf(words: string): Promise<string | undefined> {
       (error) => (error instanceof Problem && [400, 404].includes(error.status) ? false : Promise.reject(error)),
     );
   const code = upper.replace(/^C-(DEMO-)?/, '');
-  if (ASSET_CODE.test(code) && (await exists(`/v1/assets/${code}`))) return link('asset', code);
+  if (ASSET_CODE.test(code) && (await exists(`/v1/assets/${code}`))) return link('product', code);
   if (/^[0-9a-f]{64}$/.test(lower) && (await exists(`/v1/transactions/${lower}`)))
     return link('record', `transaction/${lower}`);
 }
@@ -40,7 +40,7 @@ const entries = ({ organisations = [], assets = [], nodes = [] }: Page): Hit[] =
       href: link('record', `organisation/${id}`),
     }),
   ),
-  ...assets.map(({ code, title }): Hit => ({ kind: 'asset', id: code, name: title, href: link('asset', code) })),
+  ...assets.map(({ code, title }): Hit => ({ kind: 'asset', id: code, name: title, href: link('product', code) })),
   ...nodes.map(({ name }): Hit => ({ kind: 'node', id: name, href: link('network') })),
 ];
 

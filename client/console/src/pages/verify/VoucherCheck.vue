@@ -89,7 +89,7 @@ setTimeout(warmUp, 100);
           <b v-if="written && !anchor">{{ t('格式不对。', 'This is not a digest. ') }}</b>
           {{
             t(
-              '共 64 位，由 0–9 和 a–f 组成。也可填写检查点的“高度:摘要”。',
+              '共 64 位，由 0–9 和 a–f 组成。也可填写检查点的“账本序号:摘要”。',
               'It has 64 characters, 0–9 and a–f. A checkpoint’s “height:digest” works too.',
             )
           }}

@@ -29,7 +29,7 @@ async function readDeals(): Promise<Deal[]> {
 
 let reading: Promise<Deal[]> | undefined;
 
-/** Other drafts are on the desk. The rows of a list ask together, and share one answer. */
+/** Other drafts are in the inbox. The rows of a list ask together, and share one answer. */
 export function loadDeals(): Promise<Deal[]> {
   return (reading ??= readDeals().finally(() => (reading = undefined)));
 }

@@ -4,7 +4,6 @@
 import type { api } from '@sanquan/client';
 import { dateTime, editionText, hasPassed, PartyName, recordLink, rowTitle, t, visible, word } from '../../frame';
 import ActionButtons from '../forms/ActionButtons.vue';
-import '../forms/desk.css';
 import { appealStop } from './appeal';
 
 defineProps<{ stops?: api.Stop[] }>();

@@ -24,7 +24,9 @@ function allow({ algorithm, key, possession }: Notices['reader']) {
             )
           }}
         </p>
-        <a v-if="route.page !== 'notices'" :href="link('notices')">{{ t('设置我的邮箱', 'Set my address') }}</a>
+        <a v-if="route.id !== 'notices'" :href="link('settings', 'notices')">{{
+          t('设置我的邮箱', 'Set my address')
+        }}</a>
       </template>
       <template v-else-if="notices.data">
         <p>

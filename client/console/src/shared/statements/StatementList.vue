@@ -3,7 +3,6 @@
 import type { api } from '@sanquan/client';
 import { link, LoadState, me, t, useLoad } from '../../frame';
 import ActionDialog from '../forms/ActionDialog.vue';
-import '../forms/desk.css';
 import ItemList from '../lists/ItemList.vue';
 import { loadList } from '../records/records';
 import { loadStatement } from '../records/statements';

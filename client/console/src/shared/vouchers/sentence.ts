@@ -87,8 +87,8 @@ function statement(records: Records, { signer, terms = {}, made_ms, ended_ms }: 
 function asOf(records: Records, { at, height, time_ms }: Fact): string {
   const time = at ? (records.get(timeKey(at)) as string | undefined) : time_ms;
   return time
-    ? t(`截至高度 ${at || height}（${date(time)}），`, `As of height ${at || height} (${date(time)}), `)
-    : t(`截至高度 ${at}，`, `As of height ${at}, `);
+    ? t(`截至账本序号 ${at || height}（${date(time)}），`, `As of height ${at || height} (${date(time)}), `)
+    : t(`截至账本序号 ${at}，`, `As of height ${at}, `);
 }
 
 function balance(records: Records, id: string, currency: string, { amount = '0' }: wire.BalanceRecord): string {
@@ -266,7 +266,7 @@ export function limits(proof: { fact: Fact }): string {
 export function sentence(records: Records, fact: Fact): string {
   if (fact.kind === 'checkpoint')
     return t(
-      `高度 ${fact.height} 的区块已最终确认，可作为信任锚点。`,
+      `账本序号 ${fact.height} 的区块已最终确认，可作为信任锚点。`,
       `Block ${fact.height} is final, and can serve as an anchor for other vouchers.`,
     );
   return fact.kind === 'receipt' ? receiptSentence(records, fact) : stateSentence(records, fact);

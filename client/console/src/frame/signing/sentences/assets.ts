@@ -202,7 +202,7 @@ export const assetWordings = {
   },
   async declare_stage_not_needed({ asset, stage }, read) {
     const title = await read.title(asset);
-    const needless = stage === 'AGGREGATED' ? t('整合汇集', 'aggregation') : t('处理加工', 'processing');
+    const needless = stage === 'AGGREGATED' ? t('数据合并', 'aggregation') : t('数据处理', 'processing');
     return { does: t(`声明${title}无须${needless}`, `declare that ${title} needs no ${needless}`), isAside: true };
   },
 } satisfies Partial<Wordings>;

@@ -16,7 +16,7 @@ const HOOKS: Table = {
   certify: ['确权', 'certifying'],
   license: ['开始经营', 'beginning to operate'],
   aggregate: ['汇集', 'aggregating'],
-  process: ['处理加工', 'processing'],
+  process: ['数据处理', 'processing'],
   collect: ['采集', 'collecting'],
   grant: ['授权', 'granting a right'],
   'grant-usage': ['授予使用权', 'granting a usage right'],

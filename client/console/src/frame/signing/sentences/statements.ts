@@ -36,7 +36,7 @@ async function alertText({ read, take }: Occasion): Promise<string> {
   return title ? t(`关于${title}的预警`, `the alert about ${title}`) : t('该预警', 'the alert');
 }
 
-/** The ledger closes a request on the bank's word alone, and a closed one leaves every desk. */
+/** The ledger closes a request on the bank's word alone, and a closed one leaves every inbox. */
 function checkBooked(holder: string, asked: decoded.MakeStatement | undefined, { operations }: Reading): void {
   const isDeposit = asked?.form === 'deposit-notice';
   if (!isDeposit && asked?.form !== 'withdrawal-request') return;
@@ -48,8 +48,8 @@ function checkBooked(holder: string, asked: decoded.MakeStatement | undefined, {
   if (isBooked) return;
   throw new Error(
     t(
-      '此操作会办结申请，却不划转款项，因此不提供签名。请在工作台对该申请选择“入账”“办理出金”或“驳回”。',
-      'This would close the request without moving its money, so nothing can be signed. Choose Credit, Pay out or Decline on your desk.',
+      '此操作会办结申请，却不划转款项，因此不提供签名。请在“待办”中对该申请选择“入账”“办理出金”或“驳回”。',
+      'This would close the request without moving its money, so nothing can be signed. Choose Credit, Pay out or Decline in your inbox.',
     ),
   );
 }
