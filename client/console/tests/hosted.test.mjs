@@ -31,11 +31,11 @@ async function receives({ page }, expected, start) {
 }
 
 /** The key file of a new employee with this one power. */
-async function hire(power) {
-  const [profile, reply, network] = [power, `${power}.json`, 'client.toml'].map((name) => join(stage.profile, name));
+async function hire(power, label = power) {
+  const [profile, reply, network] = [label, `${label}.json`, 'client.toml'].map((name) => join(stage.profile, name));
   const words = ['--profile', profile, 'team', 'join', SELLER, '--network', network, '-o', reply];
   execFileSync(join(process.env.SANQUAN_BIN, 'sanquan'), words, { input: '' });
-  await stage.play('cli', ['team', 'add', reply, '--label', power, '--may', power, '--as', SELLER]);
+  await stage.play('cli', ['team', 'add', reply, '--label', label, '--may', power, '--as', SELLER]);
   const keys = join(profile, 'keys');
   const file = readdirSync(keys).find((name) => name.endsWith('.pem'));
   return { file: join(keys, file), passphrase: readFileSync(join(keys, 'passphrase'), 'utf8').split('\n')[0] };
@@ -70,7 +70,7 @@ test('an upload that was cut continues after a reload, and a loopback host earns
   await seller.sees('茶园 4');
   await stage.shot(page, 'hosted-form');
   await page.route(PIECE, (route) => (route.request().url().endsWith('/0') ? route.continue() : route.abort()));
-  await seller.submit();
+  await seller.click('Continue');
   assert.match(await stage.sign(page), /deliver/);
   await seller.sees('The connection broke');
   await seller.click('Pause');
@@ -98,7 +98,7 @@ test('an upload that was cut continues after a reload, and a loopback host earns
 test('next month’s file leads to the registered series, and a colleague publishes it', async () => {
   await fillSale(seller, JUNE);
   await seller.click('Continue');
-  await seller.sees('This identifier is already registered');
+  await seller.sees('This number is already registered');
   await seller.sees('Edition 1');
   await stage.shot(seller.page, 'hosted-registered');
   const publisher = await openDesk(stage, await hire('publish'));
@@ -187,4 +187,60 @@ test('the listing ends with the salesperson’s key, and the administrator keeps
   for (const box of await main.locator('[data-test=commitment] input').all()) await box.check();
   await administrator.act('Keep these');
   await main.getByRole('heading', { name: 'Ended with a key' }).waitFor({ state: 'detached' });
+});
+
+test('one employee begins a sale and another finishes it, in Chinese and with one signature each', async () => {
+  const employee = async (name) => openDesk(stage, await hire('sell', name), { address: '#/products', language: 'zh' });
+  const approve = (office, subject) => stage.play('cli', ['approve', subject, '--wait', '--as', office]);
+  const first = await employee('wang');
+  await first.follow('出售数据');
+  await first.fill({
+    数据文件: { ...harvest('August', 8), name: '春茶产量.csv' },
+    数据描述: '各茶园的春茶产量。',
+    所属行业: { option: 'S01' },
+    数据来源: { option: 'ENTERPRISE_DATA' },
+    价格: '200',
+    买方使用期: '180',
+    增值税税率: '6',
+  });
+  await first.follow('产品');
+  await first.form.waitFor({ state: 'detached' });
+  await first.page.goBack();
+  await first.sees('已算出指纹');
+  assert.equal(await first.form.getByLabel('数据描述').inputValue(), '各茶园的春茶产量。');
+  await stage.shot(first.page, 'walk-form');
+  await first.click('下一步');
+  // Another registration takes the expected code while the dialogue is open.
+  await first.page.locator('[data-test=sign]:enabled').waitFor();
+  const other = await stage.play('do', [SELLER, 'register_asset'], await stage.play('registration', [SELLER]));
+  await stage.shot(first.page, 'walk-first');
+  await stage.sign(first.page);
+  for (const words of ['审核中', '买方只能通过本网址下载']) await first.sees(words);
+  const asset = first.page.url().split('/').pop();
+  assert.equal(asset.slice(0, 9), other.slice(0, 9));
+  await stage.shot(first.page, 'walk-review');
+  await first.page.context().close();
+
+  for (const office of ['sector-authority', 'secrecy-authority']) await approve(office, asset);
+  const second = await employee('li');
+  await second.sees('待办：签署上架');
+  await stage.shot(second.page, 'walk-list');
+  await second.follow('春茶产量');
+  await second.click('签署上架');
+  await second.page.locator('[data-test=sign]:enabled').waitFor();
+  await stage.shot(second.page, 'walk-second');
+  assert.match(await stage.sign(second.page), /180 天.*¥200.00/s);
+  const [{ id, terms }] = (await stage.play('get', [`/v1/market/listings?asset=${asset}`])).listings;
+  assert.equal(Math.round((terms.valid_until_ms - Date.now()) / 86_400_000), 365);
+  assert.equal((await stage.play('get', [`/v1/market/listings/${id}`])).about.vat.rate_basis_points, 600);
+  await approve('data-exchange', id);
+  await second.page.locator('[data-state=on-sale]').waitFor();
+
+  // A correction is in review again, and the office has its usual time for that.
+  await second.follow('商品介绍');
+  await second.act('更正', { 数据文件: harvest('August', 7), 说明: '删去重复的一行' });
+  await second.follow('销售与交付');
+  await second.page.locator('[data-state=review]').waitFor();
+  const { rows: tasks } = (await stage.play('get', ['/v1/waiting', 'X-SECRECY-AUTHORITY'])).tables[0];
+  assert(Date.parse(tasks.find(({ subject }) => subject === asset).deadline) > Date.now(), JSON.stringify(tasks));
 });

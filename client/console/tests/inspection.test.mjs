@@ -53,7 +53,7 @@ test('identifiers stop a sale until they are explained, and a person never becom
   await stage.shot(seller.page, 'inspection-form');
   await seller.fill({ Sample: { option: '5' }, 'Why “电话”': 'shop hotlines' });
   await seller.sees('Dali 4');
-  await seller.submit();
+  await seller.click('Continue');
   await seller.page
     .locator('[data-test=signing]')
     .getByText(/is not personal: .*shop hotlines/)

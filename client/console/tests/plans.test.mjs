@@ -46,7 +46,7 @@ const { planActions, changeNote } = await modules.load('shared/listings/plan-act
 const { loadRenewal } = await modules.load('shared/listings/renewal');
 const { editionActions, seriesActions } = await modules.load('shared/editions/actions');
 const { loadSeries } = await modules.load('shared/editions/series');
-const { taskActions, taskLink } = await modules.load('pages/desk/tasks');
+const { taskActions, taskLink } = await modules.load('pages/inbox/tasks');
 
 const signIn = (id, ...roles) => (frame.me.value = { id, roles });
 const labels = (actions) => actions.map(({ label }) => label).join(', ');

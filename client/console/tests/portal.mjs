@@ -2,6 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
+import { createServer } from 'node:http';
 import { request } from 'node:https';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
@@ -29,6 +30,17 @@ function makeCertificate(folder) {
   return readFileSync(join(folder, 'portal.crt'));
 }
 
+/** Gives an address for `--papers`, because only the browser knows the portal's name and trusts its certificate. */
+async function relayTo(portal, host) {
+  const relay = createServer((asked, reply) => {
+    const sent = request({ ...portal, path: asked.url, method: asked.method, headers: { ...asked.headers, host } });
+    sent.on('response', (answer) => answer.pipe(reply.writeHead(answer.statusCode, answer.headers)));
+    asked.pipe(sent).on('error', () => reply.destroy());
+  });
+  await once(relay.listen(0, '127.0.0.1').unref(), 'listening');
+  return `http://127.0.0.1:${relay.address().port}`;
+}
+
 /** `host` is true, or further options of `serve --host`. `toml` adds tables to the configuration, and may be a function. */
 export async function startPortal(stage, files, { host = false, toml = '' }) {
   const [ca, file] = [makeCertificate(stage.profile), join(stage.profile, 'portal.toml')];
@@ -38,18 +50,23 @@ export async function startPortal(stage, files, { host = false, toml = '' }) {
   if (host)
     await stage.launch('serve', '--host', '--portal', url.origin, '--as', EXCHANGE, ...(host === true ? [] : host));
 
+  const to = { host: '127.0.0.1', port: url.port, servername: PORTAL_NAME, ca, agent: false };
   async function ask(path, { method, headers, body } = {}) {
-    const to = { host: '127.0.0.1', port: url.port, servername: PORTAL_NAME, ca, agent: false };
     const sent = request({ ...to, path, method, headers: { Host: url.host, ...headers } }).end(body);
     const [answer] = await once(sent, 'response');
     return { status: answer.statusCode, text: await text(answer) };
   }
-  return { url: url.href, folder: join(stage.profile, 'portal'), ask };
+  const loopback = await relayTo(to, url.host);
+  const ownConsole = async () =>
+    (await stage.launch('console', '--port=0', '--files', files, '--papers', loopback)).url;
+  return { url: url.href, folder: join(stage.profile, 'portal'), ask, loopback, ownConsole };
 }
 
 /** Fills in Sell data, without sending it. */
 export async function fillSale(seller, file, answers = {}) {
-  await seller.page.evaluate(() => (location.hash = '#/sell'));
+  await seller.page.evaluate(() => (location.hash = '#/products/new'));
+  await seller.form.waitFor();
+  if (await seller.form.getByLabel('Keywords').isHidden()) await seller.click('More options');
   const usual = { Sector: { option: 'S01' }, 'Kind of data': { option: 'ENTERPRISE_DATA' }, Price: '300' };
   await seller.fill({ 'Data file': file, ...usual, ...answers });
 }
@@ -58,18 +75,16 @@ export async function fillSale(seller, file, answers = {}) {
 export async function registerHosted(stage, seller, file, answers) {
   await fillSale(seller, file, answers);
   await seller.submit();
-  await stage.sign(seller.page);
   await seller.sees('Buyers can download');
   return seller.page.url().split('/').pop();
 }
 
-/** The offices approve by command, and the seller signs what its open page proposes. Gives the listing. */
+/** The offices approve by command, and the seller signs on the product's open page. Gives the listing. */
 export async function openListing(stage, seller, code) {
   const approve = (office, subject) => stage.play('cli', ['approve', subject, '--wait', '--as', office]);
   await approve('secrecy-authority', code);
   await approve('sector-authority', code);
-  await stage.sign(seller.page);
-  await stage.sign(seller.page);
+  await seller.act('Put it on sale');
   const [{ id }] = (await stage.play('get', [`/v1/market/listings?asset=${code}`])).listings;
   await approve(EXCHANGE, id);
   return id;

@@ -13,7 +13,7 @@ const SEEDS = process.env.SANQUAN_LONG ? 400 : 20;
 const modules = await openModules('export const t = (_, english) => english;');
 after(modules.close);
 const [{ readSheets }, { guessColumns, tableOf }, { entriesOf }] = await Promise.all(
-  ['shared/sheets/file', 'shared/sheets/columns', 'pages/register/sheet/entries'].map(modules.load),
+  ['shared/sheets/file', 'shared/sheets/columns', 'pages/products/sheet/entries'].map(modules.load),
 );
 
 const summary = ({ identifier, title, publisher, access, issued }) =>

@@ -11,11 +11,12 @@ const DATA = fileOf('rain.csv', 'Monday,12 mm\n'.repeat(200_000)); // more than 
 const Evidence = fileOf('findings.csv', 'nothing found');
 
 async function register(owner, partnerId) {
-  await owner.page.locator('a[href="#/register"]').click();
+  await owner.visit('register');
   await owner.fill({
     Title: TITLE,
     'Data file': DATA,
     'Kind of data': { option: 'ENTERPRISE_DATA' },
+    'What to do': { option: 'joint' },
     Access: { option: 'PUBLIC' },
   });
   await owner.click('Add an organisation');
@@ -48,12 +49,12 @@ test('a file becomes a listing', async (context) => {
   await authority.act('Grade', { Evidence });
   await authority.act('Certify');
 
-  await owner.desk('My data');
-  await owner.follow('Steps to a listing');
-  await owner.sees('Your turn');
+  await owner.visit('products');
+  await owner.follow(TITLE);
+  await owner.page.locator('[data-state=to-do]').waitFor();
   await stage.shot(owner.page, 'register-steps');
-  await owner.act('Appoint an operator', { Holder: { party: ownerId }, "Owners' share": '60' });
-  await partner.desk('Waiting');
+  await owner.act('Choose who sells', { Holder: { party: ownerId }, "Owners' share": '60' });
+  await partner.visit('inbox');
   await partner.act('Read the draft');
   await owner.act('Sell it as it is', { Reason: 'one source, no personal data' });
   await (
@@ -64,7 +65,7 @@ test('a file becomes a listing', async (context) => {
   await stage.shot(owner.page, 'register-listing');
   await owner.submit();
   await (await openDesk(stage, 'X-DATA-EXCHANGE')).act('Approve', {});
-  await owner.sees('The listing is open');
+  await owner.page.locator('[data-state=on-sale]').waitFor();
   await owner.sees('nodes keep no files');
 
   const [{ id, status, terms }] = (await stage.play('get', ['/v1/market/listings'])).listings;

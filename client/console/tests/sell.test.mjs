@@ -24,9 +24,10 @@ before(async () => {
 });
 after(() => stage.close());
 
-test('one form and its signatures open a listing, also across a reload', async () => {
-  const { page } = seller;
+test('one form and two signatures open a listing, also in a second browser', async () => {
+  let { page } = seller;
   await visit(page, '#/sell');
+  await seller.click('More options');
   await seller.form.locator('[type=file]').setInputFiles(DATA);
   await seller.fill({
     Title: 'Ferry passengers',
@@ -46,11 +47,11 @@ test('one form and its signatures open a listing, also across a reload', async (
   await seller.fill({ 'Kind of data': { option: 'ENTERPRISE_DATA' } });
   await seller.form.locator('progress').waitFor({ state: 'detached' });
   await stage.shot(page, 'sell-form');
-  await seller.submit();
-  assert.match(await stage.sign(page), /sample/);
+  await seller.click('Continue');
+  assert.match(await stage.sign(page), /register Ferry passengers.*sample/s);
   await seller.sees('Buyers on other computers cannot download');
   assert.equal(await page.locator('[data-test=delivery] .good').count(), 0);
-  await seller.sees('Waiting for');
+  await seller.sees('In review');
   await stage.shot(page, 'sell-waiting');
   code = page.url().split('/').pop();
   const { dataset, details } = await stage.play('get', [`/v1/assets/${code}`]);
@@ -58,16 +59,17 @@ test('one form and its signatures open a listing, also across a reload', async (
   assert.equal(dataset.dataset.temporal, '2026-01-01/2026-06-30');
   assert.equal(details.description.en, 'Passengers at each pier, day by day.');
 
-  await page.reload();
-  await stage.signIn(page, sellerId);
+  await page.context().close();
+  seller = await openDesk(stage, sellerId, { address: `#/register/${code}` });
+  ({ page } = seller);
   await approve('secrecy-authority');
   await approve('sector-authority');
-  await stage.sign(page);
+  await seller.click('Put it on sale');
   assert.match(await stage.sign(page), /¥1,250.00/);
   await seller.sees('The exchange checks the listing');
   [{ id: listing }] = (await stage.play('get', ['/v1/market/listings'])).listings;
   await approve('data-exchange', listing);
-  await seller.sees('The listing is open');
+  await page.locator('[data-state=on-sale]').waitFor();
   await page.setViewportSize({ width: 390, height: 844 });
   assert(await fitsPhone(page), 'the page fits the phone');
   await stage.shot(page, 'sell-open');
@@ -91,22 +93,36 @@ test('a visitor sees the sample until its owner withdraws it, and a buyer receiv
   assert(readFileSync(await file.path()).equals(DATA.buffer));
 });
 
-test('terms that lead nowhere do not keep an asset off the market', async () => {
+test('terms that an earlier release kept in the browser are taken over, and bad ones can be replaced', async () => {
   const asset = await stage.play('asset', [sellerId]);
   const key = `sanquan.sale.${(await stage.play('get', ['/v1/status'])).chain_id}.${sellerId}.${asset}`;
   async function returnWith(amount, days) {
     const plan = JSON.stringify({ price: { currency: 'CNY', amount }, termMs: days * 86_400_000 });
-    await visit(seller.page, '#/desk');
-    await seller.main.locator('.desk-tabs').waitFor();
     await seller.page.evaluate((entry) => globalThis.localStorage.setItem(...entry), [key, plan]);
-    await visit(seller.page, `#/sell/${asset}`);
+    await seller.visit(`sell/${asset}`);
   }
-  await returnWith('500', 3650);
-  await seller.sees('This asset cannot be listed now');
-  await seller.click('Drop these terms');
-  await seller.sees('Appoint an operator');
   await returnWith('9'.repeat(45), 90);
-  await seller.sees('Appoint an operator');
+  await seller.sees('Set the price');
+  await returnWith('500', 3650);
+  await seller.sees('To do: clear an obstacle');
+  await seller.sees('saved for your company');
+  await seller.click('Change the terms');
+  await seller.fill({ 'Licence term': '30' });
+  await stage.dismiss(seller.page);
+  await seller.click('Change the terms');
+  await seller.click('Continue');
+  await seller.page.locator('[data-test=terms]').getByText('30 days').waitFor();
+  await seller.act('Start the office’s deadline', {});
+  assert.equal((await stage.play('get', [`/v1/assets/${asset}`])).asset.stage, 'PROCESSED');
+});
+
+test('a sole owner without saved terms gets one short form, and one signature', async () => {
+  const asset = await stage.play('asset', [sellerId]);
+  await approve('secrecy-authority', asset);
+  await seller.visit(`product/${asset}`);
+  await seller.act('Put it on sale', { Price: '80' });
+  const [{ terms }] = (await stage.play('get', [`/v1/market/listings?asset=${asset}`])).listings;
+  assert.equal(terms.price.amount, '8000');
 });
 
 test('the console takes files only from its own pages, and only with their fingerprint', async () => {

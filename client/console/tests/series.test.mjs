@@ -32,16 +32,6 @@ async function approveListings() {
   return listings.map(({ id }) => id);
 }
 
-/** Opens the page anew, with what others have done since. */
-async function reopen(clerk, hash) {
-  await visit(clerk, '#/verify');
-  await clerk.main
-    .getByRole('heading', { name: /Verify/ })
-    .first()
-    .waitFor();
-  await visit(clerk, hash);
-}
-
 async function received({ page }, start) {
   const [file] = await Promise.all([page.waitForEvent('download'), start()]);
   return [file.suggestedFilename(), readFileSync(await file.path(), 'utf8')];
@@ -49,11 +39,10 @@ async function received({ page }, start) {
 
 async function order(button) {
   await buyer.click(button);
-  let sentence;
-  const [name] = await received(buyer, async () => (sentence = await stage.sign(buyer.page)));
+  const [name] = await received(buyer, () => stage.sign(buyer.page));
   await buyer.click('Accept and pay');
   await received(buyer, () => stage.sign(buyer.page)); // the voucher
-  return { name, sentence };
+  return name;
 }
 
 const readsWell = async ({ page }, name) => assert.deepEqual(await proofread(stage, page, name), []);
@@ -80,12 +69,11 @@ test('a seller sells a series with three plans, which the shop shows as one prod
     'Licence term': '30',
     'Earlier editions': { option: { label: 'All' } },
   });
-  await stage.sign(seller.page); // the delivery service
   await seller.sees('Buyers on other computers cannot download');
   code = seller.page.url().split('/').pop();
   await approve('secrecy-authority', code);
   await approve('sector-authority', code);
-  await stage.sign(seller.page);
+  await seller.click('Put it on sale');
   assert.match(await stage.sign(seller.page), /30 days' subscription to Daily rainfall.*¥300.00/s);
   [month] = await approveListings();
 
@@ -102,7 +90,7 @@ test('a seller sells a series with three plans, which the shop shows as one prod
 
 test('a subscriber gets each edition and its correction, checked against the fingerprint', async () => {
   await buyer.follow('Daily rainfall');
-  assert.equal((await order('Subscribe')).name, '000001-rain-2026-12-25.csv');
+  assert.equal(await order('Subscribe'), '000001-rain-2026-12-25.csv');
   await seller.act('Publish an edition', { 'Data file': SECOND, Note: '<b>Storm</b>' });
   await press(edition(seller, 2), 'Correct');
   await seller.submit({ 'Data file': FIXED, Note: 'Gauge 4 corrected' });
@@ -160,27 +148,29 @@ test('an old link leads to the new price, and a private offer renews the subscri
   await visitor.close();
 
   for (const Price of ['100', '280']) {
-    await reopen(seller, `#/product/${month}`);
+    await seller.visit(`product/${month}`);
     await seller.act('Make a private offer', { Buyer: { party: cast.buyer }, Price });
     if (Price === '100') await seller.act('Withdraw the offer', { Reason: 'A slip' });
   }
   const paid = await balance();
-  await buyer.desk('Waiting');
+  await buyer.visit('inbox');
   await buyer.click('See the offer');
   await buyer.sees('Your price: ¥280.00');
   await stage.shot(buyer.page, 'series-offer');
-  assert.match((await order('Renew')).sentence, /¥280.00/);
+  await buyer.click('Renew');
+  assert.match(await stage.sign(buyer.page), /¥280.00/);
+  await buyer.act('Confirm the renewal');
   assert.equal(paid - (await balance()), 28_000);
   const [{ licences }] = (await stage.play('get', ['/v1/holdings', cast.buyer])).holdings;
   assert.equal(licences[1].until_ms - licences[0].until_ms, 30 * 86_400_000);
 
-  await visit(seller, `#/product/${month}`);
+  await visit(seller, `#/product/${month}?tab=customers`);
   await seller.follow('See or refund');
   await seller.act('Refund', { Sum: '50', Reason: 'A late day' });
   await seller.sees('The seller has given back ¥50.00');
   assert.equal(paid - (await balance()), 23_000);
   await stage.shot(seller.page, 'series-refund');
-  await buyer.desk('Holdings');
+  await buyer.visit('purchases');
   await buyer.sees('Running');
   await stage.shot(buyer.page, 'series-holdings');
 });
@@ -209,17 +199,18 @@ test('an office reviews each edition and stops one, and the seller appeals', asy
   await visit(seller, `#/asset/${code}`);
   await seller.act('Publish an edition', { 'Data file': THIRD });
   await edition(seller, 4).getByText('Waits for an office').waitFor();
-  await office.desk('Waiting');
+  await office.visit('inbox');
   await office.act('Approve');
   await visit(office, `#/asset/${code}`);
   await press(edition(office, 4), 'Stop');
   await office.submit({ Reason: 'A restricted gauge' });
 
-  await seller.desk('Waiting');
+  await seller.visit('inbox');
   await seller.act('Appeal', { Reason: 'The gauge is public' });
   await visit(seller, `#/asset/${code}`);
   await edition(seller, 4).getByText('Under appeal').waitFor();
   await press(edition(seller, 1), 'Withdraw');
+  await seller.sees('also delete it under Products');
   await seller.submit({ Reason: 'Too old' });
   await seller.act('Allow a publisher', { Publisher: { party: cast.seller }, 'With which keys': { option: 'yes' } });
   await seller.sees('and its servers may publish');

@@ -75,7 +75,7 @@ test('spreadsheets become a catalogue', async (context) => {
 
   const operations = [{ revise_dataset: { asset: code, dataset: { issued: '2025-03-10' }, reason: 'a typing error' } }];
   await stage.play('cli', ['submit', '-'], { stdin: JSON.stringify({ as: owner, operations }) });
-  await page.locator('a[href="#/asset"]').click();
+  await page.evaluate(() => (location.hash = '#/asset'));
   await sees('103 found');
   await page.getByLabel('Search the catalogue').fill('气候');
   await click('Find');
@@ -84,6 +84,7 @@ test('spreadsheets become a catalogue', async (context) => {
   await page.getByRole('link', { name: 'CC-BY-4.0 1' }).click();
   await sees('1 found');
   await page.getByRole('link', { name: '气候观测' }).click();
+  await page.getByRole('link', { name: 'History' }).click();
   await page
     .locator('[data-test=revisions]')
     .filter({ hasText: /a typing error.*2025-03-09/s })

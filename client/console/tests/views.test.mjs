@@ -17,6 +17,7 @@ const act = (signers, operation, fields) => stage.play('do', [signers, operation
 const cli = async (words, named) => JSON.parse((await stage.play('cli', ['--json', ...words], named)).stdout);
 const region = (name, on = page) => on.getByRole('region', { name, exact: true });
 const visit = (hash, on = page) => on.evaluate((address) => (location.hash = address), hash);
+const openTab = (name) => page.locator('.desk-tabs').getByRole('link', { name, exact: true }).click();
 const sale = (asset, seller, to, fen) => ({ asset, seller, buyer: to, price: cny(fen), client_reference: hex() });
 const registration = (title) => ({
   ...template,
@@ -66,10 +67,9 @@ after(() => stage.close());
 test('a visitor on a phone sees no trades, and a hostile title stays text', async () => {
   const phone = await stage.open('#/market', { language: 'zh', phone: true });
   await phone.getByRole('button', { name: '登录查看成交' }).waitFor();
-  await visit(`#/asset/${source}`, phone);
+  await visit(`#/product/${source}?tab=history`, phone);
   await region('时间线', phone).getByText('某机构结算了订单。').waitFor();
   assert.equal(await phone.locator('h1').innerText(), HOSTILE);
-  assert.equal(await phone.locator('.box strong').innerText(), HOSTILE);
   assert.equal(await phone.locator('main img').count(), 0);
   assert(!(await phone.locator('main').innerText()).includes(buyer));
   assert(await phone.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
@@ -102,10 +102,12 @@ test('refusals and the period lead to their rows', async () => {
 });
 
 test('an asset tells its story, and proves who could use it before a freeze', async () => {
-  await visit(`#/asset/${source}`);
+  await visit(`#/product/${source}?tab=history`);
   await region('Time line').getByText(`settled an order: ${buyer} paid ¥100.00 for a licence.`).waitFor();
+  await openTab('Rights');
   const licence = region('Who may use it').getByRole('row').filter({ hasText: buyer });
   await licence.getByText('In force').waitFor();
+  await openTab('Record');
   const second = Math.floor(Date.now() / 1000) * 1000;
   await page.getByRole('button', { name: 'Freeze', exact: true }).click();
   await page.getByLabel('Reason').fill(HOSTILE);
@@ -114,6 +116,7 @@ test('an asset tells its story, and proves who could use it before a freeze', as
   await page.waitForFunction((end) => Date.now() > end, second + 1000);
   await stage.sign(page);
   await page.locator('.notice.bad').filter({ hasText: 'This asset is frozen' }).getByText(HOSTILE).waitFor();
+  await openTab('Rights');
   await licence.getByText('Not usable').waitFor();
   await stage.shot(page, 'asset-frozen');
 
@@ -126,8 +129,11 @@ test('an asset tells its story, and proves who could use it before a freeze', as
   const { fact } = await cli(['verify', await saved(licence.getByRole('button'))]);
   assert.equal(fact.value.holder, buyer);
   await page.getByText(`As of height ${fact.at} `).waitFor();
+  await openTab('Record');
+  await page.getByText('This asset is frozen').waitFor();
   await act('X-INFORMATISATION-AUTHORITY', 'lift_freeze', { subject: `asset/${source}`, reason: 'cleared' });
   await page.getByText('This asset is frozen').waitFor({ state: 'detached' });
+  await openTab('History');
   await region('Time line').getByText('Reason: cleared').waitFor();
 });
 
@@ -159,11 +165,13 @@ test('a picture of 500 boxes has no overlaps and follows the keyboard', async ()
     products.map((asset) => sale(asset, maker, buyer, 1000)),
   );
 
-  await visit(`#/asset/${products[0]}`);
+  await visit(`#/product/${products[0]}?tab=rights`);
   const left = async (role) => (await page.locator(`.box.${role}`).first().boundingBox()).x;
   assert((await left('source')) < (await left('subject')) && (await left('subject')) < (await left('buyer')));
   await page.locator('.box.source', { hasText: HOSTILE }).click();
   await region('Chosen box').getByRole('link', { name: HOSTILE }).click();
+  await page.getByRole('heading', { level: 1, name: HOSTILE }).waitFor();
+  await openTab('Rights');
   await page.locator('.box').nth(499).waitFor();
   const boxes = await page.locator('.box').evaluateAll((all) => all.map((box) => box.getBoundingClientRect().toJSON()));
   const overlap = (a, b) => a !== b && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;

@@ -12,7 +12,7 @@ import type { SigningRequest } from './transact';
 
 const { request } = defineProps<{ request: SigningRequest }>();
 const signing = new Signing(request);
-const { transaction, meaning, progress, partial, refusal, signer, missing } = signing;
+const { transaction, meaning, sequel, progress, partial, refusal, signer, missing } = signing;
 const { busy, failure, attempt } = useAttempt();
 const sent = ref(false);
 // Whoever closed the dialogue after sending would not learn the outcome. A mere check can be abandoned.
@@ -66,6 +66,7 @@ async function send() {
   request.finish(receipt);
 }
 
+watch(refusal, () => request.onRefused?.());
 // A refusal links to the form that would lift it, and must not cover that page.
 watch(route, () => refusal.value && request.finish());
 attempt(() => signing.build());
@@ -83,7 +84,9 @@ attempt(() => signing.build());
   >
     <div class="stack" data-test="signing">
       <template v-if="transaction && meaning">
-        <p class="sentence" data-test="sentence"><MarkedText :words="meaning.sentence" /></p>
+        <p class="sentence" data-test="sentence">
+          <MarkedText :words="sequel ? meaning.sentence + t('', ' ') + sequel.meaning.sentence : meaning.sentence" />
+        </p>
         <template v-if="refused">
           <h3>{{ verdict }}</h3>
           <ResultList v-slot="{ index }" :receipt="refused" :kind="refusal ? 'bad' : 'warn'" refusals>
@@ -93,10 +96,11 @@ attempt(() => signing.build());
           </ResultList>
         </template>
         <DeedList v-if="!refusal" :deeds="meaning.below" />
+        <DeedList v-if="sequel && !refusal" :deeds="sequel.meaning.below" />
         <details class="fields" @toggle="showsFields = true">
           <summary>{{ t('全部签名字段', 'All signed fields') }}</summary>
           <div v-if="showsFields" class="stack">
-            <OperationList :operations="transaction.content.operations" />
+            <OperationList :operations="[...transaction.content.operations, ...(sequel?.operations ?? [])]" />
             <section v-if="meaning.drafted.length">
               <h3>{{ t('草案中的操作', 'The operations of the draft') }}</h3>
               <OperationList :operations="meaning.drafted" />
@@ -117,7 +121,10 @@ attempt(() => signing.build());
           )
         }}
         <template v-if="hasSignature">{{
-          t('保管人可在自己的控制台选择“签署文件”。', 'They can choose “Sign a file” in their own console.')
+          t(
+            '保管人可在自己的控制台依次选择“设置”“更多”“签署文件”。',
+            'They can choose Settings, More and “Sign a file” in their own console.',
+          )
         }}</template>
         <details>
           <summary>{{ t('用命令行签名', 'Signing on the command line') }}</summary>

@@ -7,6 +7,7 @@ import { connect, registration, type Registration } from './keys';
 import { addSeen } from './seen';
 import { meaningOf, type Meaning } from './sentences';
 import { Reading } from './sentences/reading';
+import { showSequel, type ShownSequel } from './sequel';
 import type { Receipt, SigningRequest } from './transact';
 
 const FILE_BYTES_MAX = 4 << 20;
@@ -21,6 +22,7 @@ export class Signing {
   /** These two are set together, so nothing can be signed that was not put into words. */
   readonly transaction = shallowRef<Transaction>();
   readonly meaning = shallowRef<Meaning>();
+  readonly sequel = shallowRef<ShownSequel>();
   readonly progress = ref({ done: 0, of: 0 });
   /** The trial of independent operations, of which only some would pass. */
   readonly partial = shallowRef<Receipt>();
@@ -65,6 +67,8 @@ export class Signing {
     const receipt = trial.receipt as Receipt;
     if (!takesEffect(receipt)) this.refusal.value = { receipt, recorded: false };
     else if (!trial.accepted) this.partial.value = receipt;
+    else if (this.request.sequel)
+      this.sequel.value = await showSequel(client, built, this.request.sequel, receipt.results[0].subject ?? '', read);
   }
 
   async open(file: File): Promise<void> {
@@ -96,8 +100,18 @@ export class Signing {
       throw this.doubt ?? error;
     });
     const receipt = outcome.receipt as Receipt;
-    if (takesEffect(receipt)) return receipt;
-    this.refusal.value = { receipt, recorded: true };
+    if (!takesEffect(receipt)) return void (this.refusal.value = { receipt, recorded: true });
+    // The first transaction stands whatever happens now. A sequel that fails is explained by its own dialogue.
+    if (this.request.sequel) this.request.sequel.isDone = await this.sendSequel(receipt).catch(() => false);
+    return receipt;
+  }
+
+  private async sendSequel({ results: [{ subject = '' }] }: Receipt): Promise<boolean> {
+    const [client, signer, sender] = [await this.connected(), this.signer.value, this.request.document?.as];
+    if (!this.sequel.value || !signer || !sender) return false;
+    const built = await client.build(this.sequel.value.naming(subject), { sender });
+    if (!(await client.as(sender, signer).dryRun(built)).accepted) return false;
+    return takesEffect((await client.submit(await built.sign(signer), { wait: 'sealed' })).receipt as Receipt);
   }
 
   private async connected(): Promise<Client> {

@@ -34,7 +34,9 @@ defineExpose({ load: assets.load });
         <tbody>
           <tr v-for="{ code, title, asset, effective_status, gone } in assets.items" :key="code">
             <td>
-              <a :href="link('asset', code)" :title="code" translate="no">{{ text(title) || code }}</a>
+              <a :href="link('product', code, { tab: 'record' })" :title="code" translate="no">{{
+                text(title) || code
+              }}</a>
               <OfferLink :offers="offersOf(code)">{{ t('在售：', 'For sale:') }}</OfferLink>
             </td>
             <td><OwnerList :owners="asset.owners" /></td>

@@ -23,7 +23,11 @@ function planOf({ listing }: api.Customer): string {
 </script>
 
 <template>
-  <section class="card" data-test="customers">
+  <section
+    v-if="customers.items.length || customers.cursors.length || customers.load.data?.next || customers.load.error"
+    class="card"
+    data-test="customers"
+  >
     <h2>{{ t('客户', 'Customers') }}</h2>
     <PagedList :of="customers" :empty="t('目前没有生效中的许可。', 'No licence is running.')">
       <div class="scroll" tabindex="0" role="region" :aria-label="t('客户', 'Customers')">

@@ -5,8 +5,6 @@ import { dateTime, explain, hasRules4, includedText, may, me, NoticeBar, PartyNa
 import { vatText } from '../../frame/vat';
 import StopList from '../../shared/assets/StopList.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
-import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
 import { listingActions, proposePrice } from '../../shared/listings/actions';
 import type { About } from '../../shared/listings/offers';
 import { planActions } from '../../shared/listings/plan-actions';
@@ -74,7 +72,6 @@ const actions = computed(() => [
       v-if="me && may('spend') && !manages && isOpen && listing.terms.price && !listing.calls"
       :actions="[proposePrice(listing)]"
     />
-    <ActionDialog />
   </section>
 </template>
 

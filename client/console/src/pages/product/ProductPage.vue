@@ -1,128 +1,87 @@
-<!-- A product with its plans and editions. Its seller and its exchange also see the chosen plan's story and money. -->
+<!-- The one page of a product, from its registration on. Each reader gets the tabs that it has a use for. -->
 <script setup lang="ts">
-import type { api } from '@sanquan/client';
 import { computed, defineAsyncComponent } from 'vue';
-import { get, hasRules4, link, LoadState, may, me, route, sectorName, t, text, useLoad } from '../../frame';
-import UsageCard from '../../shared/calls/UsageCard.vue';
-import InspectionCard from '../../shared/inspection/InspectionCard.vue';
-import ProvenancePicture from '../../shared/provenance/ProvenancePicture.vue';
-import ReachNotice from '../../shared/downloads/ReachNotice.vue';
-import SampleView from '../../shared/samples/SampleView.vue';
-import CallRoutes from './CallRoutes.vue';
-import CustomerList from './CustomerList.vue';
-import DataFacts from './DataFacts.vue';
-import ListingMoney from './ListingMoney.vue';
-import ListingStory from './ListingStory.vue';
-import PriceCard from './PriceCard.vue';
-import { loadProduct } from './product';
-import PublicityChoice from './PublicityChoice.vue';
-import QualityReport from './QualityReport.vue';
-import SealedOffer from './SealedOffer.vue';
-import SuccessorNotice from './SuccessorNotice.vue';
-import { termsOf } from './terms';
+import { link, LoadState, me, PageTabs, route, sectorName, SignInPrompt, t, text, useLoad } from '../../frame';
+import { titles } from '../../frame/header/menu';
+import ActionDialog from '../../shared/forms/ActionDialog.vue';
+import OfferTab from './OfferTab.vue';
+import { isListingId, loadSubject } from './subject';
 
-// Most products have no editions, so the page need not wait for the cryptography of their downloads.
-const EditionList = defineAsyncComponent(() => import('../../shared/editions/EditionList.vue'));
-const id = route.id;
-const isEarlier = computed(() => Boolean(route.query.earlier));
-const loaded = useLoad(() => loadProduct(id, isEarlier.value));
-const product = computed(() => loaded.data);
-const code = computed(() => product.value?.asset.code);
-const provenance = useLoad(async () => code.value && get<api.Provenance>(`/v1/assets/${code.value}/provenance`));
-const sells = computed(() => !!me.value && product.value?.listing.seller === me.value.id);
-const manages = computed(() => sells.value || (!!me.value && product.value?.listing.terms.exchange === me.value.id));
+// A buyer need not wait for the other tabs.
+const SaleTab = defineAsyncComponent(() => import('./sale/SaleTab.vue'));
+const CustomersTab = defineAsyncComponent(() => import('./CustomersTab.vue'));
+const RecordTab = defineAsyncComponent(() => import('./record/RecordTab.vue'));
+const RightsTab = defineAsyncComponent(() => import('./record/RightsTab.vue'));
+const HistoryTab = defineAsyncComponent(() => import('./record/HistoryTab.vue'));
+
+const { id } = route;
+const earlier = computed(() => route.query.earlier);
+const loaded = useLoad(() => loadSubject(id, Boolean(earlier.value)));
+const product = computed(() => loaded.data?.product);
+const asset = computed(() => loaded.data?.asset);
+const isReader = (party?: string) => Boolean(party) && party === me.value?.id;
+const sells = computed(() => isReader(product.value?.listing.seller));
+const manages = computed(() => sells.value || isReader(product.value?.listing.terms.exchange));
+const isOwn = computed(() => sells.value || asset.value?.asset.owners.some((one) => isReader(one.organisation)));
+
+const tabs = computed(() =>
+  [
+    { id: 'offer', title: t('商品介绍', 'Offer'), isShown: product.value },
+    {
+      id: 'sale',
+      title: t('销售与交付', 'Sale'),
+      isShown: isOwn.value || (me.value && !product.value) || route.query.tab === 'sale',
+    },
+    { id: 'customers', title: t('客户', 'Customers'), isShown: manages.value },
+    { id: 'record', title: t('登记信息', 'Record'), isShown: true },
+    { id: 'rights', title: t('权利', 'Rights'), isShown: true },
+    { id: 'history', title: t('历史', 'History'), isShown: true },
+  ]
+    .filter(({ isShown }) => isShown)
+    .map((tab) => ({ ...tab, href: link('product', id, { tab: tab.id, earlier: earlier.value }) })),
+);
+const tab = computed(() => {
+  if (tabs.value.some((one) => one.id === route.query.tab)) return route.query.tab;
+  if (isOwn.value && !isListingId(id)) return 'sale';
+  return product.value ? 'offer' : 'record';
+});
 </script>
 
 <template>
   <div>
     <p class="eyebrow">
-      <a :href="link('shop')">{{ t('数据商城', 'Shop') }}</a>
-      <template v-if="product">
-        ›
+      <a v-if="isOwn" :href="link('products')">{{ titles.products }}</a>
+      <template v-else-if="product">
+        <a :href="link('shop')">{{ titles.shop }}</a> ›
         <a :href="link('shop', '', { sector: product.listing.sector })">{{ sectorName(product.listing.sector) }}</a>
       </template>
+      <a v-else-if="asset" :href="link('asset')">{{ titles.asset }}</a>
     </p>
-    <h1 class="title" translate="no">{{ text(product?.about.title) || t('挂牌详情', 'Offer') }}</h1>
+    <h1 translate="no">{{ text(asset?.dataset.dataset?.title) || titles.product }}</h1>
   </div>
   <LoadState :of="loaded">
-    <SuccessorNotice v-if="product" :product="product" />
-    <div v-if="product" :key="product.listing.id" class="split">
-      <div class="stack side">
-        <PriceCard :listing="product.listing" :about="product.about" :plans="product.plans" :manages="manages" />
-        <section v-if="manages && !product.listing.calls" class="card stack">
-          <ReachNotice :seller="product.listing.seller" :asset="product.asset.code" />
-          <p v-if="sells">
-            <a :href="link('sell', product.asset.code)">{{ t('交付与样例', 'Delivery and sample') }}</a>
-          </p>
-        </section>
-        <PublicityChoice v-if="sells && may('sell')" :product="product" />
-      </div>
-      <div class="stack">
-        <InspectionCard
-          v-if="product.about.inspections && !product.listing.calls"
-          :inspections="product.about.inspections"
-        />
-        <DataFacts v-if="!manages" :product="product" />
-        <EditionList
-          v-if="product.about.series || (sells && hasRules4() && !product.listing.calls)"
-          :asset="product.asset.code"
-          :owners="product.asset.asset.owners"
-        />
-        <CustomerList v-if="sells && hasRules4()" :asset="product.asset.code" :plans="product.plans" />
-        <ListingStory v-if="manages" :listing="product.listing" />
-        <UsageCard v-if="sells && product.listing.calls" :asset="product.asset.code" :listing="product.listing.id" />
-        <ListingMoney v-if="manages" :listing="product.listing" />
-        <DataFacts v-if="manages" :product="product" />
-        <CallRoutes v-if="product.listing.calls" :listing="product.listing" />
-        <SealedOffer
-          v-if="product.about.sealed === 'OK'"
-          :listing="product.listing"
-          :required="product.about.sealed_required"
-        />
-        <SampleView
-          :announced="product.about.has_sample"
-          :asset="product.asset.code"
-          :seller="product.listing.seller"
-        />
-        <section class="card">
-          <h2>{{ t('许可条款', 'Terms') }}</h2>
-          <dl class="facts">
-            <template
-              v-for="({ label, sentence, names }, index) in termsOf(product.listing, product.about)"
-              :key="index"
-            >
-              <dt>{{ label }}</dt>
-              <dd>
-                {{ sentence }}<bdi translate="no">{{ names }}</bdi>
-              </dd>
-            </template>
-          </dl>
-        </section>
-        <QualityReport :asset="product.asset.code" />
-        <section class="card">
-          <div class="page-head">
-            <h2>{{ t('来源与去向', 'Provenance') }}</h2>
-            <a :href="link('asset', product.asset.code)">{{ t('查看资产登记', 'See the registered asset') }}</a>
-          </div>
-          <LoadState :of="provenance">
-            <ProvenancePicture v-if="provenance.data" :provenance="provenance.data" />
-          </LoadState>
-        </section>
-      </div>
-    </div>
+    <template v-if="asset">
+      <PageTabs :label="t('产品栏目', 'Sections of the product')" :current="tab" :tabs="tabs" />
+      <OfferTab v-if="tab === 'offer' && product" :product="product" :manages="manages" />
+      <CustomersTab
+        v-else-if="tab === 'customers' && product"
+        :key="product.listing.id"
+        :product="product"
+        :sells="sells"
+      />
+      <RecordTab v-else-if="tab === 'record'" :code="asset.code" />
+      <RightsTab v-else-if="tab === 'rights'" :shown="asset" />
+      <HistoryTab v-else-if="tab === 'history'" :shown="asset" />
+      <SaleTab v-else-if="me" :code="asset.code" />
+      <SignInPrompt v-else />
+    </template>
   </LoadState>
+  <!-- The history's list of statements brings its own. -->
+  <ActionDialog v-if="tab !== 'history'" :key="tab" />
 </template>
 
 <style scoped>
-.title {
+h1 {
   margin-top: 0;
-}
-/* The price comes first on a phone and for a screen reader, and stands at the right on a wide screen. */
-@media (min-width: 901px) {
-  .side {
-    position: sticky;
-    top: 16px;
-    order: 1;
-  }
 }
 </style>

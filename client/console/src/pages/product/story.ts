@@ -40,7 +40,7 @@ function nextOf(listing: Listing): Beat[] {
   if (status === 'PAUSED')
     return now(t('等待恢复', 'Waiting to resume'), t('恢复之前无法下单。', 'Nobody can order until then.'), seller);
   if (status === 'LISTED')
-    return now(t('在售', 'On sale'), t('新订单会出现在卖方的工作台。', "New orders appear on the seller's desk."));
+    return now(t('在售', 'On sale'), t('新订单会出现在卖方的待办中。', "New orders appear in the seller's inbox."));
   return [];
 }
 

@@ -1,10 +1,11 @@
 <script setup lang="ts">
 // Lets an authority freeze the asset or lift its freeze. The dry run before signing applies the exact rules.
 import type { api } from '@sanquan/client';
-import { computed, ref } from 'vue';
+import { computed, reactive, ref } from 'vue';
 import { ledgerTime, me, t, transact } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import { ElButton, ElDialog, ElInput } from '../../frame/widgets';
+import { keepTyped } from '../forms/typed';
 
 const HOUR_MS = 3_600_000;
 const props = defineProps<{ shown: api.Asset }>();
@@ -22,6 +23,7 @@ const isOpen = ref(false);
 const reason = ref('');
 const evidence = ref('');
 const hours = ref('0.5');
+keepTyped(`freeze.${props.shown.code}`, reactive({ reason, evidence, hours }));
 
 async function send(): Promise<void> {
   const terms = { subject: `asset/${props.shown.code}`, reason: reason.value };

@@ -110,7 +110,7 @@ export async function operationForm(asset: Asset): Promise<Form> {
 }
 
 export const grantActions = (asset: Asset) => [
-  action(t('授权经营', 'Appoint an operator'), () => operationForm(asset)),
+  action(t('指定销售方', 'Choose who sells'), () => operationForm(asset)),
   action(t('授权使用', 'Allow use'), () =>
     grantForm(asset, holderFields(), () => ({ right: 'USAGE', actions: ['USE'] })),
   ),

@@ -5,7 +5,6 @@ import { LoadState, PartyName, t, useLoad } from '../../frame';
 import NoForwarder from '../downloads/NoForwarder.vue';
 import { reachesSellers } from '../downloads/seller';
 import ActionButtons from '../forms/ActionButtons.vue';
-import '../forms/desk.css';
 import { forbidPublisher, seriesActions } from './actions';
 import EditionRow from './EditionRow.vue';
 import MissingFile from './MissingFile.vue';

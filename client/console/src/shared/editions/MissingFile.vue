@@ -1,4 +1,4 @@
-<!-- Tells a seller that its service lacks a file, and takes that file. -->
+<!-- Tells a seller that its host or its own service lacks a file, and takes that file. -->
 <script setup lang="ts">
 import type { api } from '@sanquan/client';
 import { ref } from 'vue';
@@ -26,16 +26,20 @@ const what = () => (edition ? editionText(edition) : t('该文件', 'the file'))
 
 <template>
   <NoticeBar v-if="isStored" kind="good">{{
-    t('文件已放回。交付服务稍后会取消标注。', 'The file is back. Your service removes the mark shortly.')
+    t('文件已放回，稍后即恢复销售。', 'The file is back. The sale resumes shortly.')
   }}</NoticeBar>
-  <NoticeBar v-else kind="warn" :title="t(`贵方的交付服务缺少${what()}`, `Your delivery service lacks ${what()}`)">
+  <NoticeBar
+    v-else
+    kind="warn"
+    :title="t(`${what()}缺失，无法交付`, `Buyers cannot get ${what()}, because it is missing`)"
+  >
     <progress v-if="busy" :value="storedPart" :aria-label="t('正在存入', 'Storing the file')" />
     <FileDrop
       v-else-if="keeper.data"
       :label="t('重新选择该文件', 'Choose that file again')"
       @file="attempt(() => store($event))"
     />
-    <a v-else :href="link('sell', asset)">{{ t('交付与样例', 'Delivery and sample') }}</a>
+    <a v-else :href="link('product', asset, { tab: 'sale' })">{{ t('交付与样例', 'Delivery and sample') }}</a>
     <p v-if="failure" class="desk-mistake" role="alert">{{ failure }}</p>
   </NoticeBar>
 </template>

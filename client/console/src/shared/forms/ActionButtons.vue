@@ -6,6 +6,12 @@ import { startAction, type Action } from './form';
 
 defineProps<{ actions: Action[] }>();
 const { busy, failure, attempt } = useAttempt();
+
+/** Each row of a list has the same buttons, and what was typed for one row must not appear for another. */
+function placeOf({ target }: Event): string | undefined {
+  const row = (target as Element).closest('li, tr, article, .notice, .card');
+  return row ? [row.textContent, ...Array.from(row.querySelectorAll('a'), ({ hash }) => hash)].join() : undefined;
+}
 </script>
 
 <template>
@@ -15,7 +21,7 @@ const { busy, failure, attempt } = useAttempt();
       :key="one.label"
       :type="one.primary ? 'primary' : 'default'"
       :aria-busy="busy"
-      @click="attempt(() => startAction(one))"
+      @click="attempt(() => startAction(one, placeOf($event)))"
     >
       {{ one.label }}
     </ElButton>

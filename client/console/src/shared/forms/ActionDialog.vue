@@ -20,6 +20,6 @@ onUnmounted(close);
     append-to-body
     @close="close"
   >
-    <ActionForm :form="opened.form" @sent="close" />
+    <ActionForm :form="opened.form" :keep="[opened.title, opened.place].join()" @sent="close" />
   </ElDialog>
 </template>

@@ -1,23 +1,33 @@
 <!-- Asks a form's questions, checks the answers and hands the operations to the signing dialogue. -->
 <script setup lang="ts">
-import { computed, nextTick, reactive, ref, useId } from 'vue';
-import { FieldList, NoticeBar, partyName, t, useAttempt } from '../../frame';
+import { computed, nextTick, reactive, ref, toRef, useId } from 'vue';
+import { FieldList, NoticeBar, partyName, route, t, useAttempt } from '../../frame';
 import { ElButton, ElInput } from '../../frame/widgets';
 import { myId } from '../records/records';
 import FileDigest from './FileDigest.vue';
 import { basisPoints, send, type Answers, type Field, type Form } from './form';
 import PartyInput from './PartyInput.vue';
 import ShareRows from './ShareRows.vue';
+import { keepTyped, keptFiles } from './typed';
 
-const { form } = defineProps<{ form: Form }>();
+/** `keep` tells the form from others on its page, so that each gets its own answers back. */
+const { form, keep } = defineProps<{ form: Form; keep?: string }>();
 const emit = defineEmits<{ sent: [{ subject: string; isDraft: boolean }, Answers]; file: [File, Answers] }>();
 const id = useId();
 const root = ref<HTMLFormElement>();
-const answers = reactive<Answers>(
-  Object.fromEntries((form.fields ?? []).map((field) => [field.name, field.initial ?? ''])),
-);
-const shares = ref((form.shares?.initial ?? []).map((share) => ({ ...share })));
-const added = reactive<{ to: string; name: string }[]>([]);
+const untouched = () => ({
+  answers: Object.fromEntries((form.fields ?? []).map((field) => [field.name, field.initial ?? ''])),
+  shares: (form.shares?.initial ?? []).map((share) => ({ ...share })),
+  added: [] as { to: string; name: string }[],
+});
+const typed = reactive(untouched());
+const keptAs = [route.page, route.id, keep ?? JSON.stringify(route.query), form.note].join();
+const forget = keepTyped(keptAs, typed);
+const files = keptFiles(keptAs);
+const { answers, added } = typed;
+const shares = toRef(typed, 'shares');
+const hasShares = computed(() => form.shares && (form.shares.asked?.(answers) ?? true));
+const isUnfolded = ref(false);
 const fields = computed(() =>
   (form.fields ?? [])
     .filter((field) => field.asked?.(answers) ?? true)
@@ -29,6 +39,10 @@ const fields = computed(() =>
         .map(({ name }) => ({ ...field, name, optional: true, many: false })),
     ]),
 );
+// A fingerprint is worth nothing without its file, which is read again if it is still there.
+for (const { name, kind, initial = '' } of [...(form.fields ?? []), ...fields.value])
+  if (kind === 'file') answers[name] = initial;
+const wasRestored = Object.keys(files).length > 0 || JSON.stringify(typed) !== JSON.stringify(untouched());
 const wasTried = ref(false);
 const preparedPart = ref(0);
 const { busy, failure, attempt } = useAttempt();
@@ -49,7 +63,7 @@ function mistakeIn(field: Field) {
 }
 
 const sharesMistake = computed(() => {
-  if (!form.shares || !wasTried.value) return false;
+  if (!hasShares.value || !wasTried.value) return false;
   if (shares.value.some((share) => !share.organisation || !(basisPoints(share.percent) > 0))) {
     return t(
       '每行须填写机构和大于 0 的比例，最多两位小数。',
@@ -67,13 +81,23 @@ const attributes = (field: Field) => ({
 });
 
 function takeFile(field: Field, file: File) {
+  // What a file suggests must not replace what the reader typed after choosing it.
+  const corrections = files[field.name] === file ? { ...answers } : {};
+  files[field.name] = file;
   field.chosen?.(file, answers);
   emit('file', file, answers);
+  Object.assign(answers, corrections);
+}
+
+function removeFile(field: Field) {
+  delete files[field.name];
+  field.removed?.();
 }
 
 async function submit() {
   wasTried.value = true;
   if (sharesMistake.value || fields.value.some(mistakeIn)) {
+    isUnfolded.value ||= fields.value.some((field) => field.folded && mistakeIn(field));
     await nextTick();
     root.value?.querySelector('.desk-mistake')?.parentElement?.querySelector<HTMLElement>('input, select')?.focus();
     return;
@@ -84,20 +108,27 @@ async function submit() {
   );
   if (busy.value) return;
   if (form.prepare) await attempt(async () => form.prepare?.(given, (part) => (preparedPart.value = part)));
+  isUnfolded.value ||= Boolean(failure.value);
   // The reader may have closed the dialogue during a long upload.
   if (failure.value || !root.value) return;
   const sent = await send(form, given, shares.value);
-  if (sent) emit('sent', sent, given);
+  if (!sent) return;
+  forget();
+  emit('sent', sent, given);
 }
 </script>
 
 <template>
   <form ref="root" class="desk-form" @submit.prevent="submit">
+    <p v-if="wasRestored" class="wide muted" role="status">
+      {{ t('已恢复上次填写但未提交的内容。', 'This is what you entered before, and did not send.') }}
+    </p>
     <p v-if="form.note" class="wide">{{ form.note }}</p>
     <div v-if="form.view" class="wide"><component :is="form.view" /></div>
     <div v-if="form.record" class="wide"><FieldList :fields="form.record" /></div>
     <div
       v-for="field in fields"
+      v-show="isUnfolded || !field.folded"
       :key="field.name"
       :class="{ wide: field.wide || field.kind === 'file' || field.name === 'reason' }"
     >
@@ -110,6 +141,9 @@ async function submit() {
         v-model="answers[field.name]"
         :aria-label="field.label"
         :hint="field.hint"
+        :kept="files[field.name]"
+        :removable="Boolean(field.removed)"
+        @remove="removeFile(field)"
         @file="takeFile(field, $event)"
       />
       <PartyInput v-else-if="field.kind === 'party'" v-model="answers[field.name]" v-bind="attributes(field)" />
@@ -142,7 +176,10 @@ async function submit() {
         t('再添加一项', 'Add another')
       }}</ElButton>
     </div>
-    <fieldset v-if="form.shares" class="wide">
+    <div v-if="!isUnfolded && fields.some(({ folded }) => folded)" class="wide">
+      <ElButton @click="isUnfolded = true">{{ t('更多选项', 'More options') }}</ElButton>
+    </div>
+    <fieldset v-if="form.shares && hasShares" class="wide">
       <legend class="desk-label">{{ form.shares.label }}</legend>
       <ShareRows v-model="shares" :parts="form.shares.parts" />
       <p v-if="sharesMistake" class="desk-mistake" role="alert">{{ sharesMistake }}</p>
@@ -156,8 +193,8 @@ async function submit() {
     <p v-if="others.length" class="wide">
       {{
         t(
-          `还须${others.join('、')}在其工作台签署后生效。`,
-          `This takes effect once it is also signed by ${others.join(', ')}. It will wait on their desk.`,
+          `还须${others.join('、')}在其待办中签署后生效。`,
+          `This takes effect once it is also signed by ${others.join(', ')}. It will wait in their inbox.`,
         )
       }}
     </p>

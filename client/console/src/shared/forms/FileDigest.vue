@@ -1,13 +1,14 @@
 <!-- Hashes a file in pieces, so that a file of any size fits in memory and the page stays responsive. -->
 <script setup lang="ts">
-import { onUnmounted, ref, shallowRef } from 'vue';
+import { onMounted, onUnmounted, ref, shallowRef } from 'vue';
 import { errorText, FileDrop, t } from '../../frame';
 import { hashLabel, openHasher } from '../../frame/fingerprint';
 
 const PIECE_BYTES = 2 << 20;
-defineProps<{ hint?: string }>();
+/** `kept` was chosen before the reader left the form. */
+const { kept } = defineProps<{ hint?: string; kept?: File; removable?: boolean }>();
 const digest = defineModel<string>({ required: true });
-const emit = defineEmits<{ file: [File] }>();
+const emit = defineEmits<{ file: [File]; remove: [] }>();
 const chosen = shallowRef<File>();
 const hashedBytes = ref(0);
 const failure = ref('');
@@ -37,6 +38,12 @@ async function hash(file: File) {
   digest.value = hasher.finish();
 }
 
+function remove() {
+  [chosen.value, digest.value, failure.value] = [undefined, '', ''];
+  emit('remove');
+}
+
+onMounted(() => kept && hash(kept));
 onUnmounted(() => (chosen.value = undefined));
 </script>
 
@@ -62,5 +69,6 @@ onUnmounted(() => (chosen.value = undefined));
         t('文件不会上传，账本只记录其指纹。', 'The file is not uploaded. The ledger records only its fingerprint.')
       }}</template>
     </div>
+    <button v-if="removable && chosen" class="button" type="button" @click="remove">{{ t('移除', 'Remove') }}</button>
   </div>
 </template>

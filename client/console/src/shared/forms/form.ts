@@ -1,7 +1,7 @@
 // An action is a button that asks a few questions and turns the answers into operations.
 import { references, type wire } from '@sanquan/client';
 import { shallowRef, type VNode } from 'vue';
-import { askSignIn, go, ledgerTime, me, money, parseMoney, t, transact, word, type Money } from '../../frame';
+import { askSignIn, ledgerTime, me, money, parseMoney, t, transact, word, type Money } from '../../frame';
 import { myId } from '../records/records';
 
 export type Answers = Record<string, string>;
@@ -15,6 +15,8 @@ export interface Field {
   initial?: string;
   optional?: boolean;
   wide?: boolean;
+  /** Few people change it, so it waits behind More options. */
+  folded?: boolean;
   /** The user may add further answers, which `answersTo` collects. */
   many?: boolean;
   hint?: string;
@@ -24,6 +26,8 @@ export interface Field {
   asked?: (answers: Answers) => boolean;
   /** Called when a file is chosen, before it has a fingerprint. It may fill in other answers. */
   chosen?: (file: File, answers: Answers) => void;
+  /** With this, the reader can take a chosen file out again. */
+  removed?: () => void;
   /** Drawn below the question. */
   view?: (answers: Answers) => VNode | undefined;
   /** Further questions that the answer has raised. */
@@ -49,14 +53,18 @@ export interface Form {
   /** A record to read before deciding. */
   record?: object;
   fields?: Field[];
-  shares?: { label: string; initial: Share[]; parts?: readonly string[] };
+  shares?: { label: string; initial: Share[]; parts?: readonly string[]; asked?: Field['asked'] };
   /** What the answers come to, as labels and values. Empty while they are incomplete. */
   preview?(answers: Answers): [string, string][];
-  /** The tab of the desk that shows the result. */
-  tab?: string;
+  /** The address that shows the result. */
+  next?: string;
   /** Work that must succeed before the signature, such as an upload. It reports the part that is done. */
   prepare?(answers: Answers, onProgress: (part: number) => void): Promise<void>;
   operations(answers: Answers, shares: Share[]): wire.Operation[];
+  /** What the same confirmation signs next, given the id that the first operation creates. A draft has none. */
+  sequel?(subject: string, answers: Answers): wire.Operation[];
+  /** Called once the ledger has taken the operations. */
+  signed?(): Promise<void>;
   /** Everybody who must agree. When that includes others, the operations reach their desks as a draft. */
   signers?(answers: Answers, shares: Share[]): string[];
 }
@@ -69,7 +77,7 @@ export interface Action {
 }
 
 /** The form in the dialogue. It lives outside the lists, so that reloading them keeps what was typed. */
-export const opened = shallowRef<{ title: string; form: Form }>();
+export const opened = shallowRef<{ title: string; form: Form; place?: string }>();
 
 export const DAY_MS = 86_400_000;
 const DRAFT_DAYS = 7;
@@ -152,18 +160,21 @@ export const draftOf = (operations: wire.Operation[], signers: string[]): wire.O
 /** Resolves to what the first operation created, or to nothing when the user or the ledger said no. */
 export async function send(form: Form, answers: Answers = {}, shares: Share[] = []) {
   const operations = form.operations(answers, shares);
+  if (!operations.length && form.prepare) return { subject: '', isDraft: false }; // `prepare` did all the work.
   const signers = [...new Set(form.signers?.(answers, shares))].filter((id) => id !== myId()).sort();
   const isDraft = signers.length > 0;
-  const receipt = await transact(isDraft ? [draftOf(operations, signers)] : operations);
-  if (receipt && form.tab) go('desk', form.tab);
+  const sequel = form.sequel && ((subject: string) => form.sequel?.(subject, answers) ?? []);
+  const receipt = await (isDraft ? transact([draftOf(operations, signers)]) : transact(operations, { sequel }));
+  if (receipt && form.next) location.hash = form.next;
+  if (receipt) await form.signed?.();
   return receipt && { subject: receipt.results[0].subject ?? '', isDraft };
 }
 
-/** An action with nothing to ask or show goes straight to the signing dialogue. */
-export async function startAction({ label, open }: Action): Promise<void> {
+/** An action with nothing to ask or show goes straight to the signing dialogue. `place` tells like buttons apart. */
+export async function startAction({ label, open }: Action, place?: string): Promise<void> {
   if (!me.value) return askSignIn();
   const form = await open();
   if (!form) return;
-  if (form.fields || form.record) opened.value = { title: label, form };
+  if (form.fields || form.record) opened.value = { title: label, form, place };
   else await send(form);
 }

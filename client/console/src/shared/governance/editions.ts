@@ -51,8 +51,8 @@ export const withdrawEdition = (asset: string, edition: number, signers: string[
     ...withReason(
       (reason) => editionChange(asset, edition, 'WITHDRAW_EDITION', reason),
       t(
-        '撤回后不能恢复。已付款的买方仍可下载，并会看到理由。',
-        'This cannot be undone. Whoever has paid for the edition keeps it, and sees your reason.',
+        '撤回后不能恢复。已付款的买方仍可下载，并会看到理由。若传错了文件，请改用“更正”。要让任何人都无法再下载，还须在“产品 › 代存文件”中删除该文件，或将其从贵方自己的服务器上移除。',
+        'This cannot be undone. Whoever has paid for the edition keeps it, and sees your reason. If it is the wrong file, choose Correct instead. To stop all downloads, also delete it under Products › Hosted files, or from your own server.',
       ),
     ),
   }));

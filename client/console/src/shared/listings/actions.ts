@@ -1,7 +1,7 @@
 // What buyers, sellers and the exchange can do with a listing, and each side's turn in a negotiation.
 import type { wire } from '@sanquan/client';
 import { h } from 'vue';
-import { go, parseMoney, t } from '../../frame';
+import { go, link, parseMoney, t } from '../../frame';
 import { action, just, makeReference, priceField, primary, withReason, type Action, type Form } from '../forms/form';
 import { loadListing, myId, type Listing, type Negotiation } from '../records/records';
 import ListingChecks from './ListingChecks.vue';
@@ -9,7 +9,7 @@ import { orderForm } from './order-form';
 
 const priceForm = (currency: string, message: wire.Negotiate): Form => ({
   fields: [priceField(currency)],
-  tab: 'offers',
+  next: link(message.message === 'REQUEST' ? 'purchases' : 'products', 'offers'),
   operations: ({ price }) => [{ negotiate: { ...message, price: parseMoney(price, currency) } }],
 });
 

@@ -1,6 +1,19 @@
 // What a seller does with a product that is on sale: more plans, another price, more time and private offers.
 import { type api, planOperation, type decoded, type wire, type Having } from '@sanquan/client';
-import { count, date, duration, get, ledgerTime, money, parseMoney, planKey, planName, t, transact } from '../../frame';
+import {
+  count,
+  date,
+  duration,
+  get,
+  ledgerTime,
+  link,
+  money,
+  parseMoney,
+  planKey,
+  planName,
+  t,
+  transact,
+} from '../../frame';
 import { action, DAY_MS, daysField, daysMs, inDays, makeReference, sumAnswer, sumField } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
 import { loadListing, loadRecord, myId, type Listing } from '../records/records';
@@ -170,7 +183,7 @@ const privateOffer = (model: Model, listed: decoded.Money) =>
         sumField(listed.currency, undefined, String(BigInt(listed.amount) - 1n)),
         daysField('days', t('报价有效期', 'Open for'), 14, 365),
       ],
-      tab: 'offers',
+      next: link('products', 'offers'),
       operations: ({ buyer, price, days }) => [
         {
           make_private_offer: {

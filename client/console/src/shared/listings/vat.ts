@@ -42,7 +42,10 @@ const basisField = (included = true): Field => ({
 /** For a new listing, which need not state any. */
 export function vatFields(initial?: Vat): Field[] {
   if (!hasRules4()) return [];
-  const hint = t('留空则适用“账务”中的默认税率（如有）。', 'Without one, any usual rate that you set in Books holds.');
+  const hint = t(
+    '留空则适用“财务”中的默认税率（如有）。',
+    'Without one, any usual rate that you set in Finance holds.',
+  );
   return [
     { ...rateField(initial?.rate, initial?.exempt), optional: true, hint },
     { ...basisField(initial?.included), asked: ({ vat }) => Boolean(vat.trim()) && !isExempt(vat) },

@@ -89,11 +89,11 @@ export function fieldsIn(result?: Inspection): string {
 
 /** Makes a function that fills in what a file reveals, and keeps what the user typed. */
 export function makeSuggester(chosen: ChosenFile) {
-  const suggested: Answers = {};
+  // The suggestions stand among the answers, so that a restored form still tells them from what was typed.
   function fill(answers: Answers, values: Answers) {
     for (const [name, value] of Object.entries(values)) {
-      if (!answers[name] || answers[name] === suggested[name]) answers[name] = value;
-      suggested[name] = value;
+      if (!answers[name] || answers[name] === answers[`suggested-${name}`]) answers[name] = value;
+      answers[`suggested-${name}`] = value;
     }
   }
   return async (file: File, answers: Answers) => {

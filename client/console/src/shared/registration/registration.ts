@@ -1,7 +1,7 @@
 // The form that registers one dataset.
 import type { api, wire } from '@sanquan/client';
 import { get, t, text } from '../../frame';
-import { basisPoints, choicesOf, type Answers, type Field, type Form, type Share } from '../forms/form';
+import { basisPoints, choicesOf, type Answers, type Field, type Share } from '../forms/form';
 import { levelField } from '../governance/decisions';
 import { ChosenFile } from '../inspection/chosen-file';
 import { loadRecords, myId } from '../records/records';
@@ -29,14 +29,14 @@ export const makeChosenFile = () =>
       ),
   });
 
-/** The statements need the asset's code, so they are signed later. What would not fit must be said before the registration. */
+/** The statements follow in a second transaction. What would not fit into them must be said before the registration. */
 export async function prepareRegistration(chosen: ChosenFile, answers: Answers): Promise<void> {
   if (!chosen.result) answers.fields ||= fieldsIn(await chosen.finished());
   await chosen.requireExplained(answers);
   chosen.operations('', answers);
 }
 
-export const registrationFields = ({ name, sectors }: Registrant, chosen: ChosenFile): Field[] => [
+export const registrationFields = ({ sectors }: Registrant, chosen: ChosenFile): Field[] => [
   chosen.attach({ name: 'content', kind: 'file', label: t('数据文件', 'Data file') }),
   { name: 'title', label: t('数据名称', 'Title'), wide: true },
   { name: 'translation', label: t('英文名称', 'Chinese title'), optional: true, wide: true },
@@ -62,18 +62,26 @@ export const registrationFields = ({ name, sectors }: Registrant, chosen: Chosen
     ),
   },
   {
-    name: 'access',
+    name: 'openness',
     label: t('开放程度', 'Access'),
     choices: choicesOf('PUBLIC', 'RESTRICTED_PUBLIC', 'NON_PUBLIC'),
     hint: t('公开数据的登记信息无须登录即可查看。', 'Anybody can read the entry of a public dataset.'),
   },
-  { name: 'catalogue', label: t('所属目录', 'Catalogue'), initial: myId().toLowerCase() },
+  { name: 'catalogue', label: t('所属目录', 'Catalogue'), initial: myId() },
   {
     name: 'identifier',
-    label: t('目录内编号', 'Identifier'),
-    hint: t('同一目录内不得重复。', 'It must be unique in the catalogue.'),
+    label: t('内部编号', 'Your own number'),
+    hint: t(
+      '默认为文件名，不得与贵方其他数据重复。',
+      'The file’s name by default. None of your other data may have it.',
+    ),
   },
-  { name: 'publisher', label: t('发布单位', 'Publisher'), initial: text(name) },
+  {
+    name: 'publisher',
+    label: t('发布单位', 'Publisher'),
+    optional: true,
+    hint: t('留空则为本单位。', 'Your company by default.'),
+  },
   {
     name: 'media_type',
     label: t('媒体类型', 'Media type'),
@@ -86,17 +94,17 @@ const ownership = (shares: Share[]) =>
     .map(({ organisation, percent }) => ({ organisation, basis_points: basisPoints(percent) }))
     .sort((a, b) => (a.organisation < b.organisation ? -1 : 1));
 
-const soleOwner = (): Share[] => [{ organisation: myId(), percent: '100' }];
+export const soleOwner = (): Share[] => [{ organisation: myId(), percent: '100' }];
 
 export function registration(registrant: Registrant, answers: Answers, shares = soleOwner()): wire.Operation {
-  const { content, title, translation, sector, source_class, level, access, identifier, media_type } = answers;
-  const { catalogue = myId(), publisher = text(registrant.name) } = answers;
+  const { content, title, translation, sector, source_class, level, identifier, media_type } = answers;
+  const [catalogue, publisher] = [answers.catalogue, answers.publisher || text(registrant.name)];
   const { details, ...words } = described(answers);
   return {
     register_asset: {
       dataset: {
         title: bilingual(title, translation),
-        access,
+        access: answers.access || answers.openness,
         catalogue,
         identifier,
         publisher,
@@ -115,11 +123,3 @@ export function registration(registrant: Registrant, answers: Answers, shares = 
     } as wire.RegisterAsset,
   };
 }
-
-export const registrationForm = (registrant: Registrant, chosen: ChosenFile): Form => ({
-  fields: registrationFields(registrant, chosen),
-  prepare: (answers) => prepareRegistration(chosen, answers),
-  shares: { label: t('所有权人', 'Owners'), initial: soleOwner() },
-  signers: (_, shares) => shares.map((share) => share.organisation),
-  operations: (answers, shares) => [registration(registrant, answers, shares)],
-});

@@ -34,7 +34,7 @@ export const shelfPath = (...parts: (string | number)[]) =>
 function inSellersWords(error: unknown): Problem {
   const { status, code, message } = error instanceof Problem ? error : sellerProblem('SELLER_UNREACHABLE');
   const own: Record<string, string> = {
-    SELLER_UNREACHABLE: t('托管方暂无应答，请稍后重试。', 'The host does not answer. Try again later.'),
+    SELLER_UNREACHABLE: t('代存方暂无应答，请稍后重试。', 'The host does not answer. Try again later.'),
     WRONG_CONTENT: wrongFileText(),
   };
   return new Problem(status, code, own[code] ?? message);
@@ -82,7 +82,7 @@ export const removeHosted = (host: string, file?: HostedFile) =>
 
 export function quotaText(shelf: Shelf): string {
   const [used, quota] = [sizeText(Number(shelf.used)), sizeText(Number(shelf.quota))];
-  return t(`托管空间已用 ${used}，共 ${quota}。`, `You use ${used} of your ${quota}.`);
+  return t(`代存空间已用 ${used}，共 ${quota}。`, `You use ${used} of your ${quota}.`);
 }
 
 /** Says so if the file does not fit. An upload that has begun has its room already. */
@@ -93,7 +93,7 @@ export function checkRoom(shelf: Shelf | undefined, content: string, size = 0): 
   return (
     size > freeBytes &&
     t(
-      `文件有 ${needed}，托管空间只剩 ${free}。请在“托管文件”中删除不用的文件，或请托管方扩容。`,
+      `文件有 ${needed}，代存空间只剩 ${free}。请在“代存文件”中删除不用的文件，或请代存方扩容。`,
       `The file has ${needed}, and only ${free} are free. Delete some on Hosted files, or ask the host for more room.`,
     )
   );

@@ -1,7 +1,7 @@
-// The terms that a seller entered, until it can sign its listing. The offices may take days, so this browser keeps them.
+// The terms that a seller entered, until it can sign its listing. The offices may take days, so they belong to the company.
 import type { EditionFile, Vat } from '@sanquan/client';
-import { ref } from 'vue';
 import { status, type Money } from '../../frame';
+import { dropSale, loadSales, saveSale } from '../papers/sales';
 import { myId } from '../records/records';
 
 export interface Plan {
@@ -11,27 +11,46 @@ export interface Plan {
   isPublic: boolean;
   isSealed?: boolean;
   /** Present for a subscription. */
-  series?: { historyMs: string; first: EditionFile };
+  series?: { historyMs: string; first?: EditionFile };
+  /** Only this browser has it, because nothing at this address could keep it for the company. */
+  isLocal?: boolean;
 }
 
 const keyOf = (code: string) => `sanquan.sale.${status.value?.chain_id}.${myId()}.${code}`;
-const plans = ref<Record<string, Plan | undefined>>({});
 
-export function planOf(code: string): Plan | undefined {
+function localPlan(code: string): Plan | undefined {
   try {
-    return plans.value[keyOf(code)] ?? JSON.parse(localStorage.getItem(keyOf(code)) ?? 'null') ?? undefined;
+    return JSON.parse(localStorage.getItem(keyOf(code)) ?? 'null') ?? undefined;
   } catch {
     return undefined;
   }
 }
 
-/** Without a plan, it forgets the earlier one. */
-export function keepPlan(code: string, plan?: Plan): void {
-  plans.value = { ...plans.value, [keyOf(code)]: plan };
+function keepLocally(code: string, plan?: Plan): void {
   try {
     if (plan) localStorage.setItem(keyOf(code), JSON.stringify(plan));
     else localStorage.removeItem(keyOf(code));
   } catch {
-    // Without storage, the plan lasts for this visit. Later the steps ask for the terms again.
+    // Without storage, the product's page asks for the terms again.
   }
+}
+
+/** Resolves to whether colleagues can see it. Otherwise this browser keeps it, and tries again at the next read. */
+export async function keepPlan(code: string, plan: Plan): Promise<boolean> {
+  keepLocally(code, plan);
+  const isShared = await saveSale(code, plan).catch(() => false);
+  if (isShared) keepLocally(code);
+  return isShared;
+}
+
+/** Earlier releases kept every plan in the browser. Such a plan passes to the company, unless a colleague has entered one. */
+export async function loadPlan(code: string): Promise<Plan | undefined> {
+  const local = localPlan(code);
+  const all = await loadSales<Plan>().catch(() => undefined);
+  return all?.[code] ?? (local && { ...local, isLocal: !(all && (await keepPlan(code, local))) });
+}
+
+export async function dropPlan(code: string): Promise<void> {
+  keepLocally(code);
+  await dropSale(code).catch(() => undefined); // A key that may not sell leaves this to a colleague.
 }

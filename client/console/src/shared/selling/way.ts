@@ -1,7 +1,51 @@
-// The node's answer about an asset's way from its registration to a sale.
+// The node's answer about an asset's way from its registration to a sale, and the three states that a seller sees.
 import type { api, RawSale } from '@sanquan/client';
+import { get, t, text } from '../../frame';
+import { withoutJargon } from '../../frame/prose';
+import { myId } from '../records/records';
+import type { Plan } from './plan';
 
 export type Step = api.SaleStep;
 
 /** The answer of /v1/assets/{code}/steps. */
 export type Way = RawSale;
+
+export const loadWay = (code: string, plan?: Plan) =>
+  get<Way>(
+    `/v1/assets/${encodeURIComponent(code)}/steps`,
+    plan && { price: `${plan.price.amount}:${plan.price.currency}`, term_ms: plan.termMs },
+  );
+
+export const stepTitle = (step: Step) => withoutJargon(text(step.title));
+export const isMyTurn = (step: Step) => step.state === 'ready' && step.by.includes(myId());
+export const isSoleSeller = (way: Way) => way.owners.join() === myId() && way.seller === myId() && !way.asset.derived;
+/** The reader sells its own file unchanged, so the grant and the stages need no decision. */
+export const isPlain = (way: Way) => isSoleSeller(way) && way.asset.source_class === 'ENTERPRISE_DATA';
+export const isPreparation = ({ step }: Step) => ['grant', 'license', 'aggregate', 'process'].includes(step);
+/** One signature takes all these steps. */
+export const isPartOfListing = (way: Way, step: Step) => isPlain(way) && (isPreparation(step) || step.step === 'offer');
+
+export interface SaleState {
+  name: 'review' | 'on-sale' | 'to-do';
+  title: string;
+  tone: 'info' | 'good' | 'warn' | 'bad';
+  /** What blocks the sale, what the reader must do, or what it waits for. */
+  steps: Step[];
+}
+
+export function saleState(way: Way): SaleState {
+  const blocked = way.steps.filter(({ state }) => state === 'blocked');
+  if (blocked.length)
+    return { name: 'to-do', title: t('待办：排除出售障碍', 'To do: clear an obstacle'), tone: 'bad', steps: blocked };
+  if (way.on_sale) return { name: 'on-sale', title: t('在售', 'On sale'), tone: 'good', steps: [] };
+  // The node knows only whether an address is published. The card Delivery tries it.
+  const due = way.steps.filter(({ state, step }) => ['ready', 'waiting'].includes(state) && step !== 'serve');
+  const earlier = due.filter((step) => !isPartOfListing(way, step));
+  const steps = earlier.length ? earlier : due.slice(0, 1);
+  const mine = steps.filter(isMyTurn);
+  if (!mine.length) return { name: 'review', title: t('审核中', 'In review'), tone: 'info', steps };
+  const title = earlier.length
+    ? t(`待办：${stepTitle(mine[0])}`, `To do: ${stepTitle(mine[0])}`)
+    : t('待办：签署上架', 'To do: put it on sale');
+  return { name: 'to-do', title, tone: 'warn', steps: mine };
+}

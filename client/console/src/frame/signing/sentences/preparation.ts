@@ -24,12 +24,12 @@ export async function preparationDeed(operations: decoded.Operation[], read: Rea
   const title = await read.title(last.asset);
   const end = grant && when(grant.valid_until_ms);
   return {
-    does: t(`确认按原样出售${title}`, `prepare ${title} for sale as it is`),
+    does: t(`自行销售${title}`, `become the seller of ${title}`),
     notes: [
       end
-        ? t(`贵方自行出售，所售许可最长可至 ${end}`, `You sell it yourself, with licences that end by ${end}`)
+        ? t(`所售许可最长可至 ${end}`, `The licences that you sell end by ${end}`)
         : t('理由：', 'Reason: ') + quoted(last.reason),
-      t('此步尚不挂牌，价格另行签署', 'Nothing is on sale yet. You sign the price with the listing'),
+      t('账本将记录该文件未经合并或处理', 'The ledger records that the file is neither merged nor processed'),
     ],
   };
 }

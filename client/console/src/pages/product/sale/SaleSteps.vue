@@ -1,0 +1,130 @@
+<!-- Whether a product is in review or on sale, or what its seller must do. The ledger's steps are folded below. -->
+<script setup lang="ts">
+import { computed } from 'vue';
+import {
+  dateTime,
+  duration,
+  explain,
+  FormLinks,
+  link,
+  may,
+  money,
+  NoticeBar,
+  PartyName,
+  percent,
+  PowerNotice,
+  StoryLine,
+  t,
+  text,
+} from '../../../frame';
+import { withoutJargon } from '../../../frame/prose';
+import CopyNotice from '../../../shared/assets/CopyNotice.vue';
+import OfficerNotice from '../../../shared/assets/OfficerNotice.vue';
+import StopList from '../../../shared/assets/StopList.vue';
+import ActionButtons from '../../../shared/forms/ActionButtons.vue';
+import { action } from '../../../shared/forms/form';
+import { isMyTurn, isPartOfListing, isPlain, saleState, stepTitle, type Step } from '../../../shared/selling/way';
+import { listingMoves, urgingMoves } from './moves';
+import { listActions, stepActions, type Progress } from './steps';
+
+const STATES = { done: 'done', ready: 'now', waiting: 'later', later: 'later', blocked: 'failed' } as const;
+
+const { progress } = defineProps<{ progress: Progress }>();
+const way = computed(() => progress.way);
+const plan = computed(() => progress.plan);
+const state = computed(() => saleState(way.value));
+const moves = computed(() => [...listingMoves(progress), ...urgingMoves(progress)]);
+/** The long form, with a split and an end of the seller's own choice. */
+const ownListing = computed(() => {
+  if (way.value.on_sale)
+    return listActions(progress).map(({ open }) => action(t('新增挂牌', 'Add another listing'), open));
+  const offer = way.value.steps.find(({ step }) => step === 'offer');
+  if (!offer || (!isPlain(way.value) && state.value.steps.includes(offer))) return [];
+  return stepActions(progress, offer).map(({ label, open }) => action(label, open));
+});
+
+function sentenceOf(step: Step): string {
+  if (step.state === 'blocked') return explain(step.refusal?.code ?? '');
+  if (isPartOfListing(way.value, step))
+    return t(
+      '审核已通过。签署后由交易中心核准，即可开始销售。',
+      'The review is over. Sign, and the sale begins once the exchange approves.',
+    );
+  const from = dateTime(step.not_before_ms);
+  const wait = step.state === 'waiting' ? t(`自 ${from} 起可以办理。`, ` This can happen from ${from}.`) : '';
+  return withoutJargon(text(step.sentence)) + wait;
+}
+
+// Some steps can be taken out of turn, and the line still reads from the past to the future.
+const rankOf = ({ state }: Step) => ({ done: 0, ready: 1, waiting: 1, later: 2, blocked: 2 })[state];
+const beats = computed(() =>
+  way.value.steps
+    .filter(({ step }) => step !== 'serve')
+    .sort((a, b) => rankOf(a) - rankOf(b))
+    .map((step) => ({ title: stepTitle(step), state: STATES[step.state] })),
+);
+</script>
+
+<template>
+  <section class="card stack" data-test="sale" :data-state="state.name">
+    <h2>{{ t('销售状态', 'State of the sale') }}</h2>
+    <NoticeBar :kind="state.tone" :title="state.title">
+      <a v-if="state.name === 'on-sale'" :href="link('product', way.listing)">{{
+        t('查看商品页，或调整价格', 'See the offer, or change its price')
+      }}</a>
+      <div v-for="(step, index) in state.steps" :key="index">
+        <p>
+          {{ sentenceOf(step) }}
+          <PartyName v-if="state.name === 'review' && step.by.length === 1" :id="step.by[0]" />
+        </p>
+        <FormLinks v-if="step.step === 'statement'" :would-pass="step.refusal?.would_pass ?? []" />
+        <template v-else-if="isMyTurn(step) && !isPartOfListing(way, step)">
+          <ActionButtons v-if="stepActions(progress, step).length" :actions="stepActions(progress, step)" />
+          <details v-else>
+            <summary>{{ t('供管理员参考', 'For your administrator') }}</summary>
+            <code>{{ step.command }}</code>
+          </details>
+        </template>
+      </div>
+      <StopList v-if="state.tone === 'bad'" :stops="progress.entry.stops" />
+    </NoticeBar>
+    <CopyNotice :code="way.code" :copy="progress.entry.copy" />
+    <OfficerNotice :code="way.code" :officer="progress.entry.officer_must_sign" />
+    <p v-if="!way.listing && way.last_listing">
+      <a :href="link('product', way.last_listing.id, { earlier: 1, tab: 'customers' })">{{
+        t('查看上一次挂牌为何结束', 'See why the last listing ended')
+      }}</a>
+    </p>
+    <template v-if="plan">
+      <dl class="facts" data-test="terms">
+        <dt>{{ t('价格', 'Price') }}</dt>
+        <dd>{{ money(plan.price) }}</dd>
+        <dt>{{ t('买方使用期', 'Licence term') }}</dt>
+        <dd>{{ duration(plan.termMs) }}</dd>
+        <template v-if="plan.vat">
+          <dt>{{ plan.vat.included === false ? t('增值税（另收）', 'VAT, on top') : t('增值税', 'VAT') }}</dt>
+          <dd>{{ plan.vat.exempt ? t('免税', 'Exempt') : percent(plan.vat.rate) }}</dd>
+        </template>
+      </dl>
+      <p class="muted">
+        {{
+          plan.isLocal
+            ? t(
+                '这些条件目前只保存在本浏览器中，同事须重新填写。',
+                'Only this browser has these terms now. A colleague would enter them again.',
+              )
+            : t(
+                '这些条件已为本单位保存，有销售权限的同事均可接着办理。',
+                'These terms are saved for your company, so any colleague who sells can go on.',
+              )
+        }}
+      </p>
+    </template>
+    <ActionButtons v-if="may('sell')" :actions="[...moves, ...ownListing]" />
+    <PowerNotice v-else-if="moves.length" power="sell" />
+    <details>
+      <summary>{{ t('账本记录的各环节', 'The steps that the ledger records') }}</summary>
+      <StoryLine :beats="beats" />
+    </details>
+  </section>
+</template>

@@ -1,0 +1,54 @@
+<!-- An asset's way to the market, beside its delivery and its sample. It finishes what the form began. -->
+<script setup lang="ts">
+import { computed, watch } from 'vue';
+import { LoadState, NoticeBar, revision, useAttempt, useLoad } from '../../../frame';
+import AssetInspection from '../../../shared/inspection/AssetInspection.vue';
+import { myId } from '../../../shared/records/records';
+import FileRequests from '../../../shared/reviews/FileRequests.vue';
+import { mayHaveSample } from '../../../shared/samples/consent';
+import SaleSteps from './SaleSteps.vue';
+import { hasServices } from '../../../shared/selling/delivery';
+import DeliveryCard from './DeliveryCard.vue';
+import { handOver, takeHandover } from '../../../shared/selling/handover';
+import SampleCard from './SampleCard.vue';
+import { loadProgress } from './steps';
+
+const { code } = defineProps<{ code: string }>();
+const progress = useLoad(() => loadProgress(code), { live: true });
+const way = computed(() => progress.data?.way);
+// Personal data is delivered only as the desensitised file, which has another fingerprint.
+const content = computed(() => {
+  const asset = way.value?.asset;
+  return !asset || (asset.source_class === 'PERSONAL_DATA' && !asset.desensitised) ? '' : asset.content;
+});
+const isSeller = computed(() => way.value?.seller === myId());
+const handover = takeHandover(code);
+const { failure, attempt } = useAttempt();
+
+if (handover) void attempt(() => handOver(code, handover));
+// Only this tab reads at every block, and the other tabs must not contradict it.
+watch(
+  way,
+  (now, before) => before && (now?.listing !== before.listing || now?.on_sale !== before.on_sale) && revision.value++,
+);
+</script>
+
+<template>
+  <LoadState :of="progress">
+    <div v-if="progress.data && way" class="split">
+      <div class="stack">
+        <FileRequests :asset="code" /><SaleSteps :progress="progress.data" />
+        <AssetInspection v-if="isSeller || way.owners.includes(myId())" :code="code" :asset="way.asset" />
+      </div>
+      <div v-if="hasServices && content" class="stack">
+        <NoticeBar v-if="failure" kind="bad">{{ failure }}</NoticeBar>
+        <DeliveryCard v-if="isSeller" :code="code" :content="content" />
+        <SampleCard
+          v-if="mayHaveSample(way.asset) && (isSeller || way.owners.includes(myId()))"
+          :way="way"
+          :suggested="handover?.sample"
+        />
+      </div>
+    </div>
+  </LoadState>
+</template>

@@ -1,0 +1,112 @@
+// The steps from a registration to a sale. The node says which they are; this file adds the buttons.
+import type { api } from '@sanquan/client';
+import { get, hasRules4, Problem, t, text } from '../../../frame';
+import { loadParameter } from '../../../frame/parameters';
+import { operationForm } from '../../../shared/assets/grants';
+import { action, just, primary, type Action } from '../../../shared/forms/form';
+import { certify, grade, review } from '../../../shared/governance/decisions';
+import { decideEditionAppeal, reviewEdition } from '../../../shared/governance/editions';
+import { approve } from '../../../shared/listings/actions';
+import { editionsPath } from '../../../shared/records/editions';
+import { loadGrants, myId } from '../../../shared/records/records';
+import { dropPlan, loadPlan, type Plan } from '../../../shared/selling/plan';
+import { isMyTurn, isSoleSeller, loadWay, type Step, type Way } from '../../../shared/selling/way';
+import { ownGrant } from './moves';
+import { addFile, list, prepare } from './operating';
+
+async function loadPlannedWay(code: string): Promise<{ way: Way; plan?: Plan }> {
+  const plan = await loadPlan(code);
+  if (plan) {
+    // Terms that the node cannot read would keep this page shut for good.
+    const way = await loadWay(code, plan).catch((error) => {
+      if (!(error instanceof Problem && error.code === 'BAD_REQUEST')) throw error;
+    });
+    if (way && !way.listing) return { way, plan };
+    await dropPlan(code);
+  }
+  return { way: await loadWay(code) };
+}
+
+export async function loadProgress(code: string) {
+  const [entry, { way, plan }, grants, leastShare] = await Promise.all([
+    get<api.Asset>(`/v1/assets/${encodeURIComponent(code)}`),
+    loadPlannedWay(code),
+    loadGrants(code),
+    loadParameter('market.owners_share_min_basis_points'),
+  ]);
+  const grant = grants.find((one) => one.id === way.grant && one.grant.holder === myId());
+  const isLive = hasRules4() && entry.dataset?.dataset?.real_time;
+  const { series, editions } = isLive ? await get<api.EditionPage>(editionsPath(code), { limit: 1 }) : {};
+  // The registered file is described as edition 1 only once, and only before any other.
+  const hasEditions = Boolean(series && (series.editions > 1 || editions?.at(0)?.name));
+  return { entry, way, grant, leastShare, plan, series, hasEditions, isSeries: Boolean(isLive) };
+}
+
+export type Progress = Awaited<ReturnType<typeof loadProgress>>;
+
+export const listActions = ({ entry, way, grant, leastShare, plan, series }: Progress) =>
+  grant
+    ? [
+        list(entry, grant, leastShare, {
+          isFurther: Boolean(way.listing || way.last_listing),
+          isSeries: Boolean(series?.approved),
+          plan,
+        }),
+      ]
+    : [];
+
+/** A seller may draw up its listing while only statements are missing. The dry run then leads to their forms. */
+function lacksOnlyStatements({ way }: Progress, step: Step) {
+  const open = way.steps.slice(0, way.steps.indexOf(step)).filter(({ state }) => state !== 'done');
+  return step.step === 'offer' && step.state === 'later' && open.every((one) => one.step === 'statement');
+}
+
+function grantActions({ entry, way, plan }: Progress): Action[] {
+  const choose = primary(t('指定销售方', 'Choose who sells'), () => operationForm(entry));
+  if (!isSoleSeller(way)) return [choose];
+  return [
+    primary(t('自行销售', 'Sell it yourself'), () => just(ownGrant(way, plan))),
+    action(choose.label, choose.open),
+  ];
+}
+
+/** Empty for a step that only the command line can sign. */
+export function stepActions(progress: Progress, step: Step): Action[] {
+  const { entry, grant } = progress;
+  const { record_review: reviewed, change_listing: change, change_edition: edition } = step.operation ?? {};
+  if (!isMyTurn(step) && !lacksOnlyStatements(progress, step)) return [];
+  if (reviewed) return [review(entry.code, reviewed.kind, reviewed.sector)];
+  switch (step.step) {
+    case 'grade':
+      return [grade(entry.code, entry.asset.level)];
+    case 'certify':
+      return [certify(entry.code)];
+    case 'edition-review':
+      return edition ? reviewEdition(edition.asset, edition.edition) : [];
+    case 'edition-appeal':
+      return edition ? decideEditionAppeal(edition.asset, edition.edition) : [];
+    case 'content':
+      return [addFile(entry)];
+    case 'grant':
+      return grantActions(progress);
+    case 'license':
+    case 'aggregate':
+    case 'process':
+    case 'desensitise':
+      return grant ? prepare(entry, grant) : [];
+    case 'offer':
+      return listActions(progress);
+    case 'approve':
+      return change ? [approve(change.listing)] : [];
+    case 'withdraw':
+      return change
+        ? [primary(t('摘牌', 'Delist'), () => just({ change_listing: { ...change, change: 'DELIST' } }))]
+        : [];
+    case 'unpause':
+      return change
+        ? [primary(text(step.title), () => just({ change_listing: { ...change, change: 'UNPAUSE' } }))]
+        : [];
+    default:
+      return [];
+  }
+}
