@@ -13,7 +13,7 @@ import { startStage } from './stage.mjs';
 const SELLER = 'X-PLATFORM-COMPANY';
 const RAIN = Buffer.from('Dali,2026-06-01,12.5\n'.repeat(150_000));
 const FILES = '**/sellers/*/v1/files/**';
-let stage, service, buyerId, buyer, rain, wind, snow;
+let stage, service, buyerId, buyer, rain, wind, snow, fog;
 
 const button = (clerk, name) => clerk.main.getByRole('button', { name, exact: true });
 const visit = (clerk, hash) => clerk.page.evaluate((to) => (location.hash = to), hash);
@@ -40,6 +40,7 @@ before(async () => {
   const constraints = [{ left_operand: 'count', operator: 'lteq', right_operand: ['2'] }];
   rain = await listed(owner, 'rain.csv', { en: 'Daily rainfall', zh: '逐日降雨量' }, { constraints });
   wind = await listed(owner, 'wind.exe', { en: 'Hourly wind', zh: '逐时风速' });
+  fog = await listed(SELLER, 'fog.csv', { en: 'Days of fog', zh: '雾日统计' });
   const fee = { left_operand: 'payAmount', operator: 'eq', right_operand: ['300'], unit: 'CNY' };
   snow = await listed(
     SELLER,
@@ -52,7 +53,7 @@ before(async () => {
   writeFileSync(join(folder, 'rain.csv'), RAIN);
   const entry = ({ asset, salt }) =>
     `[[files]]\nasset = "${asset}"\npath = "rain.csv"\nsalt = "${salt.toString('hex')}"\n`;
-  writeFileSync(join(folder, 'files.toml'), [rain, wind, snow].map(entry).join(''), { mode: 0o600 });
+  writeFileSync(join(folder, 'files.toml'), [rain, wind, snow, fog].map(entry).join(''), { mode: 0o600 });
   const words = ['--profile', stage.profile, '--json', 'serve', '--as', SELLER];
   service = spawn(join(process.env.SANQUAN_BIN, 'sanquan'), words, { stdio: ['ignore', 'pipe', 'inherit'] });
   await once(service.stdout, 'data');
@@ -145,7 +146,10 @@ test('wrong bytes are not saved and cannot be accepted, and too little money lea
   await ordersAgain(order);
   await stage.play('order', [buyerId, rain.listing]);
   await visit(buyer, `#/product/${wind.listing}`);
-  assert.equal(await buyer.main.getByRole('link', { name: 'Add money' }).getAttribute('href'), '#/money?amount=50.00');
+  assert.equal(
+    await buyer.main.getByRole('link', { name: 'Add money' }).getAttribute('href'),
+    '#/finance?amount=50.00',
+  );
 });
 
 test('a page from a node says that it cannot download, and both sides are warned of another file', async () => {
@@ -177,15 +181,15 @@ test('the first download pays its fee per use, and a sale of the asset waits for
   await downloaded(page, () => buyer.act('Accept and pay'));
   assert.equal(await balance(), 4700);
 
-  await visit(buyer, `#/asset/${snow.asset}`);
+  await visit(buyer, `#/product/${snow.asset}?tab=rights`);
   await buyer.act('Offer to buy ownership', { Price: '40' });
   const seller = await openDesk(stage, SELLER);
-  await visit(seller, '#/money');
+  await visit(seller, '#/finance');
   await seller.click('Agree to the sale');
   await seller.sees('The price stays in escrow');
   await stage.shot(seller.page, 'sale-signing');
   await stage.sign(seller.page);
-  await buyer.desk('Orders');
+  await buyer.visit('purchases');
   await buyer.follow('Snow depth');
   assert((await downloaded(page, () => buyer.click('Download the file'))).bytes.equals(RAIN));
   const ownerNow = async () => (await stage.play('get', [`/v1/assets/${snow.asset}`])).asset.owners[0].organisation;
@@ -195,6 +199,49 @@ test('the first download pays its fee per use, and a sale of the asset waits for
   await buyer.sees('The buyer became the owner');
   await stage.shot(page, 'sale-settled');
   assert.deepEqual([await ownerNow(), await balance()], [buyerId, 700]);
+});
+
+test('two colleagues share one order, its renewal needs no download, and a refund shows wherever the order does', async () => {
+  const company = await stage.play('member', ['company', 20_000]);
+  const address = `product/${fog.listing}`;
+  const clerk = await openDesk(stage, company, { address: `#/${address}` });
+  const { page } = clerk;
+  await clerk.click('Buy');
+  await page.locator('[data-test=sign]:enabled').waitFor();
+  const { reference } = await stage.play('get', [`/v1/market/listings/${fog.listing}/purchase`, company]);
+  const order = await stage.play('order', [company, fog.listing], { client_reference: reference });
+  await page.locator('[data-test=sign]').click();
+  await page.waitForURL(`**/order/${order}`);
+  await downloaded(page, () => clerk.click('Download the file'));
+  await clerk.sees('The file matches the registered fingerprint');
+  await clerk.visit('purchases');
+  await clerk.act('Accept and pay');
+  await clerk.sees('Running');
+  assert.equal(await stage.play('balance', [company]), 10_000);
+
+  const ranges = [];
+  page.on('request', (request) => request.url().includes('/v1/files/') && ranges.push(request.headers().range));
+  await clerk.visit(address);
+  await clerk.act('Renew');
+  await clerk.sees('the renewal needs no download');
+  await clerk.act('Confirm the renewal');
+  await clerk.sees('Licensed until');
+  assert.deepEqual(ranges, ['bytes=0-0']);
+
+  await stage.play('do', ['X-SETTLEMENT-BANK', 'issue_money'], {
+    to: SELLER,
+    money: { currency: 'CNY', amount: '10000' },
+    reference: 'refund',
+  });
+  await stage.play('cli', ['refund', order, '--as', SELLER]);
+  const states = clerk.main.locator('[data-test=order-state]');
+  await clerk.visit('purchases/orders');
+  await states.nth(1).waitFor();
+  assert.deepEqual(await states.allInnerTexts(), ['Settled', 'Refunded']);
+  await clerk.visit(`order/${order}`);
+  const voucher = await downloaded(page, () => clerk.click('Download the voucher'));
+  assert.match(String(voucher.bytes), /¥100.00 of the ¥100.00 ordered had been refunded/);
+  assert.deepEqual(await states.allInnerTexts(), ['Refunded']);
 });
 
 test('the console forwards only downloads, only for its own pages, and only to the published key', async () => {

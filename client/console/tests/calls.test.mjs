@@ -126,12 +126,13 @@ test('both parties see the usage, and closing returns the deposit', async () => 
   assert.equal(await stage.sign(buyer.page), 'You stop calling Live weather.');
   await buyer.sees('Ended; the seller can claim');
   assert.deepEqual(await buyer.main.locator('[data-test=usage] button').count(), 0);
-  await read(seller, '#/desk/waiting', 'tasks', 'A meter has ended');
-  await read(seller, `#/product/${api.listing}`, 'seller', '1,500');
+  await read(seller, '#/inbox', 'tasks', 'A meter has ended');
+  await read(seller, `#/product/${api.listing}?tab=customers`, 'seller', '1,500');
   await seller.click('Close the meter');
   assert.match(await stage.sign(seller.page), /close the meter for Live weather and return ¥7.00/);
-  await read(buyer, '#/desk/statement', 'statement', 'Deposit returned', '1,500', 'Deposit for calls returned');
-  await read(await clerkOf(owner), `#/asset/${api.asset}`, 'asset', '1,500 calls', 'opened a meter');
+  await read(buyer, '#/finance', 'finance', 'Deposit returned', '1,500');
+  await read(buyer, '#/finance/statement', 'statement', 'Deposit for calls returned');
+  await read(await clerkOf(owner), `#/product/${api.asset}?tab=history`, 'asset', '1,500 calls', 'opened a meter');
 });
 
 test('a sealed order tells how a cheat was proven, and offers only steps that pass', async () => {
@@ -144,15 +145,15 @@ test('a sealed order tells how a cheat was proven, and offers only steps that pa
   assert.deepEqual(await buttons(buyer), []);
   await read(seller, page, 'sealed-confirmed', 'Release of the key');
   assert.deepEqual(await buttons(seller), ['Cancel and refund']);
-  await read(seller, '#/desk/orders', 'sealed-orders', 'Next: Release of the key');
+  await read(seller, '#/purchases/orders', 'sealed-orders', 'Next: Release of the key');
   assert(!(await buttons(seller)).includes('Deliver'));
 
   await act(SELLER, 'release_key', { ...copy, key: toHex(randomBytes(32)) });
-  await read(buyer, '#/desk/waiting', 'sealed-tasks', 'Open and check the file');
+  await read(buyer, '#/inbox', 'sealed-tasks', 'Open and check the file');
   await act(buyerId, 'prove_bad_chunk', { order, index: 0, piece: toHex(piece) });
   await read(buyer, page, 'sealed-proven', 'Key released', 'Wrong content proven', '¥100.00 went back to the buyer');
   assert.deepEqual(await buttons(buyer), []);
-  await read(seller, `#/asset/${file.asset}`, 'sealed-asset', 'proved that a delivery was wrong');
+  await read(seller, `#/product/${file.asset}?tab=history`, 'sealed-asset', 'proved that a delivery was wrong');
 });
 
 test('a package is a deposit, whose rest the buyer gets back after a referral and an appeal', async () => {
@@ -165,14 +166,14 @@ test('a package is a deposit, whose rest the buyer gets back after a referral an
   const order = await stage.play('order', [buyerId, listing]);
   await act(SELLER, 'close_meter', { meter: await call(order, { calls: 10 }, 3), all_claimed: true });
   const before = await stage.play('balance', [buyerId]);
-  await read(buyer, '#/desk/orders', 'deposits', 'Next: Call, or complain');
+  await read(buyer, '#/purchases/orders', 'deposits', 'Next: Call, or complain');
   await read(buyer, `#/order/${order}`, 'deposit', 'Calls claimed: 3 of 10', 'the ¥70.00 that is left');
   await buyer.act('Complain', { Reason: 'It is slow.' });
   await buyer.act('Withdraw the complaint');
   await buyer.sees('Complaint withdrawn');
   await buyer.act('Complain', { Reason: 'It is down.' });
 
-  await read(seller, '#/desk/waiting', 'refer', 'It is down.');
+  await read(seller, '#/inbox', 'refer', 'It is down.');
   await seller.act('Take it to a supervisor', { Reason: 'It runs.' });
   await read(buyer, `#/dispute/${order}`, 'referred', 'It runs.', 'The money waits for that decision');
   await act('X-DATA-EXCHANGE', 'resolve_complaint', { order, refund: false, reason: 'It answers us.' });
@@ -180,13 +181,14 @@ test('a package is a deposit, whose rest the buyer gets back after a referral an
   const supervisor = await clerkOf('X-INFORMATISATION-AUTHORITY');
   await read(supervisor, `#/dispute/${order}`, 'appealed', 'It answers us.', '¥70.00 stays in the deposit');
   await supervisor.act('Refund the buyer', { Reason: 'The logs show it.' });
-  await buyer.act('Settle the deposit');
-  await read(buyer, `#/order/${order}`, 'returned', 'Deposit returned, and the licence ended');
+  await buyer.act('Take your refund');
+  await read(buyer, `#/order/${order}`, 'returned', 'Deposit returned, and the licence ended', 'Partly refunded');
+  assert.equal(await buyer.main.getByText('Settled', { exact: true }).count(), 0);
   assert.equal(await stage.play('balance', [buyerId]), before + 7000);
 });
 
 test('a seller requires sealed delivery, and the page then names the program that buys', async () => {
-  await seller.page.evaluate((hash) => (location.hash = hash), `#/sell/${file.asset}`);
+  await seller.page.evaluate((hash) => (location.hash = hash), `#/product/${file.asset}?tab=sale`);
   await seller.act('Add another listing', { Price: '7', 'Sealed delivery': { option: 'sealed' } });
   const { listings } = await stage.play('get', ['/v1/market/listings']);
   const listing = listings.find(({ status }) => status === 'COMPLIANCE_CHECK').id;

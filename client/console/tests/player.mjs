@@ -65,7 +65,10 @@ async function receive() {
 }
 
 async function settle() {
-  const sights = { OK: button('Download the voucher'), pay: button('Accept and pay').or(button('Settle')) };
+  const sights = {
+    OK: button('Download the voucher'),
+    pay: button(/^\s*(Accept and pay|Confirm the renewal|Settle)\s*$/),
+  };
   if ((await firstOf(sights, {})) === 'pay') {
     await sights.pay.click();
     await stage.sign(page);

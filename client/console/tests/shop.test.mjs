@@ -64,7 +64,8 @@ before(async () => {
   unlisted = await register({ title: { en: 'Unlisted rainfall' } });
   const constraints = [{ left_operand: 'count', operator: 'lteq', right_operand: ['5'] }];
   rain.listing = await list(rain, { constraints, purposes: ['research'] });
-  for (const one of [wind, closed]) one.listing = await list(one);
+  wind.listing = await list(wind, { price: { currency: 'CNY', amount: '25000' } });
+  closed.listing = await list(closed, { price: { currency: 'CNY', amount: '9950' } });
   for (const one of [rain, closed]) await sayPublic(seller, one);
   await stage.play('order', [buyer, rain.listing]);
   await assess(rain);
@@ -85,9 +86,8 @@ test('a visitor finds the public offer, and reads its terms without the split or
   await visitor.getByLabel('Search the offers').fill('rainfall');
   await visitor.keyboard.press('Enter');
   await cards(visitor).click();
-  for (const text of ['millimetres', 'may use the data for 30 days', 'At most 5.', 'This asset'])
-    await sees(visitor, text);
-  assert.doesNotMatch(await visitor.getByRole('main').innerText(), /X-BUYER|50%/);
+  for (const text of ['millimetres', 'may use the data for 30 days', 'At most 5.']) await sees(visitor, text);
+  assert.doesNotMatch(await visitor.getByRole('main').innerText(), /X-BUYER|50%|Quality report/);
   await stage.shot(visitor, 'product');
   assert.equal((await anonymous('/v1/shop?q=closed')).total, 0);
   await visit(visitor, `#/product/${wind.listing}`);
@@ -103,6 +103,7 @@ test('assets show their price, and only listed ones can be bought', async () => 
   await sees(visitor, '1 found');
   await stage.shot(visitor, 'catalogue-for-sale');
   await visitor.getByRole('link', { name: 'Daily rainfall' }).click();
+  await visitor.getByRole('link', { name: 'Record', exact: true }).click();
   await price.getByText('Buy a licence').waitFor();
   await Promise.all([visitor.waitForResponse(/\/v1\/shop/), visit(visitor, `#/asset/${unlisted.asset}`)]);
   await sees(visitor, 'Unlisted rainfall');
@@ -124,17 +125,53 @@ test('by relevance, a match in the title comes before a newer offer', async () =
   assert.deepEqual([first, second, await ask('')].flatMap(idsOf), [rain.listing, closed.listing, closed.listing]);
 });
 
+test('sorting by price spans the pages, and the filters survive a visit to a product', async () => {
+  const first = await stage.play('get', ['/v1/shop?order=cheapest&limit=2', buyer]);
+  const second = await stage.play('get', [`/v1/shop?order=cheapest&cursor=${first.next_cursor}`, buyer]);
+  assert.deepEqual([first, second].flatMap(idsOf), [closed.listing, rain.listing, wind.listing]);
+
+  const page = await stage.open('', { as: buyer });
+  const shows = (prices) =>
+    page.waitForFunction(
+      (wanted) =>
+        Array.from(document.querySelectorAll('[data-test=offer] .price'), (one) => one.innerText).join(' ') === wanted,
+      prices,
+    );
+  const enter = (label, sum) =>
+    page
+      .getByLabel(label)
+      .fill(sum)
+      .then(() => page.keyboard.press('Enter'));
+  await page.getByLabel('Sort by').selectOption('dearest');
+  await shows('¥250.00 ¥100.00 ¥99.50');
+  await page.getByLabel('Frequency').selectOption({ label: 'One file' });
+  await enter('Up to (yuan)', 'much');
+  await sees(page, 'Enter a sum');
+  await enter('Up to (yuan)', '100');
+  await shows('¥100.00 ¥99.50');
+  await enter('From (yuan)', '99.51');
+  await shows('¥100.00');
+  await cards(page).click();
+  await sees(page, 'Timeliness');
+  await page.goBack();
+  await shows('¥100.00');
+  await visit(page, '#/shop?frequency=R/P1D');
+  await sees(page, 'No offer matches');
+  await page.close();
+});
+
 test('the seller reads the story and the money, shows a listing to visitors and takes that back', async () => {
-  const page = await stage.open(`#/product/${rain.listing}`, { as: seller });
+  const page = await stage.open(`#/product/${rain.listing}?tab=customers`, { as: seller });
   const click = (name) => page.getByRole('button', { name }).click();
-  for (const text of ['Approved', 'Held for open orders', buyer, 'Timeliness']) await sees(page, text);
+  for (const text of ['Approved', 'In escrow', buyer]) await sees(page, text);
   await stage.shot(page, 'product-seller');
+  await page.getByRole('link', { name: 'Offer', exact: true }).click();
   await click('Hide from visitors');
   await stage.sign(page);
   assert.deepEqual(await anonymous('/v1/shop').then(({ total, sectors }) => [total, sectors]), [0, []]);
   assert.equal((await anonymous(`/v1/market/listings/${rain.listing}`)).code, 'AUTHENTICATION_REQUIRED');
   // A further listing must not show the hidden one again.
-  await page.evaluate((hash) => (location.hash = hash), `#/sell/${rain.asset}`);
+  await page.evaluate((hash) => (location.hash = hash), `#/product/${rain.asset}?tab=sale`);
   await click('Add another listing');
   await page.getByLabel('Price (yuan)').fill('7');
   for (const label of ['Licence term', 'On offer for']) await page.getByLabel(label).fill('1');
@@ -155,7 +192,7 @@ test('the shop fits a phone in Chinese, a hostile title stays text, and stopped 
   await fits();
   await stage.shot(phone, 'shop-phone');
   await cards(phone).filter({ hasText: RAIN.title.zh }).click();
-  await sees(phone, '本资产');
+  await sees(phone, '许可条款');
   await fits();
   await stage.shot(phone, 'product-phone');
   await act(seller, 'change_listing', { listing: wind.listing, change: 'PAUSE' });

@@ -1,10 +1,13 @@
-<!-- What an order is owed, what came, and what that makes of its price. The card above it says where the money lies. -->
+<!-- What an order is owed, what came, and who was paid for it. -->
 <script setup lang="ts">
-import type { api } from '@sanquan/client';
-import { count, dateTime, money, percent, t } from '../../frame';
+import { computed } from 'vue';
+import { count, dateTime, money, PartyName, percent, t, word } from '../../frame';
+import { accountOf } from '../../shared/orders/account';
+import type { OrderView } from '../../shared/orders/view';
 
-const { account } = defineProps<{ account: api.OrderAccount }>();
-const sum = (part: { amount: string }) => money(part.amount || 0, account.price.currency);
+const { view } = defineProps<{ view: OrderView }>();
+const account = computed(() => accountOf(view));
+const sum = (part: { amount: string }) => money(part.amount || 0, account.value.price.currency);
 </script>
 
 <template>
@@ -26,23 +29,21 @@ const sum = (part: { amount: string }) => money(part.amount || 0, account.price.
         <dd>{{ count(account.periods_missed) }}</dd>
       </template>
       <template v-if="account.price.currency">
-        <dt>{{ t('卖方应得', 'Earned') }}</dt>
+        <dt>{{ t('卖方迄今应得', 'Earned so far') }}</dt>
         <dd>{{ sum(account.earned) }}</dd>
-        <dt>{{ t('累计退还', 'Returned in all') }}</dt>
-        <dd>{{ sum(account.returned) }}</dd>
+      </template>
+      <template v-for="(part, index) in (view.deposit ?? view.order).paid" :key="index">
+        <dt><PartyName :id="part.organisation" /> · {{ word(part.part) }}</dt>
+        <dd>{{ sum(part) }}</dd>
+      </template>
+      <template v-if="view.refund">
+        <dt>{{ t('卖方事后退还', 'Given back later by the seller') }}</dt>
+        <dd>{{ money(view.refund.refunded) }}</dd>
       </template>
       <template v-if="account.vat?.not_included">
         <dt>{{ t('另付增值税', 'VAT on top') }}</dt>
         <dd>{{ percent(account.vat.rate_basis_points) }}</dd>
       </template>
     </dl>
-    <p v-if="Number(account.returning.amount)" class="desk-hint">
-      {{
-        t(
-          `缺失部分的价款 ${sum(account.returning)} 将于期满时退还，无须投诉。`,
-          `For what was missed, ${sum(account.returning)} goes back at the end without a complaint.`,
-        )
-      }}
-    </p>
   </section>
 </template>

@@ -1,8 +1,7 @@
 <!-- Who trades what under an order, and how the seller is reached. -->
 <script setup lang="ts">
 import { computed } from 'vue';
-import { AssetName, dateTime, duration, explain, link, PartyName, planName, t, useLoad, visible } from '../../frame';
-import { addedText } from '../../shared/assets/grants';
+import { AssetName, duration, link, PartyName, planName, t, useLoad, visible } from '../../frame';
 import type { Contact, OrderView } from '../../shared/orders/view';
 import { loadListing } from '../../shared/records/records';
 
@@ -29,29 +28,6 @@ const site = computed(() => /^https?:\/\/\S+$/.exec(contact?.dataset?.landing_pa
       <template v-if="view.plan?.name">
         <dt>{{ t('套餐', 'Plan') }}</dt>
         <dd translate="no">{{ planName(view.plan) }}</dd>
-      </template>
-      <template v-if="view.holding?.renews || view.holding?.renewed_by">
-        <dt>{{ t('续订', 'Renewals') }}</dt>
-        <dd class="row">
-          <a v-if="view.holding.renews" :href="link('order', view.holding.renews)">{{
-            t('上一笔订单', 'The order before')
-          }}</a>
-          <a v-if="view.holding.renewed_by" :href="link('order', view.holding.renewed_by)">{{
-            t('下一笔订单', 'The order after')
-          }}</a>
-        </dd>
-      </template>
-      <template v-if="view.licence">
-        <dt>{{ t('许可期至', 'Licensed until') }}</dt>
-        <dd>
-          {{
-            view.licence.until_ms
-              ? dateTime(view.licence.until_ms)
-              : t('停用期间不计时', 'The time stands still during the stop')
-          }}
-          <p v-if="Number(view.licence.added_ms)" class="muted">{{ addedText(view.licence.added_ms) }}</p>
-          <p v-if="view.licence.state !== 'OK'">{{ explain(view.licence.state) }}</p>
-        </dd>
       </template>
       <template v-if="purpose">
         <dt>{{ t('用途', 'Purpose') }}</dt>

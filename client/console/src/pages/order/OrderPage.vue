@@ -1,14 +1,17 @@
-<!-- One order: the buyer's file, the story so far with the reader's next step, and the money. -->
+<!-- One purchase. Its first tab has the buyer's file and the story so far, with the reader's next step. -->
 <script setup lang="ts">
 import { computed, watch } from 'vue';
 import {
   assetTitle,
+  dateTime,
   hasPassed,
   hasRules4,
   link,
   LoadState,
   me,
   NoticeBar,
+  PageTabs,
+  PartyName,
   route,
   SignInPrompt,
   StoryLine,
@@ -25,20 +28,25 @@ import FileCard from '../../shared/downloads/FileCard.vue';
 import EditionList from '../../shared/editions/EditionList.vue';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import ActionDialog from '../../shared/forms/ActionDialog.vue';
-import '../../shared/forms/desk.css';
 import type { Action } from '../../shared/forms/form';
-import { accept, anotherFileText, complain, orderActions } from '../../shared/orders/actions';
-import DepositCard from '../../shared/orders/DepositCard.vue';
+import { acceptanceOf, anotherFileText, complain, orderActions } from '../../shared/orders/actions';
 import HoldNotice from '../../shared/orders/HoldNotice.vue';
+import MoneyCard from '../../shared/orders/MoneyCard.vue';
 import { recall } from '../../shared/orders/notes';
 import OrderBadge from '../../shared/orders/OrderBadge.vue';
 import OrderList from '../../shared/orders/OrderList.vue';
 import { loadTimes, story } from '../../shared/orders/story';
-import { deliveredAnother, deliveryDeadline, loadContact, loadOrderView } from '../../shared/orders/view';
+import {
+  deliveredAnother,
+  deliveryDeadline,
+  loadContact,
+  loadOrderView,
+  type OrderView,
+} from '../../shared/orders/view';
 import { isClosed, loadListing, type Order } from '../../shared/records/records';
 import { saveTradeVoucher } from '../../shared/vouchers/trade-voucher';
 import AccountCard from './AccountCard.vue';
-import MoneyCard from './MoneyCard.vue';
+import LicenceCard from './LicenceCard.vue';
 import OrderFacts from './OrderFacts.vue';
 import SealedCard from './SealedCard.vue';
 
@@ -74,15 +82,26 @@ const mayBeCorrected = computed(
   () => hasRules4() && orderStatus.value === 'SETTLED' && view.value && !sellsOwnership(view.value),
 );
 
+const tabs = computed(() => {
+  const { order, account, holding } = view.value ?? {};
+  return [
+    { id: '', title: t('概览', 'Overview') },
+    ...(order?.price || account?.until_ms ? [{ id: 'account', title: t('账目', 'Account') }] : []),
+    ...(holding?.renews || holding?.renewed_by ? [{ id: 'renewals', title: t('续订记录', 'Renewals') }] : []),
+    { id: 'details', title: t('订单信息', 'Details') },
+  ].map((one) => ({ ...one, href: link('order', id, { tab: one.id }) }));
+});
+const tab = computed(() => tabs.value.find((one) => one.id === route.query.tab)?.id ?? '');
+
 const { failure, attempt } = useAttempt();
 let wantsVoucher = false;
 watch(orderStatus, (now) => now === 'SETTLED' && wantsVoucher && attempt(() => saveTradeVoucher(id)));
 
 /** The buyer accepts and pays in one signature, but not while its file is on the way or has turned out wrong. */
-function verdicts(): Action[] {
+function verdicts(shown: OrderView): Action[] {
   const arrival = arrivals.get(id);
-  const paying = accept(id, { pays: !view.value?.hold });
-  const open = () => ((wantsVoucher = true), paying.open());
+  const paying = acceptanceOf(shown);
+  const open = () => ((wantsVoucher = !shown.onlyExtends), paying.open());
   const mayAccept = arrival?.state !== 'running' && !arrival?.wrong;
   if (mayAccept && (arrival?.differences?.length || recall('differs', id)))
     return [
@@ -91,20 +110,20 @@ function verdicts(): Action[] {
     ];
   return [...(mayAccept ? [{ ...paying, open }] : []), complain(id, arrival?.wrong?.fingerprint)];
 }
-const actions = computed(() => (view.value ? orderActions(view.value, verdicts()) : []));
+const actions = computed(() => (view.value ? orderActions(view.value, verdicts(view.value)) : []));
 </script>
 
 <template>
   <div v-if="!view">
-    <h1>{{ t('订单', id ? 'Order' : 'Orders') }}</h1>
+    <h1>{{ t('订单', 'Order') }}</h1>
     <SignInPrompt v-if="!me" />
-    <LoadState v-else-if="id" :of="found" />
-    <div v-else><OrderList /></div>
+    <LoadState v-else :of="found" />
   </div>
   <div v-else>
     <div>
       <p class="eyebrow">
-        <a :href="link('desk', 'orders')">{{ t('订单', 'Orders') }}</a>
+        <a v-if="isBuyer" :href="link('purchases')">{{ t('采购', 'Purchases') }}</a>
+        <a v-else :href="link('purchases', 'orders')">{{ t('订单', 'Orders') }}</a>
       </p>
       <div class="row">
         <h1 translate="no">{{ assetTitle(view.order.asset) }}</h1>
@@ -112,13 +131,24 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
         <span v-if="sellsOwnership(view)" class="badge">{{ t('所有权', 'Ownership') }}</span>
         <span v-if="view.sealed" class="badge">{{ t('密封交付', 'Sealed') }}</span>
       </div>
+      <p class="desk-facts">
+        <span v-if="!isBuyer">{{ t('买方', 'Buyer') }} <PartyName :id="view.order.buyer" /></span>
+        <span v-if="view.order.seller !== me?.id">{{ t('卖方', 'Seller') }} <PartyName :id="view.order.seller" /></span>
+        <span>{{ t('下单于', 'Ordered') }} {{ dateTime(view.order.placed_ms) }}</span>
+      </p>
     </div>
     <LoadState :of="found" />
     <NoticeBar v-if="deliveredAnother(view)" kind="warn">{{ anotherFileText() }}</NoticeBar>
     <DisputeSummary v-if="wasDisputed(view)" :order="id" live />
     <HoldNotice :hold="view.hold" />
+    <PageTabs :label="t('订单栏目', 'Sections of the order')" :tabs="tabs" :current="tab" />
     <div class="split">
-      <div class="stack">
+      <AccountCard v-if="tab === 'account'" :view="view" />
+      <OrderFacts v-else-if="tab === 'details'" :view="view" :contact="extras.data?.contact" />
+      <div v-else-if="tab === 'renewals'">
+        <OrderList side="buyer" :party="view.order.buyer" :asset="view.order.asset" />
+      </div>
+      <div v-else class="stack">
         <UsageCard v-if="view.calls && isParty && orderStatus === 'SETTLED'" :asset="view.order.asset" :order="id" />
         <LoadState v-if="hasData" :of="extras">
           <section v-if="extras.data?.listing" class="card stack">
@@ -137,6 +167,7 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
             <FileCard
               :id="id"
               :has-service="Boolean(extras.data.contact.service)"
+              :is-optional="view.onlyExtends && orderStatus === 'DELIVERED'"
               :may-complain="orderStatus === 'DELIVERED'"
             />
           </div>
@@ -153,10 +184,8 @@ const actions = computed(() => (view.value ? orderActions(view.value, verdicts()
         </section>
       </div>
       <div class="stack">
-        <DepositCard v-if="view.deposit" :deposit="view.deposit" />
-        <MoneyCard v-else-if="view.order.price || !view.calls?.price" :view="view" />
-        <AccountCard v-if="view.account && (view.order.price || view.account.until_ms)" :account="view.account" />
-        <OrderFacts :view="view" :contact="extras.data?.contact" />
+        <MoneyCard :view="view" />
+        <LicenceCard :view="view" />
       </div>
     </div>
   </div>

@@ -21,10 +21,12 @@ import {
   useLoad,
 } from '../../frame';
 import CommandHint from '../../frame/components/CommandHint.vue';
+import { ElMessage } from '../../frame/widgets';
 import HowToCall from '../../shared/calls/HowToCall.vue';
 import NoForwarder from '../../shared/downloads/NoForwarder.vue';
 import ReachState from '../../shared/downloads/ReachState.vue';
 import { reachesSellers } from '../../shared/downloads/seller';
+import { findOrder } from '../../shared/listings/holding';
 import { myId, type Money, type Order } from '../../shared/records/records';
 import { contentOnSale, loadPurchase, placeOrder } from './purchase';
 
@@ -53,33 +55,47 @@ const isOrderFirst = computed(
 const { busy, failure, attempt } = useAttempt();
 const serviceFailed = ref(false);
 
+function openPlaced(id?: string) {
+  if (!id) return;
+  ElMessage.info(
+    t(
+      '贵方刚刚已下单，现为您打开该订单，未重复付款。',
+      'Your organisation has just ordered this. Here is that order, and nothing was paid twice.',
+    ),
+  );
+  go('order', id);
+}
+
 async function buy(withDownload: boolean) {
   serviceFailed.value = false;
   // Another tab, or an attempt whose answer was lost, may have ordered since this page was loaded.
   const now = await loadPurchase(listing, myId());
   const placed = now.renewal ? now.renewal.order : now.order;
-  if (placed) return go('order', placed);
+  if (placed) return openPlaced(placed);
   const isAsShown = now.renewal?.reference === purchase.value?.renewal?.reference;
   if (!isAsShown || (now.isAlreadyBought && !now.renewal)) return found.reload();
   // The product page need not wait for the cryptography.
-  const [{ probe }, { fetchFile }] = await Promise.all([
+  const [{ probe }, { fetchFile }, { deliverWithoutFile }] = await Promise.all([
     import('../../shared/downloads/transfer'),
     import('../../shared/downloads/arrival'),
+    import('../../shared/downloads/renewed-file'),
   ]);
   if (withDownload)
     await probe(now.listing.seller, now.listing.terms.asset, await contentOnSale(now)).catch((error) => {
       serviceFailed.value = true;
       throw error;
     });
-  const id = (await transact([placeOrder(now, purpose.value, withDownload)]))?.results[0].subject;
+  // A colleague may order while this dialogue is open. Both orders have one reference, so the ledger refuses the later.
+  const onRefused = () => void findOrder(myId(), (now.renewal ?? now).reference).then(openPlaced, () => undefined);
+  const id = (await transact([placeOrder(now, purpose.value, withDownload)], { onRefused }))?.results[0].subject;
   if (!id) return;
-  if (withDownload) void fetchFile(id);
+  if (withDownload && !(now.renewal && (await deliverWithoutFile(id)))) void fetchFile(id);
   go('order', id);
 }
 
 /** The page of deposits takes an amount in yuan only. */
 const depositLink = (lacking: Money) =>
-  link('money', '', { amount: lacking.currency === 'CNY' ? money(lacking).replace(/[^\d.]/g, '') : '' });
+  link('finance', '', { amount: lacking.currency === 'CNY' ? money(lacking).replace(/[^\d.]/g, '') : '' });
 
 function firstText(): string {
   if (plan?.trial) return t('开始试用', 'Start the trial');
@@ -181,7 +197,7 @@ function withoutService(): string {
       </template>
       <p v-else-if="purchase.isAlreadyBought">
         {{ t('贵方已持有此数据的使用权。', 'You already hold a licence for this data.') }}
-        <a :href="link('desk', 'licences')">{{ t('查看授权', 'See your licences') }}</a>
+        <a :href="link('purchases', 'licences')">{{ t('查看授权', 'See your licences') }}</a>
       </p>
       <template v-if="!purchase || purchase.listing.seller === me.id || (isBought && !mayRenew)" />
       <p v-else-if="purchase.about.trial_used" class="muted">

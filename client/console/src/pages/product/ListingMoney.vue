@@ -1,31 +1,22 @@
 <!-- Who gets what of each sale, and the listing's orders that the reader may see. -->
 <script setup lang="ts">
-import type { api } from '@sanquan/client';
 import { computed } from 'vue';
-import { count, dateTime, hasRules4, link, LoadState, money, PartyName, percent, t, useLoad, word } from '../../frame';
-import { isClosed, type Listing, loadList, RECORDS_MAX } from '../../shared/records/records';
+import { count, dateTime, link, LoadState, money, PartyName, percent, t, useLoad, word } from '../../frame';
+import { accountOf, total } from '../../shared/orders/account';
+import OrderBadge from '../../shared/orders/OrderBadge.vue';
+import { loadOrders } from '../../shared/orders/view';
+import { type Listing, RECORDS_MAX } from '../../shared/records/records';
 
 const ORDERS_SHOWN = 8;
 const { listing } = defineProps<{ listing: Listing }>();
 const asset = listing.terms.asset;
-const loaded = useLoad(() =>
-  loadList('/v1/market/orders', (page: api.OrderPage) => page.orders, {
-    asset,
-    ...(hasRules4() && { details: 'true' }),
-  }),
-);
-const orders = computed(() =>
-  (loaded.data ?? [])
-    .filter((order) => order.listing === listing.id)
-    .sort((a, b) => Number(b.placed_ms) - Number(a.placed_ms)),
-);
-const sum = (parts: ({ amount?: string } | undefined)[]) =>
-  money(
-    parts.reduce((total, part) => total + BigInt(part?.amount || 0), 0n),
-    listing.terms.price?.currency,
-  );
-const held = computed(() => sum(orders.value.map((order) => (isClosed(order) ? order.deposit?.rest : order.price))));
-const paid = computed(() => orders.value.flatMap((order) => (order.deposit ?? order).paid));
+const loaded = useLoad(() => loadOrders(asset));
+const orders = computed(() => (loaded.data ?? []).filter(({ order }) => order.listing === listing.id));
+// A free licence has no currency, but the fee of its first download does.
+const currency = computed(() => (listing.terms.price ?? orders.value.at(0)?.order.price)?.currency);
+const sum = (parts: { amount?: string }[]) => money(total(parts), currency.value);
+const sumOf = (part: 'held' | 'paid_out' | 'returned') => sum(orders.value.map((view) => accountOf(view)[part]));
+const paid = computed(() => orders.value.flatMap(({ order, deposit }) => (deposit ?? order).paid));
 const paidTo = (share: Listing['terms']['split'][number]) =>
   sum(paid.value.filter(({ part, organisation }) => part === share.part && organisation === share.organisation));
 </script>
@@ -39,10 +30,13 @@ const paidTo = (share: Listing['terms']['split'][number]) =>
           <span>{{ t('订单', 'Orders') }}</span> <strong>{{ count(orders.length) }}</strong>
         </div>
         <div class="stat">
-          <span>{{ t('托管中', 'Held for open orders') }}</span> <strong>{{ held }}</strong>
+          <span>{{ t('托管中', 'In escrow') }}</span> <strong>{{ sumOf('held') }}</strong>
         </div>
         <div class="stat">
-          <span>{{ t('已结算', 'Paid out') }}</span> <strong>{{ sum(paid) }}</strong>
+          <span>{{ t('已支付', 'Paid out') }}</span> <strong>{{ sumOf('paid_out') }}</strong>
+        </div>
+        <div class="stat">
+          <span>{{ t('已退款', 'Refunded') }}</span> <strong>{{ sumOf('returned') }}</strong>
         </div>
       </div>
       <p v-else-if="!orders.length" class="muted">{{ t('暂无订单。', 'There are no orders yet.') }}</p>
@@ -60,7 +54,7 @@ const paidTo = (share: Listing['terms']['split'][number]) =>
             <tr>
               <th>{{ t('收款方', 'Who is paid') }}</th>
               <th class="num">{{ t('比例', 'Share') }}</th>
-              <th v-if="listing.terms.price" class="num">{{ t('已收', 'So far') }}</th>
+              <th v-if="listing.terms.price" class="num">{{ t('已收（未扣退款）', 'Before refunds') }}</th>
             </tr>
           </thead>
           <tbody>
@@ -84,13 +78,13 @@ const paidTo = (share: Listing['terms']['split'][number]) =>
             </tr>
           </thead>
           <tbody>
-            <tr v-for="order in orders.slice(0, ORDERS_SHOWN)" :key="order.id">
+            <tr v-for="view in orders.slice(0, ORDERS_SHOWN)" :key="view.order.id">
               <td>
-                <a :href="link('order', order.id)">{{ dateTime(order.placed_ms) }}</a>
+                <a :href="link('order', view.order.id)">{{ dateTime(view.order.placed_ms) }}</a>
               </td>
-              <td><PartyName :id="order.buyer" /></td>
+              <td><PartyName :id="view.order.buyer" /></td>
               <td>
-                <span class="badge" :class="{ good: order.status === 'SETTLED' }">{{ word(order.status) }}</span>
+                <OrderBadge :view="view" />
               </td>
             </tr>
           </tbody>

@@ -6,6 +6,7 @@ import { date, findRow, getAll, LoadState, me, PartyName, Problem, t, text, useL
 const FORM = 'quality-report';
 const { asset } = defineProps<{ asset: string }>();
 const report = useLoad(async () => {
+  if (!me.value) return null;
   const query = { subject: `asset/${asset}`, form: FORM, status: 'IN_FORCE' };
   // Rules version 1 has no forms.
   const found = await getAll('/v1/statements', (page: api.StatementPage) => page.statements, query).catch((error) =>
@@ -18,7 +19,7 @@ const titleOf = (name: string) =>
 </script>
 
 <template>
-  <section class="card">
+  <section v-if="report.data || report.error" class="card">
     <h2>{{ t('质量评价', 'Quality report') }}</h2>
     <LoadState :of="report">
       <template v-if="report.data">
@@ -32,13 +33,6 @@ const titleOf = (name: string) =>
           <PartyName :id="report.data.signer" /> · {{ date(report.data.made_ms) }}
         </p>
       </template>
-      <p v-else class="muted">
-        {{
-          me
-            ? t('该数据暂无有效的独立质量评价。', 'This data has no current report by an independent assessor.')
-            : t('登录后可查看是否有独立机构的质量评价。', 'Sign in to see whether an assessor has scored this data.')
-        }}
-      </p>
     </LoadState>
   </section>
 </template>

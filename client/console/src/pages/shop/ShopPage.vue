@@ -1,26 +1,31 @@
 <!-- The first page: what this market is, and what is on offer. One request fills it. -->
 <script setup lang="ts">
-import { computed, ref, watchEffect } from 'vue';
-import { assetTitle, count, go, link, me, route, sectorName, t } from '../../frame';
+import { computed, ref, watch } from 'vue';
+import { assetTitle, count, go, link, me, parseMoney, route, sectorName, siteName, t } from '../../frame';
 import { useOffers, type ShopAnswer } from '../../shared/listings/offers';
 import { productsOf } from '../../shared/listings/products';
 import PagedList from '../../shared/lists/PagedList.vue';
 import { usePages } from '../../shared/lists/paging';
 import OfferCard from './OfferCard.vue';
+import ShopFilters from './ShopFilters.vue';
 
 const CARDS = 24;
-const filter = computed(() => ({ q: route.query.q, sector: route.query.sector, asset: route.query.asset }));
+const filter = computed(() => {
+  const { q, sector, asset, frequency, min = '', max = '' } = route.query;
+  return { q, sector, asset, frequency, min_price: parseMoney(min)?.amount, max_price: parseMoney(max)?.amount };
+});
+const isByPrice = computed(() => ['cheapest', 'dearest'].includes(route.query.order));
+const order = computed(() => {
+  if (isByPrice.value) return route.query.order;
+  return route.query.q && route.query.order !== 'newest' ? 'relevance' : undefined;
+});
+const question = () => ({ ...filter.value, order: order.value });
 const isFiltered = computed(() => Object.values(filter.value).some(Boolean));
-const offers = usePages(
-  '/v1/shop',
-  () => ({ ...filter.value, order: filter.value.q ? 'relevance' : undefined }),
-  (answer: ShopAnswer) => answer.offers,
-  CARDS,
-);
+const offers = usePages('/v1/shop', question, (answer: ShopAnswer) => answer.offers, CARDS);
 // In a shop of several pages, a product's other plans may stand on any of them.
 const isPaged = computed(() => offers.cursors.length > 0 || Boolean(offers.load.data?.next));
-const offersOf = useOffers(() => (isPaged.value ? offers.items.map(({ asset }) => asset) : []));
-const products = computed(() => productsOf(offers.items, offersOf));
+const offersOf = useOffers(() => (isPaged.value ? offers.items.map(({ asset }) => asset) : []), question);
+const products = computed(() => productsOf(offers.items, offersOf, isByPrice.value));
 const answer = computed(() => offers.load.data?.answer);
 const sectors = computed(() => [...new Set([...(answer.value?.sectors ?? []), filter.value.sector])].filter(Boolean));
 const found = computed(() => {
@@ -29,21 +34,25 @@ const found = computed(() => {
 });
 const empty = computed(() =>
   isFiltered.value
-    ? t('没有符合条件的挂牌，请更换关键词或行业。', 'No offer matches. Try other words or another sector.')
+    ? t('没有符合条件的挂牌，请更换关键词或放宽筛选条件。', 'No offer matches. Try other words or fewer filters.')
     : t('暂无在售的数据。', 'Nothing is on offer yet.'),
 );
 const words = ref('');
-watchEffect(() => (words.value = filter.value.q ?? ''));
+watch(
+  () => route.query.q,
+  (q = '') => (words.value = q),
+  { immediate: true },
+);
 </script>
 
 <template>
   <section class="card welcome">
-    <h1>{{ t('找到数据，放心使用', 'Find data that you can rely on') }}</h1>
+    <h1 translate="no">{{ siteName() }}</h1>
     <p class="lead">
       {{
         t(
-          '三权是数据交易市场：企业和公共机构在此买卖数据使用许可，权属、授权和每笔付款都记入多方共管的账本。',
-          'Sanquan is a market where companies and public bodies license data, and a shared ledger records every owner, licence and payment.',
+          '找到数据，放心使用。企业和公共机构在此买卖数据使用许可，权属、授权和每笔付款都记入多方共管的账本。',
+          'Find data that you can rely on. Companies and public bodies license it here, and a shared ledger records every owner, licence and payment.',
         )
       }}
     </p>
@@ -51,7 +60,7 @@ watchEffect(() => (words.value = filter.value.q ?? ''));
       class="row"
       role="search"
       :aria-label="t('在售数据', 'Offers')"
-      @submit.prevent="go('shop', '', { q: words })"
+      @submit.prevent="go('shop', '', { ...route.query, q: words, sector: '', asset: '' })"
     >
       <input
         v-model.trim="words"
@@ -68,7 +77,7 @@ watchEffect(() => (words.value = filter.value.q ?? ''));
     <a
       v-for="sector in [undefined, ...sectors]"
       :key="sector ?? ''"
-      :href="link('shop', '', { ...filter, sector })"
+      :href="link('shop', '', { ...route.query, sector })"
       :aria-current="sector === filter.sector ? 'true' : undefined"
       >{{ sector ? sectorName(sector) : t('全部行业', 'All sectors') }}</a
     >
@@ -81,16 +90,21 @@ watchEffect(() => (words.value = filter.value.q ?? ''));
       <bdi v-if="filter.asset" translate="no">{{ assetTitle(filter.asset) }}</bdi>
       <a v-if="isFiltered" :href="link('shop')">{{ t('查看全部', 'Show all') }}</a>
     </div>
-    <span v-if="!me" class="muted">
-      {{ t('此处仅显示公开挂牌，登录后可查看全部。', 'These are the public offers. Sign in to see all.') }}
-      <a :href="link('join')">{{ t('了解如何加入', 'How to take part') }}</a>
-    </span>
+    <ShopFilters
+      v-if="isFiltered || answer?.total"
+      :frequencies="answer?.frequencies ?? []"
+      :order="order ?? 'newest'"
+    />
   </div>
   <PagedList :of="offers" :empty="empty">
     <ul class="cards">
       <OfferCard v-for="plans in products" :key="plans[0].id" :plans="plans" />
     </ul>
   </PagedList>
+  <p v-if="!me" class="muted">
+    {{ t('此处仅显示公开挂牌，登录后可查看全部。', 'These are the public offers. Sign in to see all.') }}
+    <a :href="link('join')">{{ t('了解如何加入', 'How to take part') }}</a>
+  </p>
 </template>
 
 <style scoped>

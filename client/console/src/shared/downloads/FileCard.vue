@@ -10,7 +10,13 @@ import { sweep } from './spool';
 import { recall } from '../orders/notes';
 
 /** `id` is an order, or the code of an asset that the reader has bought outright. With a `source`, it is any name. */
-const { id } = defineProps<{ id: string; hasService: boolean; mayComplain?: boolean; source?: NamedSource }>();
+const { id } = defineProps<{
+  id: string;
+  hasService: boolean;
+  mayComplain?: boolean;
+  isOptional?: boolean;
+  source?: NamedSource;
+}>();
 const arrival = computed(() => arrivals.get(id));
 const wasSaved = computed(() => arrival.value?.state === 'saved' || Boolean(recall('checked', id)));
 
@@ -88,6 +94,14 @@ void sweep();
         {{ t('重试不会重复扣款。', 'Trying again never charges you twice.') }}
       </NoticeBar>
       <p v-else-if="arrival">{{ t('下载已暂停。', 'The download is paused.') }}</p>
+      <p v-else-if="isOptional" class="muted">
+        {{
+          t(
+            '现有许可已包含此文件，续订无须再次下载。',
+            'Your running licence includes this file, so the renewal needs no download.',
+          )
+        }}
+      </p>
       <p v-else class="muted">
         {{
           wasSaved
@@ -96,12 +110,17 @@ void sweep();
                 'This browser has downloaded the file and checked its fingerprint.',
               )
             : t(
-                '文件来自卖方或其托管方，与登记的指纹核对无误后才会保存。',
+                '文件来自卖方或其代存方，与登记的指纹核对无误后才会保存。',
                 'The file comes from the seller or its host, and is saved only if it matches the registered fingerprint.',
               )
         }}
       </p>
-      <button class="button" :class="{ primary: !wasSaved }" data-test="download" @click="fetchFile(id, source)">
+      <button
+        class="button"
+        :class="{ primary: !wasSaved && !isOptional }"
+        data-test="download"
+        @click="fetchFile(id, source)"
+      >
         {{ buttonText() }}
       </button>
     </template>

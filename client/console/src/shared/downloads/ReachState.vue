@@ -28,7 +28,7 @@ const headline = () =>
         )
       }}
     </div>
-    <div v-if="reach.host">{{ t('托管方：', 'Host: ') }}<PartyName :id="reach.host" /></div>
+    <div v-if="reach.host">{{ t('代存方：', 'Host: ') }}<PartyName :id="reach.host" /></div>
     <div v-else-if="reach.address" class="code">{{ reach.address }}</div>
   </NoticeBar>
 </template>

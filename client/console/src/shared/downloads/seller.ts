@@ -1,6 +1,6 @@
 // A seller's delivery service. A browser cannot pin its TLS key, so the portal or `sanquan console` does that and forwards the request.
 import { computed } from 'vue';
-import { explain, language, Problem } from '../../frame';
+import { explain, language, Problem, t } from '../../frame';
 import { forwarded } from '../../frame/pulse';
 
 /** False when a node serves this page, because a node forwards nothing. */
@@ -36,7 +36,16 @@ export async function askSeller(
   }).catch(() => Promise.reject(signal?.aborted ? signal.reason : sellerProblem('SELLER_UNREACHABLE')));
   if (answer.ok) return answer;
   // SECURITY: the seller chooses the text of a refusal, so only a code that we know is shown.
-  const { code, time_ms } = (await answer.json().catch(() => undefined)) ?? {};
+  const { code, detail, time_ms } = (await answer.json().catch(() => undefined)) ?? {};
+  if (code === 'FORBIDDEN' && String(detail).includes('private_services'))
+    throw new SellerProblem(
+      answer.status,
+      code,
+      t(
+        '门户尚未开通到该文件服务器的连接，请联系门户运营方。',
+        'The portal is not set up to reach this file server. Tell the portal’s operator.',
+      ),
+    );
   const isKnown = typeof code === 'string' && explain(code) !== code;
   throw Object.assign(sellerProblem(isKnown ? code : 'SELLER_ANSWER_INVALID', answer.status), {
     timeMs: Number(time_ms) || undefined,

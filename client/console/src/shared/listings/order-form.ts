@@ -1,6 +1,6 @@
 // An order with the buyer's own deadlines, at the listed price or a negotiated one.
 import { type api, orderPrice } from '@sanquan/client';
-import { assetTitle, duration, get, money, t } from '../../frame';
+import { assetTitle, duration, get, link, money, t } from '../../frame';
 import { DAY_MS, daysField, daysMs, inDays, type Field, type Form } from '../forms/form';
 import { myId, type Listing, type Negotiation } from '../records/records';
 import { loadHolding, type Holding } from './holding';
@@ -49,7 +49,7 @@ export async function orderForm({ id, terms, acceptance_ms_max }: Listing, negot
         Number(acceptance_ms_max ?? 30 * DAY_MS) / DAY_MS,
       ),
     ],
-    tab: 'orders',
+    next: link('purchases', 'orders'),
     operations({ purpose, reference, delivery, acceptance }) {
       const due = inDays(delivery);
       const deadlines = { delivery_deadline_ms: due, acceptance_deadline_ms: String(Number(due) + daysMs(acceptance)) };

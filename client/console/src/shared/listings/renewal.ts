@@ -42,5 +42,5 @@ export const openPlans = (asset: string, label: string) =>
     const own = offers.find(({ id, about }) => id === holding?.listing && !about.plan?.trial);
     const listing = (own ?? inOrder(offers).at(0))?.id ?? holding?.listing;
     if (listing) go('product', listing);
-    else go('asset', asset);
+    else go('product', asset);
   });

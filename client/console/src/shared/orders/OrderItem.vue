@@ -5,20 +5,22 @@ import { assetTitle, dateTime, link, PartyName, t, useLoad } from '../../frame';
 import { holdsDeposit, isDisputed, sellsOwnership, wasDisputed } from '../../frame/refunds';
 import DisputeSummary from '../disputes/DisputeSummary.vue';
 import ActionButtons from '../forms/ActionButtons.vue';
-import { isClosed, type Order } from '../records/records';
+import { isClosed, myId } from '../records/records';
 import { orderActions, priceText } from './actions';
 import HoldNotice from './HoldNotice.vue';
 import OrderBadge from './OrderBadge.vue';
 import { ending, stepsAhead } from './story';
 import { loadOrderView, orderedPrice, type OrderView } from './view';
 
-const { order } = defineProps<{ order: Order }>();
-// The list does not say whether an order is sealed, or for calls. The order of a deposit names no payments.
+const { listed } = defineProps<{ listed: OrderView }>();
+const order = computed(() => listed.order);
+// The list does not say whether an order is sealed or for calls, nor which remedies it has.
 const isPlain = computed(
-  () => !order.complaint && Boolean(order.price) && (order.status === 'REFUNDED' || order.paid.length > 0),
+  () => isClosed(listed.order) && !listed.order.complaint && !listed.deposit && Boolean(listed.order.price),
 );
-const found = useLoad(async () => (isPlain.value ? undefined : await loadOrderView(order.id)));
-const view = computed((): OrderView => ({ ...found.data, order }));
+const id = listed.order.id;
+const found = useLoad(async () => (isPlain.value ? undefined : await loadOrderView(id)));
+const view = computed(() => found.data ?? listed);
 const step = computed(() => stepsAhead(view.value)[0] ?? ending(view.value));
 </script>
 
@@ -30,8 +32,8 @@ const step = computed(() => stepsAhead(view.value)[0] ?? ending(view.value));
       <span v-if="sellsOwnership(view)" class="badge">{{ t('所有权', 'Ownership') }}</span>
     </h2>
     <p class="desk-facts">
-      <span>{{ t('买方', 'Buyer') }} <PartyName :id="order.buyer" /></span>
-      <span>{{ t('卖方', 'Seller') }} <PartyName :id="order.seller" /></span>
+      <span v-if="order.buyer !== myId()">{{ t('买方', 'Buyer') }} <PartyName :id="order.buyer" /></span>
+      <span v-if="order.seller !== myId()">{{ t('卖方', 'Seller') }} <PartyName :id="order.seller" /></span>
       <span>{{ t('下单于', 'Ordered') }} {{ dateTime(order.placed_ms) }}</span>
     </p>
     <DisputeSummary

@@ -1,26 +1,31 @@
-<!-- Orders from escrow to voucher. Open ones come first. -->
+<!-- Orders from escrow to voucher. Those that await a step come first. -->
 <script setup lang="ts">
-import type { api } from '@sanquan/client';
+import { computed } from 'vue';
 import { LoadState, t, useLoad } from '../../frame';
 import ItemList from '../lists/ItemList.vue';
-import { isClosed, loadList } from '../records/records';
+import { myId } from '../records/records';
 import OrderItem from './OrderItem.vue';
+import { awaitsStep, loadOrders } from './view';
 
-const orders = useLoad(async () => {
-  const all = await loadList('/v1/market/orders', (page: api.OrderPage) => page.orders);
-  return all.sort((a, b) => Number(isClosed(a)) - Number(isClosed(b)) || Number(b.placed_ms) - Number(a.placed_ms));
-});
+/** `side` keeps the orders in which the `party`, by default the reader, has that part. */
+const { side, party, asset } = defineProps<{ side?: 'buyer' | 'seller'; party?: string; asset?: string }>();
+const orders = useLoad(() => loadOrders(asset));
+const shown = computed(() =>
+  (orders.data ?? [])
+    .filter(({ order }) => !side || order[side] === (party ?? myId()))
+    .sort((a, b) => Number(awaitsStep(b)) - Number(awaitsStep(a))),
+);
 </script>
 
 <template>
   <LoadState :of="orders">
     <ItemList
-      v-slot="{ item: order }"
-      :items="orders.data ?? []"
+      v-slot="{ item }"
+      :items="shown"
       :loaded="orders.data?.length"
-      :empty="t('暂无订单。可在“数据商城”中选购。', 'You have no orders. Find data in the shop.')"
+      :empty="t('暂无订单。', 'There are no orders yet.')"
     >
-      <OrderItem :key="order.id" :order="order" />
+      <OrderItem :key="item.order.id" :listed="item" />
     </ItemList>
   </LoadState>
 </template>

@@ -3,8 +3,9 @@ import { hasPassed, hasRules4, money, t } from '../../frame';
 import { fingerprint } from '../../frame/fingerprint';
 import { sellsOwnership, WHOLE } from '../../frame/refunds';
 import { isUndecided, stageOf } from '../disputes/dispute';
+import { withEvidence } from '../disputes/evidence';
 import { hasRemedy, remedyActions } from '../disputes/remedies';
-import { action, evidenceField, just, primary, reasonField, withReason } from '../forms/form';
+import { action, just, primary, reasonField, withReason } from '../forms/form';
 import type { Action, Field, Form } from '../forms/form';
 import { myId, type Money, type Order } from '../records/records';
 import { saveTradeVoucher } from '../vouchers/trade-voucher';
@@ -69,41 +70,51 @@ function receivedField(view: OrderView): Field {
   return { name: 'received', kind: 'file', label: t('收到的文件', 'The file that you received'), check, warn };
 }
 
-/** With `pays`, the same signature settles the order. A file that this browser has checked need not be chosen again. */
-export const accept = (order: string, { pays = false } = {}) =>
-  primary(pays ? t('验收并付款', 'Accept and pay') : t('验收', 'Accept'), async () => {
+/** The same signature settles the order, unless its price is held. A file that this browser has checked need not be chosen again. */
+export const accept = (order: string, label = t('验收并付款', 'Accept and pay')) =>
+  primary(label, async () => {
     const view = await loadOrderView(order);
     const operations: Form['operations'] = ({ received = view.order.delivered }) => [
       { accept_delivery: { order, received } },
-      ...(pays ? [{ settle_order: { order } }] : []),
+      ...(view.hold ? [] : [{ settle_order: { order } }]),
     ];
     const note = t('验收后不能再投诉。', 'Once you accept, you can no longer complain.');
     const differences = recall('differs', order);
     if (differences) return { note: differences + t('', ' ') + note, fields: [], operations };
-    if (view.calls || recall('checked', order) === view.order.delivered) return { operations };
+    if (view.calls || view.onlyExtends || recall('checked', order) === view.order.delivered) return { operations };
     return { note, fields: [receivedField(view)], operations };
   });
 
 /** The ledger demands evidence. Without a file, the fingerprint of what arrived serves, or that of the reason. */
 export const complain = (order: string, arrived?: string) =>
-  action(t('投诉', 'Complain'), () => ({
-    note: t(
-      '卖方、交易中心和评审组都会看到理由。处理期间，款项继续托管。',
-      'The seller, the exchange and any panel will read your reason. The money stays in escrow until they decide.',
-    ),
-    fields: [
+  action(t('投诉', 'Complain'), () =>
+    withEvidence(
+      order,
       {
-        ...reasonField(),
-        initial:
-          recall('differs', order) &&
-          t('文件与已签署的检查结果或样例不符。', 'The file differs from its signed inspection or its sample.'),
+        note: t(
+          '卖方、交易中心和评审组都会看到理由。处理期间，款项继续托管。',
+          'The seller, the exchange and any panel will read your reason. The money stays in escrow until they decide.',
+        ),
+        fields: [
+          {
+            ...reasonField(),
+            initial:
+              recall('differs', order) &&
+              t('文件与已签署的检查结果或样例不符。', 'The file differs from its signed inspection or its sample.'),
+          },
+        ],
+        operations: ({ reason, evidence }) => [
+          { complain: { order, reason, evidence: evidence || arrived || fingerprint(reason) } },
+        ],
       },
-      { ...evidenceField(), optional: true },
-    ],
-    operations: ({ reason, evidence }) => [
-      { complain: { order, reason, evidence: evidence || arrived || fingerprint(reason) } },
-    ],
-  }));
+      { withData: true },
+    ),
+  );
+
+export function acceptanceOf({ order, hold, onlyExtends }: OrderView): Action {
+  if (hold) return accept(order.id, t('验收', 'Accept'));
+  return accept(order.id, onlyExtends ? t('确认续订', 'Confirm the renewal') : undefined);
+}
 
 export const settle = (order: string) => primary(t('结算', 'Settle'), () => just({ settle_order: { order } }));
 export const cancel = (order: string) =>
@@ -114,7 +125,7 @@ const issueVoucher = (order: string) =>
 const saveVoucher = ({ id }: Order) => action(t('下载凭证', 'Download the voucher'), () => saveTradeVoucher(id));
 
 const recordApplication = (order: Order) =>
-  action(t('登记应用成果', 'Record an application'), () => ({
+  action(t('记录使用成效', 'Record how you used it'), () => ({
     fields: [
       { name: 'title', label: t('成果名称', 'What you built') },
       {
@@ -169,7 +180,7 @@ function stepActions(view: OrderView, verdicts: Action[]): Action[] {
         saveVoucher(order),
         ...refundActions(view),
         ...(mayIssue && !order.voucher ? [issueVoucher(id)] : []),
-        ...(isBuyer ? [recordApplication(order)] : []),
+        ...(isBuyer && view.deposit?.status !== 'DEPOSIT_RETURNED' ? [recordApplication(order)] : []),
       ];
     }
     default:
@@ -178,7 +189,7 @@ function stepActions(view: OrderView, verdicts: Action[]): Action[] {
 }
 
 /** `verdicts` are the buyer's answers to a delivery. */
-export const orderActions = (view: OrderView, verdicts = [accept(view.order.id), complain(view.order.id)]) => [
+export const orderActions = (view: OrderView, verdicts = [acceptanceOf(view), complain(view.order.id)]) => [
   ...remedyActions(view),
   ...stepActions(view, verdicts),
 ];

@@ -17,7 +17,7 @@ export function depositSteps(deposit: api.Deposit): Beat[] {
     ? t('未获交付部分的价款退回买方。', 'What was paid for editions that never came goes back to the buyer.')
     : t('始终未结算任何调用的，预付款退回买方。', 'If no call is ever claimed, the deposit goes back to the buyer.');
   const payout = {
-    title: t('结算预付款', 'Settlement of the deposit'),
+    title: t('结清余款', 'Payment of the rest'),
     detail:
       refund_basis_points || Number(returning?.amount)
         ? unserved

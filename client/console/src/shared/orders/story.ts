@@ -86,6 +86,12 @@ const acceptance = (view: OrderView): Beat => ({
     : t('验收后不能再投诉，逾期视为验收。', 'Accepting ends the right to complain. Silence counts as acceptance.'),
 });
 
+const confirmation = (view: OrderView): Beat => ({
+  ...acceptance(view),
+  title: t('确认续订', 'Confirmation of the renewal'),
+  detail: t('确认后，新的期限接在现有许可之后。', 'Confirming adds the new term to the running licence.'),
+});
+
 /** The steps that are left, the present one first. */
 export function stepsAhead(view: OrderView): Beat[] {
   if (isDisputed(view)) return nextBeats(view);
@@ -96,7 +102,8 @@ export function stepsAhead(view: OrderView): Beat[] {
       if (view.calls) return [awaitedDelivery(view)];
       return [...(view.sealed ? awaitedKey(view) : [awaitedDelivery(view)]), acceptance(view), settlement(view)];
     case 'DELIVERED':
-      return hasPassed(complaintDeadline(view)) ? [settlement(view)] : [acceptance(view), settlement(view)];
+      if (hasPassed(complaintDeadline(view))) return [settlement(view)];
+      return view.onlyExtends ? [confirmation(view)] : [acceptance(view), settlement(view)];
     case 'DELIVERY_ACCEPTED':
       return [settlement(view)];
     default:
@@ -118,11 +125,13 @@ function closing(view: OrderView, times: Times = {}): Beat | undefined {
   const got = sellsOwnership(view)
     ? t('买方已取得所有权。', 'The buyer became the owner.')
     : t('买方已取得使用权。', 'The buyer received its licence.');
-  return { title: t('已结算', 'Settled'), ms: order.settled_ms, detail: returned + paid + kept + got };
+  const outcome = view.deposit ? t('许可生效', 'Licence granted') : t('已结算', 'Settled');
+  return { title: outcome, ms: order.settled_ms, detail: returned + paid + kept + got };
 }
 
 /** The last step of an order that has ended. */
-export const ending = (view: OrderView) => (view.deposit && depositEnding(view.deposit)) ?? closing(view);
+export const ending = (view: OrderView) =>
+  (view.deposit && depositEnding(view.deposit)) ?? refundBeat(view) ?? closing(view);
 
 function complaintBeats(view: OrderView, times: Times): Beat[] {
   const ms = view.dispute?.complaint?.time_ms ?? times.complaint;

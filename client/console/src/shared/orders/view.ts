@@ -1,17 +1,33 @@
 // What the node tells about one order, and what follows from it for the money.
 import type { api, decoded } from '@sanquan/client';
-import { get } from '../../frame';
-import { outcomeOf, refundOf, WHOLE, type Case, type Outcome } from '../../frame/refunds';
+import { get, hasRules4 } from '../../frame';
+import { isDisputed, outcomeOf, refundOf, WHOLE, type Case, type Outcome } from '../../frame/refunds';
 import { loadCase } from '../disputes/dispute';
-import type { Order, PaymentTerms } from '../records/records';
+import { isClosed, loadList, myId, type Order, type PaymentTerms } from '../records/records';
+import { accountOf } from './account';
 
-export type OrderView = Case & PaymentTerms & { calls?: decoded.CallOffer; plan?: decoded.Plan };
+export type OrderView = Case &
+  PaymentTerms & {
+    calls?: decoded.CallOffer;
+    plan?: decoded.Plan;
+    /** The reader's open renewal delivers a file that its running licence gives it anyway. */
+    onlyExtends?: boolean;
+  };
 
 /** When each step was taken, by the journal's kind of row. */
 export type Times = Partial<Record<string, string>>;
 
 /** A listing's calls and plan never change, and an order's page reads the order at every block. */
 const knownTerms = new Map<string, Pick<OrderView, 'calls' | 'plan'>>();
+
+/** A licence that counts or prices its downloads is refused here, so its renewal still brings the file. */
+async function onlyExtends({ order, holding, sealed, ordered_content }: Case): Promise<boolean> {
+  const isOpen = order.status === 'FUNDED' || (order.status === 'DELIVERED' && order.delivered === ordered_content);
+  if (!isOpen || !holding?.renews || sealed || order.buyer !== myId()) return false;
+  const grant = (await loadCase(holding.renews)).order.usage_grant;
+  const access = await get<api.AccessAnswer>('/v1/access', { grant, edition: holding.edition || undefined });
+  return access.code === 'OK' && access.fingerprint === ordered_content;
+}
 
 export async function loadOrderView(id: string): Promise<OrderView> {
   const found = await loadCase(id);
@@ -22,8 +38,25 @@ export async function loadOrderView(id: string): Promise<OrderView> {
       (offer) => knownTerms.set(listing, { calls: offer.listing.calls, plan: offer.about?.plan }),
       () => undefined,
     );
-  return { ...found, ...knownTerms.get(listing) };
+  return { ...found, ...knownTerms.get(listing), onlyExtends: await onlyExtends(found).catch(() => false) };
 }
+
+/** The orders that the reader may see, newest first. They have their accounts, but neither deadlines nor remedies. */
+export async function loadOrders(asset = ''): Promise<OrderView[]> {
+  const query = { asset, details: hasRules4() ? 'true' : '' };
+  return (await loadList('/v1/market/orders', (page: api.OrderPage) => page.orders, query))
+    .sort((a, b) => Number(b.placed_ms) - Number(a.placed_ms))
+    .map(({ account, deposit, holding, refund, refundable, ...order }) => ({
+      order,
+      account,
+      deposit,
+      holding,
+      refund,
+      refundable,
+    }));
+}
+
+export const awaitsStep = (view: OrderView) => !isClosed(view.order) || isDisputed(view) || Boolean(view.deposit?.ripe);
 
 /** After it, the buyer of a funded order can take its money back. */
 export const deliveryDeadline = ({ order, sealed }: OrderView) =>
@@ -34,8 +67,8 @@ export const complaintDeadline = (view: OrderView) => view.complaint_deadline_ms
 export const deliveredAnother = ({ order, ordered_content }: OrderView) =>
   Boolean(order.delivered && ordered_content && order.delivered !== ordered_content);
 
-/** After a partial refund, the order itself holds only what was paid. */
-export const orderedPrice = ({ order, dispute, deposit }: OrderView) => deposit?.price ?? dispute?.price ?? order.price;
+/** Nothing for a free order. After a partial refund, the order itself holds only what was paid. */
+export const orderedPrice = (view: OrderView) => view.order.price && accountOf(view).price;
 
 /** The refund and the rest, once it is settled or ruled that some money goes back. */
 export function division(view: OrderView): Outcome | undefined {

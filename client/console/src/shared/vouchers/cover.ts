@@ -64,12 +64,13 @@ export function coverPage({ title, body, vouchers, isDemo }: Cover): string {
   ].join('\n');
 }
 
-/** Throws unless the voucher verifies on the chain with this id. */
-export function coverSheet(voucher: Uint8Array, chain: string): string {
+/** Throws unless the voucher verifies on the chain with this id. `news` is what happened after the trade. */
+export function coverSheet(voucher: Uint8Array, chain: string, news?: string): string {
   const proof = verifyTrade(voucher, chain);
   const title = t('数据交易凭证', 'Voucher of a data trade');
   const body = [
     element('h2', tradeSentence(provenRecords([{ name: '', proofs: [proof] }]), proof.trade)),
+    news ? element('h2', news) : '',
     '<dl>',
     ...tradeRows(proof.trade).map(row),
     row({ label: t('网络', 'Network'), name: proof.network }),

@@ -125,7 +125,9 @@ export const escrowWordings = {
     // A supervisor may settle an order whose listing it cannot read.
     const kind = await depositKind(found, read).catch(unless([403], () => undefined));
     if (kind === 'subscription') {
-      const does = t(`以 ${money(paid)} 开通${title}的订阅`, `begin the subscription to ${title} for ${money(paid)}`);
+      const does = found.holding?.renews
+        ? t(`以 ${money(paid)} 续订${title}`, `renew the subscription to ${title} for ${money(paid)}`)
+        : t(`以 ${money(paid)} 开通${title}的订阅`, `begin the subscription to ${title} for ${money(paid)}`);
       return { does: does + back, notes: [subscriptionNote()], money: paid };
     }
     if (kind === 'calls') {

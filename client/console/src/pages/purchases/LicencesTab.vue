@@ -39,15 +39,16 @@ const groups = computed(() => {
   return [
     { title: t('我持有的', 'Held by me'), grants: grants.filter(isHeld) },
     { title: t('授予他人的', 'Given to others'), grants: grants.filter((grant) => !isHeld(grant)) },
-  ];
+  ].filter((group) => group.grants.length);
 });
 </script>
 
 <template>
   <LoadState :of="licences">
+    <p v-if="!groups.length" class="card desk-empty">{{ t('暂无授权。', 'There are no licences yet.') }}</p>
     <section v-for="group in groups" :key="group.title" :aria-label="group.title">
       <h2 class="desk-heading">{{ group.title }}</h2>
-      <ItemList v-slot="{ item }" :items="group.grants" :empty="t('暂无。', 'There are none.')">
+      <ItemList v-slot="{ item }" :items="group.grants" empty="">
         <div>
           <h2>
             <AssetName :code="item.grant.asset" />
@@ -73,8 +74,8 @@ const groups = computed(() => {
         <ActionButtons :actions="mayRevoke(item) ? [revoke(item)] : []">
           <a
             v-if="item.state === 'OK' && item.grant.actions.includes('LIST')"
-            :href="link('register', item.grant.asset)"
-            >{{ t('挂牌进度', 'Steps to a listing') }}</a
+            :href="link('product', item.grant.asset, { tab: 'sale' })"
+            >{{ t('前往出售', 'Sell it') }}</a
           >
           <a :href="link('record', `grant/${item.id}`)">{{ t('详情', 'Details') }}</a>
         </ActionButtons>

@@ -1,11 +1,13 @@
-<!-- What the organisation has bought, one entry for each asset, with the way to its editions and to a renewal. -->
+<!-- What the organisation has bought, one entry for each asset, below its orders that still await a step. -->
 <script setup lang="ts">
 import type { api, wire } from '@sanquan/client';
-import { AssetName, count, date, link, LoadState, planName, t, useLoad } from '../../frame';
+import { assetTitle, count, date, link, LoadState, planName, t, useLoad } from '../../frame';
 import ActionButtons from '../../shared/forms/ActionButtons.vue';
 import { openPlans } from '../../shared/listings/renewal';
 import ItemList from '../../shared/lists/ItemList.vue';
-import { loadList } from '../../shared/records/records';
+import OrderItem from '../../shared/orders/OrderItem.vue';
+import { awaitsStep, loadOrders } from '../../shared/orders/view';
+import { loadList, myId } from '../../shared/records/records';
 
 // What ends next comes first, and what has ended comes last.
 const holdings = useLoad(async () =>
@@ -13,6 +15,14 @@ const holdings = useLoad(async () =>
     (a, b) => Number(b.running) - Number(a.running) || (Number(a.until_ms) - Number(b.until_ms)) * (a.running ? 1 : -1),
   ),
 );
+const open = useLoad(async () =>
+  (await loadOrders()).filter((view) => view.order.buyer === myId() && awaitsStep(view)),
+);
+/** A licence that was granted directly has no order. */
+function pageOf({ asset, renews, licences }: api.Holding): string {
+  const order = renews || licences.findLast((licence) => licence.order)?.order;
+  return order ? link('order', order) : link('product', asset);
+}
 const planOf = ({ licences, renews }: api.Holding) =>
   licences.find(({ order }) => order === renews)?.plan as wire.Plan | undefined;
 const renewal = ({ asset, renews, running }: api.Holding) =>
@@ -20,16 +30,24 @@ const renewal = ({ asset, renews, running }: api.Holding) =>
 </script>
 
 <template>
+  <LoadState v-if="open.error || open.data?.length" :of="open">
+    <h2 class="desk-heading">{{ t('办理中', 'Under way') }}</h2>
+    <ItemList v-slot="{ item }" :items="open.data ?? []" empty=""
+      ><OrderItem :key="item.order.id" :listed="item"
+    /></ItemList>
+    <h2 v-if="holdings.data?.length" class="desk-heading">{{ t('已取得许可', 'Licensed') }}</h2>
+  </LoadState>
   <LoadState :of="holdings">
     <ItemList
+      v-if="holdings.data?.length || open.data?.length === 0"
       v-slot="{ item }"
       :items="holdings.data ?? []"
       :loaded="holdings.data?.length"
-      :empty="t('贵方尚未购买数据。', 'You have bought no data yet.')"
+      :empty="t('贵方尚未购买数据，可在“商城”中选购。', 'You have bought no data yet. Find some in the shop.')"
     >
       <div>
         <h2>
-          <AssetName :code="item.asset" />
+          <a :href="pageOf(item)" translate="no">{{ assetTitle(item.asset) }}</a>
           <span v-if="item.subscription" class="badge">{{ t('订阅', 'Subscription') }}</span>
           <span v-if="item.running" class="badge good">{{ t('有效', 'Running') }}</span>
           <span v-else class="badge warn">{{ t('已终止', 'Ended') }}</span>
@@ -41,10 +59,9 @@ const renewal = ({ asset, renews, running }: api.Holding) =>
         </p>
       </div>
       <ActionButtons :actions="renewal(item)">
-        <a v-if="item.subscription && item.running" :href="link('product', item.listing)">{{
-          t('下载各版', 'Download editions')
+        <a :href="pageOf(item)">{{
+          item.subscription && item.running ? t('下载各版', 'Download editions') : t('查看', 'Open')
         }}</a>
-        <a v-if="item.renews" :href="link('order', item.renews)">{{ t('最近的订单', 'Latest order') }}</a>
       </ActionButtons>
     </ItemList>
   </LoadState>
