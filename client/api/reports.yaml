@@ -27,6 +27,14 @@ components:
         account: {type: string, description: The digest in force}
         next_account: {type: string, description: While a change waits}
         next_from: {type: integer}
+    PayoutStateRow:
+      x-row: true
+      x-tables: {custody: [payouts]}
+      required: [currency, status]
+      properties:
+        currency: {type: string}
+        member: {type: string}
+        status: {type: string}
     DebtRow:
       x-row: true
       x-tables: {custody: [debts]}

@@ -71,9 +71,12 @@ void advise(const Session& session, const std::string& day, Loss& loss) {
         loss.advice = session.say(
             "Later applications are lost: announce that they must be sent again. Closed ones are "
             "open again, with their papers: tell the offices to close them once more. If the "
-            "portal sends mail, it asks each subscriber to repeat any change.",
+            "portal sends mail, it asks each subscriber to repeat any change. Members must also "
+            "send later evidence and account files again, withdraw again what they withdrew, and "
+            "check the terms of unfinished sales.",
             "此后提交的申请已丢失，请公告申请方重新提交。此后办结或驳回的申请连同材料重新出现，请通"
-            "知受理部门再次处理。已启用邮件的门户会请各订阅人重新办理此后的变更。");
+            "知受理部门再次处理。已启用邮件的门户会请各订阅人重新办理此后的变更。会员还须重新发送此"
+            "后的证明材料和收款账户文件，再次撤回已撤回的材料，并核对出售草稿的条款。");
     } else if (loss.kind == "bank") {
         loss.advice = session.say(
             "Later payers' names and members' account files are missing. Tell the clerks to run "

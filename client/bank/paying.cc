@@ -58,8 +58,10 @@ std::string missing_payee_text(const Clerk& clerk, const wire::PayoutRecord& pay
                      "The folder lacks the payer of line {0}; import its statement again.",
                      "本地目录缺少第 {0} 笔流水的付款方，请重新导入其对账单。", payout.sends_back())
                : clerk.session.say(
-                     "The account file of {0} is missing: sanquan bank accounts FILE --as {1}",
-                     "缺少 {0} 的收款账户文件：sanquan bank accounts 文件 --as {1}",
+                     "The account file of {0} is missing: sanquan bank accounts FILE --as {1}, or "
+                     "--papers PORTAL in place of FILE",
+                     "缺少 {0} 的收款账户文件：sanquan bank accounts 文件 --as {1}，或用 --papers "
+                     "门户网址 代替文件",
                      payout.member(), clerk.bank);
 }
 

@@ -7,6 +7,8 @@
 #include "client/api/answers.h"
 #include "client/lib/download_request.h"
 #include "client/lib/transaction_builder.h"
+#include "client/portal/known_contacts.h"
+#include "client/portal/paper_file.h"
 #include "client/portal/site.h"
 #include "client/support/answer.h"
 #include "client/support/base64.h"
@@ -33,28 +35,19 @@ Result<boost::json::object> posted_object(const std::string& body, std::size_t b
     return std::move(value.get_object());
 }
 
-// SECURITY: a clerk will open this file, so its name ends as its content demands, whatever the applicant called it.
-Result<boost::json::object> describe_business_licence(std::string name, const Bytes& bytes) {
-    struct Kind {
-        const char* start;
-        const char* type;
-        const char* ending;
-    };
+Result<boost::json::object> describe_business_licence(const std::string& name, const Bytes& bytes) {
     if (bytes.size() > kBusinessLicenceBytesMax) {
         return fail(Code::kTooLong, "the business licence is larger than 4 MiB");
     }
-    for (const Kind& kind :
-         {Kind{"%PDF-", "application/pdf", ".pdf"}, Kind{"\x89PNG", "image/png", ".png"},
-          Kind{"\xff\xd8\xff", "image/jpeg", ".jpg"}}) {
-        if (bytes.starts_with(kind.start)) {
-            name.resize(std::min(name.rfind('.'), name.size()));
-            return boost::json::object{{"name", (name.empty() ? "licence" : name) + kind.ending},
-                                       {"type", kind.type},
-                                       {"bytes", bytes.size()},
-                                       {"sha256", hash(HashAlgorithm::kSha256, {bytes}).hex()}};
-        }
+    const PaperFile file = describe_paper_file(name.empty() ? "licence" : name, bytes);
+    if (file.type.empty()) {
+        return fail(Code::kBadApplication,
+                    "attach the business licence as a PDF, PNG or JPEG file");
     }
-    return fail(Code::kBadApplication, "attach the business licence as a PDF, PNG or JPEG file");
+    return boost::json::object{{"name", file.name},
+                               {"type", file.type},
+                               {"bytes", bytes.size()},
+                               {"sha256", hash(HashAlgorithm::kSha256, {bytes}).hex()}};
 }
 
 Result<boost::json::object> make_application_entry(const boost::json::object& sent,
@@ -87,11 +80,13 @@ Result<boost::json::object> make_application_entry(const boost::json::object& se
 }  // namespace
 
 ApplicationRoutes::ApplicationRoutes(const PortalHooks& hooks, const Chain& chain,
-                                     const PortalSettings& settings, PortalMembers& members)
+                                     const PortalSettings& settings, PortalMembers& members,
+                                     const PaperStore& papers)
     : hooks_(hooks),
       chain_(chain),
       settings_(settings),
       members_(members),
+      papers_(papers),
       store_(settings.state / "applications", settings.limits.applications),
       senders_(settings.limits.visitor_applications_per_day / double{kApplicationDaySeconds},
                settings.limits.visitor_applications_per_day) {}
@@ -109,7 +104,8 @@ Status ApplicationRoutes::verify_applicant(const ServerRequest& request,
                       "the request names another key than the application");
 }
 
-Result<boost::json::object> ApplicationRoutes::receive(const ServerRequest& request) {
+Result<boost::json::object> ApplicationRoutes::receive(const ServerRequest& request,
+                                                       NodeForwarder& nodes) {
     SANQUAN_TRY_ASSIGN(const auto sent, posted_object(request.body, kApplicationBodyBytesMax));
     const Bytes licence = from_base64(member_text(sent, "licence.data")).value_or(Bytes());
     SANQUAN_TRY_ASSIGN(auto entry, make_application_entry(sent, licence));
@@ -125,6 +121,9 @@ Result<boost::json::object> ApplicationRoutes::receive(const ServerRequest& requ
     entry["received_ms"] = std::to_string(now);
     entry["expires_ms"] =
         std::to_string(now + settings_.limits.application_days * kApplicationDaySeconds * 1'000);
+    if (member_is_true(sent, "keep_contact") && is_newcomer(entry, nodes)) {
+        entry["keep_contact"] = true;
+    }
     SANQUAN_TRY(store_.save(entry, licence));
     return entry;
 }
@@ -152,7 +151,7 @@ Result<ApplicationRoutes::Purposes> ApplicationRoutes::load_purposes(const Porta
 }
 
 Status ApplicationRoutes::answer_office(const ServerRequest& request, const Purposes& purposes,
-                                        LocalConnection& browser) {
+                                        NodeForwarder& nodes, LocalConnection& browser) {
     const auto is_hidden = [&](const boost::json::object& entry) {
         return !purposes.contains(member_text(entry, "purpose"));
     };
@@ -160,13 +159,16 @@ Status ApplicationRoutes::answer_office(const ServerRequest& request, const Purp
     if (rest.empty()) {
         auto waiting = store_.waiting();
         std::erase_if(waiting, is_hidden);
+        for (auto& entry : waiting) {
+            add_known_contact(papers_, entry);
+        }
         boost::json::object list;
         list["applications"] = boost::json::array(waiting.begin(), waiting.end());
         return answer_json(list, browser);
     }
     const std::string id = rest.substr(1, rest.find('/', 1) - 1);
     const std::string action = request.method + rest.substr(1 + id.size());
-    SANQUAN_TRY_ASSIGN(const auto entry, store_.find(id));
+    SANQUAN_TRY_ASSIGN(auto entry, store_.find(id));
     if (is_hidden(entry)) {
         return fail(Code::kForbidden, "the informatisation authority decides this application");
     }
@@ -180,8 +182,12 @@ Status ApplicationRoutes::answer_office(const ServerRequest& request, const Purp
     }
     if (action == "POST/close") {
         SANQUAN_TRY_ASSIGN(const auto sent, posted_object(request.body, kApplicationTextBytesMax));
+        if (member_text(sent, "reason").empty()) {
+            SANQUAN_TRY(keep_known_contact(papers_, entry, nodes));
+        }
         return answer_json(store_.close(id, member_text(sent, "reason")), browser);
     }
+    add_known_contact(papers_, entry);
     return action == "GET" ? answer_json(entry, browser)
                            : fail(Code::kNotFound, "an application has GET licence and POST close");
 }
@@ -190,7 +196,7 @@ Status ApplicationRoutes::answer(const ServerRequest& request, PortalCaller& cal
                                  NodeForwarder& nodes, LocalConnection& browser) {
     if (request.method == "POST" && request.path() == kApplicationsPath) {
         browser.set_retry_after(senders_.pause());
-        return answer_json(receive(request), browser);
+        return answer_json(receive(request, nodes), browser);
     }
     const std::string signer = claimed_key_id(request);
     if (request.method == "GET" &&
@@ -202,7 +208,7 @@ Status ApplicationRoutes::answer(const ServerRequest& request, PortalCaller& cal
     SANQUAN_TRY_ASSIGN(const auto member, members_.identify(request, nodes));
     caller.member = member.organisation;
     SANQUAN_TRY_ASSIGN(const auto purposes, load_purposes(member, nodes));
-    return answer_office(request, purposes, browser);
+    return answer_office(request, purposes, nodes, browser);
 }
 
 }  // namespace sanquan::portal

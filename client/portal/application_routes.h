@@ -12,6 +12,7 @@
 #include <string_view>
 
 #include "client/portal/application_store.h"
+#include "client/portal/paper_store.h"
 #include "client/portal/portal_limits.h"
 #include "client/portal/portal_members.h"
 #include "client/portal/service.h"
@@ -25,7 +26,7 @@ constexpr std::size_t kApplicationBodyBytesMax = kBusinessLicenceBytesMax / 3 * 
 class ApplicationRoutes {
   public:
     ApplicationRoutes(const PortalHooks& hooks, const Chain& chain, const PortalSettings& settings,
-                      PortalMembers& members);
+                      PortalMembers& members, const PaperStore& papers);
 
     // Sends the answer unless it fails. It notes in `caller` which office has asked.
     Status answer(const ServerRequest& request, PortalCaller& caller, NodeForwarder& nodes,
@@ -36,17 +37,18 @@ class ApplicationRoutes {
   private:
     using Purposes = std::set<std::string>;
 
-    Result<boost::json::object> receive(const ServerRequest& request);
+    Result<boost::json::object> receive(const ServerRequest& request, NodeForwarder& nodes);
     [[nodiscard]] Status verify_applicant(const ServerRequest& request,
                                           const boost::json::object& entry) const;
     Result<Purposes> load_purposes(const PortalMember& member, NodeForwarder& nodes) const;
     Status answer_office(const ServerRequest& request, const Purposes& purposes,
-                         LocalConnection& browser);
+                         NodeForwarder& nodes, LocalConnection& browser);
 
     const PortalHooks& hooks_;
     Chain chain_;
     const PortalSettings& settings_;
     PortalMembers& members_;
+    const PaperStore& papers_;
     ApplicationStore store_;
     RateShares senders_;
 };

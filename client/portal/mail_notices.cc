@@ -37,8 +37,10 @@ class MailNotices final : public PortalExtension {
     Result<boost::json::object> answer(const ServerRequest& request,
                                        const std::optional<PortalMember>& member) override {
         const std::string path = request.path();
+        const Language language{request.header("accept-language").starts_with("zh")};
         if (!member && (path == "/portal/notices" || path == "/portal/notices/leave")) {
-            return fail(Code::kAuthenticationRequired, "sign in to manage your notices");
+            return fail(Code::kAuthenticationRequired,
+                        language.say("sign in to manage your notices", "请先登录，再管理通知"));
         }
         if (request.method == "GET" && path == "/portal/notices") {
             return describe(*member);
@@ -51,7 +53,9 @@ class MailNotices final : public PortalExtension {
         const Status done = act(path, body.get_object(), member);
         if (!done && done.error().code == Code::kIo) {
             office_.log("notice_failed", "", done);
-            return fail(Code::kIo, "the portal cannot save this; please tell its operator");
+            return fail(Code::kIo,
+                        language.say("the portal cannot save this; please tell its operator",
+                                     "门户无法保存；请告知门户运营方"));
         }
         SANQUAN_TRY(done);
         return boost::json::object();

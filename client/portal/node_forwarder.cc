@@ -69,10 +69,12 @@ std::vector<std::size_t> NodeForwarder::candidates(const std::string& name) cons
     return order;
 }
 
-Result<boost::json::object> NodeForwarder::get(const std::string& target) {
+Result<boost::json::object> NodeForwarder::get(const std::string& target,
+                                               const HeaderList& headers) {
     client::HttpRequest request;
     request.target = target;
     request.headers = extra_headers_;
+    request.headers.insert(request.headers.end(), headers.begin(), headers.end());
     Result<client::HttpResponse> response = fail(Code::kUnreachable, "the profile names no node");
     for (const std::size_t index : candidates("")) {
         auto& node = clients_.try_emplace(index, nodes_[index]).first->second;

@@ -31,8 +31,8 @@ class NodeForwarder {
     // As above, but returns the answer. With `on_events`, a successful one is streamed there.
     Result<client::HttpResponse> ask(const ServerRequest& request,
                                      const std::function<bool(std::string_view)>& on_events = {});
-    // An anonymous read for the console itself, from the first node that can serve it.
-    Result<boost::json::object> get(const std::string& target);
+    // A read for the console itself, from the first node that can serve it.
+    Result<boost::json::object> get(const std::string& target, const HeaderList& headers = {});
 
     // A node that lists this portal then counts the requests against the visitor.
     void speak_for(const std::string& visitor) { extra_headers_ = {{"x-forwarded-for", visitor}}; }

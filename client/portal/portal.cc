@@ -16,23 +16,8 @@
 namespace sanquan::portal {
 namespace {
 
-constexpr std::size_t kPortalPieceBytes = 64U << 10U;
+constexpr std::size_t kPortalFormBytesMax = 64U << 10U;
 constexpr std::uint64_t kPortalRoomBytesMin = 2 * kBusinessLicenceBytesMax;
-
-unsigned portal_status(Code code) {
-    static const std::map<Code, unsigned> kStatuses{{Code::kAuthenticationRequired, 401},
-                                                    {Code::kAuthenticationFailed, 401},
-                                                    {Code::kForbidden, 403},
-                                                    {Code::kNotFound, 404},
-                                                    {Code::kNoSuchResource, 404},
-                                                    {Code::kMethodNotAllowed, 405},
-                                                    {Code::kTooLong, 413},
-                                                    {Code::kRateLimited, 429}};
-    if (const auto found = kStatuses.find(code); found != kStatuses.end()) {
-        return found->second;
-    }
-    return info(code).group == CodeGroup::kOperating || code == Code::kWrongServer ? 503 : 400;
-}
 
 // A node decodes the path, so an encoded name may mean the stream too.
 bool may_mean_events(std::string_view path) {
@@ -57,11 +42,13 @@ Portal::Portal(Session& session, const PortalHooks& hooks, const Chain& chain,
       limits_(settings.limits),
       log_(hooks.on_log),
       members_(chain),
-      applications_(hooks, chain, settings, members_) {}
+      papers_(chain, settings.state / "papers", settings.limits),
+      applications_(hooks, chain, settings, members_, papers_.store()) {}
 
 Status Portal::open(ConsoleFiles files, const std::filesystem::path& settings_folder) {
     SANQUAN_TRY(applications_.store().load(load_lost_time(settings_.state)));
     applications_.store().erase_expired(client::now_ms());
+    papers_.store().erase_expired(client::now_ms());
     const PortalPlace place{settings_.url, settings_.state, settings_folder, settings_.mail,
                             [this](boost::json::object line) { log_.write(std::move(line)); }};
     SANQUAN_TRY_ASSIGN(notices_, make_portal_notices(session_, place));
@@ -78,11 +65,46 @@ void Portal::keep_house(const std::stop_token& stop) {
     std::mutex mutex;
     std::unique_lock lock(mutex);
     std::condition_variable_any never;
+    unsigned minutes = 0;
     do {
         applications_.store().erase_expired(client::now_ms());
         follows_ledger_ = !links_.nodes().empty() && follow_ledger();
+        watch_host(stop);
+        if (++minutes % 60 == 0) {
+            papers_.store().erase_expired(client::now_ms());
+        }
     } while (!never.wait_for(lock, stop, std::chrono::minutes(1),
                              [&] { return stop.stop_requested(); }));
+}
+
+// The host may start later, and buyers of other sellers need none, so the portal only reports each change.
+void Portal::watch_host(const std::stop_token& stop) {
+    if (settings_.host.empty() || !follows_ledger_) {
+        return;
+    }
+    std::atomic<std::size_t> preferred = 0;
+    NodeForwarder nodes(links_.nodes(), preferred);
+    const Status reached =
+        SellerForwarder(settings_.private_services).probe_host(settings_.host, nodes, stop);
+    const Code state = reached ? Code::kOk : reached.error().code;
+    if (std::exchange(host_state_, state) == state || stop.stop_requested()) {
+        return;
+    }
+    boost::json::object line{{"event", reached ? "host_reachable" : "host_unreachable"},
+                             {"host", settings_.host}};
+    if (!reached) {
+        line["error"] = to_string(reached.error());
+        line["detail"] =
+            state == Code::kForbidden
+                ? session_.say(
+                      "sellers cannot upload; add the host's address to private_services, and "
+                      "restart the portal",
+                      "卖方无法上传；请将代存方的地址加入 private_services，再重启门户")
+                : session_.say(
+                      "sellers cannot upload until `sanquan serve --host` runs and can be reached",
+                      "`sanquan serve --host` 运行并可连通之前，卖方无法上传");
+    }
+    log_.write(std::move(line));
 }
 
 // The portal moves no money, so it goes on after the ledger went back.
@@ -100,6 +122,7 @@ Status Portal::follow_ledger() {
 
 boost::json::object Portal::description() const {
     return {{"url", settings_.url},
+            {"name", boost::json::value_from(settings_.name)},
             {"operator", settings_.run_by},
             {"host", settings_.host},
             {"email", notices_ != nullptr},
@@ -163,6 +186,9 @@ Status Portal::answer(Visit& visit) {
     if (path.starts_with(kSellersPath)) {
         return ask_service(visit);
     }
+    if (path.starts_with(kPapersPath)) {
+        return answer_papers(visit);
+    }
     if (path.starts_with("/portal/")) {
         return answer_own(visit);
     }
@@ -190,17 +216,10 @@ Status Portal::admit(Visit& visit) {
 }
 
 Status Portal::read_body(Visit& visit, std::size_t bytes_max) {
-    if (visit.browser.body_left() > bytes_max) {
-        return fail(Code::kTooLong, fmt::format("this path takes at most {} bytes", bytes_max));
+    if (visit.browser.body_left() <= bytes_max) {
+        SANQUAN_TRY(limits_.hold_memory(visit.caller, visit.browser.body_left()));
     }
-    SANQUAN_TRY(limits_.hold_memory(visit.caller, visit.browser.body_left()));
-    std::string& body = visit.request.body;
-    body.reserve(visit.browser.body_left());
-    while (const std::size_t count = std::min(visit.browser.body_left(), kPortalPieceBytes)) {
-        body.resize(body.size() + count);
-        SANQUAN_TRY(visit.browser.read_body(std::span(body).last(count)));
-    }
-    return {};
+    return read_whole_body(visit.browser, bytes_max, visit.request.body);
 }
 
 Status Portal::ask_nodes(Visit& visit) {
@@ -232,11 +251,27 @@ Status Portal::ask_service(Visit& visit) {
     return {};
 }
 
+Status Portal::answer_papers(Visit& visit) {
+    SANQUAN_TRY(admit(visit));
+    if (visit.request.path() == kPapersPath) {
+        relay_answer(papers_.describe(settings_.url), visit.browser);
+        return {};
+    }
+    SANQUAN_TRY(read_body(visit, kPaperBytesMax));
+    SANQUAN_TRY_ASSIGN(const auto member, members_.identify(visit.request, visit.link->nodes));
+    visit.caller.member = member.organisation;
+    SANQUAN_TRY_ASSIGN(const auto response,
+                       papers_.answer(visit.request, member, visit.link->nodes));
+    SANQUAN_TRY(limits_.hold_memory(visit.caller, response.body.size()));
+    relay_answer(response, visit.browser);
+    return {};
+}
+
 Status Portal::answer_own(Visit& visit) {
     const ServerRequest& request = visit.request;
     SANQUAN_TRY(admit(visit));
-    SANQUAN_TRY(read_body(
-        visit, request.path() == kApplicationsPath ? kApplicationBodyBytesMax : kPortalPieceBytes));
+    SANQUAN_TRY(read_body(visit, request.path() == kApplicationsPath ? kApplicationBodyBytesMax
+                                                                     : kPortalFormBytesMax));
     if (request.target.starts_with(kApplicationsPath)) {
         return applications_.answer(request, visit.caller, visit.link->nodes, visit.browser);
     }

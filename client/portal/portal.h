@@ -5,11 +5,13 @@
 
 #include <atomic>
 #include <memory>
+#include <optional>
 #include <string>
 #include <thread>
 #include <vector>
 
 #include "client/portal/application_routes.h"
+#include "client/portal/paper_routes.h"
 #include "client/portal/portal_links.h"
 #include "client/portal/portal_log.h"
 #include "ledger/display/console_files.h"
@@ -41,10 +43,12 @@ class Portal {
     Status read_body(Visit& visit, std::size_t bytes_max);
     Status ask_nodes(Visit& visit);
     Status ask_service(Visit& visit);
+    Status answer_papers(Visit& visit);
     Status answer_own(Visit& visit);
 
     void keep_house(const std::stop_token& stop);
     Status follow_ledger();
+    void watch_host(const std::stop_token& stop);
     [[nodiscard]] boost::json::object description() const;
 
     Session& session_;
@@ -55,7 +59,9 @@ class Portal {
     PortalLimits limits_;
     PortalLog log_;
     PortalMembers members_;
+    PaperRoutes papers_;
     ApplicationRoutes applications_;
+    std::optional<Code> host_state_;  // only keep_house uses it
     std::unique_ptr<PortalExtension> notices_;
     std::atomic<std::size_t> connections_ = 0;
     std::atomic<bool> follows_ledger_ = false;

@@ -8,6 +8,7 @@
 #include <optional>
 #include <stop_token>
 #include <string>
+#include <vector>
 
 #include "client/support/http/request.h"
 #include "ledger/base/result.h"
@@ -20,6 +21,7 @@ struct PortalMember {
     std::string key_id;  // hexadecimal
     bool administers = false;
     bool decides = false;
+    std::vector<std::string> powers = {};  // such as POWER_SELL
 };
 
 struct PortalPlace {

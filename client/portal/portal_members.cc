@@ -45,13 +45,17 @@ Status check_signed_time(const ServerRequest& request) {
 
 }  // namespace
 
+Bytes make_request_message(const Chain& chain, const ServerRequest& request,
+                           const std::string& time_ms) {
+    return domain_message("api-request", chain.id,
+                          fmt::format("{}\n{}\n{}\n{}", request.method, request.target, time_ms,
+                                      hash(chain.content_hash(), {request.body}).hex()));
+}
+
 Status verify_signed_request(const Chain& chain, const ServerRequest& request,
                              const PublicKey& key) {
     SANQUAN_TRY(check_signed_time(request));
-    const std::string text = fmt::format("{}\n{}\n{}\n{}", request.method, request.target,
-                                         authorization_part(request, "ts="),
-                                         hash(chain.content_hash(), {request.body}).hex());
-    return verify(key, domain_message("api-request", chain.id, text),
+    return verify(key, make_request_message(chain, request, authorization_part(request, "ts=")),
                   from_hex(authorization_part(request, "signature=")).value_or(Bytes()))
                ? Status()
                : fail(Code::kAuthenticationFailed, "the signature does not verify");
@@ -96,7 +100,7 @@ Result<PortalMember> PortalMembers::identify(const ServerRequest& request, NodeF
     const auto powers = answer->powers();
     PortalMember member{answer->organisation(), id,
                         std::ranges::count(powers, "POWER_ADMINISTER") > 0,
-                        std::ranges::count(powers, "POWER_DECIDE") > 0};
+                        std::ranges::count(powers, "POWER_DECIDE") > 0, powers};
     const std::scoped_lock lock(mutex_);
     if (known_.size() >= kKnownKeysMax) {
         known_.clear();

@@ -16,6 +16,10 @@
 
 namespace sanquan::portal {
 
+// What the sender of a request signs.
+Bytes make_request_message(const Chain& chain, const ServerRequest& request,
+                           const std::string& time_ms);
+
 // Whether `key` has signed the request as for a node, within a minute of now. kAuthenticationRequired, kAuthenticationFailed.
 Status verify_signed_request(const Chain& chain, const ServerRequest& request,
                              const PublicKey& key);

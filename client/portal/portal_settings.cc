@@ -186,6 +186,10 @@ Result<PortalSettings> load_portal_settings(const Language& language,
     written.limit("applications", limits.applications);
     written.limit("visitor_applications_per_day", limits.visitor_applications_per_day);
     written.limit("application_days", limits.application_days);
+    written.limit("member_paper_megabytes", limits.member_paper_megabytes);
+    written.limit("paper_days", limits.paper_days);
+    const std::string name = written.text("name", written.text("name_en"));
+    settings.name = {{"zh", name}, {"en", written.text("name_en", name)}};
     settings.url = read_portal_url(written);
     read_portal_server(written, settings);
     settings.metrics = written.place("metrics");

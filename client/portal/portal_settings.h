@@ -22,6 +22,8 @@ struct PortalBounds {
     std::uint32_t applications = 500;
     std::uint32_t visitor_applications_per_day = 10;
     std::uint32_t application_days = 30;
+    std::uint32_t member_paper_megabytes = 256;
+    std::uint32_t paper_days = 180;
 };
 
 struct PortalSettings {
@@ -34,6 +36,7 @@ struct PortalSettings {
     std::string run_by;  // an id or an alias, as is `host`
     std::string host;
     std::filesystem::path state;
+    Texts name;  // "zh" and "en"
     Texts contact;
     Texts deposit;
     Texts mail;

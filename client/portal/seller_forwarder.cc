@@ -28,15 +28,16 @@ bool is_for_buyers(std::string_view target) {
 }
 
 // A platform company may deliver its own files from one server, and host others' on another.
-Result<trade::Service> load_service(NodeForwarder& nodes, const SellerTarget& aim) {
+Result<trade::Service> load_service(NodeForwarder& nodes, const std::string& organisation,
+                                    bool as_host) {
     SANQUAN_TRY_ASSIGN(const auto answer,
                        api::ServiceAnswer::read(
-                           nodes.get("/v1/services/" + client::encode_segment(aim.organisation))));
-    const auto service = aim.is_upload() ? answer.hosting().service() : answer.service();
+                           nodes.get("/v1/services/" + client::encode_segment(organisation))));
+    const auto service = as_host ? answer.hosting().service() : answer.service();
     if (service.empty()) {
-        return fail(Code::kNoService, aim.organisation);
+        return fail(Code::kNoService, organisation);
     }
-    return trade::read_service(aim.organisation, service);
+    return trade::read_service(organisation, service);
 }
 
 // SECURITY: the seller chooses these values, and its file must never count as a page or script of the console.
@@ -153,6 +154,21 @@ Status SellerForwarder::relay(const trade::Service& service, const client::HttpR
     return {};
 }
 
+Status SellerForwarder::probe_host(const std::string& host, NodeForwarder& nodes,
+                                   const std::stop_token& stop) {
+    SANQUAN_TRY_ASSIGN(const auto service, load_service(nodes, host, /*as_host=*/true));
+    SANQUAN_TRY_ASSIGN(CurlRequest aimed, trade::aim_at(service, {"GET", "/readyz", {}, {}, {}}));
+    aimed.timeout = kSellerConnectMax;
+    CurlHooks hooks;
+    hooks.on_tick = [&] { return stop.stop_requested() ? fail(Code::kTimeout) : Status(); };
+    hooks.reword = [&](const Error& failure) { return relay_failure(service, failure); };
+    if (listed_) {
+        confine(aimed, hooks);
+    }
+    SANQUAN_TRY(curl_.perform(aimed, hooks));
+    return {};
+}
+
 void SellerForwarder::forward(const ServerRequest& request, NodeForwarder& nodes,
                               LocalConnection& browser) {
     const SellerTarget aim(request);
@@ -176,7 +192,7 @@ void SellerForwarder::forward(const ServerRequest& request, NodeForwarder& nodes
             forwarded.headers.emplace_back(name, request.header(name));
         }
     }
-    const auto service = load_service(nodes, aim);
+    const auto service = load_service(nodes, aim.organisation, aim.is_upload());
     const Status relayed =
         service ? relay(*service, forwarded, browser) : tl::unexpected(service.error());
     if (!relayed) {

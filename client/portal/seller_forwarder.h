@@ -5,6 +5,7 @@
 #pragma once
 
 #include <optional>
+#include <stop_token>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -38,6 +39,8 @@ class SellerForwarder {
 
     // `nodes` tell the service's address and TLS key. Nothing in the request can choose another.
     void forward(const ServerRequest& request, NodeForwarder& nodes, LocalConnection& browser);
+    // Whether an upload would reach the host. kNoService, kForbidden, and the codes of trade::seller_failure.
+    Status probe_host(const std::string& host, NodeForwarder& nodes, const std::stop_token& stop);
 
   private:
     Status relay(const trade::Service& service, const client::HttpRequest& request,

@@ -1,5 +1,6 @@
 #include "client/portal/site.h"
 
+#include <algorithm>
 #include <boost/json/array.hpp>
 #include <boost/json/serialize.hpp>
 
@@ -46,6 +47,34 @@ void answer_from_site(const ServerRequest& request, const ConsoleFiles& files,
     } else {
         browser.refuse(404, {Code::kNotFound, "the console is at /console/"});
     }
+}
+
+unsigned portal_status(Code code) {
+    static const std::map<Code, unsigned> kStatuses{{Code::kAuthenticationRequired, 401},
+                                                    {Code::kAuthenticationFailed, 401},
+                                                    {Code::kForbidden, 403},
+                                                    {Code::kNotFound, 404},
+                                                    {Code::kNoSuchResource, 404},
+                                                    {Code::kMethodNotAllowed, 405},
+                                                    {Code::kTooLong, 413},
+                                                    {Code::kRateLimited, 429}};
+    if (const auto found = kStatuses.find(code); found != kStatuses.end()) {
+        return found->second;
+    }
+    return info(code).group == CodeGroup::kOperating || code == Code::kWrongServer ? 503 : 400;
+}
+
+Status read_whole_body(LocalConnection& browser, std::size_t bytes_max, std::string& body) {
+    constexpr std::size_t kPieceBytes = 64U << 10U;
+    if (browser.body_left() > bytes_max) {
+        return fail(Code::kTooLong, fmt::format("this path takes at most {} bytes", bytes_max));
+    }
+    body.reserve(browser.body_left());
+    while (const std::size_t count = std::min(browser.body_left(), kPieceBytes)) {
+        body.resize(body.size() + count);
+        SANQUAN_TRY(browser.read_body(std::span(body).last(count)));
+    }
+    return {};
 }
 
 Status answer_json(const Result<boost::json::object>& object, LocalConnection& browser) {

@@ -26,6 +26,12 @@ bool is_from_site(const ServerRequest& request, const std::string& origin, bool 
 void answer_from_site(const ServerRequest& request, const ConsoleFiles& files,
                       LocalConnection& browser);
 
+// The HTTP status of a refusal.
+unsigned portal_status(Code code);
+
+// Reads a streamed body. kTooLong, kBadRequest.
+Status read_whole_body(LocalConnection& browser, std::size_t bytes_max, std::string& body);
+
 // Sends the object, or returns the error and sends nothing.
 Status answer_json(const Result<boost::json::object>& object, LocalConnection& browser);
 

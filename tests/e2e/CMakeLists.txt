@@ -22,10 +22,10 @@ endfunction()
 
 # ./check takes one real path through every feature. Where a guide plays that path, no second case does.
 sanquan_cases(everyday 1
-  alerts api_contract bank_guide books buy_through_web_proxy calls_and_sealed_guide catalogue_search console deals desk edition_desk
-  guides import_catalogue import_inventory import_trades journal mirror monitoring month_end office_inspects one_escrow policy_guide
-  smaller_invoice
-  portal_serves_members publish_and_serve queries quick_start reports restored_exchange restored_ledger sell_looks_inside
+  alerts api_contract books buy_through_web_proxy catalogue_search console deals desk edition_desk
+  import_catalogue import_inventory import_trades journal mirror monitoring month_end office_inspects one_escrow
+  chinese_messages smaller_invoice titles
+  papers_travel portal_serves_members publish_and_serve queries quick_start reports restored_exchange restored_ledger sell_looks_inside
   sell_openapi sell_series serve_delivers
   inspect_files not_as_described sheets_as_seen sm_trade statement_views trade_doubts usage walk)
 sanquan_cases(everyday 2
@@ -33,24 +33,42 @@ sanquan_cases(everyday 2
 
 # Details and faults wait for ./check --all.
 sanquan_cases(thorough 1
-  accountant_guide altered_state approve approve_every_proposal approve_faults approve_many bad_config bad_directory bad_keys
+  altered_state approve approve_every_proposal approve_faults approve_many bad_config bad_directory bad_keys
   bank_days bank_kills bank_mends batch_quotas bench bench_many_parties books_routes bought_once buy_choices buy_round_trips call_limits calls_stopped
   case_file cheating_seller clock_majority corrected_file cover_sheet early_transaction employee_powers employees_trade guarantees
   host_for_sellers http_standards key_used_twice killed_calls late_address late_audit licence_kinds lying_seller market_year
   member_keeps_its_key member_mirror mirror_limits mirror_upgrade missing_protections node_down notation notices old_vote_key
   open_business open_trades_upgrade overdue_complaints policy printed_examples quorum_margin read_only refused_pin_is_remembered
   regions reloading renewal rest_calls restored_while_following sealed_cheating_buyer sealed_cheating_seller sealed_empty_file
-  sealed_trade second_address sell sell_an_api_guide sell_many sell_table sell_variations serve_changed_files serve_faulty_store
+  sealed_trade second_address sell sell_many sell_table sell_variations serve_changed_files serve_faulty_store
   serve_on_a_server serve_rebuilds_its_folder serve_with_a_spare service_down slow_clock sm_features start_script subscription
-  tariff team_guide tls_key_in_token trade_oddities vote_key_in_token waits_are_named whole_calls whole_trade wrong_network
-  sell_product sold_series subscriptions_upgrade wrong_tables wrong_sm2_tables buy_kept_connection)
+  tariff tls_key_in_token trade_oddities vote_key_in_token waits_are_named whole_calls whole_trade wrong_network
+  practice_sale practice_choices sell_product sold_series subscriptions_upgrade wrong_tables wrong_sm2_tables buy_kept_connection)
 sanquan_cases(thorough 2
   abstaining all_validators_lost clock_skew clocks_corrected clocks_step_back common_pause damaged_archive damaged_node
   disk_faults disk_full fifth_validator founded_in_devices four_organisations hostile_clients hostile_peers idle init_asks_peers
   kill_loop killed_trade lost_history lost_logs machine_lost plan_on_several_machines power_cut power_cut_in_catch_up
   pruned_rejoin pruning quorum_lost
   sealed_kills serve_call_package serve_calls serve_licences serve_limits serve_without_ledger snapshot_after_epochs split_in_half
-  plan_with_services split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
+  guide_leaves_nothing plan_with_services split_off_one torn_and_flipped two_archives vote_key_behind_program zeroed_sectors)
+
+# Every guide with commands is a test. The pages left out need root, a browser or the stories of guarantee.py.
+set(docs ${PROJECT_SOURCE_DIR}/docs)
+file(GLOB pages CONFIGURE_DEPENDS RELATIVE ${docs} ${docs}/start/*.md ${docs}/trade/*.md ${docs}/supervise/*.md ${docs}/integrate/*.md)
+list(REMOVE_ITEM pages start/install.md start/guarantees.md trade/console.md)
+foreach(page ${pages} reference/practice.md)
+  set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${docs}/${page})
+  file(STRINGS ${docs}/${page} commands REGEX "^ *```sh$" ENCODING UTF-8)
+  if(commands)
+    string(REGEX REPLACE "\\.md$" "" test guide_${page})
+    string(MAKE_C_IDENTIFIER ${test} test)
+    add_test(NAME ${test} COMMAND python3 ${CMAKE_CURRENT_SOURCE_DIR}/guide.py ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} ${page})
+    set_tests_properties(${test} PROPERTIES LABELS e2e TIMEOUT 300 ENVIRONMENT "${SANQUAN_PYTHON_CACHE}")
+    if(NOT test MATCHES "^guide_(start_.*|trade_buy|trade_sell|supervise_reports|reference_practice)$")
+      sanquan_thorough(${test})
+    endif()
+  endif()
+endforeach()
 
 set_tests_properties(e2e_guarantees e2e_policy e2e_market_year PROPERTIES TIMEOUT 900 COST 2000)
 # Where this user may mount nothing, not even in a namespace of its own.

@@ -181,6 +181,7 @@ def portal_serves_members(bin_dir: str) -> None:
         settings = (f'operator = "{HOST}"\nhost = "{HOST}"\nprivate_services = ["{host.address}"]\nmetrics = "127.0.0.1:{port}"\n'
                     '[deposit]\nbank = "湖区银行"\n[limits]\napplications = 2\n')
         with running_portal(trade, settings) as portal:
+            wait_for("the portal finds its host", lambda: "host_reachable" in (portal.folder / "log").read_text())
             check_pages(trade, portal)
             check_files(trade, portal)
             check_addresses(trade, portal, host)

@@ -55,6 +55,7 @@ class Portal:
     pid: int
     port: int
     has_certificate: bool
+    name: str = NAME
 
     def connect(self) -> http.client.HTTPConnection:
         if self.has_certificate:
@@ -63,7 +64,7 @@ class Portal:
 
     def ask(self, target: str, headers: dict[str, str] | None = None, body: bytes | None = None, status: int | None = 200) -> Answer:
         with contextlib.closing(self.connect()) as connection:
-            connection.request("GET" if body is None else "POST", target, body, {"Host": NAME, **(headers or {})})
+            connection.request("GET" if body is None else "POST", target, body, {"Host": self.name, **(headers or {})})
             response = connection.getresponse()
             answer = Answer(response.status, dict(response.headers), response.read())
         expect(f"{target} answers {status}, not {answer.status}: {answer.body[:400]!r}", status in (None, answer.status))
@@ -85,19 +86,21 @@ def portal_command(trade: Trade, settings: str) -> list[str]:
 
 
 @contextlib.contextmanager
-def running_portal(trade: Trade, settings: str, has_certificate: bool = True) -> Iterator[Portal]:
-    """Without a certificate, the test plays the web server in front."""
+def running_portal(trade: Trade, settings: str, has_certificate: bool = True, trial_port: int = 0) -> Iterator[Portal]:
+    """Without a certificate, the test plays the web server in front. Commands can reach a portal at its `trial_port`."""
     folder = trade.home("portal")
     if not (folder / "tls").exists():
         make_certificate(folder / "tls")
     front = 'tls_certificate = "tls/certificate.pem"\ntls_key = "tls/key.pem"' if has_certificate else 'web_servers = ["127.0.0.1"]'
-    command = portal_command(trade, f'url = "https://{NAME}"\nlisten = "127.0.0.1:0"\n{front}\n{settings}')
+    name = f"127.0.0.1:{trial_port}" if trial_port else NAME
+    site = f'url = "http://{name}"' if trial_port else f'url = "https://{name}"\n{front}'
+    command = portal_command(trade, f'{site}\nlisten = "127.0.0.1:{trial_port}"\n{settings}')
     with (folder / "log").open("ab") as log, subprocess.Popen(command, stdout=subprocess.PIPE, stderr=log) as process:
         try:
             assert process.stdout
             started = json.loads(process.stdout.readline() or "{}")
             expect(f"the portal starts: {started}", "port" in started)
-            yield Portal(folder, process.pid, started["port"], has_certificate)
+            yield Portal(folder, process.pid, started["port"], has_certificate and not trial_port, name)
             process.terminate()
             expect("the portal stops in order", process.wait(60) == 0)
         finally:

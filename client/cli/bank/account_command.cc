@@ -5,6 +5,7 @@
 
 #include "client/bank/private_folder.h"
 #include "client/bank/values.h"
+#include "client/cli/bank/account_papers.h"
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/cli/bank/own_custody.h"
@@ -31,13 +32,30 @@ std::optional<bank::AccountFile> kept_account(const bank::PrivateFolder& folder,
     return folder.load_account(from_hex(digest).value_or(""));
 }
 
-std::string hand_over_text(const Context& context, const std::filesystem::path& file) {
-    return context.say("Give {0} to the bank, which cannot pay without it.\n",
-                       "请将 {0} 交给结算银行，否则银行无法付款。\n", visible(file.string()));
+// Writes the file, sends it if the profile has a portal, and says what is left to do.
+Result<std::string> hand_over_account(const Context& context, const portal::PaperClient& papers,
+                                      const bank::AccountFile& file,
+                                      const std::filesystem::path& output) {
+    const std::string content = bank::account_file_text(file);
+    SANQUAN_TRY(bank::replace_private_file(output, content));
+    if (papers.post().url().empty()) {
+        return context.say(
+            "Give {0} to the bank, which cannot pay without it.\nTo send it through your "
+            "exchange's portal, repeat this command with --papers PORTAL.\n",
+            "请将 {0} 交给结算银行，否则银行无法付款。\n如需通过交易中心的门户发送，请加上 "
+            "--papers 门户网址，再执行一次。\n",
+            visible(output.string()));
+    }
+    SANQUAN_TRY(papers.send("account/" + file.bank, "account-" + file.member + ".json", content));
+    return context.say(
+        "The account file waits for the bank at {0}, whose operator can read it too.\n",
+        "收款账户文件已送达 {0}，等待银行收取；门户运营方也能读取该文件。\n", papers.post().url());
 }
 
-Status show_bank_account(const Context& context, const BankAccountFlags& flags,
-                         const bank::PrivateFolder& folder, const OwnCustody& own) {
+Status show_bank_account(Context& context, const BankAccountFlags& flags, const bank::Clerk& member,
+                         const portal::PaperClient& papers, const OwnCustody& own) {
+    SANQUAN_TRY_ASSIGN(const auto folder, bank::PrivateFolder::open(member.folder, member.suite,
+                                                                    /*is_written=*/false));
     const std::string as =
         flag_with("as", flags.sending.as) + flag_with("currency", flags.currency);
     const auto words = [&](const std::string& digest) -> std::string {
@@ -74,9 +92,14 @@ Status show_bank_account(const Context& context, const BankAccountFlags& flags,
                             "--number and --branch",
                             "本地目录中没有该账户的文件；请用 --number 和 --branch 重新登记"));
         }
-        SANQUAN_TRY(bank::replace_private_file(flags.output, bank::account_file_text(*file)));
+        SANQUAN_TRY_ASSIGN(const std::string next,
+                           hand_over_account(context, papers, *file, flags.output));
         shown["file"] = flags.output.string();
-        text += hand_over_text(context, flags.output);
+        text += next;
+    } else {
+        const Remark fate = account_file_remark(context, member, flags);
+        shown.insert(fate.members.begin(), fate.members.end());
+        text += fate.text;
     }
     show(context, shown, text);
     return {};
@@ -125,11 +148,12 @@ Status run_bank_account(Context& context, const BankAccountFlags& flags) {
     if (flags.cancel_change) {
         return send_operation(context, operation, flags.sending);
     }
-    SANQUAN_TRY_ASSIGN(const auto folder, bank::PrivateFolder::open(member.folder, member.suite,
-                                                                    !flags.number.empty()));
+    SANQUAN_TRY_ASSIGN(const auto papers,
+                       portal::PaperClient::open(context, flags.sending.as, flags.papers));
     if (flags.number.empty()) {
-        return show_bank_account(context, flags, folder, own);
+        return show_bank_account(context, flags, member, papers, own);
     }
+    SANQUAN_TRY_ASSIGN(const auto folder, bank::PrivateFolder::open(member.folder, member.suite));
     SANQUAN_TRY_ASSIGN(bank::AccountFile file, typed_account(context, flags, own));
     file.salt = to_hex(random_bytes(bank::kSaltBytes));
     // The same account keeps its salt, so that repeating the command starts no waiting period.
@@ -144,7 +168,7 @@ Status run_bank_account(Context& context, const BankAccountFlags& flags) {
         flags.output.empty() ? std::filesystem::path("account-" + file.member + ".json")
                              : flags.output;
     SANQUAN_TRY(folder.save_account(file));
-    SANQUAN_TRY(bank::replace_private_file(output, bank::account_file_text(file)));
+    SANQUAN_TRY_ASSIGN(const std::string next, hand_over_account(context, papers, file, output));
     terms.set_bank(file.bank);
     terms.set_account(bank::account_digest(file, member.suite));
     const bool is_change =
@@ -157,8 +181,7 @@ Status run_bank_account(Context& context, const BankAccountFlags& flags) {
                               "等待期届满后，出金转入 {0}（{1}）。\n", file.account, file.holder)
                 : context.say("Payouts go to {0} ({1}).\n", "出金转入 {0}（{1}）。\n", file.account,
                               file.holder);
-        return Remark{{{"file", output.string()}, {"is_change", is_change}},
-                      effect + hand_over_text(context, output)};
+        return Remark{{{"file", output.string()}, {"is_change", is_change}}, effect + next};
     };
     return send_operation(context, operation, sending);
 }
@@ -174,8 +197,9 @@ void add_bank_account_command(Subcommand& group, Context& context) {
         "--as platform-company");
     command->add_note(
         "Registering needs an administrator's key, and a change has a waiting period.\nThe ledger "
-        "gets only a salted digest. You give the file to the bank.\n",
-        "登记须使用管理员密钥，变更须经过等待期。\n账本只记录加盐指纹，文件由本方交给银行。\n");
+        "gets only a salted digest. The bank gets the file from you, or through --papers.\n",
+        "登记须使用管理员密钥，变更须经过等待期。\n账本只记录加盐指纹，文件由本方交给银行，或用 "
+        "--papers 经门户发送。\n");
     command->add_options({
         {"--number", &flags->number, "The account's number", "账号"},
         {"--branch", &flags->branch, "The bank and branch that keep it", "开户行",
@@ -185,6 +209,7 @@ void add_bank_account_command(Subcommand& group, Context& context) {
         {"--bank", &flags->paying_bank, "The settlement bank that pays, if there are several",
          "付款的结算银行（有多家时）", only_with("--number")},
         {"-o,--output", &flags->output, "The file for the bank", "交给银行的文件"},
+        papers_option(flags->papers),
         {"--cancel-change", &flags->cancel_change, "Withdraw the change that waits",
          "撤销尚未生效的变更", not_with("--number")},
     });

@@ -17,6 +17,7 @@ struct BankFlags {
     SendOptions sending;
     std::string currency;
     std::filesystem::path folder;
+    std::string papers;
 };
 
 // --currency and --folder. The command adds --as, or all options for sending.

@@ -1,9 +1,11 @@
 // `sanquan bank open` and `reconcile`, and the commands that show one table of a report.
+#include <algorithm>
 #include <array>
 #include <memory>
 
 #include "client/bank/values.h"
 #include "client/books/report_tables.h"
+#include "client/cli/bank/account_papers.h"
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/cli/desk/table_screen.h"
@@ -70,9 +72,22 @@ Status run_bank_list(Context& context, const CustodyFlags& flags, const BankList
     }
     SANQUAN_TRY(found);
     const auto& rows = *found;
-    show(context, {{list.table, rows.json()}},
+    Remark fate;
+    if (std::string_view(list.table) == "payouts") {
+        SANQUAN_TRY_ASSIGN(const auto payouts, api::PayoutStateRow::read_rows(rows));
+        const auto waiting = std::ranges::find_if(payouts, [&](const auto& row) {
+            return row.member() == clerk.bank && row.status() == "requested";
+        });
+        if (waiting != payouts.end()) {
+            bank::Clerk member = clerk;
+            member.currency = (*waiting).currency();
+            fate = account_file_remark(context, member, flags);
+        }
+    }
+    fate.members[list.table] = rows.json();
+    show(context, fate.members,
          rows.empty() ? context.say("There are none.\n", "暂无记录。\n")
-                      : bank_table_text(context, answer, list.table));
+                      : bank_table_text(context, answer, list.table) + fate.text);
     if (rows.size() >= flags.top) {
         context.warn(
             context.say("There may be more; raise --top.", "可能还有更多记录，请调大 --top。"));

@@ -6,6 +6,7 @@
 #include "client/cli/bank/counter.h"
 #include "client/import/sheets/sheet.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/read_file.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -103,7 +104,7 @@ Status preview_without_ledger(const Context& context, const BankImportFlags& fla
     SANQUAN_TRY_ASSIGN(const auto statement, load_bank_statement(context, flags, options));
     show_bank_dry_run(context, statement, flags.currency, {});
     context.warn(context.say("The lines were not matched with a ledger: {0}", "未与账本匹配：{0}",
-                             visible(cause.context)));
+                             message_text(context, cause.context)));
     return {};
 }
 

@@ -2,6 +2,7 @@
 #include <memory>
 
 #include "client/bank/values.h"
+#include "client/cli/bank/account_papers.h"
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/cli/bank/own_custody.h"
@@ -77,6 +78,7 @@ Status run_bank_withdraw(Context& context, const BankMemberFlags& flags) {
                                                   : flags.reference);
     SendOptions sending = flags.sending;
     sending.remark = [&](const std::string& id) {
+        const Remark fate = account_file_remark(context, member, flags);
         return Remark{
             {{"payout", id}, {"reference", request.reference()}},
             context.say("{0} is held for payout {1}.\nUntil the bank files it, you can cancel: "
@@ -84,7 +86,8 @@ Status run_bank_withdraw(Context& context, const BankMemberFlags& flags) {
                         "已为出金 {1} 预扣 {0}。\n银行编入付款文件之前可以撤销：sanquan bank "
                         "cancel {1}{2}\n",
                         bank::sum_text(context, bank::minor_units(request.money()), currency), id,
-                        as)};
+                        as) +
+                fate.text};
     };
     Status sent = send_operation(context, operation, sending);
     if (!sent && info(sent.error().code).group == CodeGroup::kOperating) {

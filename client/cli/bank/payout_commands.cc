@@ -6,10 +6,12 @@
 
 #include "client/bank/private_folder.h"
 #include "client/bank/values.h"
+#include "client/cli/bank/account_papers.h"
 #include "client/cli/bank/commands.h"
 #include "client/cli/bank/counter.h"
 #include "client/import/sheets/sheet.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/read_file.h"
 #include "client/support/visible.h"
 #include "ledger/crypto/digest.h"
@@ -139,6 +141,14 @@ Status run_bank_payouts(Context& context, const BankPayoutFlags& flags) {
     SANQUAN_TRY(bank::PrivateFolder::open(clerk.folder, clerk.suite));
     SANQUAN_TRY_ASSIGN(const OpenFile lock,
                        lock_file(clerk.folder / "payouts.lock", /*wait=*/true));
+    SANQUAN_TRY_ASSIGN(const auto papers,
+                       portal::PaperClient::open(context, flags.sending.as, flags.papers));
+    // A portal that is down must not hold up the payouts to known accounts.
+    if (const auto collected = collect_account_papers(clerk, papers); !collected) {
+        context.warn(context.say("New account files could not be collected: {0}",
+                                 "未能收取新的收款账户文件：{0}",
+                                 error_text(context, collected.error())));
+    }
     api::ClerkFiling filing;  // empty with --again
     if (!flags.again) {
         SANQUAN_TRY_ASSIGN(filing, api::ClerkFiling::read(carry_out_plan(context, clerk, [&] {
@@ -167,14 +177,31 @@ Status run_bank_payouts(Context& context, const BankPayoutFlags& flags) {
 
 Status run_bank_accounts(Context& context, const BankPayoutFlags& flags) {
     SANQUAN_TRY_ASSIGN(const auto clerk, open_clerk(context, flags));
+    SANQUAN_TRY_ASSIGN(const auto papers,
+                       portal::PaperClient::open(context, flags.sending.as, flags.papers));
+    const auto show_kept = [&](const api::ClerkAccount& kept) {
+        show(context, kept.json(),
+             context.say("Kept the account {0} of {1}.\n", "已保存{1}的收款账户 {0}。\n",
+                         kept.account(), context.directory().organisation(kept.member())));
+    };
+    if (flags.account_files.empty()) {
+        if (!papers.post().is_in_use()) {
+            return fail(Code::kBadRequest,
+                        context.say("name the members' files, or the portal with --papers",
+                                    "请指定成员机构提交的文件，或用 --papers 指定门户网址"));
+        }
+        SANQUAN_TRY_ASSIGN(const auto collected, collect_account_papers(clerk, papers));
+        std::ranges::for_each(collected, show_kept);
+        if (collected.empty()) {
+            context.warn(context.say("There is no new account.", "没有新的收款账户。"));
+        }
+    }
     for (const std::filesystem::path& path : flags.account_files) {
         const auto content = read_whole_file(path, bank::kAccountFileBytesMax);
         const auto taken = api::ClerkAccount::read(
             content ? bank::take_account_file(clerk, *content) : tl::unexpected(content.error()));
         if (taken) {
-            show(context, taken->json(),
-                 context.say("Kept the account {0} of {1}.\n", "已保存{1}的收款账户 {0}。\n",
-                             taken->account(), context.directory().organisation(taken->member())));
+            show_kept(*taken);
         } else {
             report(context, {taken.error().code, path.string() + ": " + taken.error().context});
         }
@@ -196,6 +223,7 @@ void add_bank_payout_commands(Subcommand& group, Context& context) {
         {"-o,--output", &flags->output, "The file: .csv or .xlsx", "输出文件：.csv 或 .xlsx",
          mandatory()},
         bank_as_option(*flags),
+        papers_option(flags->papers),
         {"--template", &flags->form, "The bank's blank form, whose columns are used",
          "本行的空白模板，按其列顺序输出"},
         {"--encoding", &flags->encoding, "Encoding of a CSV file, such as gb18030",
@@ -212,7 +240,9 @@ void add_bank_payout_commands(Subcommand& group, Context& context) {
                                        "银行：核验并保存成员机构的收款账户文件",
                                        "sanquan bank accounts account.json --as settlement-bank");
     accounts->add_options(
-        {{"files", &flags->account_files, "The members' files", "成员机构提交的文件", mandatory()},
+        {{"files", &flags->account_files, "The members' files (default: those at the portal)",
+          "成员机构提交的文件（默认从门户收取）"},
+         papers_option(flags->papers),
          bank_as_option(*flags)});
     add_bank_flags(accounts, *flags);
     on_call(accounts, context, [&context, flags] { return run_bank_accounts(context, *flags); });

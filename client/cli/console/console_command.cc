@@ -10,6 +10,8 @@
 #include <utility>
 
 #include "client/cli/approve/application.h"
+#include "client/cli/bank/account_papers.h"
+#include "client/cli/console/papers_command.h"
 #include "client/cli/processes/node_process.h"
 #include "client/lib/host_port.h"
 #include "client/portal/local/local_console.h"
@@ -26,6 +28,7 @@ struct ConsoleFlags {
     std::filesystem::path files;
     std::filesystem::path portal;
     std::filesystem::path bank_folder;
+    std::string papers;
 };
 
 std::atomic<bool> portal_must_stop = false;
@@ -82,8 +85,9 @@ Status run_console(Context& context, const ConsoleFlags& flags) {
                                      "控制台运行期间，将交付 {0} 的文件。", visible(seller)));
         }
     };
+    SANQUAN_TRY_ASSIGN(const auto papers, portal::PaperPost::open(context, flags.papers));
     Status served = portal::run_local_console(
-        context, {flags.port, flags.bank_folder, announce, tell_resumed}, std::move(files));
+        context, {flags.port, flags.bank_folder, announce, tell_resumed, papers}, std::move(files));
     if (!served) {
         std::string& why = served.error().context;
         why = context.say("{0}; `sanquan console --port 0` picks a free port",
@@ -113,11 +117,14 @@ void add_console_command(Subcommand& app, Context& context) {
           not_with("--port")},
          {"--bank-folder", &flags->bank_folder,
           "A settlement bank's private folder, if `sanquan bank` is given --folder",
-          "结算银行的私有目录，与 `sanquan bank` 的 --folder 相同", not_with("--portal")}});
+          "结算银行的私有目录，与 `sanquan bank` 的 --folder 相同", not_with("--portal")},
+         papers_option(flags->papers)});
+    command->get_option("--papers")->excludes("--portal");
     command->footer(example_footer(
         context,
         "sanquan console --profile net\nsanquan console --profile net --portal portal.toml"));
     on_call(command, context, [&context, flags] { return run_console(context, *flags); });
+    add_papers_command(app, context);
 }
 
 void show_console_address(const Context& context, const std::filesystem::path& directory,

@@ -6,6 +6,7 @@
 #include "client/portal/local/bank_jobs.h"
 #include "client/portal/site.h"
 #include "client/support/answer.h"
+#include "client/support/error_text.h"
 #include "ledger/codec/strict_json.h"
 
 namespace sanquan::portal {
@@ -61,8 +62,8 @@ Status LocalBank::run(const ServerRequest& request, LocalConnection& browser) {
     if (done) {
         send_job_line(browser, {{"done", std::move(*done)}});
     } else {
-        send_job_line(browser,
-                      {{"code", info(done.error().code).text}, {"detail", done.error().context}});
+        send_job_line(browser, {{"code", info(done.error().code).text},
+                                {"detail", translated(session, done.error().context)}});
     }
     return {};
 }

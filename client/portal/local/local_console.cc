@@ -23,8 +23,22 @@ bool is_from_own_browser(const ServerRequest& request, const LocalConnection& br
     return request.method == "POST" && !request.header("origin").empty() && browser.is_own_user();
 }
 
+bool carries_file(std::string_view target) {
+    return target.starts_with(kSellersPath) || target.starts_with(kPapersPath);
+}
+
+// These requests are signed by a member, so they need not come from the user's own browser.
+void answer_with_papers(const PaperPost& papers, ServerRequest request, LocalConnection& browser) {
+    const Status read = read_whole_body(browser, kPaperBytesMax, request.body);
+    if (const auto answer = read ? papers.ask(request) : tl::unexpected(read.error())) {
+        relay_answer(*answer, browser);
+    } else {
+        browser.refuse(portal_status(answer.error().code), answer.error());
+    }
+}
+
 void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDelivery& delivery,
-                    LocalBank& local_bank, LocalConnection& browser) {
+                    LocalBank& local_bank, const PaperPost& papers, LocalConnection& browser) {
     SellerForwarder sellers;
     while (const auto request = browser.read()) {
         const std::string path = request->path();
@@ -41,6 +55,8 @@ void answer_browser(const ConsoleFiles& files, NodeForwarder nodes, LocalDeliver
             local_bank.answer(*request, browser);
         } else if (path.starts_with(kDeliveryPath)) {
             delivery.answer(*request, browser);
+        } else if (path.starts_with(kPapersPath)) {
+            answer_with_papers(papers, *request, browser);
         } else if (is_for_nodes(*request)) {
             nodes.forward(*request, browser);
         } else if (path.starts_with(kSellersPath)) {
@@ -64,9 +80,9 @@ Status run_local_console(Session& session, const LocalConsole& console, ConsoleF
     };
     std::atomic<std::size_t> preferred = 0;
     const auto serve_browser = [&](LocalConnection& browser) {
-        answer_browser(files, {nodes, preferred}, delivery, local_bank, browser);
+        answer_browser(files, {nodes, preferred}, delivery, local_bank, console.papers, browser);
     };
-    return serve_loopback(console.port, begin, serve_browser, kBrowserConnectionsMax, kSellersPath);
+    return serve_loopback(console.port, begin, serve_browser, kBrowserConnectionsMax, carries_file);
 }
 
 }  // namespace sanquan::portal

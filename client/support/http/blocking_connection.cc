@@ -17,11 +17,11 @@ constexpr std::size_t kCopiedBytesMax = 64U << 10U;
 
 }  // namespace
 
-RequestLimits blocking_limits(std::optional<std::string_view> streamed_prefix) {
+RequestLimits blocking_limits(IsStreamed is_streamed) {
     return {.head_bytes = limits::kHttpHeaderBytesMax,
             .body_bytes = limits::kHttpBodyBytesMax,
             .timeout = kClientSilenceMax,
-            .streamed_prefix = streamed_prefix,
+            .is_streamed = is_streamed,
             .streamed_bytes = kStreamedBodyBytesMax};
 }
 

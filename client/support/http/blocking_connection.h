@@ -6,8 +6,8 @@
 
 namespace sanquan::inline support {
 
-// The limits of both servers. Bodies below `streamed_prefix` are left to read_body().
-RequestLimits blocking_limits(std::optional<std::string_view> streamed_prefix);
+// The limits of both servers. Streamed bodies are left to read_body().
+RequestLimits blocking_limits(IsStreamed is_streamed);
 
 class BlockingConnection : public LocalConnection, public HttpConnection {
   public:

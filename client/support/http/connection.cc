@@ -128,8 +128,7 @@ bool HttpConnection::takes_body() const {
 }
 
 bool HttpConnection::streams_body() const {
-    return limits_.streamed_prefix &&
-           std::string_view(parser_->get().target()).starts_with(*limits_.streamed_prefix);
+    return limits_.is_streamed != nullptr && limits_.is_streamed(parser_->get().target());
 }
 
 // Which limit holds is known only once the head is.

@@ -46,8 +46,8 @@ struct RequestLimits {
     std::string_view body_prefix = {};  // a body is read only if the target begins with this
     std::chrono::seconds timeout =
         {};  // for the handshake, a request's head, silence in its body, and the shutdown
-    // If the target begins with this, the body is left for receive_body(), and has a limit of its own.
-    std::optional<std::string_view> streamed_prefix = {};
+    // A streamed body is left for receive_body(), and has a limit of its own.
+    IsStreamed is_streamed = {};
     std::size_t streamed_bytes = 0;
 };
 

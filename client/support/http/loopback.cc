@@ -70,8 +70,7 @@ bool names_this_machine(const ServerRequest& request) {
 
 Status serve_loopback(std::uint16_t port, const std::function<void(std::uint16_t)>& on_listening,
                       const std::function<void(LocalConnection&)>& on_connection,
-                      std::size_t connections_max,
-                      std::optional<std::string_view> streamed_prefix) {
+                      std::size_t connections_max, IsStreamed is_streamed) {
     boost::asio::io_context listening;
     SANQUAN_TRY_ASSIGN(TcpAcceptor acceptor, open_acceptor(listening, {"127.0.0.1", port}));
     const auto local = acceptor.local_endpoint();
@@ -80,7 +79,7 @@ Status serve_loopback(std::uint16_t port, const std::function<void(std::uint16_t
         try {
             on_connection(*std::make_shared<LoopbackConnection>(std::move(arrival.socket),
                                                                 arrival.remote, end_of(local),
-                                                                blocking_limits(streamed_prefix)));
+                                                                blocking_limits(is_streamed)));
         } catch (const boost::system::system_error&) {
             // The process is out of descriptors until another connection ends.
             std::this_thread::sleep_for(std::chrono::seconds(1));

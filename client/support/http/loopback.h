@@ -59,10 +59,9 @@ class LocalConnection {
 };
 
 // Listens on `port` (0 picks a free one), reports it, and then serves until the process ends; kAddressInUse.
-// Connections beyond `connections_max` wait in the listen queue. Bodies below `streamed_prefix` are left to read_body().
+// Connections beyond `connections_max` wait in the listen queue. Streamed bodies are left to read_body().
 Status serve_loopback(std::uint16_t port, const std::function<void(std::uint16_t)>& on_listening,
                       const std::function<void(LocalConnection&)>& on_connection,
-                      std::size_t connections_max,
-                      std::optional<std::string_view> streamed_prefix = {});
+                      std::size_t connections_max, IsStreamed is_streamed = {});
 
 }  // namespace sanquan::inline support

@@ -45,7 +45,8 @@ struct PublicParts {
 class PublicConnection final : public BlockingConnection {
   public:
     PublicConnection(TcpSocket accepted, std::string address, PublicParts& parts, Seats::Seat seat)
-        : BlockingConnection(std::move(accepted), std::move(address), blocking_limits("")),
+        : BlockingConnection(std::move(accepted), std::move(address),
+                             blocking_limits([](std::string_view /*target*/) { return true; })),
           parts_(parts),
           seat_(seat) {}
     ~PublicConnection() override { parts_.seats.leave(seat_); }

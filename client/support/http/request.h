@@ -12,6 +12,9 @@ namespace sanquan::inline support {
 
 using HeaderList = std::vector<std::pair<std::string, std::string>>;
 
+// Whether the body of a request for this target is left for the handler to read.
+using IsStreamed = bool (*)(std::string_view target);
+
 struct ServerRequest {
     std::string peer;  // IP address
     std::string method;
