@@ -6,6 +6,7 @@ Method: each organisation has its own folder, and meets the others only at a rea
 import hashlib
 import json
 import shutil
+import subprocess
 
 from lost_machine_cases import administer
 from network import expect, wait_for
@@ -20,7 +21,7 @@ NUMBER = "6222000011112222"
 PICTURE = b"\x89PNG\n" + bytes(3 << 20)
 
 
-def check_evidence(trade: Trade, portal: Portal, url: str) -> None:
+def check_evidence(trade: Trade, portal: Portal, url: str) -> str:
     (trade.home(SELLER) / "rain.csv").write_text("Monday,12 mm\n")
     listing = trade.sell("rain.csv", "--title", "Rain")["listing"]
     trade.serve()
@@ -57,6 +58,27 @@ def check_evidence(trade: Trade, portal: Portal, url: str) -> None:
     left = trade.answer(BUYER, "papers", order, "--withdraw", sent["name"][:8], "--send", "second.png")["papers"]
     expect(f"withdrawing makes room and leaves a trace: {left}", [one["status"] for one in left] == ["withdrawn", "waiting"])
     ask(seller, seller, paper, None, 404)
+    return str(order)
+
+
+def check_own_console(trade: Trade, portal: Portal, order: str) -> None:
+    """The seller's profile names no portal, and the buyer's does."""
+    for alias, place in ((SELLER, "computer"), (BUYER, "portal")):
+        member, topic = Signer(trade, alias), f"{PAPERS}/order/{order}"
+        command = [str(trade.program), "console", "--json", "--port=0", f"--files={portal.folder}/pages"]
+        process = subprocess.Popen(command, cwd=member.home, stdout=subprocess.PIPE)
+        trade.children.append(process)
+        assert process.stdout
+        address = json.loads(process.stdout.readline())["url"].split("/")[2]
+        console = Portal(member.home, process.pid, int(address.split(":")[1]), has_certificate=False, name=address)
+        expect(f"it says {place}", json.loads(console.ask(PAPERS).body)["place"] == place)
+        standing = {"X-Sanquan-Standing": member.for_node(f"/v1/market/orders/{order}")["Authorization"]}
+        content = bytes(16 << 20 if place == "computer" else 9)
+        console.ask(topic, member.for_node(topic, content) | standing, content)
+        console.ask(topic, body=bytes(1 + (16 << 20)), status=413)
+        saved = trade.answer(alias, "papers", order, "-o", "case")["saved"]
+        expect("a command finds what the browser sent", (member.home / saved[-1]).read_bytes() == content)
+    trade.refused("BAD_REQUEST", BUYER, "papers", order, "--papers", portal.name)
 
 
 def check_payout(trade: Trade, portal: Portal, url: str) -> None:
@@ -133,7 +155,7 @@ def papers_travel(bin_dir: str) -> None:
         with running_portal(trade, settings, trial_port=port) as portal:
             expect("it has a name", json.loads(portal.ask("/console/nodes.json").body)["portal"]["name"]["en"] == "湖区交易中心")
             check_contact(trade, portal)
-            check_evidence(trade, portal, url)
+            check_own_console(trade, portal, check_evidence(trade, portal, url))
             check_payout(trade, portal, url)
             check_sales(trade, portal)
             administer(trade, "backup", "--profile", "portal", "--to", "backups")
