@@ -109,5 +109,6 @@ p {
 }
 canvas {
   max-width: 100%;
+  outline: 1px solid var(--edge);
 }
 </style>

@@ -4,10 +4,10 @@ import { useLoad } from '../../frame';
 import { loadKeeper, type Topic } from './papers';
 import { readersText } from './readers';
 
-const { topic } = defineProps<{ topic: Topic }>();
-const text = useLoad(async () => readersText(topic, await loadKeeper()));
+defineProps<{ topic: Topic }>();
+const found = useLoad(async () => ({ keeper: await loadKeeper() }));
 </script>
 
 <template>
-  <p v-if="text.data" class="muted">{{ text.data }}</p>
+  <p v-if="found.data" class="muted">{{ readersText(topic, found.data.keeper) }}</p>
 </template>

@@ -11,8 +11,6 @@ export async function loadSales<T>(): Promise<Record<string, T> | undefined> {
   return Object.fromEntries(papers.map(({ name, terms }) => [name, terms]));
 }
 
-export const loadSale = async <T>(name: string): Promise<T | undefined> => (await loadSales<T>())?.[name];
-
 /** False without a keeper. */
 export async function saveSale(name: string, terms: object): Promise<boolean> {
   if (!(await loadKeeper())) return false;
