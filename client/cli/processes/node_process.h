@@ -1,7 +1,4 @@
 // Starts and stops node processes of a network folder: pid files, logs, waiting with a deadline.
-//
-// A pid file counts only while the process with that number runs with this folder's configuration,
-// so that a reused number is never signalled.
 #pragma once
 
 #include <chrono>
@@ -12,6 +9,7 @@
 #include <string_view>
 #include <vector>
 
+#include "client/cli/processes/background.h"
 #include "client/lib/profile.h"
 #include "ledger/base/result.h"
 
@@ -32,15 +30,6 @@ std::optional<int> running_pid(const fs::path& directory, const std::string& nam
 
 // The processes that run the node with this configuration, whoever started them.
 std::vector<int> processes_of(const fs::path& configuration);
-
-// What the program wrote; kIo with that text if it failed.
-Result<std::string> run_to_end(const std::vector<std::string>& arguments);
-
-// What the program wrote, if it ran and succeeded.
-std::optional<std::string> output_of(const std::vector<std::string>& arguments);
-
-// The last `bytes_max` bytes of a log; empty if it cannot be read.
-std::string end_of_log(const fs::path& file, std::size_t bytes_max);
 
 // In node.log, this line stands before the output of each start.
 inline constexpr std::string_view kStartLine = "Starting by `sanquan network start`\n";
