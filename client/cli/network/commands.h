@@ -8,6 +8,7 @@ namespace sanquan::cli {
 
 void add_network_commands(Subcommand& app, Context& context);
 void add_network_part_commands(Subcommand& network, Context& context);
+void add_practice_command(Subcommand& app, Context& context);
 void add_node_commands(Subcommand& app, Context& context);
 
 void add_plan_command(Subcommand& network, Context& context);

@@ -12,6 +12,7 @@
 #include "client/cli/network/commands.h"
 #include "client/cli/network/start_wait.h"
 #include "client/cli/processes/node_process.h"
+#include "client/cli/processes/practice.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
 #include "client/lib/host_port.h"
@@ -120,7 +121,11 @@ Status show_network(Context& context, const fs::path& directory, bool judge_all)
                         state.state_root.substr(0, 16), address});
     }
     show(context, {{"nodes", std::move(list)}, {"all_well", all_well}},
-         table(context, rows) + reasons(context, states));
+         table(context, rows) + reasons(context, states) +
+             (is_practice_folder(directory)
+                  ? context.say("\nThis is a practice network:\n{0}", "\n这是练习网络：\n{0}",
+                                practice_services_text(context, directory))
+                  : ""));
     if (!all_well) {
         context.exit = ExitCode::kFailed;
     }
@@ -160,6 +165,11 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
             ExitCode::kFailed;  // also for a refused PIN: scripts know one code for a failed start
         return {};
     }
+    if (only.empty() && is_practice_folder(directory)) {
+        SANQUAN_TRY_ASSIGN(const Practice practice, load_practice(context, directory));
+        SANQUAN_TRY(start_practice_services(context, practice));
+        return show_network(context, directory, /*judge_all=*/false);
+    }
     if (only.empty()) {
         SANQUAN_TRY(show_network(context, directory, /*judge_all=*/false));
         show_console_address(context, directory, profile);
@@ -188,6 +198,7 @@ Status start(Context& context, const fs::path& directory, std::chrono::seconds d
 Status stop(Context& context, const fs::path& directory, std::chrono::seconds deadline,
             const std::vector<std::string>& only) {
     SANQUAN_TRY_ASSIGN(const auto names, chosen_nodes(directory, only));
+    SANQUAN_TRY(only.empty() ? stop_practice_services(directory, deadline) : Status());
     SANQUAN_TRY_ASSIGN(const std::size_t stopped, stop_nodes(directory, names, deadline));
     std::string text = context.say("nodes stopped: {0}", "已停止节点：{0}", stopped);
     if (auto profile = profile_in(directory); profile && stopped < names.size()) {
@@ -326,6 +337,7 @@ void add_network_commands(Subcommand& app, Context& context) {
         return show_network(context, status_flags->directory, /*judge_all=*/true);
     });
     add_console_command(app, context);
+    add_practice_command(app, context);
 }
 
 }  // namespace sanquan::cli

@@ -12,6 +12,7 @@
 #include <utility>
 
 #include "client/cli/sell/hosted_sales.h"
+#include "client/cli/sell/office_wait.h"
 #include "client/cli/sell/route_dialogue.h"
 #include "client/cli/sell/sale_files.h"
 #include "client/cli/sell/sale_questions.h"
@@ -19,6 +20,7 @@
 #include "client/cli/shell/confirm.h"
 #include "client/support/aliases.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/signing_keys.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/api_sale.h"
@@ -331,8 +333,16 @@ class SaleScreen final : public trade::SaleListener {
             return;
         }
         tell_findings(sales.front());
+        tell_progress(sales);
+        if (contact && rests_with_practice_offices(context_, sales)) {
+            const char* line =
+                context_.say("Waiting for the practice offices, which approve by themselves.\n",
+                             "正在等候练习网络的各部门自动批准。\n");
+            std::cerr << (std::exchange(told_, line) == line ? "" : line);
+            return;
+        }
         const std::string news = contact ? sales_report(context_, party_, as_told(sales))
-                                         : visible(contact.error().context);
+                                         : message_text(context_, contact.error().context);
         if (std::exchange(told_, news) != news) {
             std::cerr << news
                       << context_.say(
@@ -345,6 +355,7 @@ class SaleScreen final : public trade::SaleListener {
         const auto sales = as_told(std::move(outcome.sales));
         const trade::Sale& first = sales.front();
         tell_findings(first);
+        tell_progress(sales);
         if (outcome.is_agreed && sales.size() == 1 && first.failure && first.refusal.empty()) {
             return fail(first.failure->code, first.name + ": " + first.failure->context);
         }
@@ -361,9 +372,11 @@ class SaleScreen final : public trade::SaleListener {
         std::vector<trade::Sale> stuck;
         std::ranges::copy_if(sales, std::back_inserter(stuck), &trade::Sale::is_stuck);
         show(context_, facts,
-             outcome.is_agreed ? sales_report(context_, party_, sales)
-                               : sales_report(context_, party_, stuck) +
-                                     context_.say("Nothing was signed.", "未签署任何内容。"));
+             outcome.is_agreed
+                 ? sales_report(context_, party_, sales) +
+                       (flags_.wait || flags_.dry_run ? "" : wait_advice(context_, sales))
+                 : sales_report(context_, party_, stuck) +
+                       context_.say("Nothing was signed.", "未签署任何内容。"));
         if (!stuck.empty()) {
             context_.exit = ExitCode::kRefused;
         }
@@ -388,6 +401,12 @@ class SaleScreen final : public trade::SaleListener {
         return with_remedies(context_, party_, flags_.as, std::move(sales));
     }
 
+    void tell_progress(const std::vector<trade::Sale>& sales) {
+        if (!context_.json && sales.size() == 1) {
+            std::cerr << progress_.news(context_, sales.front());
+        }
+    }
+
     // They stand directly above the question, where the seller can still say no.
     void tell_findings(const trade::Sale& sale) {
         if (!context_.json && !sale.findings.empty() && !std::exchange(has_told_findings_, true)) {
@@ -401,6 +420,7 @@ class SaleScreen final : public trade::SaleListener {
     trade::Ledger& ledger_;
     HostedSales hosted_;
     Status hosting_;
+    OfficeProgress progress_;
     std::string told_;
     bool has_told_findings_ = false;
     bool suggests_promise_ = false;
@@ -485,7 +505,8 @@ void add_sell_switches(Subcommand& command, SellFlags& flags) {
         {"--host", &flags.host,
          "Upload the files to this host, which delivers them and can read them",
          "将文件上传至该代存方，由其代为交付（代存方可以读取文件）"},
-        {"--wait", &flags.wait, "Go on until the listing is open", "持续办理，直至挂牌生效"},
+        {"--wait", &flags.wait, "Wait for the offices, and go on until it is on sale",
+         "等候各部门审批并持续办理，直至挂牌生效"},
         {"--again", &flags.again, "Start anew after a refusal or a withdrawal",
          "被拒绝或撤回后重新申请"},
         {"--dry-run", &flags.dry_run, "Show the terms and sign nothing", "只显示条件，不签署"},
