@@ -13,7 +13,6 @@ from collections.abc import Callable
 from typing import Any
 
 from buy_cases import size_of
-from desk_cases import follow_guide
 from journal_cases import Reader
 from kills import kill_when
 from network import Network, expect
@@ -262,9 +261,4 @@ def bank_kills(bin_dir: str) -> None:
         killed_payouts(branch)
 
 
-def bank_guide(bin_dir: str) -> None:
-    """The bank's guide runs as it is written."""
-    follow_guide(bin_dir, "supervise/bank.md")
-
-
-CASES = [bank_days, bank_kills, bank_guide]
+CASES = [bank_days, bank_kills]

@@ -4,7 +4,6 @@ import csv
 import hashlib
 import json
 
-from desk_cases import follow_guide
 from network import Network, expect
 
 AUTHORITY = "informatisation-authority"
@@ -259,7 +258,6 @@ def import_catalogue(bin_dir):
         steward.run([dataset("1", "Ferries"), dataset("2", "Wells")], "--update", code=3, changed=1, revised=0)
         for town in ("East", "West"):
             steward.run([dataset("1", "Schools", "School Office", town)], assets_registered=1, organisations_registered=1)
-    follow_guide(bin_dir, "trade/catalogue.md")
 
 
 CASES = [import_catalogue]

@@ -1,57 +1,14 @@
-"""The README and the guides run as they are written, and the table commands lose no row between pages."""
+"""The README runs as it is written, and the table commands lose no row between pages."""
 
 import csv
 import io
 import json
-import os
-import pathlib
 import re
 import shlex
-import subprocess
-import tempfile
 
-from manual import DOCS, as_reader, blocks
+from guide import run_commands
+from manual import blocks
 from network import Network, expect
-from ports import free_ports
-
-SHOWS = "# shows: "
-MARK = "--- next command ---"
-
-
-def run_commands(bin_dir, name, script):
-    """Runs a script in one shell and an empty folder, and returns what it printed."""
-    environment = {**os.environ, "PATH": f"{pathlib.Path(bin_dir).resolve()}:{os.environ['PATH']}", "LC_ALL": "C.UTF-8",
-                   "SOURCES": str(DOCS.parent), "no_proxy": "127.0.0.1"}
-    with tempfile.TemporaryDirectory(prefix="sanquan-e2e-") as folder:
-        def bash(text):
-            return subprocess.run(["bash", "-euxo", "pipefail", "-c", text], cwd=folder, env=environment, text=True,
-                                  stdin=subprocess.DEVNULL, capture_output=True, timeout=150, check=False)
-        try:
-            done = bash(as_reader(script))
-        finally:
-            bash("sanquan network stop --dir net")
-    expect(f"{name}: exit {done.returncode}\n{done.stdout[-2000:]}\n{done.stderr[-2000:]}", done.returncode == 0)
-    return done.stdout
-
-
-def follow_guide(bin_dir, name, ports=()):
-    """Runs all `sh` blocks in one shell, with free ports for `ports`. A line `# shows: TEXT` must hold for the command above it."""
-    commands = "".join(blocks(name))
-    for port in ports:
-        commands = commands.replace(port, str(free_ports(1)[0]))
-    script, promised = [], []
-    for line in re.split(r"(?<!\\)\n", commands):
-        if line.startswith(SHOWS):
-            if MARK not in script[-1]:
-                script[-1] = f"echo '{MARK}'\n{script[-1]}\necho '{MARK}'"
-                promised.append([])
-            promised[-1].append(line.removeprefix(SHOWS))
-        else:
-            script.append(line)
-    printed = run_commands(bin_dir, name, "\n".join(script))
-    expect(f"{name} promises some output", promised)
-    for texts, output in zip(promised, printed.split(MARK)[1::2], strict=True):
-        expect(f"{name} promises {texts}:\n{output}", all(text in output for text in texts))
 
 
 def quick_start(bin_dir):
@@ -76,13 +33,8 @@ def quick_start(bin_dir):
         expect(f"the README shows {missing}, but the commands print\n{printed}", not missing)
 
 
-def guides(bin_dir):
-    """Every command of the three working days and of the integration guide succeeds and shows what its guide says."""
-    for name in ("trade/buy.md", "supervise/reports.md", "trade/sell.md", "integrate/http.md"):
-        follow_guide(bin_dir, name)
-
-
 PRODUCT_SALE = r"""
+sanquan practice --offices manual --delivery manual --console manual
 says() { local wanted=$1; shift; "$@" > said 2>&1 || { cat said; exit 1; }; cat said; grep -q -e "$wanted" said; }
 refuses() { local wanted=$1; shift; if "$@" > said 2>&1; then exit 1; fi; cat said; grep -q -e "$wanted" said; }
 register() {
@@ -126,12 +78,7 @@ says 'contains.*15.00%' sanquan sell more.csv --from "$made" --from "$a" --price
 
 def sell_product(bin_dir):
     """`sell --from` takes sources that were never sold, refuses terms that their grants rule out, and finds its product again."""
-    run_commands(bin_dir, "sell --from", next(iter(blocks("trade/sell.md"))) + PRODUCT_SALE)
-
-
-def calls_and_sealed_guide(bin_dir):
-    """The guide sells calls and a sealed file, and catches a cheat, as it says."""
-    follow_guide(bin_dir, "trade/deliver.md", ports=("8080", "7390"))
+    run_commands(bin_dir, "sell --from", PRODUCT_SALE)
 
 
 def whole_answers(ask, references):
@@ -168,4 +115,4 @@ def desk(bin_dir):
             expect(f"{flags} is refused: {done.stdout}", done.returncode != 0 and done.stderr and not done.stdout)
 
 
-CASES = [quick_start, guides, sell_product, calls_and_sealed_guide, desk]
+CASES = [quick_start, sell_product, desk]

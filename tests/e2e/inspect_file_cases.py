@@ -6,13 +6,11 @@ import subprocess
 import tempfile
 from pathlib import Path
 
-from desk_cases import follow_guide
 from network import expect
 
 
 def inspect_files(bin_dir):
     """A table is counted, described and compared, and no cell's value is printed."""
-    follow_guide(bin_dir, "trade/inspect.md")
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
 

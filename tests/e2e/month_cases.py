@@ -5,7 +5,6 @@ import pathlib
 import subprocess
 from datetime import UTC, date, datetime, timedelta
 
-from desk_cases import follow_guide
 from fast_clock import fast_clock
 from network import expect
 from trade_fixture import BUYER, SELLER, Json, Trade
@@ -190,9 +189,4 @@ def smaller_invoice(bin_dir: str) -> None:
         lacks([0], "--month", months[1])
 
 
-def accountant_guide(bin_dir: str) -> None:
-    """Every command of the accountant's guide succeeds and shows what the guide says."""
-    follow_guide(bin_dir, "trade/accounts.md")
-
-
-CASES = [month_end, smaller_invoice, accountant_guide]
+CASES = [month_end, smaller_invoice]

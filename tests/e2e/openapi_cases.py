@@ -14,7 +14,6 @@ from urllib.parse import quote, urljoin
 
 from call_cases import Proxy
 from call_fixture import sell_calls
-from desk_cases import follow_guide
 from guarantees.play import digest
 from network import expect, wait_for
 from raw_caller import send
@@ -115,9 +114,4 @@ def sell_openapi(bin_dir: str) -> None:
         members_only_api(trade, service, url)
 
 
-def sell_an_api_guide(bin_dir: str) -> None:
-    """The guide's commands run as they are written."""
-    follow_guide(bin_dir, "trade/sell-an-api.md", ports=("8080",))
-
-
-CASES = [sell_openapi, sell_an_api_guide]
+CASES = [sell_openapi]

@@ -5,7 +5,6 @@ import json
 import shlex
 
 from cli_cases import Examples
-from desk_cases import follow_guide
 from network import Network, expect, wait_for
 
 EVIDENCE = "--evidence " + "ab" * 32
@@ -149,9 +148,4 @@ def statement_views(bin_dir):
         proposals(desk)
 
 
-def policy_guide(bin_dir):
-    """A sector authority adds a requirement, and sees it refuse and then allow."""
-    follow_guide(bin_dir, "supervise/policy.md")
-
-
-CASES = [statement_views, policy_guide]
+CASES = [statement_views]

@@ -3,7 +3,7 @@
 Method: the team guide runs as it is written, and a script goes on where it leaves out the trade.
 """
 
-from desk_cases import follow_guide, run_commands
+from guide import run_commands
 from manual import blocks
 from ports import free_ports
 
@@ -83,11 +83,6 @@ grep -a 'Lake Holdings' payouts.csv
 """
 
 
-def team_guide(bin_dir):
-    """The commands of the guide on teams work as printed."""
-    follow_guide(bin_dir, "trade/team.md")
-
-
 def employees_trade(bin_dir):
     """Employees trade on the command line, each with a key of their own."""
     run_commands(bin_dir, "employees", "".join(blocks("trade/team.md")[:2]) + f"port={free_ports(1)[0]}" + TRADE)
@@ -98,4 +93,4 @@ def renamed_and_recovered(bin_dir):
     run_commands(bin_dir, "recovered", "".join(blocks("trade/team.md")[:2]) + RECOVERY)
 
 
-CASES = [team_guide, employees_trade, renamed_and_recovered]
+CASES = [employees_trade, renamed_and_recovered]

@@ -1,0 +1,122 @@
+"""`sanquan practice`, typed in a shell: what it prints works, its offices never sign elsewhere, and nothing outlives it."""
+
+import pathlib
+import re
+
+from guide import run_commands
+from network import Failure, expect
+from ports import free_ports
+
+TOOLS = r"""
+says() { local wanted=$1; shift; "$@" > said 2>&1 || { cat said; exit 1; }; cat said; grep -q -e "$wanted" said; }
+refuses() { local wanted=$1; shift; if "$@" > said 2>&1; then exit 1; fi; cat said; grep -q -e "$wanted" said; }
+lacks() { if grep -e "$1" "$2"; then exit 1; fi; }
+ended() { for pid in "$@"; do if grep -qs sanquan "/proc/$pid/cmdline"; then exit 1; fi; done; }
+sell() {
+    echo "$1" > "$1.csv"
+    sanquan sell "$1.csv" --title "$1" --sector "${sector:-Tourism}" --price 5.00:CNY --term 9d --as lake-weather "${@:2}"
+}
+"""
+
+PRINTED_SALE = r"""
+sanquan practice > welcome
+lacks SANQUAN_PROFILE welcome
+sed -n '/^  echo /,/^$/p' welcome | sed 's/sanquan buy/& --yes/' > sale.sh
+bash -e sale.sh > sold 2>&1 || { cat sold; exit 1; }
+cmp rain.csv bought.csv
+lacks 'sanquan approve' sold
+cat sold
+pids=$(cat net/practice/*.pid net/nodes/*/node.pid)
+sanquan practice stop
+ended $pids
+"""
+
+CHOICES = r"""
+sanquan practice --policy none --audit --offices manual --delivery manual --console manual
+test -z "$(find net/practice -name '*.pid')"
+says 'regulator-audit.* up ' sanquan network status --dir net
+says 'waits for the offices' sell maps
+maps=$(sell maps --json | jq -er .asset)
+sanquan approve "$maps" --refuse --reason 'a state secret' --as secrecy-authority
+sanquan practice --offices auto --delivery auto --company 山茶 > welcome
+grep 'approve by themselves' welcome
+says 'passed: Compliance check' sell wells --level important --wait
+sector=S13 says ', on sale' sell tides --updates daily --wait
+refuses REVIEW_NEGATIVE sell maps --wait
+says 'Approved automatically' sanquan asset history "$(sell wells --json | jq -er .asset)" --as lake-weather
+lacks 'Not done' net/practice/offices.log
+
+pids=$(cat net/practice/*.pid)
+sanquan network stop --dir net
+ended $pids
+says 'approve by themselves' sanquan network start --dir net
+sanquan buy 'tides' -o tides/ --as 山茶
+
+# As if the first run had been cut short after the deposits.
+jq '.companies = []' net/practice/settings.json > cut.json
+mv cut.json net/practice/settings.json
+pids=$(cat net/practice/offices.pid)
+sanquan practice --offices manual
+ended $pids
+says 'CNY 10,000.00' sanquan statement --as lake-ferry
+lacks '20,000' said
+refuses 'cannot change' sanquan practice --validators 4
+refuses 'short name' sanquan practice --company ../x
+"""
+
+PRODUCTION = r"""
+sanquan network create --validators 1 --dir real --base-port $port
+refuses DIRECTORY_EXISTS sanquan practice --dir real
+cp -r net/practice real/
+sed -i 's/"production"/"demo"/' real/client.toml
+for genesis in real net; do
+    cp "$genesis/genesis.bin" genesis.bin
+    mv genesis.bin real/
+    for command in '' offices stop; do
+        refuses 'not a practice network' sanquan practice --dir real $command
+    done
+done
+"""
+
+FAILED_START = r"""
+sanquan practice stop
+python3 -m http.server 7380 --bind 127.0.0.1 &
+curl --silent --retry 6 --retry-connrefused http://127.0.0.1:7380/
+refuses 'is in use' sanquan practice --dir other --base-port 7380
+test ! -e other
+python3 -m http.server $((7380 + 1)) --bind 127.0.0.1 &
+curl --silent --retry 6 --retry-connrefused http://127.0.0.1:$((7380 + 1))/
+refuses '--delivery manual' sanquan practice
+test -z "$(find net -name node.pid)"
+"""
+
+
+def practice_sale(bin_dir):
+    """The commands that `practice` prints end with a bought file, in both languages, and `stop` ends every process."""
+    for locale, wanted in (("C.UTF-8", "approve by themselves"), ("zh_CN.UTF-8", "自动批准")):
+        printed = run_commands(bin_dir, locale, f"{TOOLS}export LC_ALL={locale}{PRINTED_SALE}")
+        expect(f"the seller is told who approves: {printed}", wanted in printed)
+
+
+def practice_choices(bin_dir):
+    """The offices change between manual and automatic, respect a refusal, and do not work on a production ledger."""
+    run_commands(bin_dir, "practice", f"port={free_ports(2)[0]}" + TOOLS + CHOICES + PRODUCTION + FAILED_START)
+
+
+def guide_leaves_nothing(bin_dir):
+    """A page that fails halfway leaves no node, service or stubborn background job, whatever it has called its folder."""
+    script = """sanquan practice --dir 练习 --validators 4 --base-port 9000 | grep 'export SANQUAN_PROFILE='
+                (trap '' TERM; setsid tail -f /dev/null & echo $! > job.pid)
+                echo started $(cat job.pid 练习/practice/*.pid 练习/nodes/*/node.pid); false"""
+    said = ""
+    try:
+        run_commands(bin_dir, "a failing page", script)
+    except Failure as failure:
+        said = str(failure)
+    started = re.search(r"^started((?: \d+){8,})$", said, re.MULTILINE)
+    expect(f"it fails after its start, on other ports: {said}", started and "--base-port 9000" not in said)
+    for process in started[1].split():
+        expect(f"process {process} has ended", not pathlib.Path("/proc", process, "exe").exists())
+
+
+CASES = [practice_sale, practice_choices, guide_leaves_nothing]
