@@ -21,7 +21,8 @@ class Page:
     """What the help of one command says."""
 
     def __init__(self, program, path):
-        done = subprocess.run([program, *path, "--help"], check=True, capture_output=True, text=True,
+        flag = "--help-all" if pathlib.Path(program).name == "sanquan" else "--help"
+        done = subprocess.run([program, *path, flag], check=True, capture_output=True, text=True,
                               env={**os.environ, "LC_ALL": "C"})
         options, _, commands = re.split(r"^Examples?:", done.stdout, flags=re.MULTILINE)[0].partition("Subcommands:")
         self.commands = set(_SUBCOMMAND.findall(commands))

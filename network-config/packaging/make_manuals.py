@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""Writes man pages from a program's --help: one for the program, and one for each command with its subcommands.
+"""Writes man pages from a program's full help: one for the program, and one for each command with its subcommands.
 
 Usage: make_manuals.py PROGRAM FOLDER
 """
@@ -12,8 +12,9 @@ from pathlib import Path
 
 
 def help_of(program: Path, words: list[str]) -> str:
+    flag = "--help-all" if program.name == "sanquan" else "--help"
     # The bare name and a fixed environment keep the builder's paths and language out of the page.
-    return subprocess.check_output([program.name, *words, "--help"], executable=program, env={}, encoding="utf-8")
+    return subprocess.check_output([program.name, *words, flag], executable=program, env={}, encoding="utf-8")
 
 
 def subcommands(text: str) -> list[str]:

@@ -18,7 +18,7 @@ NOT_YET = ("NOTICE_OPEN", "BIDDING_NOT_OPEN", "REVEAL_NOT_OPEN", "AWARD_TOO_EARL
 
 
 class Examples:
-    """Runs what `sanquan GROUP COMMAND --help` prints, with the ids of this network where the text has CAPITALS."""
+    """Runs what `sanquan GROUP COMMAND --help-all` prints, with the ids of this network where the text has CAPITALS."""
 
     def __init__(self, network):
         self.network = network
@@ -28,7 +28,7 @@ class Examples:
 
     def printed(self, *command):
         """The words of the help's example, `sanquan` left out."""
-        page = self.network.cli(*command, "--help", profile=False).stdout
+        page = self.network.cli(*command, "--help-all", profile=False).stdout
         text = page[page.index("Example:\n") + len("Example:\n"):].strip()
         return shlex.split(text.replace("\\\n", " "))[1:]
 
@@ -55,7 +55,7 @@ class Examples:
 
     def shown(self, *command, **changes):
         """What a shell prints for the whole example of a command that reads."""
-        page = self.network.cli(*command, "--help", profile=False).stdout
+        page = self.network.cli(*command, "--help-all", profile=False).stdout
         text = self.filled(page[page.index("Example:\n") + len("Example:\n"):], changes)
         environment = {**os.environ, "PATH": f"{self.network.bin_dir.resolve()}:{os.environ['PATH']}",
                        "SANQUAN_PROFILE": str(self.network.root)}
@@ -414,7 +414,7 @@ def printed_examples(bin_dir):
         franchise_ends(cli)
         commands = set()
         for group in ("org", "govern", "node", "draft", "tender", "asset", "right", "market", "trade", "agreement"):
-            page = network.cli(group, "--help", profile=False).stdout
+            page = network.cli(group, "--help-all", profile=False).stdout
             listed = page[page.index("Subcommands:"):page.index("Example:")].splitlines()
             commands |= {(group, line.split()[0]) for line in listed if line.startswith("  ") and line[2] != " "}
         reading(cli, {(group, name) for group, name in commands if name in ("show", "list", "balance", "history",

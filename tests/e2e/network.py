@@ -195,7 +195,8 @@ class Node:
 
 @functools.cache
 def submit_help(bin_dir):
-    return subprocess.check_output([str(bin_dir / "sanquan"), "submit", "--help"], text=True)
+    """The full page. Releases without --help-all answer --help before they refuse an unknown option."""
+    return subprocess.check_output([str(bin_dir / "sanquan"), "submit", "--help", "--help-all"], text=True)
 
 
 class Load:

@@ -30,7 +30,7 @@ def commands_exist(network):
     for command in set(re.findall(r'"sanquan ([^"]+)"', (ROOT / "node/reports/duties.def").read_text(encoding="utf-8"))):
         words = command.split()
         name = [word for word in words[:2] if word[0].islower()]  # some commands have one word
-        page = network.cli(*name, "--help").stdout
+        page = network.cli(*name, "--help-all").stdout
         usage = network.cli("forms", "show", words[1]).stdout if words[0] == "attest" else page
         expect(f"the help knows `{command}`", " ".join(["sanquan", *name]) in usage
                and all(word in page.split() for word in words if word.startswith("--")))

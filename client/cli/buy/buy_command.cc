@@ -122,7 +122,8 @@ void add_buy(Subcommand& app, Context& context) {
     auto* command =
         app.add_command("buy", "Buy a licence: order, download, check, accept and save the voucher",
                         "购买许可：下单、下载、核对、验收并保存凭证",
-                        "sanquan buy LISTING -o rain.csv --as lake-ferry\n  sanquan buy LISTING -o "
+                        "sanquan buy 'Daily rainfall' -o rain.csv --as lake-ferry\n"
+                        "  sanquan buy LISTING -o "
                         "rain.csv --as lake-ferry --inspect --max-price 500.00:CNY\n"
                         "  sanquan buy LISTING -o rain/ --as lake-ferry");
     command->add_note(

@@ -23,6 +23,9 @@ void tell(const Context& context, const std::string& text) {
 }
 
 Status confirm(const Context& context, const BuyerFlags& flags, const std::string& question) {
+    if (context.has_open_match && !can_ask(context)) {
+        return refuse_open_match(context);
+    }
     return flags.yes || !can_ask(context) || ask_yes(question)
                ? Status()
                : fail(Code::kNotConfirmed,

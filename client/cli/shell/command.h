@@ -41,6 +41,8 @@ struct Context final : Session {
     bool colour = false;
     std::size_t columns = 0;  // of the terminal; 0: the output is a file or a pipe
     ExitCode exit = ExitCode::kOk;
+    // A title stood for an id, and the user has not agreed to the match. No money may move without a question.
+    bool has_open_match = false;
 
     void warn(const std::string& sentence) const override;
     [[nodiscard]] bool shows_names() const override { return !json; }

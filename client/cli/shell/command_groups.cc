@@ -1,16 +1,29 @@
-// Who uses which command, for the list in `sanquan --help`. Every top-level command belongs to exactly one group.
+// Who uses which command, for the lists in `sanquan --help` and `sanquan --help-all`.
 #include "client/cli/shell/program.h"
 
 namespace sanquan::cli {
+
+std::vector<CommandGroup> first_page_groups() {
+    return {
+        {"For members",
+         "成员机构",
+         {"practice", "join", "console", "waiting", "market", "buy", "fetch", "renew", "call",
+          "statement"}},
+        {"For owners of data",
+         "数据所有权人",
+         {"inspect", "sell", "publish", "serve", "trace", "verify"}},
+        {"For regulators", "监管方", {"report", "journal", "case", "audit"}},
+    };
+}
 
 std::vector<CommandGroup> command_groups() {
     return {
         {"For everyday use",
          "日常使用",
-         {"status", "console", "waiting", "inspect",   "sell",   "publish", "edition",
-          "offer",  "refund",  "serve",   "buy",       "fetch",  "renew",   "holdings",
-          "call",   "proxy",   "meters",  "trace",     "asset",  "right",   "market",
-          "trade",  "trades",  "deals",   "statement", "explain"}},
+         {"practice", "status",   "console", "waiting", "papers", "inspect",   "sell",
+          "publish",  "edition",  "offer",   "refund",  "serve",  "buy",       "fetch",
+          "renew",    "holdings", "call",    "proxy",   "meters", "trace",     "asset",
+          "right",    "market",   "trade",   "trades",  "deals",  "statement", "explain"}},
         {"For members",
          "成员机构",
          {"join", "org", "team", "key", "agreement", "tender", "bid-commitment", "draft", "sign",

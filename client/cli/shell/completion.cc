@@ -80,7 +80,8 @@ void add_completion_command(const CLI::App& parser, Subcommand& app, Context& co
     on_call(bash, context, [&parser]() -> Status {
         std::ostringstream words;
         std::ostringstream values;
-        add_paths(parser, "sanquan", "--json --lang --profile --node --help", words, values);
+        add_paths(parser, "sanquan", "--json --lang --profile --node --help --help-all", words,
+                  values);
         std::cout << "_sanquan() {\n  local -A words=(\n"
                   << words.str() << "  )\n  local -A values=(\n"
                   << values.str() << kFunction;

@@ -31,4 +31,10 @@ bool is_yes_word(const std::string& answer) {
     return answer == "y" || answer == "yes" || answer == "是";
 }
 
+Status refuse_open_match(const Context& context) {
+    return fail(Code::kNotConfirmed,
+                context.say("if the title found what you meant, add --yes or give the id",
+                            "如按名称找到的正是所需的一项，请加上 --yes 或改用编号"));
+}
+
 }  // namespace sanquan::cli

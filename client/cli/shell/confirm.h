@@ -17,4 +17,7 @@ bool ask_yes(const std::string& question);
 std::string ask_word(const std::string& question, const char* choices);
 bool is_yes_word(const std::string& answer);
 
+// kNotConfirmed, for a title whose match nobody has agreed to.
+Status refuse_open_match(const Context& context);
+
 }  // namespace sanquan::cli

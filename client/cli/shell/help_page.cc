@@ -6,6 +6,17 @@
 
 namespace sanquan::cli {
 
+std::string HelpPage::make_help(const CLI::App* app, std::string name,
+                                CLI::AppFormatMode mode) const {
+    if (mode == CLI::AppFormatMode::All) {
+        return Formatter::make_help(app, name, CLI::AppFormatMode::Normal);
+    }
+    HelpPage page(*this);
+    page.is_short_ = true;
+    return app->get_parent() == nullptr ? page.make_first_page(app)
+                                        : page.make_short_page(app, name);
+}
+
 // Programs read this list up to the first blank line, and take what is indented by two spaces for a command.
 // So the groups follow each other directly, and their labels are indented by one space.
 std::string HelpPage::make_subcommands(const CLI::App* app, CLI::AppFormatMode mode) const {
@@ -54,8 +65,11 @@ std::string HelpPage::make_option_opts(const CLI::Option* option) const {
     if (option->get_expected_max() == CLI::detail::expected_max_vector_size) {
         text += " ...";
     }
-    if (option->get_required()) {
+    if (option->get_required() && !option->check_lname("as")) {
         text += " " + get_label("REQUIRED");
+    }
+    if (is_short_) {
+        return text;
     }
     for (const CLI::Option* other : option->get_excludes()) {
         text += " " + get_label("Excludes") + ": " + other->get_name();
@@ -65,6 +79,10 @@ std::string HelpPage::make_option_opts(const CLI::Option* option) const {
 
 std::string HelpPage::make_option_desc(const CLI::Option* option) const {
     const std::string& about = option->get_description();
+    if (option->get_required() && option->check_lname("as")) {
+        return context_.say("{0}; required if several have keys here",
+                            "{0}；存有多家机构的密钥时必填", about);
+    }
     const std::string value = option->get_default_str();
     // No word or number: nothing, an empty list, or a path, whose text tells it. Zero stands for something else.
     const bool tells = !value.empty() && value != "0" && std::isalnum(value.front()) != 0 &&

@@ -13,7 +13,10 @@
 #include <utility>
 
 #include "client/cli/shell/command.h"
+#include "client/cli/shell/command_tree.h"
 #include "client/cli/shell/help_page.h"
+#include "client/cli/shell/only_member.h"
+#include "client/cli/shell/titles.h"
 #include "client/lib/profile.h"
 
 namespace sanquan::cli {
@@ -23,9 +26,10 @@ constexpr std::string_view kProtocol =
     "1";  // /v1 of the API, "/v1" of the domains, format 1 of vouchers
 
 constexpr const char* kExamples =
-    "sanquan network create --validators 4 --dir net --kind demo --strict\n"
-    "  sanquan network start --dir net\n"
-    "  export SANQUAN_PROFILE=net\n"
+    "sanquan practice\n"
+    "  sanquan sell rain.csv --title Rainfall --sector Tourism --price 500.00:CNY --term 90d "
+    "--wait --as lake-weather\n"
+    "  sanquan buy Rainfall -o bought.csv --as lake-ferry\n"
     "  sanquan status\n"
     "  sanquan org issue-money --as settlement-bank --to data-exchange --money 125.00:CNY "
     "--reference b-1\n"
@@ -48,12 +52,22 @@ std::string version_text(const Context& context) {
     return context.say("sanquan {0}  protocol {1}", "sanquan {0}  协议 {1}", build_id(), kProtocol);
 }
 
-void add_global_flags(CLI::App& app, Context& context) {
-    const char* profile = std::getenv("SANQUAN_PROFILE");
-    if (profile != nullptr) {
-        context.profile_dir = profile;
+// A practice network is found from the folder in which `sanquan practice` made it.
+std::string default_profile() {
+    if (const char* named = std::getenv("SANQUAN_PROFILE")) {
+        return named;
     }
-    app.set_help_flag("-h,--help", context.say("Print this page", "显示本页"));
+    std::error_code ignored;
+    return !std::filesystem::exists("client.toml", ignored) &&
+                   std::filesystem::exists("net/practice/settings.json", ignored)
+               ? "net"
+               : ".";
+}
+
+void add_global_flags(CLI::App& app, Context& context) {
+    context.profile_dir = default_profile();
+    app.set_help_flag("-h,--help",
+                      context.say("Print examples and the common options", "显示示例和常用选项"));
     app.add_flag(
         "--json", context.json,
         context.say("One JSON object or line per result", "每个结果输出一个 JSON 对象或一行"));
@@ -65,8 +79,16 @@ void add_global_flags(CLI::App& app, Context& context) {
         "--profile", context.profile_dir,
         context.say("Folder with client.toml (default: $SANQUAN_PROFILE or the current folder)",
                     "client.toml 所在目录（默认 $SANQUAN_PROFILE 或当前目录）"));
-    app.add_option("--node", context.node,
-                   context.say("Use only this node from the profile", "仅使用配置中的该节点"));
+    // CLI11 has no hook between reading a line and checking it, except an option whose callback always runs.
+    // ORDER: --json and --profile are declared above, so their values are known by then.
+    app.add_option_function<std::string>(
+           "--node",
+           [&app, &context](const std::string& name) {
+               context.node = name;
+               act_as_only_member(app, context);
+           },
+           context.say("Use only this node from the profile", "仅使用配置中的该节点"))
+        ->force_callback();
     app.add_option_function<std::string>(
            "--zone",
            [&context](const std::string& value) {
@@ -128,8 +150,8 @@ bool wants_chinese(int argc, const char* const* argv) {
         return typed == "zh";
     }
     std::string directory = typed_value(argc, argv, "--profile");
-    if (const char* named = std::getenv("SANQUAN_PROFILE"); directory.empty()) {
-        directory = named == nullptr ? "." : named;
+    if (directory.empty()) {
+        directory = default_profile();
     }
     if (const auto profile = client::load_profile(directory);
         profile && !profile->language.empty()) {
@@ -209,7 +231,7 @@ std::string unknown_command(const Context& context, const CLI::App& root, int ar
     return {};
 }
 
-int usage_error(const Context& context, const CLI::App& app, const std::string& what, bool json) {
+int usage_error(const Context& context, CLI::App& app, const std::string& what, bool json) {
     if (json) {
         const CodeInfo& code = info(Code::kBadRequest);
         std::cout << boost::json::serialize(boost::json::object{
@@ -222,12 +244,8 @@ int usage_error(const Context& context, const CLI::App& app, const std::string& 
                   << std::endl;
         return static_cast<int>(ExitCode::kUsage);
     }
-    std::string path = "sanquan";
-    const CLI::App* deepest = &app;
-    while (!deepest->get_subcommands().empty()) {
-        deepest = deepest->get_subcommands().front();
-        path += " " + deepest->get_name();
-    }
+    const std::string words = command_path(chosen_command(app));
+    const std::string path = words.empty() ? "sanquan" : "sanquan " + words;
     std::cerr << context.say("{0}\n  next: {1} --help\n", "{0}\n  下一步：{1} --help\n", what,
                              path);
     return static_cast<int>(ExitCode::kUsage);
@@ -240,6 +258,10 @@ int parse_and_run(CLI::App& app, Context& context, int argc, const char* const* 
         app.parse(argc, argv);
     } catch (const CLI::Success& wanted) {  // --help, --version
         return app.exit(wanted);
+    } catch (const CLI::RuntimeError& reported) {
+        return reported.get_exit_code();
+    } catch (const MemberNeeded& error) {
+        return usage_error(context, app, error.what(), json);
     } catch (const CLI::ParseError& error) {
         const std::string unknown = unknown_command(context, app, argc, argv);
         const std::string said = context.chinese ? chinese_usage(error) : error.what();
@@ -261,6 +283,16 @@ std::unique_ptr<Subcommand> add_commands(CLI::App& parser, Context& context) {
     Subcommand& app = *root;
     add_all_commands(app, context);
     add_completion_command(parser, app, context);
+    // Declared last, so that the commands do not each copy it. It reaches them as the other global flags do.
+    parser.set_help_all_flag("--help-all",
+                             context.say("Print a command's full page", "显示命令的完整帮助"));
+    offer_titles(parser, context);
+    parser.parse_complete_callback([&parser, &context] {
+        if (const Status replaced = replace_titles(parser, context); !replaced) {
+            report(context, replaced.error());
+            throw CLI::RuntimeError(static_cast<int>(context.exit));
+        }
+    });
     name_headings(parser, context);
     return root;
 }

@@ -29,7 +29,7 @@ int run_program(int argc, const char* const* argv);
 
 void add_completion_command(const CLI::App& parser, Subcommand& app, Context& context);
 
-// Who uses which command, for the list in `sanquan --help`. Every top-level command belongs to exactly one group.
+// Who uses which command, for the list in `sanquan --help-all`. Every top-level command belongs to exactly one group.
 struct CommandGroup {
     const char* english;
     const char* chinese;
@@ -38,5 +38,7 @@ struct CommandGroup {
 
 // The groups and their commands in the order of the help page, the everyday ones first.
 std::vector<CommandGroup> command_groups();
+// The at most 20 commands of `sanquan --help`.
+std::vector<CommandGroup> first_page_groups();
 
 }  // namespace sanquan::cli

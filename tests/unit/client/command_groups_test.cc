@@ -1,4 +1,4 @@
-// Goal: `sanquan --help` shows every command once, in a group, and programs still read the list.
+// Goal: `--help` is short, `--help-all` shows every command once, in a group, and programs still read the list.
 // Method: the groups are compared with the tree of commands, and the page is read as scripts read it.
 
 #include <CLI/CLI.hpp>
@@ -38,7 +38,7 @@ TEST_CASE("every top-level command is in exactly one group", "[cli]") {
 
 TEST_CASE("the labels of groups neither end the list nor look like commands", "[cli][chinese]") {
     for (const std::string language : {"en", "zh"}) {
-        const std::string page = run({"--lang", language, "--help"}).out;
+        const std::string page = run({"--lang", language, "--help-all"}).out;
         const std::string heading = language == "en" ? "\nSubcommands:\n" : "\n子命令:\n";
         INFO(page);
         REQUIRE(page.find(heading) != std::string::npos);
@@ -56,6 +56,52 @@ TEST_CASE("the labels of groups neither end the list nor look like commands", "[
         CHECK(listed == grouped_commands());
         CHECK(labels == command_groups().size());
     }
+}
+
+TEST_CASE("the first page fits one screen", "[cli][chinese]") {
+    for (const std::string language : {"en", "zh"}) {
+        const std::string page = run({"--lang", language, "--help"}).out;
+        INFO(page);
+        CHECK(std::ranges::count(page, '\n') <= 40);
+        CHECK(page.find("sanquan --help-all") != std::string::npos);
+        std::size_t commands = 0;
+        for (const CommandGroup& group : first_page_groups()) {
+            for (const std::string name : group.commands) {
+                CHECK(page.find("\n  " + name + ' ') != std::string::npos);
+                ++commands;
+            }
+        }
+        CHECK(commands <= 20);
+    }
+}
+
+void check_both_pages(const CLI::App& command, const std::string& heading) {
+    const std::string page = command.help();
+    const std::string full = command.help("", CLI::AppFormatMode::All);
+    INFO(page);
+    CHECK(page.starts_with(command.get_description() + "\n\n" + heading + "\n  "));
+    CHECK(std::ranges::count(page, '\n') <= 45);
+    for (const CLI::Option* option : command.get_options()) {
+        INFO(option->get_name());
+        CHECK(full.find(option->get_description()) != std::string::npos);
+        CHECK(
+            (!option->get_required() || page.find(option->get_description()) != std::string::npos));
+    }
+    for (const CLI::App* inner : command.get_subcommands({})) {
+        check_both_pages(*inner, heading);
+    }
+}
+
+TEST_CASE("short help leads with an example and hides nothing required", "[cli][chinese]") {
+    for (const bool is_chinese : {false, true}) {
+        CLI::App app("test", "sanquan");
+        Context context;
+        context.chinese = is_chinese;
+        const auto commands = add_commands(app, context);
+        check_both_pages(app, is_chinese ? "示例：" : "Example:");
+    }
+    CHECK(run({"sell", "--help"}).out.find("  --salt") == std::string::npos);
+    CHECK(run({"sell", "--help-all"}).out.find("  --salt") != std::string::npos);
 }
 
 }  // namespace

@@ -347,8 +347,8 @@ TEST_CASE("a folder that holds no network is refused by the flag that named it",
 }
 
 TEST_CASE("help pages have one column of explanations, and say defaults", "[cli][chinese]") {
-    const std::string page = run({"--lang", "zh", "network", "create", "--help"}).out;
-    for (const char* about : {"显示本页", "输出目录", "验证节点数", "节点绑定", "首个端口"}) {
+    const std::string page = run({"--lang", "zh", "network", "create", "--help-all"}).out;
+    for (const char* about : {"显示示例", "输出目录", "验证节点数", "节点绑定", "首个端口"}) {
         INFO(about);
         const auto end = page.find(about);
         REQUIRE(end != std::string::npos);
@@ -399,7 +399,7 @@ TEST_CASE("bash completes values where a value stands", "[cli]") {
 }
 
 TEST_CASE("help and the words of completion cover every group of commands", "[cli]") {
-    const Said help = run({"--help"});
+    const Said help = run({"--help-all"});
     CHECK(help.code == 0);
     const Said completion = run({"completion", "bash"});
     CHECK(completion.code == 0);

@@ -114,8 +114,8 @@ OperationEntry make_private_offer() {
 
 OperationGroup market() {
     return {"market",
-            "Listings and negotiations",
-            "挂牌与协商",
+            "Search what is for sale, manage listings and negotiate",
+            "搜索在售数据、管理挂牌与协商",
             {create_listing(), change_listing(), negotiate(), make_private_offer()}};
 }
 
