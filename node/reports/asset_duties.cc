@@ -129,6 +129,19 @@ struct AssetCase {
         }
     }
 
+    // An office can foresee the end of its review, but not a change of the data that cuts it short. Then its time starts anew.
+    [[nodiscard]] std::uint64_t renewal_deadline_ms(const wire::ReviewMark& mark) const {
+        // Under the rules without corrections, the report keeps the deadlines that their releases gave.
+        if (!agenda.source.context.has(contracts::Change::kEditionsNumbered)) {
+            return mark.valid_until_ms();
+        }
+        const auto signed_review = contracts::peek<wire::ReviewRecord>(
+            agenda.state, keys::review(code, contracts::name_of(mark.kind()), mark.sector()));
+        return signed_review && mark.valid_until_ms() < signed_review->valid_until_ms()
+                   ? office_deadline(agenda.source, mark.valid_until_ms()).value
+                   : mark.valid_until_ms();
+    }
+
     void ask_reviewers(const Offices& reviewers, wire::ReviewKind kind,
                        const std::string& sector = {}, TimeMs first_deadline = {}) const {
         const wire::ReviewMark* last = contracts::find_review(asset, kind, sector);
@@ -140,7 +153,7 @@ struct AssetCase {
         if (asked) {
             first_deadline = office_deadline(agenda.source, asked->value);
         }
-        Item about = item(last == nullptr ? first_deadline.value : last->valid_until_ms(),
+        Item about = item(last == nullptr ? first_deadline.value : renewal_deadline_ms(*last),
                           wire::ReviewKind_Name(kind));
         if (!sector.empty()) {
             about.detail.append(" --sector ").append(sector);

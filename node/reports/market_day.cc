@@ -11,6 +11,15 @@
 namespace sanquan::reports {
 namespace {
 
+// Programs compare a report's values, so a code that was reworded since keeps its released sentence here.
+Cell reason_cell(const CodeInfo& about) {
+    if (about.text == info(Code::kReviewExpired).text) {
+        return {"A required review has expired; have it renewed.",
+                "规则要求的审查已过期，请重新审查。"};
+    }
+    return {std::string(about.english), std::string(about.chinese)};
+}
+
 using journal::Kind;
 using TradesByName = std::map<std::string, Trades>;
 
@@ -62,8 +71,7 @@ Table refusals_table(const std::map<Code, std::uint64_t>& refusals) {
                 {{"code", "代码"}, {"refusals", "次数", kNumber}, {"reason", "原因"}}};
     for (const auto& [count, code] : ranking) {
         const CodeInfo& about = info(code);
-        table.rows.push_back(
-            {about.text, count, Cell(std::string(about.english), std::string(about.chinese))});
+        table.rows.push_back({about.text, count, reason_cell(about)});
     }
     return table;
 }

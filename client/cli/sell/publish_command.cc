@@ -128,7 +128,7 @@ std::string edition_state_text(Context& context, const PublishFlags& flags,
     if (trade::is_barred_edition(state)) {
         const CodeInfo& code = info(find_code(state).value_or(Code::kEditionStopped));
         return context.say(
-            "{0}: {1}\nYour service does not deliver it. See why:\n  sanquan edition show {2} "
+            "{0}: {1}\nThis edition is not delivered. See why:\n  sanquan edition show {2} "
             "{3}{4}\n",
             "{0}：{1}\n交付服务不会交付该版次。查看原因：\n  sanquan edition show {2} {3}{4}\n",
             state, context.chinese ? code.chinese : code.english, asset, number,
