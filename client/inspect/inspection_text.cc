@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 
 namespace sanquan::inspect {
@@ -85,7 +86,7 @@ std::string summary_text(const Language& language, const Inspection& inspection)
         return language.say("not inspected: {0}", "未检查：{0}",
                             inspection.detail.empty()
                                 ? language.say("no table could be read", "未能读出表格")
-                                : visible(inspection.detail));
+                                : message_text(language, inspection.detail));
     }
     std::string text = counted_noun(language, inspection.rows, {"row", "rows", "行"});
     if (const std::string repeated = count_text(inspection.repeated_rows); repeated != "0") {

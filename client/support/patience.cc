@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <thread>
 
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 
@@ -39,7 +40,8 @@ bool Patience::allows_retry(const Error& error, Clock::time_point now) {
     busy_answers_ = is_busy ? busy_answers_ + 1 : 0;
     if (progress_ == nullptr && busy_answers_ * kRetryPause == std::chrono::seconds(3)) {
         const std::string cause = visible(to_string(error));
-        WaitNotices::announce("waiting for a busy node: " + cause, "节点繁忙，正在等待：" + cause);
+        WaitNotices::announce("waiting for a busy node: " + cause,
+                              "节点繁忙，正在等待：" + in_chinese(cause));
     }
     return is_busy ? busy_answers_ <= kBusyRetriesMax : now - advanced_ <= stalled_max_;
 }

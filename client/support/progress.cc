@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "client/support/error_text.h"
 #include "client/support/wait_notice.h"
 
 namespace sanquan::inline support {
@@ -18,7 +19,7 @@ void Progress::update(const std::string& state) {
     // A log gets one line, so that a command that takes long never looks dead.
     if (!visible_ && now - drawn_ >= std::chrono::seconds(5)) {
         drawn_ = std::chrono::steady_clock::time_point::max();
-        const std::string line = what_ + ": " + state;
+        const std::string line = what_ + ": " + translated(session_, state);
         WaitNotices::announce(line, line);
     }
     if (!visible_ || now - start_ < std::chrono::seconds(2) ||
@@ -27,7 +28,7 @@ void Progress::update(const std::string& state) {
     }
     drawn_ = now;
     drawn_once_ = true;
-    session_.draw_progress(what_ + ": " + state);
+    session_.draw_progress(what_ + ": " + translated(session_, state));
 }
 
 Progress::~Progress() {

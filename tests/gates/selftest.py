@@ -19,7 +19,7 @@ sys.path.insert(0, str(ROOT / "scripts"))
 from gate_lib import tree_files  # noqa: E402
 
 TEXT = (".h", ".cc", ".def", ".proto", ".py", ".sh", ".json", ".md", ".txt", ".cmake", ".toml", ".yaml", ".clang-format",
-        ".ts", ".mjs", ".cjs", ".vue", ".css", ".html", ".java", ".xml", ".png", ".svg", ".table")
+        ".ts", ".mjs", ".cjs", ".vue", ".css", ".html", ".java", ".xml", ".png", ".svg", ".table", ".tsv")
 NOT_COPIED = ("tests/fuzz/corpus/",)
 
 # Text that the bans would see in this file itself is put together at run time.
@@ -194,6 +194,14 @@ GATES = {
     "answers": (["python3", "scripts/check_answers.py"], [
         (code, planted("client/trade/planted.cc", code), ["planted.cc", "reads by string"])
         for code in ('member_text(answer, "paid");', 'answer->at("paid");', 'answer["paid"] == true;', 'view.json().contains("paid");')
+    ]),
+    "messages": (["python3", "scripts/check_messages.py"], [
+        ("messages without Chinese, and faulty rows", many(
+            planted("node/gateway/planted.cc", 'return fail(code, "no tea for " + name + (late ? " today" : " yet"));'),
+            planted("client/cli/planted.cc", 'say("pour {0} cups", "pour {0} cups", n); std::cerr << made.error().context;'),
+            planted("client/support/messages/planted.tsv", "boil {} pots\t烧水\nadd --milk\t加奶\nstir it\tstir it\nstir it\t搅拌\n")),
+         ["no tea for {} today", "no tea for {} yet", "pour {} cups", "prints an error in English", "must use the 1 value",
+          "lacks --milk", "one tab and the Chinese", "this row repeats", "remove the row: boil {} pots"]),
     ]),
     "nondet": (["python3", "scripts/check_nondet.py"], [
         ban("unordered", "contracts/planted.cc", "std::unordered_map<int, int> m;"),

@@ -12,6 +12,7 @@
 #include "client/cli/operations/operation_fields.h"
 #include "client/cli/shell/command.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/reader.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
@@ -121,7 +122,7 @@ class CaseSession {
                             context_.say("{0}; nothing was signed", "{0}；未作任何签名",
                                          fits.error().context));
             }
-            std::cerr << visible(fits.error().context) << '\n';
+            std::cerr << message_text(context_, fits.error().context) << '\n';
         }
         return std::optional<OfficerAnswer>();
     }

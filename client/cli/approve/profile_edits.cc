@@ -6,8 +6,8 @@
 
 #include "client/cli/approve/application.h"
 #include "client/lib/toml_text.h"
+#include "client/support/error_text.h"
 #include "client/support/read_file.h"
-#include "client/support/visible.h"
 #include "client/support/write_file.h"
 #include "ledger/model/genesis.h"
 
@@ -97,8 +97,8 @@ bool remember_alias(Context& context, const std::string& alias, const std::strin
         !written) {
         std::cerr << context.say(
             "warning: the alias was not saved ({0}); write {1} instead of {2}\n",
-            "警告：别名未能保存（{0}）；请用 {1} 代替 {2}\n", visible(written.error().context), id,
-            alias);
+            "警告：别名未能保存（{0}）；请用 {1} 代替 {2}\n",
+            message_text(context, written.error().context), id, alias);
         return false;
     }
     auto& known = (*profile)->organisations;

@@ -10,6 +10,7 @@
 #include "client/cli/processes/node_toml.h"
 #include "client/cli/queries/node_status.h"
 #include "client/cli/shell/command.h"
+#include "client/support/error_text.h"
 
 namespace sanquan::cli {
 
@@ -22,11 +23,11 @@ struct Bilingual {
     }
 };
 
-// Like Context::say, but keeps both languages, because the JSON of a finding has both.
+// Like Context::say, but keeps both languages, because the JSON of a finding has both. A value may be an English message.
 template <typename... Values>
 Bilingual bilingual(fmt::format_string<const Values&...> english,
                     fmt::format_string<const Values&...> chinese, const Values&... values) {
-    return {fmt::format(english, values...), fmt::format(chinese, values...)};
+    return {fmt::format(english, values...), in_chinese(fmt::format(chinese, values...))};
 }
 
 // Two steps of one advice. Each has a line of its own, so that a command at its end can be copied.

@@ -7,6 +7,7 @@
 #include "client/api/answers.h"
 #include "client/cli/health/commands.h"
 #include "client/lib/http_client.h"
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
 
@@ -40,7 +41,7 @@ Status show_evidence(Context& context) {
         if (!held) {
             unanswered.emplace_back(node.name);
             failures += context.say("{0} was not checked: {1}\n", "{0} 未能检查：{1}\n", node.name,
-                                    visible(to_string(held.error())));
+                                    error_text(context, held.error()));
             continue;
         }
         for (const api::EvidenceEntry& entry : held->evidence()) {

@@ -12,8 +12,8 @@
 #include "client/import/datasets/plan.h"
 #include "client/import/datasets/preview.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/signing_keys.h"
-#include "client/support/visible.h"
 #include "ledger/base/text.h"
 
 namespace sanquan::cli {
@@ -61,7 +61,8 @@ Result<imports::Holdings> holdings_for(Context& context, const imports::ImportFl
             return ledger;
         }
         std::cerr << context.say("warning: cannot compare with the ledger: {0}\n",
-                                 "警告：无法与账本比对：{0}\n", visible(to_string(ledger.error())));
+                                 "警告：无法与账本比对：{0}\n",
+                                 error_text(context, ledger.error()));
     }
     imports::Holdings none;
     none.rules = flags.offline_rules;

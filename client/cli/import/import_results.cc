@@ -10,6 +10,7 @@
 #include "client/import/sheets/column_report.h"
 #include "client/import/trades/earlier_results.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 #include "ledger/display/csv_writer.h"
 
@@ -140,7 +141,7 @@ std::string rejected_rows(const Context& context, const std::vector<imports::Tra
         if (is_chosen(trade) && ++count <= kRejectedRowsShown) {
             shown += context.say("row {0} {1}: {2}\n", "第 {0} 行{1}：{2}\n", trade.number,
                                  paint(context, 'r', status_word(trade.status, context.chinese)),
-                                 visible(trade.reason));
+                                 message_text(context, trade.reason));
         }
     }
     if (count > kRejectedRowsShown) {
@@ -236,8 +237,9 @@ std::string trades_result_csv(const Context& context, const imports::SheetTable&
     add(sheet.header, headings);
     for (std::size_t i = 0; i < trades.size(); ++i) {
         const imports::TradeRow& trade = trades[i];
-        add(sheet.rows[i], {status_word(trade.status, context.chinese), trade.reason, trade.code,
-                            trade.id, trade.transaction, trade.reference});
+        add(sheet.rows[i],
+            {status_word(trade.status, context.chinese), translated(context, trade.reason),
+             trade.code, trade.id, trade.transaction, trade.reference});
     }
     return csv;
 }

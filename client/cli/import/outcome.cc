@@ -14,6 +14,7 @@
 #include "client/import/datasets/preview.h"
 #include "client/import/datasets/sector_mapping.h"
 #include "client/support/answer.h"
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 
 namespace sanquan::cli {
@@ -205,7 +206,7 @@ std::string refusals_text(const Context& context, const RecordGroups& refused) {
     for (const auto& [reason, records] : refused) {
         const json::object& result = records.front()->refusal;
         text += paint(context, 'r', context.say("Refused {0}", "被拒绝 {0}", records.size()));
-        text += fmt::format(": {}\n", visible(reason));
+        text += fmt::format(": {}\n", message_text(context, reason));
         text.append(records.size() > 1 ? context.say("  the first:", "  第一条：") : "")
             .append(record_line(*records.front()));
         text += fact_lines(context, result, "facts", kIndent);
@@ -303,7 +304,7 @@ void show_warnings(const Context& context, const imports::CatalogueImport& job,
     for (const auto& [reason, records] : tally.left_out) {
         std::cerr << warning
                   << context.say("{0} left out: {1}\n", "{0} 条未采用：{1}\n", records.size(),
-                                 visible(reason));
+                                 message_text(context, reason));
         for (std::size_t i = 0;
              i < records.size() && (job.flags.all || i < imports::kListedRecordsMax); ++i) {
             std::cerr << record_line(*records[i]);

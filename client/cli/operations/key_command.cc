@@ -28,7 +28,8 @@ struct KeyCommandFlags {
 std::string key_text(const Context& context, const std::string& organisation,
                      const SigningKey& key) {
     const std::string device = client::device_address(key);
-    return fmt::format("{0}  {1}  key id {2}  public key {3}\n", organisation,
+    return context.say("{0}  {1}  key id {2}  public key {3}\n",
+                       "{0}  {1}  密钥编号 {2}  公钥 {3}\n", organisation,
                        name(key.public_key().algorithm), key.id().hex(),
                        to_hex(key.public_key().bytes)) +
            (device.empty() ? ""

@@ -24,6 +24,7 @@
 #include "client/lib/bundles.h"
 #include "client/lib/ledger_client.h"
 #include "client/support/answer.h"
+#include "client/support/error_text.h"
 #include "client/support/reader.h"
 #include "client/support/signing_keys.h"
 #include "client/support/wait_notice.h"
@@ -91,7 +92,7 @@ std::string plain_line(const Context& context, const json::object& line) {
         "#" + json::serialize(line.at("line")) + " " + std::string(line.at("id").as_string()) + " ";
     if (const auto* error = line.if_contains("error")) {
         return head + paint(context, 'r', std::string(error->at("code").as_string())) + " " +
-               std::string(error->at("detail").as_string()) + "\n";
+               message_text(context, error->at("detail").as_string()) + "\n";
     }
     return head + receipt_line(context, line);
 }

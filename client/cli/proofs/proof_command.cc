@@ -19,6 +19,7 @@
 #include "client/lib/ledger_client.h"
 #include "client/support/aliases.h"
 #include "client/support/answer.h"
+#include "client/support/error_text.h"
 #include "client/support/pages.h"
 #include "client/support/patience.h"
 #include "client/support/reader.h"
@@ -299,7 +300,7 @@ Status prove_checkpoint(Context& context, const ProveFlags& flags) {
         if (joined) {
             file = *std::move(joined);
         } else {
-            std::cerr << node.name << ": " << to_string(joined.error()) << '\n';
+            std::cerr << node.name << ": " << error_text(context, joined.error()) << '\n';
         }
     }
     SANQUAN_TRY_ASSIGN(fact, verify_voucher(profile->chain.id, file));

@@ -6,6 +6,7 @@
 
 #include "client/lib/transaction_builder.h"
 #include "client/support/answer.h"
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 #include "ledger/codec/strict_json.h"
 #include "ledger/display/time_left.h"
@@ -156,19 +157,19 @@ std::string reasons(const Context& context, const std::vector<NodeState>& states
         const std::string& name = state.address.name;
         if (!state.answered) {
             text += context.say("{0} does not answer: {1}\n", "{0} 未响应：{1}\n", name,
-                                visible(state.failure));
+                                message_text(context, state.failure));
         }
         if (state.diverged) {
             text += context.say("{0} diverged: {1}\n", "{0} 分歧：{1}\n", name,
-                                visible(state.divergence));
+                                message_text(context, state.divergence));
         }
         if (!state.halted.empty()) {
             text += context.say("{0} halted: {1}\n", "{0} 停止签名：{1}\n", name,
-                                visible(state.halted));
+                                message_text(context, state.halted));
         }
         if (!state.abstaining.empty()) {
             text += context.say("{0} abstains: {1}\n", "{0} 弃权：{1}\n", name,
-                                visible(state.abstaining));
+                                message_text(context, state.abstaining));
         }
     }
     return text;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <iostream>
 
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 
 namespace sanquan::cli {
@@ -86,7 +87,7 @@ std::string findings_text(const Context& context, const trade::Sale& sale) {
         const bool is_trouble = finding.kind != "works" && finding.kind != "untried";
         const std::string line = visible(
             context.say("{0}: {1}", "{0}：{1}", finding.route.empty() ? sale.name : finding.route,
-                        finding.sentence));
+                        translated(context, finding.sentence)));
         lines += is_trouble ? fmt::format("! {}\n", paint(context, 'y', line))
                             : fmt::format("  {}\n", line);
         has_trouble = has_trouble || is_trouble;

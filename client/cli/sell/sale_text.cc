@@ -9,6 +9,7 @@
 #include "client/cli/sell/plan_text.h"
 #include "client/cli/shell/command.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/sell/publicity.h"
@@ -108,7 +109,7 @@ std::string failure_text(const Context& context, const trade::Sale& sale, const 
         return step_refusal_text(context, sale.refusal);
     }
     const CodeInfo& code = info(failure.code);
-    std::string detail = failure.context;
+    std::string detail = translated(context, failure.context);
     std::ranges::replace(detail, '\n', ' ');
     return "    " + paint(context, 'r', std::string(code.text)) + ": " +
            std::string(context.chinese ? code.chinese : code.english) + "\n    " + visible(detail) +

@@ -9,6 +9,7 @@
 
 #include "client/lib/host_port.h"
 #include "client/lib/ledger_client.h"
+#include "client/support/error_text.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "ledger/base/rfc3339.h"
@@ -282,7 +283,8 @@ void AccessLog::on_warning(const std::string& subject, const Error& error) {
            {"code", code.text},
            {"detail", error.context}},
           fmt::format("{} {} {} {} ({})", time, log_word(subject), code.text,
-                      context_.chinese ? code.chinese : code.english, error.context));
+                      context_.chinese ? code.chinese : code.english,
+                      translated(context_, error.context)));
 }
 
 }  // namespace sanquan::cli

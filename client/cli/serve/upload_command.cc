@@ -9,6 +9,7 @@
 #include "client/seller/fingerprints.h"
 #include "client/seller/kept_editions.h"
 #include "client/seller/samples.h"
+#include "client/support/error_text.h"
 #include "client/support/shell_word.h"
 #include "client/support/visible.h"
 #include "client/trade/publish/publishing.h"
@@ -132,7 +133,8 @@ Status upload_to_host(Context& context, const UploadFlags& flags) {
         } else {
             assets.emplace_back(boost::json::object{
                 {"asset", asset}, {"code", text(error.code)}, {"detail", error.context}});
-            lines += fmt::format("{}  {}: {}\n", asset, text(error.code), visible(error.context));
+            lines += fmt::format("{}  {}: {}\n", asset, text(error.code),
+                                 message_text(context, error.context));
             context.exit = ExitCode::kRefused;
         }
     }

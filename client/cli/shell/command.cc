@@ -9,6 +9,7 @@
 #include <iterator>
 #include <tuple>
 
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 #include "client/support/wait_notice.h"
 
@@ -106,7 +107,9 @@ void write_notice(const std::string& sentence) {
 
 }  // namespace
 
-void Context::warn(const std::string& sentence) const { std::cerr << sentence + '\n'; }
+void Context::warn(const std::string& sentence) const {
+    std::cerr << translated(*this, sentence) + '\n';
+}
 
 bool Context::draws_progress() const { return !json && ::isatty(STDERR_FILENO) == 1; }
 
@@ -127,13 +130,13 @@ void report(Context& context, const Error& error) {
                   << std::endl;
         return;
     }
-    // The detail may come from a node, in English, so in Chinese the code's meaning comes first.
+    // A newer node's detail may have no translation, so in Chinese the code's meaning comes first.
     const std::string name = paint(context, 'r', std::string(code.text));
     const std::string_view meaning = context.chinese ? code.chinese : code.english;
     std::cerr << (error.context.empty()
                       ? context.say("{0}: \n  {1}\n", "{0}: {1}\n", name, meaning)
                       : context.say("{0}: {2}\n  {1}\n", "{0}: {1}\n  详情：{2}\n", name, meaning,
-                                    visible_lines(error.context)));
+                                    visible_lines(translated(context, error.context))));
     const bool has_own_advice = error.context.find("; see `sanquan ") != std::string::npos ||
                                 error.context.find("；见 `sanquan ") != std::string::npos;
     if (const char* next = has_own_advice ? nullptr : advice(context, error.code)) {

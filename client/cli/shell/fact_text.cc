@@ -7,6 +7,7 @@
 #include "client/cli/shell/record_text.h"
 #include "client/support/answer.h"
 #include "client/support/directory.h"
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 #include "ledger/model/asset_code.h"
 #include "ledger/model/fact_money.h"
@@ -71,8 +72,12 @@ std::string fact_value(const Context& context, const std::string& name, const st
         context.chinese && version != std::string::npos) {
         return visible(value.substr(0, version) + " (版本" + value.substr(value.rfind(' ')));
     }
-    return chinese_word(value).empty() ? value_text(context, name, json::string(value))
-                                       : word_text(context, value);
+    if (!chinese_word(value).empty()) {
+        return word_text(context, value);
+    }
+    // A receipt's prose is hashed, so it is English for ever.
+    const std::string prose = translated(context, value);
+    return prose == value ? value_text(context, name, json::string(value)) : visible(prose);
 }
 
 std::string fact_label(const Context& context, const std::string& name) {

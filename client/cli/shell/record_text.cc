@@ -274,8 +274,10 @@ std::string record_lines(const Context& context, std::string_view field, const j
         return text;
     }
     const std::string currency = currency_within(value.get_object(), outer_currency);
+    // A rule's result gives its sentence in both languages.
+    const bool hides_english = context.chinese && value.get_object().contains("rule_version");
     for (const auto& member : value.get_object()) {
-        if (says_nothing(member.key(), member.value())) {
+        if (says_nothing(member.key(), member.value()) || (hides_english && member.key() == "en")) {
             continue;
         }
         text.append(indent, ' ').append(field_label(context, member.key()));

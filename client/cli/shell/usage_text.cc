@@ -5,6 +5,7 @@
 #include <string_view>
 
 #include "client/cli/shell/help_page.h"
+#include "client/support/error_text.h"
 #include "client/support/pattern.h"
 
 namespace sanquan::cli {
@@ -46,7 +47,7 @@ std::string chinese_usage(const CLI::ParseError& error) {
             return *chinese;
         }
     }
-    return "命令行有误：" + text;
+    return "命令行有误：" + in_chinese(text);
 }
 
 }  // namespace sanquan::cli

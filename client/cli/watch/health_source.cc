@@ -5,6 +5,7 @@
 #include "client/cli/shell/command.h"
 #include "client/cli/watch/commands.h"
 #include "client/support/answer.h"
+#include "client/support/error_text.h"
 #include "client/support/visible.h"
 
 namespace sanquan::cli {
@@ -46,7 +47,8 @@ boost::json::object health_event(const Context& context, const NodeState& node,
     const std::string& name = node.address.name;
     const std::string time = std::to_string(now.value);
     std::string text = context.say(condition.english, condition.chinese, visible(name));
-    text.append(condition.detail.empty() ? "" : "\n  ").append(visible(condition.detail));
+    text.append(condition.detail.empty() ? "" : "\n  ")
+        .append(message_text(context, condition.detail));
     text.append(context.say("\n  next: sanquan status", "\n  下一步：sanquan status"));
     return {{"id", "node-health/" + name + '/' + time},
             {"type", "node-health"},
